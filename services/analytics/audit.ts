@@ -1,12 +1,13 @@
 /**
- * The audit log of a building for its managers. It is derived from events, so every change is recorded, whichever
- * service made it. Unlike the event log, it is kept for good. The only free texts in it are operators' reasons.
+ * The audit log in which a building's managers see who changed what. It is derived from events, so it records changes
+ * from all services. Unlike the event log, it never expires. The only free text in it is the reason that an operator
+ * gives for an intervention.
  */
 import type { EventName } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 
-/** The recorded events with the payload fields that are shown. */
-const SHOWN = {
+/** The event types that the audit log records, each with the payload fields that are copied into its entry. */
+const AUDITED_FIELDS = {
   "building.created": ["name"],
   "building.updated": ["changed", "managerId"],
   "building.retired": [],
@@ -44,7 +45,7 @@ const SHOWN = {
 } as const satisfies Partial<Record<EventName, readonly string[]>>;
 
 export interface AuditDoc {
-  /** The event id, which sorts by time. */
+  /** The id of the event. It is a UUIDv7, so the entries sort by time. */
   _id: string;
   buildingId: string;
   eventType: string;
@@ -53,17 +54,20 @@ export interface AuditDoc {
   detail: Record<string, unknown>;
 }
 
-/** @returns an entry for each relevant event of a building */
-export const auditDocs = (docs: readonly EventDoc[]): AuditDoc[] =>
+/** Builds an audit entry for each event that has an audited type and belongs to a building. */
+export const buildAuditDocs = (docs: readonly EventDoc[]): AuditDoc[] =>
   docs.flatMap(({ _id, eventType, buildingId, timestamp: at, actorId, payload }) => {
-    const shown: readonly string[] | undefined = (
-      SHOWN as Record<string, readonly string[]>
+    const auditedFields: readonly string[] | undefined = (
+      AUDITED_FIELDS as Record<string, readonly string[]>
     )[eventType];
-    if (!Array.isArray(shown) || buildingId === null) return [];
-    const all = JSON.parse(payload) as Record<string, unknown>;
+    if (!Array.isArray(auditedFields) || buildingId === null) return [];
+    const payloadFields = JSON.parse(payload) as Record<string, unknown>;
     const detail = Object.fromEntries(
-      shown.filter((field) => field in all).map((field) => [field, all[field]]),
+      auditedFields
+        .filter((field) => field in payloadFields)
+        .map((field) => [field, payloadFields[field]]),
     );
-    const by = typeof all.actorId === "string" ? all.actorId : actorId;
-    return [{ _id, buildingId, eventType, at, actorId: by, detail }];
+    const effectiveActorId =
+      typeof payloadFields.actorId === "string" ? payloadFields.actorId : actorId;
+    return [{ _id, buildingId, eventType, at, actorId: effectiveActorId, detail }];
   });

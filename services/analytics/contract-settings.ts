@@ -1,4 +1,4 @@
-/** The settings that only analytics reads. */
+/** Declares the settings (environment variables) that only the service `analytics` reads. */
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { integer } from "#shared/settings/setting-readers";
 

@@ -1,4 +1,4 @@
-/** The event log and the history of each event, for operators. */
+/** The contract of the service `analytics`, which logs all events and shows operators how each event was handled. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
@@ -15,9 +15,9 @@ import { settings } from "./contract-settings.ts";
 import { sagaActions, sagaEvents } from "./saga/contract.ts";
 import { InterventionSchema, SagaKindSchema, WaitSchema } from "./saga/schemas.ts";
 
-const text = reference(1, 200);
+const FilterText = reference(1, 200);
 
-const head = {
+const eventFields = {
   eventId: Type.String(),
   eventType: Type.String(),
   version: Type.String(),
@@ -30,8 +30,11 @@ const head = {
   aggregateVersion: nullable(Type.Integer()),
   buildingId: nullable(Type.String()),
 };
-/** Lists contain no payloads, because these hold personal data; they are shown for one event at a time. */
-const LoggedEvent = Type.Object({ ...head, receivedAt: Time });
+/**
+ * An event as it appears in lists. The payload is left out because it may hold personal data. It is shown only when a
+ * single event is requested.
+ */
+const LoggedEvent = Type.Object({ ...eventFields, receivedAt: Time });
 
 const Failure = Type.Object({
   attempt: Type.Integer(),
@@ -40,7 +43,7 @@ const Failure = Type.Object({
   code: Type.String(),
   message: Type.String(),
 });
-const ConsumerWay = Type.Object({
+const ConsumerHistory = Type.Object({
   service: Type.String(),
   state: described(
     oneOf(
@@ -56,7 +59,7 @@ const ConsumerWay = Type.Object({
     "ignored: the queue is bound to the event, but the service has no handler. unknown: the service does not answer.",
   ),
   handledAt: nullable(Time),
-  /** The attempt that succeeded. */
+  /** The number of the attempt that succeeded, or null if the event has not been handled. */
   attempt: nullable(Type.Integer()),
   episode: nullable(Type.Integer()),
   failures: Type.Array(Failure),
@@ -79,7 +82,7 @@ const Step = Type.Object({
   detail: Type.Record(Type.String(), Type.Unknown()),
 });
 const EventHistory = Type.Object({
-  ...head,
+  ...eventFields,
   receivedAt: nullable(Time),
   payload: Type.Unknown({
     description:
@@ -91,11 +94,14 @@ const EventHistory = Type.Object({
     at: nullable(Time),
     reason: nullable(Type.String()),
   }),
-  consumers: Type.Array(ConsumerWay),
+  consumers: Type.Array(ConsumerHistory),
   replays: Type.Array(
     Type.Object({ service: Type.String(), publishedAt: nullable(Time) }),
   ),
-  /** What was done with the dead letters of this consumer, in order. */
+  /**
+   * What has been done with the event and its dead letters in all services, such as edits, replays and republishing,
+   * oldest first.
+   */
   history: Type.Array(Step),
   unavailable: Type.Array(Type.String(), {
     description: "Services that did not answer; their part is missing.",
@@ -126,7 +132,7 @@ const StorySchema = Type.Object({
   intervention: InterventionSchema,
 });
 
-const range = { from: Type.Optional(Time), to: Type.Optional(Time) };
+const timeRange = { from: Type.Optional(Time), to: Type.Optional(Time) };
 
 export const analytics = defineContract({
   service: "analytics",
@@ -154,10 +160,10 @@ export const analytics = defineContract({
       summary: "List events, newest first",
       access: "observer",
       params: {
-        eventType: Type.Optional(text),
-        correlationId: Type.Optional(text),
-        aggregateId: Type.Optional(text),
-        ...range,
+        eventType: Type.Optional(FilterText),
+        correlationId: Type.Optional(FilterText),
+        aggregateId: Type.Optional(FilterText),
+        ...timeRange,
         ...pagingParams,
       },
       result: pageOf(LoggedEvent),
@@ -175,7 +181,7 @@ export const analytics = defineContract({
       summary:
         "Show all events of a correlation id in order, and the steps of the booking, job or house fee they belong to",
       access: "observer",
-      params: { correlationId: text },
+      params: { correlationId: FilterText },
       result: Type.Object({
         correlationId: Type.String(),
         items: Type.Array(LoggedEvent),
@@ -189,7 +195,7 @@ export const analytics = defineContract({
       summary:
         "List the changes in a building, newest first: units, codes, contacts, roles and residents",
       access: "manager",
-      params: { id: Id, action: Type.Optional(text), ...pagingParams },
+      params: { id: Id, action: Type.Optional(FilterText), ...pagingParams },
       result: pageOf(
         Type.Object({
           id: Id,
@@ -207,7 +213,7 @@ export const analytics = defineContract({
     buildingCounts: action({
       summary: "Count the events of a building by day and type",
       access: "manager",
-      params: { id: Id, ...range, ...pagingParams },
+      params: { id: Id, ...timeRange, ...pagingParams },
       result: pageOf(
         Type.Object({
           day: Type.String(),
@@ -240,9 +246,9 @@ export const analytics = defineContract({
       summary: "Count events by day, building and type",
       access: "observer",
       params: {
-        buildingId: Type.Optional(text),
-        eventType: Type.Optional(text),
-        ...range,
+        buildingId: Type.Optional(FilterText),
+        eventType: Type.Optional(FilterText),
+        ...timeRange,
         ...pagingParams,
       },
       result: pageOf(

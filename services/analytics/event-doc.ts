@@ -1,14 +1,14 @@
-/** An event as the log stores it. */
+/** The document in which the event log stores one event. */
 import type { Version } from "#shared/contract";
 
 export interface EventDoc {
   /** The event id. */
   _id: string;
   eventType: string;
-  /** The version in which it arrived. */
+  /** The schema version with which the event was published, such as `v1`. */
   version: string;
   timestamp: Date;
-  /** Used by the TTL index. */
+  /** When the event was logged. The TTL index deletes the document when the retention period has passed since then. */
   receivedAt: Date;
   producer: string | null;
   correlationId: string | null;
@@ -17,12 +17,24 @@ export interface EventDoc {
   aggregateId: string | null;
   aggregateVersion: number | null;
   buildingId: string | null;
-  /** The person whose data it contains, if its contract declares one. */
+  /**
+   * The id of the person whose personal data the payload contains, or null. When that person's account is deleted, the
+   * data are erased from the payload.
+   */
   personId: string | null;
-  /** The booking, job or house fee it belongs to. Absent in older documents. */
+  /**
+   * The saga (the process around a booking, marketplace job or house fee) to which the event belongs, such as
+   * `booking/<id>`. It is absent in documents from earlier releases.
+   */
   sagaId?: string | null;
-  /** The original payload as JSON, because MongoDB limits depth and keys. */
+  /**
+   * The payload as a JSON string. It is not stored as an object, because MongoDB restricts the nesting depth and the
+   * keys of documents.
+   */
   payload: string;
-  /** Version of the stored payload, which was current when it arrived. Absent in older documents. */
+  /**
+   * The schema version of the stored payload, which is the version that was current when the event was logged. It is
+   * absent in documents from earlier releases.
+   */
   payloadVersion?: Version;
 }

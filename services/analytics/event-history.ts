@@ -1,47 +1,55 @@
-/** Combines what every service knows about an event into its history. */
+/**
+ * Builds the history of one event for operators, by combining the event log with each service's outbox, inbox and dead
+ * letters.
+ */
 
 import type { EventTrace, TracedRow } from "#backbone/operations";
 import { matches } from "#backbone/support";
 import type { Contract, ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
-import { iso, loggedEvent } from "./views.ts";
+import { toIso, viewLoggedEvent } from "./views.ts";
 
 export type EventHistory = ResultOf<"analytics.showEvent">;
 type ConsumerHistory = EventHistory["consumers"][number];
 type State = ConsumerHistory["state"];
 
-export interface Known {
+export interface EventRecords {
   eventId: string;
-  /** The entry in the event log. */
+  /** The event's entry in the event log, or null if it has none. */
   logged: EventDoc | null;
   traces: readonly EventTrace[];
-  /** Services that did not answer. */
+  /** The names of the services that did not respond when they were asked about the event. */
   unavailable: readonly string[];
 }
 
-/** @returns null if no service knows the event */
+/**
+ * Returns the history of an event: its commit, its publication, and how each consumer has handled it. Returns null if
+ * neither the event log nor any service knows the event.
+ */
 export function buildEventHistory(
-  { eventId, logged, traces, unavailable }: Known,
+  { eventId, logged: logEntry, traces, unavailable }: EventRecords,
   contracts: readonly Contract[],
 ): EventHistory | null {
   const original = findOriginal(traces, eventId);
   const eventType =
-    logged?.eventType ??
+    logEntry?.eventType ??
     original?.row.eventType ??
-    traces.map(typeIn).find((type) => type !== undefined);
+    traces.map(findEventType).find((type) => type !== undefined);
   if (eventType === undefined) return null;
   return {
-    ...(logged ? loggedEvent(logged) : headOf(eventId, eventType, original?.row)),
-    payload: payloadOf(logged, original?.row),
-    committed: committedOf(logged, original),
-    published: publishedOf(logged, original?.row),
-    consumers: consumersOf(eventType, traces, unavailable, contracts),
+    ...(logEntry
+      ? viewLoggedEvent(logEntry)
+      : buildFieldsFromRow(eventId, eventType, original?.row)),
+    payload: parsePayload(logEntry, original?.row),
+    committed: describeCommit(logEntry, original),
+    published: describePublication(logEntry, original?.row),
+    consumers: listConsumers(eventType, traces, unavailable, contracts),
     replays: traces.flatMap(({ service, outbox }) =>
       outbox
         .filter(isReplay)
-        .map(({ publishedAt }) => ({ service, publishedAt: iso(publishedAt) })),
+        .map(({ publishedAt }) => ({ service, publishedAt: toIso(publishedAt) })),
     ),
-    history: historyOf(traces),
+    history: listInterventions(traces),
     unavailable: [...unavailable],
   };
 }
@@ -53,7 +61,10 @@ interface OwnedRow {
 
 const isReplay = ({ target }: TracedRow): boolean => target !== undefined;
 
-/** The owner's outbox row of the event itself, not of a replay. */
+/**
+ * Finds the outbox row with which the event was first published, and the service that has this row. Rows that replay
+ * the event to one consumer are skipped.
+ */
 function findOriginal(
   traces: readonly EventTrace[],
   eventId: string,
@@ -63,11 +74,14 @@ function findOriginal(
     .find(({ row }) => !isReplay(row) && row.eventId === eventId);
 }
 
-const typeIn = ({ outbox, inbox, deadLetter }: EventTrace): string | undefined =>
+const findEventType = ({ outbox, inbox, deadLetter }: EventTrace): string | undefined =>
   outbox[0]?.eventType ?? inbox?.eventType ?? deadLetter?.eventType;
 
-/** What is known without the event log. */
-function headOf(
+/**
+ * Builds the basic fields of an event that is not in the event log. They come from the event's outbox row, if there is
+ * one.
+ */
+function buildFieldsFromRow(
   eventId: string,
   eventType: string,
   row: TracedRow | undefined,
@@ -86,7 +100,7 @@ function headOf(
     eventId,
     eventType,
     version: row?.version ?? "",
-    timestamp: iso(row?.timestamp) ?? timeOfId(eventId),
+    timestamp: toIso(row?.timestamp) ?? parseIdTime(eventId),
     receivedAt: null,
     producer: meta?.producer ?? null,
     correlationId: meta?.correlationId ?? null,
@@ -98,67 +112,71 @@ function headOf(
   };
 }
 
-/** A UUIDv7 begins with its time in milliseconds. */
-const timeOfId = (id: string): string =>
+/** Returns the time at which an id was created. The first 12 hex digits of a UUIDv7 are that time in milliseconds. */
+const parseIdTime = (id: string): string =>
   new Date(Number.parseInt(id.replaceAll("-", "").slice(0, 12), 16)).toISOString();
 
-function payloadOf(logged: EventDoc | null, row: TracedRow | undefined): unknown {
-  if (logged) return JSON.parse(logged.payload);
+function parsePayload(logEntry: EventDoc | null, row: TracedRow | undefined): unknown {
+  if (logEntry) return JSON.parse(logEntry.payload);
   return row ? (JSON.parse(row.body) as { payload: unknown }).payload : null;
 }
 
-function committedOf(
-  logged: EventDoc | null,
+function describeCommit(
+  logEntry: EventDoc | null,
   original: OwnedRow | undefined,
 ): EventHistory["committed"] {
   if (original)
-    return { service: original.service, at: iso(original.row.timestamp) ?? "" };
-  // The outbox row has expired, but the event is in the log.
-  return logged?.producer
-    ? { service: logged.producer, at: logged.timestamp.toISOString() }
+    return { service: original.service, at: toIso(original.row.timestamp) ?? "" };
+  // The outbox row has expired, so the producer and the time are taken from the event log.
+  return logEntry?.producer
+    ? { service: logEntry.producer, at: logEntry.timestamp.toISOString() }
     : null;
 }
 
-function publishedOf(
-  logged: EventDoc | null,
+function describePublication(
+  logEntry: EventDoc | null,
   row: TracedRow | undefined,
 ): EventHistory["published"] {
   if (row?.publishedAt)
-    return { state: "published", at: iso(row.publishedAt), reason: null };
+    return { state: "published", at: toIso(row.publishedAt), reason: null };
   if (row?.failed) return { state: "failed", at: null, reason: row.failed.reason };
   if (row?.unroutable)
     return { state: "unroutable", at: null, reason: "No queue is bound for it." };
   if (row?.refused)
     return { state: "pending", at: null, reason: "A full queue refuses it." };
-  // The event was received, so it was published. Its row has expired or is not marked yet.
-  if (logged) return { state: "published", at: null, reason: null };
+  // An event that is in the event log must have been published, even if its outbox row has expired or is not yet marked
+  // as published.
+  if (logEntry) return { state: "published", at: null, reason: null };
   return row
     ? { state: "pending", at: null, reason: null }
     : { state: "unknown", at: null, reason: null };
 }
 
-function consumersOf(
+function listConsumers(
   eventType: string,
   traces: readonly EventTrace[],
   unavailable: readonly string[],
   contracts: readonly Contract[],
 ): ConsumerHistory[] {
-  const bound = contracts
+  const subscribedServices = contracts
     .filter(({ consumes }) => consumes.some((pattern) => matches(pattern, eventType)))
     .map(({ service }) => service);
-  // The binding may have been removed since, so recorded results count too.
-  const onRecord = traces
+  // A service may have unsubscribed since it received the event, so every service with a record of the event is listed
+  // too.
+  const servicesWithRecords = traces
     .filter(
       ({ inbox, failures, deadLetter }) => inbox || failures.length > 0 || deadLetter,
     )
     .map(({ service }) => service);
-  return [...new Set([...bound, ...onRecord])].sort().map((service) => {
-    const trace = traces.find((one) => one.service === service);
-    return wayOf(service, trace, unavailable.includes(service) || !trace);
-  });
+  return [...new Set([...subscribedServices, ...servicesWithRecords])]
+    .sort()
+    .map((service) => {
+      const trace = traces.find((candidate) => candidate.service === service);
+      return describeConsumer(service, trace, unavailable.includes(service) || !trace);
+    });
 }
 
-function wayOf(
+function describeConsumer(
   service: string,
   trace: EventTrace | undefined,
   isUnavailable: boolean,
@@ -166,14 +184,14 @@ function wayOf(
   const { inbox = null, failures = [], deadLetter = null } = trace ?? {};
   return {
     service,
-    state: isUnavailable ? "unknown" : stateOf(trace),
-    handledAt: iso(inbox?.at),
+    state: isUnavailable ? "unknown" : computeState(trace),
+    handledAt: toIso(inbox?.at),
     attempt: inbox?.attempt ?? null,
     episode: inbox?.episode ?? deadLetter?.episode ?? null,
     failures: failures.map(({ attempt, episode, at, code, message }) => ({
       attempt,
       episode,
-      at: iso(at) ?? "",
+      at: toIso(at) ?? "",
       code,
       message,
     })),
@@ -182,52 +200,59 @@ function wayOf(
       status: deadLetter.status,
       code: deadLetter.code,
       edited: deadLetter.edited,
-      deadAt: iso(deadLetter.deadAt) ?? "",
+      deadAt: toIso(deadLetter.deadAt) ?? "",
       replayedAs: [...deadLetter.replayedAs],
     },
   };
 }
 
-const LETTER_STATE: Readonly<Record<string, State>> = {
+const STATE_BY_DEAD_LETTER_STATUS: Readonly<Record<string, State>> = {
   open: "dead",
   replaying: "replaying",
   resolved: "done",
   discarded: "discarded",
 };
 
-function stateOf(trace: EventTrace | undefined): State {
+function computeState(trace: EventTrace | undefined): State {
   if (trace?.inbox) return trace.inbox.result === "ignored" ? "ignored" : "done";
-  if (trace?.deadLetter) return LETTER_STATE[trace.deadLetter.status] ?? "unknown";
+  if (trace?.deadLetter)
+    return STATE_BY_DEAD_LETTER_STATUS[trace.deadLetter.status] ?? "unknown";
   return trace && trace.failures.length > 0 ? "retrying" : "waiting";
 }
 
-/** Audit ids are UUIDv7 and sort the steps of all services. */
-const historyOf = (traces: readonly EventTrace[]): EventHistory["history"] =>
+/**
+ * Lists what has been done with the event and its dead letters in all services, oldest first. The audit entries are
+ * first sorted by their UUIDv7 ids, which keeps entries with the same time in order.
+ */
+const listInterventions = (traces: readonly EventTrace[]): EventHistory["history"] =>
   [
     ...traces
       .flatMap(({ audit }) => audit)
       .sort((a, b) => (a._id < b._id ? -1 : 1))
       .map(({ at, consumer, step, actorId, detail }) => ({
-        at: iso(at) ?? "",
+        at: toIso(at) ?? "",
         service: consumer,
         step,
         actorId,
         detail,
       })),
     ...traces.flatMap(({ service, outbox }) =>
-      outbox.flatMap((row) => republishOf(service, row)),
+      outbox.flatMap((row) => describeRepublish(service, row)),
     ),
   ].sort((a, b) => a.at.localeCompare(b.at));
 
-/** The row only stores the latest republication. */
-const republishOf = (
+/**
+ * Returns a history entry if an operator has republished the outbox row. There is at most one, because the row stores
+ * only the latest republication.
+ */
+const describeRepublish = (
   service: string,
   { republish }: TracedRow,
 ): EventHistory["history"] =>
   republish
     ? [
         {
-          at: iso(republish.at) ?? "",
+          at: toIso(republish.at) ?? "",
           service,
           step: "republished",
           actorId: republish.by,

@@ -1,11 +1,11 @@
-/** Documents of the event log. */
+/** Builds the documents of the event log and of the daily event counts. */
 import type { IncomingEvent } from "#backbone";
 import { canonicalIds, isId } from "#backbone/basics";
 import { blankPayload, findPersonId, type Registry } from "#backbone/contracts";
 import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
-import { sagaIdOf } from "./saga/chapters.ts";
+import { findSagaId } from "./saga/chapters.ts";
 
 export type AnyEvent = Pick<
   IncomingEvent,
@@ -15,8 +15,11 @@ export type AnyEvent = Pick<
   payload: unknown;
 };
 
-/** Replaces personal data as declared by the contract, so that the event remains readable. */
-export function erasedPayload(
+/**
+ * Returns the payload's JSON without personal data. Only the fields that the event's contract declares as personal are
+ * blanked, so the payload stays valid. The payload of an unknown event type is emptied completely.
+ */
+export function erasePayload(
   { eventType, payload }: Pick<EventDoc, "eventType" | "payload">,
   registry: Registry,
 ): string {
@@ -24,21 +27,22 @@ export function erasedPayload(
   return def ? JSON.stringify(blankPayload(def, JSON.parse(payload))) : "{}";
 }
 
-const textOf = (payload: unknown, field: string): string | null => {
+const readText = (payload: unknown, field: string): string | null => {
   const value = (payload as Record<string, unknown> | null)?.[field];
   return typeof value === "string" && value.length <= 200 ? value : null;
 };
 
-const idOf = (payload: unknown, field: string): string | null => {
-  const value = textOf(payload, field);
+const readId = (payload: unknown, field: string): string | null => {
+  const value = readText(payload, field);
   return isId(value) ? canonicalIds(value) : null;
 };
 
 /**
- * @param def undefined for another team's event. Nothing declares its personal data, so the whole payload is erased
- * with the account that its `userId` names.
+ * Builds the event log's document for an event.
+ * @param def the event's definition, or undefined for an external service's event. Such an event does not declare its
+ * personal data, so its whole payload is erased when the account in its `userId` is deleted.
  */
-export function eventDoc(
+export function buildEventDoc(
   { eventId, eventType, version, timestamp, payload, meta }: AnyEvent,
   def: EventDef | undefined,
   now: Date,
@@ -55,16 +59,19 @@ export function eventDoc(
     actorId: meta.actorId ?? null,
     aggregateId: meta.aggregateId ?? null,
     aggregateVersion: meta.aggregateVersion ?? null,
-    buildingId: (def ? textOf : idOf)(payload, "buildingId"),
-    personId: def ? (findPersonId(def, payload) ?? null) : idOf(payload, "userId"),
-    sagaId: def ? sagaIdOf(eventType, payload) : null,
+    buildingId: (def ? readText : readId)(payload, "buildingId"),
+    personId: def ? (findPersonId(def, payload) ?? null) : readId(payload, "userId"),
+    sagaId: def ? findSagaId(eventType, payload) : null,
     payload: JSON.stringify(payload),
     payloadVersion: def?.current ?? version,
   };
 }
 
-/** The counter for an event, by the UTC day on which it happened. */
-function countOf({
+/**
+ * Returns the id and key fields of the counter to which an event is added. There is one counter for each UTC day,
+ * building and event type.
+ */
+function buildCounterKey({
   eventType,
   buildingId,
   timestamp,
@@ -73,12 +80,15 @@ function countOf({
   return { _id: `${day}|${buildingId ?? ""}|${eventType}`, day, buildingId, eventType };
 }
 
-/** The numbers to add to each counter. */
-export function countsOf(docs: readonly EventDoc[]): CountDoc[] {
+/** Counts the events by day, building and type. Returns the amount to add to each stored counter. */
+export function computeCounts(docs: readonly EventDoc[]): CountDoc[] {
   const counts = new Map<string, CountDoc>();
   for (const doc of docs) {
-    const about = countOf(doc);
-    counts.set(about._id, { ...about, count: (counts.get(about._id)?.count ?? 0) + 1 });
+    const counterKey = buildCounterKey(doc);
+    counts.set(counterKey._id, {
+      ...counterKey,
+      count: (counts.get(counterKey._id)?.count ?? 0) + 1,
+    });
   }
   return [...counts.values()];
 }

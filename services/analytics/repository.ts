@@ -1,4 +1,4 @@
-/** Collections of the event log. */
+/** The collections and indexes of the event log, the buildings' audit log and the daily event counts. */
 import type { Db } from "mongodb";
 import { DAY_S } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
@@ -12,7 +12,7 @@ export const events = declareCollection<EventDoc>("events");
 export const counts = declareCollection<CountDoc>("daily_counts");
 
 export interface CountDoc {
-  /** `{day}|{buildingId}|{eventType}`, which sorts by day. */
+  /** The id has the form `{day}|{buildingId}|{eventType}`, so the counts sort by day. */
   _id: string;
   day: string;
   buildingId: string | null;
@@ -26,7 +26,8 @@ export async function ensureIndexes(db: Db, retentionDays: number): Promise<void
       { key: { eventType: 1, _id: 1 } },
       { key: { correlationId: 1, _id: 1 } },
       { key: { aggregateId: 1, _id: 1 } },
-      // The filter uses a comparison, because no query uses a partial index with `$type`.
+      // `$gt: ""` limits the partial index to documents with a string. `$type` would do so too, but MongoDB would then
+      // not use the index for queries by id.
       {
         name: "person",
         key: { personId: 1 },

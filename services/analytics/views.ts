@@ -1,14 +1,17 @@
-/** Converts documents to what operators see. */
+/** Converts the event log's documents into the form in which the API shows them to operators. */
 import type { ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 
 export type LoggedEvent = ResultOf<"analytics.showSaga">["items"][number];
 
-/** Dates from another node arrive as strings. */
-export const iso = (date: Date | string | null | undefined): string | null =>
+/**
+ * Formats a date as an ISO string, or returns null if there is none. It also accepts a string, because a date in
+ * another node's response arrives as a string.
+ */
+export const toIso = (date: Date | string | null | undefined): string | null =>
   date ? new Date(date).toISOString() : null;
 
-export const loggedEvent = ({
+export const viewLoggedEvent = ({
   _id,
   payload: _payload,
   sagaId: _sagaId,

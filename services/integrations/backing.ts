@@ -1,46 +1,60 @@
-/** An endpoint works only as long as the rights by which it got its URL and its secret. */
+/**
+ * Checks whether a webhook endpoint may still receive events. The users who set its URL and its secret must still
+ * manage its buildings, and any API key that they used for this must still be valid.
+ */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { lostAmong } from "#shared/access/lost-rights";
 import type { Actor } from "#shared/actor";
-import type { Backer, EndpointDoc } from "./model.ts";
+import type { EndpointDoc, Principal } from "./model.ts";
 import { findKey } from "./repository.ts";
 import type { DisabledBecause } from "./schemas.ts";
 
-export const backerOf = ({ userId, keyId }: Actor): Backer => ({
+export const toPrincipal = ({ userId, keyId }: Actor): Principal => ({
   userId,
   keyId: keyId ?? null,
 });
 
-export const ownedBy = ({ userId, keyId }: Actor) => ({
+export const toOwnerFields = ({ userId, keyId }: Actor) => ({
   ownerId: userId,
   keyId: keyId ?? null,
 });
 
-interface Asking {
+interface RightsContext {
   db: Db;
   call: Call;
   now: Date;
 }
 
-async function lapseOf(
-  { db, call, now }: Asking,
-  { userId, keyId }: Backer,
+async function findLostRight(
+  { db, call, now }: RightsContext,
+  { userId, keyId }: Principal,
   buildingIds: readonly string[],
 ): Promise<DisabledBecause | undefined> {
-  const lost = await lostAmong(call, { userId, buildingId: null }, buildingIds);
-  if (lost.length > 0) return "owner_not_manager";
+  const lostBuildingIds = await lostAmong(
+    call,
+    { userId, buildingId: null },
+    buildingIds,
+  );
+  if (lostBuildingIds.length > 0) return "owner_not_manager";
   if (keyId === null) return undefined;
   const key = await findKey(db, keyId);
   return key && key.expiresAt > now ? undefined : "key_ended";
 }
 
-/** @returns undefined while the endpoint may receive events */
-export async function whyUnbacked(
-  asking: Asking,
+/**
+ * Returns the reason why the endpoint must be disabled, or undefined if it may still receive events. It checks the
+ * rights of the endpoint's owner, and of the user who last changed its secret.
+ */
+export async function findDisableReason(
+  context: RightsContext,
   { ownerId, keyId = null, secretBy, buildingIds }: EndpointDoc,
 ): Promise<DisabledBecause | undefined> {
-  const lapse = await lapseOf(asking, { userId: ownerId, keyId }, buildingIds);
-  if (lapse || !secretBy) return lapse;
-  return (await lapseOf(asking, secretBy, buildingIds)) && "secret_exposed";
+  const ownerReason = await findLostRight(
+    context,
+    { userId: ownerId, keyId },
+    buildingIds,
+  );
+  if (ownerReason || !secretBy) return ownerReason;
+  return (await findLostRight(context, secretBy, buildingIds)) && "secret_exposed";
 }

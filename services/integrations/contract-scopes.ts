@@ -1,6 +1,9 @@
-/** Which routes an API key may use, and with which scopes. */
+/** Defines which routes an API key may call, and which scope, such as `tickets:read`, it needs for each route. */
 
-/** First path segments that an API key can access. Accounts, keys and operations require a person's login. */
+/**
+ * The first path segments of the routes that an API key may call. Routes for accounts, API keys and operations are not
+ * listed, because they need a logged-in person.
+ */
 const AREAS = [
   "buildings",
   "units",
@@ -13,19 +16,28 @@ const AREAS = [
   "webhook-endpoints",
 ] as const;
 
-/** `buildings` consists of these: money, appointments, and everything else. */
-const PARTS = ["finance", "staff", "premises"] as const;
-type Part = (typeof PARTS)[number];
+/**
+ * The narrower scopes into which the routes under `/buildings` are divided: `finance` for money, `staff` for appointing
+ * people to roles, and `premises` for everything else.
+ */
+const BUILDING_SUBSCOPES = ["finance", "staff", "premises"] as const;
+type BuildingSubscope = (typeof BUILDING_SUBSCOPES)[number];
 
-/** By the service that answers, so that a new route about money needs no entry. */
-const PART_OF_SERVICE: Readonly<Record<string, Part>> = {
+/**
+ * The narrower scope of a route under `/buildings`, by the service that handles the route. So a new billing route gets
+ * the scope `finance` without being listed here.
+ */
+const SUBSCOPE_BY_SERVICE: Readonly<Record<string, BuildingSubscope>> = {
   billing: "finance",
   marketplace: "finance",
   iam: "staff",
 };
 
-/** What people do for themselves. A key would do it in its owner's name. */
-const PERSONAL: ReadonlySet<string> = new Set([
+/**
+ * Actions that people perform for themselves, such as rating a ticket. An API key may not call them, because it would
+ * act in its owner's name.
+ */
+const PERSONAL_ACTIONS: ReadonlySet<string> = new Set([
   "residency.claim",
   "residency.listOffers",
   "tickets.rate",
@@ -33,34 +45,38 @@ const PERSONAL: ReadonlySet<string> = new Set([
   "community.readPost",
 ]);
 
-export type Scope = `${(typeof AREAS)[number] | Part}:${"read" | "write"}`;
-export const SCOPES: Scope[] = [...AREAS, ...PARTS].flatMap((area) => [
+export type Scope = `${(typeof AREAS)[number] | BuildingSubscope}:${"read" | "write"}`;
+export const SCOPES: Scope[] = [...AREAS, ...BUILDING_SUBSCOPES].flatMap((area) => [
   `${area}:read` as const,
   `${area}:write` as const,
 ]);
 
-const scopeIn = (area: string | undefined, method: string): string =>
+const formatScope = (area: string | undefined, method: string): string =>
   `${area}:${method === "GET" ? "read" : "write"}`;
 
 /**
- * The widest scope that permits a request.
- * @param path without the prefix: `/tickets/{id}`
+ * Returns the widest scope that permits a request, such as `tickets:read` for `GET /tickets/{id}`.
+ * @param path the route's path without the prefix `/api/v1`
  */
 export const scopeOf = (method: string, path: string): string =>
-  scopeIn(path.split("/")[1], method);
+  formatScope(path.split("/")[1], method);
 
 interface ScopeParams {
   service: string;
-  /** With the service: `tickets.create`. */
+  /** The action's full name, such as `tickets.create`. */
   action: string;
   method: string;
   path: string;
 }
 
-/** The scopes of which a key needs one, the narrowest first. None: the route is for people only. */
+/**
+ * Returns the scopes that allow an API key to call a route, the narrowest first. The key needs any one of them. An
+ * empty list means that no API key may call the route.
+ */
 export function scopesFor({ service, action, method, path }: ScopeParams): string[] {
-  const area = AREAS.find((one) => one === path.split("/")[1]);
-  if (!area || PERSONAL.has(action)) return [];
-  const parts = area === "buildings" ? [PART_OF_SERVICE[service] ?? "premises"] : [];
-  return [...parts, area].map((one) => scopeIn(one, method));
+  const area = AREAS.find((candidate) => candidate === path.split("/")[1]);
+  if (!area || PERSONAL_ACTIONS.has(action)) return [];
+  const subscopes =
+    area === "buildings" ? [SUBSCOPE_BY_SERVICE[service] ?? "premises"] : [];
+  return [...subscopes, area].map((scopeName) => formatScope(scopeName, method));
 }

@@ -1,4 +1,4 @@
-/** The settings that only integrations reads. */
+/** Declares the settings (environment variables) that only the service `integrations` reads. */
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { flag } from "#shared/settings/setting-readers";
 

@@ -13,22 +13,25 @@ import { ActorSchema } from "../iam/contract.ts";
 import { settings } from "./contract-settings.ts";
 import {
   ApiKeySchema,
-  askedEndpoint,
-  askedKey,
-  changedEndpoint,
+  createEndpointParams,
+  createKeyParams,
   EndpointSchema,
   NewApiKeySchema,
   NewEndpointSchema,
+  updateEndpointParams,
   WEBHOOK_EVENTS,
   WebhookDeliverySchema,
 } from "./schemas.ts";
 
 export { scopeOf, scopesFor } from "./contract-scopes.ts";
 
-/** API keys begin with this, which distinguishes them from access tokens. */
+/**
+ * The prefix of every API key. It distinguishes an API key from a user's access token, because both are sent as bearer
+ * tokens.
+ */
 export const KEY_PREFIX = "rk_";
 
-const delivery = "/webhook-endpoints/{id}/deliveries";
+const DELIVERIES_PATH = "/webhook-endpoints/{id}/deliveries";
 
 export const integrations = defineContract({
   service: "integrations",
@@ -72,7 +75,7 @@ export const integrations = defineContract({
       summary:
         "Create an API key with some scopes, for some of the buildings that the caller manages",
       access: "manager",
-      params: askedKey,
+      params: createKeyParams,
       result: NewApiKeySchema,
       rest: creation("/api-keys", "/api-keys", { perMinute: 30, shownOnce: true }),
     }),
@@ -100,7 +103,7 @@ export const integrations = defineContract({
       summary:
         "Register a URL that receives signed events of some of the caller's buildings",
       access: "manager",
-      params: askedEndpoint,
+      params: createEndpointParams,
       result: NewEndpointSchema,
       rest: creation("/webhook-endpoints", "/webhook-endpoints/{id}", {
         shownOnce: true,
@@ -125,7 +128,7 @@ export const integrations = defineContract({
     updateEndpoint: action({
       summary: "Change, disable or enable a webhook endpoint",
       access: "manager",
-      params: changedEndpoint,
+      params: updateEndpointParams,
       result: EndpointSchema,
       rest: { method: "PATCH", path: "/webhook-endpoints/{id}" },
     }),
@@ -153,14 +156,14 @@ export const integrations = defineContract({
       access: "manager",
       params: { id: Id, ...pagingParams },
       result: pageOf(WebhookDeliverySchema),
-      rest: { method: "GET", path: delivery },
+      rest: { method: "GET", path: DELIVERIES_PATH },
     }),
     resend: action({
       summary: "Repeat a delivery immediately",
       access: "manager",
       params: { id: Id, deliveryId: Id },
       result: WebhookDeliverySchema,
-      rest: { ...command(`${delivery}/{deliveryId}/resend`), perMinute: 60 },
+      rest: { ...command(`${DELIVERIES_PATH}/{deliveryId}/resend`), perMinute: 60 },
     }),
     ...failedDeliveryActions,
     exportPerson: exportPerson({

@@ -1,9 +1,17 @@
-/** The job that sends an event to an endpoint until it is accepted or a day has passed. */
+/**
+ * The background job that sends one event to one webhook endpoint. It retries for about a day until the endpoint
+ * accepts the event.
+ */
 
 import type { JobKind, NewJob } from "#backbone";
-import { whyUnbacked } from "./backing.ts";
+import { findDisableReason } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
-import { type DeliveryDoc, getRetryDelayMs, isFailing, signedMessage } from "./model.ts";
+import {
+  buildSignedMessage,
+  type DeliveryDoc,
+  getRetryDelayMs,
+  isFailing,
+} from "./model.ts";
 import { type PostResult, post } from "./post.ts";
 import { deliveries, disable, endpoints } from "./repository.ts";
 
@@ -11,10 +19,10 @@ export interface DeliverData {
   deliveryId: string;
 }
 const KIND = "webhook";
-/** Webhooks have their own lane, so that a slow external server can't delay other jobs. */
+/** Webhook jobs run in their own lane (job queue), so that a slow external server can't delay other jobs. */
 export const LANE = "webhooks";
-const TRIES_KEPT = 20;
-const GONE = 410;
+const MAX_LOGGED_ATTEMPTS = 20;
+const HTTP_GONE = 410;
 
 export const newDeliveryJob = (deliveryId: string): NewJob<DeliverData> => ({
   kind: KIND,
@@ -35,7 +43,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
       delivery && (await endpoints(db).findOne({ _id: delivery.endpointId }));
     if (!delivery || !endpoint || endpoint.status === "disabled")
       return markDropped(deliveryId);
-    const reason = await whyUnbacked({ db, call, now: deps.clock() }, endpoint);
+    const reason = await findDisableReason({ db, call, now: deps.clock() }, endpoint);
     if (reason)
       return async (tx) => {
         await disable(tx, endpoint._id, reason);
@@ -44,7 +52,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     const attemptedAt = deps.clock();
     const result = await post(
       endpoint.url,
-      signedMessage(delivery, endpoint, attemptedAt),
+      buildSignedMessage(delivery, endpoint, attemptedAt),
       deps.isPrivateAllowed,
     );
     // The attempt is recorded immediately and not at the end of the job, because the retries may go on for a day.
@@ -52,12 +60,15 @@ export const deliver: JobKind<"integrations", DeliverData> = {
       { _id: deliveryId },
       {
         $push: {
-          tries: { $each: [{ at: attemptedAt, ...result }], $slice: -TRIES_KEPT },
+          tries: {
+            $each: [{ at: attemptedAt, ...result }],
+            $slice: -MAX_LOGGED_ATTEMPTS,
+          },
         },
       },
     );
     if (isAccepted(result)) return markDelivered(delivery);
-    if (result.answer === GONE)
+    if (result.answer === HTTP_GONE)
       return async (tx) => {
         await disable(tx, endpoint._id, "gone");
         await markDropped(deliveryId)(tx);

@@ -3,7 +3,7 @@ import type { Clock } from "#backbone/basics";
 
 export interface IntegrationsDeps {
   clock: Clock;
-  /** Permit webhooks to private networks and with http. */
+  /** Whether webhooks may be sent to addresses in private networks, and over plain HTTP. */
   isPrivateAllowed: boolean;
 }
 

@@ -14,5 +14,8 @@ export const EndpointDisabledError = conflict(
   'This endpoint is disabled. Enable it first: PATCH it with "status": "active".',
 );
 
-/** The attempt did not get a 2xx response. The delivery log has the details. */
+/**
+ * Thrown if a webhook endpoint did not respond with a 2xx status, so that the delivery is retried. The delivery's
+ * `tries` have the details.
+ */
 export const NotTakenError = failure("WEBHOOK_NOT_TAKEN");

@@ -1,4 +1,7 @@
-/** Deletes the keys and endpoints of a deleted account, and erases the person's data in deliveries. */
+/**
+ * Handles the deletion of a user account: deletes the user's API keys and webhook endpoints, and erases their personal
+ * data from the stored webhook deliveries.
+ */
 
 import type { Tx } from "#backbone";
 import { blankPayload, type Registry } from "#backbone/contracts";
@@ -11,15 +14,18 @@ export async function forgetPerson(
 ): Promise<void> {
   await keys(tx).deleteMany({ ownerId: userId });
   await endpoints(tx).deleteMany({ ownerId: userId });
-  const shown = { "secretBy.userId": userId };
-  await disableAll(tx, shown, "secret_exposed");
-  await endpoints(tx).updateMany(shown, { $set: { secretBy: null } });
-  const sent = deliveries(tx);
-  for (const { _id, eventType, payload } of await sent
+  const secretFilter = { "secretBy.userId": userId };
+  await disableAll(tx, secretFilter, "secret_exposed");
+  await endpoints(tx).updateMany(secretFilter, { $set: { secretBy: null } });
+  const deliveryLog = deliveries(tx);
+  for (const { _id, eventType, payload } of await deliveryLog
     .find({ person: userId })
     .toArray()) {
     const def = registry.event(eventType)?.def;
-    const rest = def ? blankPayload(def, payload) : {};
-    await sent.updateOne({ _id }, { $set: { payload: rest }, $unset: { person: 1 } });
+    const erasedPayload = def ? blankPayload(def, payload) : {};
+    await deliveryLog.updateOne(
+      { _id },
+      { $set: { payload: erasedPayload }, $unset: { person: 1 } },
+    );
   }
 }

@@ -1,4 +1,4 @@
-/** Documents and rules for API keys, webhook endpoints and deliveries. */
+/** The stored documents for API keys, webhook endpoints and webhook deliveries, and the rules that apply to them. */
 
 import { createHash, createHmac } from "node:crypto";
 import { DAY_MS, later } from "#backbone/basics";
@@ -21,33 +21,48 @@ export interface ApiKeyDoc {
   _id: string;
   ownerId: string;
   name: string;
-  /** SHA-256. The secret has 256 bits, so the hash can't be reversed by guessing. */
+  /**
+   * The SHA-256 hash of the key's secret. A fast hash is safe here, because the secret has 256 random bits and can't be
+   * guessed.
+   */
   hash: string;
   buildingIds: string[];
   scopes: Scope[];
   createdAt: Date;
-  /** Used by the TTL index. */
+  /** When the key expires. A TTL index then deletes the document. */
   expiresAt: Date;
   lastUsedAt: Date | null;
 }
-/** A person, and the API key if they acted through one. */
-export interface Backer {
+/** The user who made a change, and the API key that they used for it, if any. */
+export interface Principal {
   userId: string;
   keyId: string | null;
 }
 export interface EndpointDoc extends ResourceDoc {
-  /** Who has last set the URL or enabled the endpoint. */
+  /**
+   * The user who last set the URL or enabled the endpoint. The endpoint is disabled if this user stops managing one of
+   * its buildings.
+   */
   ownerId: string;
-  /** The API key with which they did it. */
+  /** The API key with which the owner set the URL or enabled the endpoint, if they used one. */
   keyId?: string | null;
-  /** Who was shown the secret when it was last changed, and could forge messages with it. */
-  secretBy?: Backer | null;
+  /**
+   * The user who last changed the secret. They have seen it and could forge messages, so the endpoint is disabled if
+   * they lose their rights.
+   */
+  secretBy?: Principal | null;
   url: string;
   buildingIds: string[];
   eventTypes: WebhookEvent[];
-  /** `whsec_` and 32 bytes in base64, shared with the receiver. */
+  /**
+   * The secret with which messages are signed, and which the receiver knows too. It consists of `whsec_` and 32 bytes
+   * in base64.
+   */
   secret: string;
-  /** The previous secret, also used for signatures until then. */
+  /**
+   * The previous secret. Messages are signed with it too until the time `until`, so that the receiver has time to
+   * switch.
+   */
   formerSecret?: { secret: string; until: Date };
   status: "active" | "disabled";
   disabledBecause: DisabledBecause | null;
@@ -60,7 +75,10 @@ export interface DeliveryDoc {
   eventType: WebhookEvent;
   occurredAt: Date;
   payload: object;
-  /** The person whose data are in the payload. They are erased when the account is deleted. */
+  /**
+   * The id of the user whose personal data are in the payload. These data are erased when that user's account is
+   * deleted.
+   */
   person?: string;
   status: "waiting" | "delivered" | "failed" | "dropped";
   tries: { at: Date; answer: number | null; fault: string | null }[];
@@ -73,7 +91,7 @@ export const hashKey = (secret: string): string =>
 export const formatApiKey = (id: string, secret: string): string =>
   `${KEY_PREFIX}${id}.${secret}`;
 
-/** Splits a key into id and secret. undefined: not an API key. */
+/** Splits an API key into its id and its secret. Returns undefined if the string does not have the form of an API key. */
 export function parseApiKey(key: string): { id: string; secret: string } | undefined {
   const [, id, secret] = /^rk_([0-9a-f-]{36})\.([\w-]{43})$/.exec(key) ?? [];
   return id && secret ? { id, secret } : undefined;
@@ -85,8 +103,11 @@ export const isValidSecret = (
   now: Date,
 ): boolean => isSame(hash, hashKey(secret)) && expiresAt > now;
 
-/** A key manages those of its buildings that its owner still manages, and has none of their personal rights. */
-export const actorOfKey = ({ _id, buildingIds }: ApiKeyDoc, owner: Actor): Actor => ({
+/**
+ * Returns the actor (the identity and roles) with which an API key's requests run. It is a manager of those of the
+ * key's buildings that the key's owner still manages. It has none of the owner's other roles or residencies.
+ */
+export const buildKeyActor = ({ _id, buildingIds }: ApiKeyDoc, owner: Actor): Actor => ({
   userId: owner.userId,
   sessionId: _id,
   keyId: _id,
@@ -99,8 +120,8 @@ export const actorOfKey = ({ _id, buildingIds }: ApiKeyDoc, owner: Actor): Actor
 export const managesAll = (actor: Actor, buildingIds: readonly string[]): boolean =>
   buildingIds.every((id) => isManagerOf(actor, id));
 
-/** Endpoints of which the caller manages all buildings. */
-export function managedBy(actor: Actor): object {
+/** Returns a MongoDB filter for the webhook endpoints whose buildings are all managed by the user. */
+export function buildManagedFilter(actor: Actor): object {
   if (isAdmin(actor)) return {};
   const managedIds = actor.roles.flatMap(({ role, buildingId }) =>
     role === "manager" ? (buildingId ?? []) : [],
@@ -112,18 +133,27 @@ export const viewKey = viewOf(ApiKeySchema);
 export const viewEndpoint = viewOf(EndpointSchema);
 export const viewDelivery = viewOf(WebhookDeliverySchema);
 
-/** Time for the receiver to change to a new secret, in milliseconds. */
-const OVERLAP_MS = DAY_MS;
-export const rotated = ({ secret }: EndpointDoc, next: string, now: Date) => ({
-  secret: next,
-  formerSecret: { secret, until: later(now, OVERLAP_MS) },
+/**
+ * How long the previous secret is still used after a rotation, so that the receiver has time to switch to the new one.
+ */
+const SECRET_OVERLAP_MS = DAY_MS;
+export const buildSecretRotation = (
+  { secret }: EndpointDoc,
+  newSecret: string,
+  now: Date,
+) => ({
+  secret: newSecret,
+  formerSecret: { secret, until: later(now, SECRET_OVERLAP_MS) },
 });
 type Secrets = Pick<EndpointDoc, "secret" | "formerSecret">;
 const listValidSecrets = ({ secret, formerSecret }: Secrets, now: Date): string[] =>
   formerSecret && formerSecret.until > now ? [secret, formerSecret.secret] : [secret];
 
-/** Headers and body as specified by standardwebhooks.com. @param now time of this attempt */
-export function signedMessage(
+/**
+ * Builds the headers and body of a webhook request, signed as standardwebhooks.com specifies.
+ * @param now the time of this attempt, which is part of the signature
+ */
+export function buildSignedMessage(
   { eventId, eventType, occurredAt, payload }: DeliveryDoc,
   secrets: Secrets,
   now: Date,
@@ -149,8 +179,8 @@ export function signedMessage(
 }
 
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
-/** Nine attempts within a day. */
-const PAUSES_MS = [
+/** The delays between the attempts to deliver a webhook. They allow nine attempts within a day. */
+const RETRY_DELAYS_MS = [
   5 * SECOND,
   MINUTE,
   5 * MINUTE,
@@ -162,9 +192,12 @@ const PAUSES_MS = [
 ];
 /** Returns the delay before the next attempt, or null if the delivery has failed permanently. */
 export const getRetryDelayMs = (failures: number): number | null =>
-  PAUSES_MS[failures - 1] ?? null;
+  RETRY_DELAYS_MS[failures - 1] ?? null;
 
-/** After a message could not be delivered for a day: whether no later message was delivered either. */
+/**
+ * Returns whether an endpoint has accepted no message since the given time. It is called when a delivery has failed
+ * permanently, with that delivery's creation time, to decide whether to disable the endpoint.
+ */
 export const isFailing = (
   { deliveredAt }: Pick<EndpointDoc, "deliveredAt">,
   since: Date,

@@ -1,6 +1,7 @@
 /**
- * Requests to external servers. The address is checked when connecting, after DNS resolution, so no host name can lead
- * to the internal network, not even by changing its address. Redirects are not followed.
+ * Sends webhook requests to external servers. Private addresses are rejected when the connection is made, after DNS
+ * resolution, so a host name can't lead to the internal network even if its DNS record changes. Redirects are not
+ * followed.
  */
 import { request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
@@ -9,9 +10,9 @@ import { useAgent } from "request-filtering-agent";
 const TIMEOUT_MS = 10_000;
 
 export interface PostResult {
-  /** HTTP status. null: there was no response. */
+  /** The HTTP status of the response, or null if there was no response. */
   answer: number | null;
-  /** Code for the reason why there was no response. */
+  /** If there was no response, a code for the reason, such as `NAME_NOT_FOUND`. Otherwise null. */
   fault: string | null;
 }
 
@@ -20,7 +21,10 @@ export interface Message {
   body: string;
 }
 
-/** @param isPrivateAllowed permit private networks, for tests and internal servers */
+/**
+ * Posts a message to a URL, and returns the response's status or the reason why there was no response.
+ * @param isPrivateAllowed whether the URL may have a private address, for tests and internal servers
+ */
 export function post(
   url: string,
   { headers, body }: Message,
@@ -43,7 +47,7 @@ export function post(
       outgoing.once("error", fail);
       outgoing.once("response", (response) => {
         resolve({ answer: response.statusCode ?? 0, fault: null });
-        // The response body is not needed.
+        // Only the status matters, so the connection is closed without reading the body.
         response.destroy();
       });
       outgoing.end(body);
@@ -53,7 +57,10 @@ export function post(
   });
 }
 
-/** Returns our code for a failed request. The address filter's error has no code, so it is recognised by its message. */
+/**
+ * Returns the code that is recorded for a request without a response. The error for a blocked private address has no
+ * `code`, so it is recognised by its message.
+ */
 function classifyError({ name, code, message }: NodeJS.ErrnoException): string {
   if (/is not allowed/.test(message)) return "ADDRESS_NOT_PUBLIC";
   if (name === "AbortError" || name === "TimeoutError") return "NO_ANSWER_IN_TIME";

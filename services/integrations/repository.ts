@@ -13,7 +13,7 @@ import {
 import type { DisabledBecause } from "./schemas.ts";
 
 export const KEYS = "api_keys";
-const LOG_DAYS = 14;
+const DELIVERY_RETENTION_DAYS = 14;
 
 export const keys = declareCollection<ApiKeyDoc>(KEYS);
 export const endpoints = declareCollection<EndpointDoc>("webhook_endpoints");
@@ -35,14 +35,17 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { endpointId: 1, eventId: 1 }, unique: true },
       { key: { status: 1, _id: -1 }, partialFilterExpression: { status: "failed" } },
       { key: { person: 1 }, partialFilterExpression: { person: { $exists: true } } },
-      { key: { createdAt: 1 }, expireAfterSeconds: LOG_DAYS * 24 * 3_600 },
+      { key: { createdAt: 1 }, expireAfterSeconds: DELIVERY_RETENTION_DAYS * 24 * 3_600 },
     ]),
   ]);
 }
 
 export const findKey = (db: Db, id: string) => keys(db).findOne({ _id: id });
 
-/** @throws NotFoundError also if the caller does not manage all its buildings */
+/**
+ * Loads a webhook endpoint for a user.
+ * @throws NotFoundError if the endpoint does not exist, or the user does not manage all of its buildings
+ */
 export async function findEndpoint(
   db: Db,
   id: string,
@@ -54,7 +57,10 @@ export async function findEndpoint(
   return endpoint;
 }
 
-/** Its jobs check this and send nothing more. */
+/**
+ * Disables an active webhook endpoint, and publishes an event about it. Pending delivery jobs check the status before
+ * they send, so they need not be cancelled.
+ */
 export async function disable(
   tx: Tx<"integrations">,
   id: string,
@@ -70,7 +76,7 @@ export async function disable(
   );
   if (!endpoint) return;
   const { buildingIds, ownerId, version, url } = endpoint;
-  // Only the host, because the rest of the URL may contain a secret.
+  // The event contains only the host, because the rest of the URL may contain a secret.
   const payload = {
     endpointId: id,
     buildingIds,
@@ -89,6 +95,6 @@ export async function disableAll(
   filter: Filter<EndpointDoc>,
   reason: DisabledBecause,
 ): Promise<void> {
-  const found = await endpoints(tx).find(filter).toArray();
-  for (const { _id } of found) await disable(tx, _id, reason);
+  const matchingEndpoints = await endpoints(tx).find(filter).toArray();
+  for (const { _id } of matchingEndpoints) await disable(tx, _id, reason);
 }

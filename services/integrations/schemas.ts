@@ -13,7 +13,10 @@ import {
 } from "#shared/fields";
 import { SCOPES, type Scope } from "./contract-scopes.ts";
 
-/** Events that a manager may receive. Each names its building, and none contains private messages. */
+/**
+ * The event types to which a webhook endpoint can subscribe. Each has a `buildingId`, which decides who receives it,
+ * and none contains private messages.
+ */
 export const WEBHOOK_EVENTS = [
   "ticket.created",
   "ticket.updated",
@@ -60,7 +63,7 @@ const Url = patterned(
   },
 );
 
-export const askedKey = {
+export const createKeyParams = {
   name: Name,
   buildingIds: BuildingIds,
   scopes: Scopes,
@@ -80,7 +83,7 @@ export const NewApiKeySchema = Type.Object({
   key: Type.String({ description: "Use it as a bearer token. It can't be shown again." }),
 });
 
-export const askedEndpoint = {
+export const createEndpointParams = {
   url: Url,
   buildingIds: BuildingIds,
   eventTypes: EventTypes,
@@ -96,7 +99,7 @@ const DisabledBecauseSchema = oneOf(
 );
 export const EndpointSchema = Type.Object({
   ...resource,
-  ...askedEndpoint,
+  ...createEndpointParams,
   url: Type.String(),
   status: EndpointStatusSchema,
   disabledBecause: nullable(
@@ -114,7 +117,7 @@ export const NewEndpointSchema = Type.Object({
       "For verifying signatures (standardwebhooks.com). It can't be shown again.",
   }),
 });
-export const changedEndpoint = {
+export const updateEndpointParams = {
   id: Id,
   url: Type.Optional(Url),
   eventTypes: Type.Optional(EventTypes),

@@ -2,7 +2,10 @@ import Type from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
 import { nullable, oneOf } from "#shared/fields";
 
-/** State of a relay, for operators. */
+/**
+ * The state of a relay, which publishes outbox rows to RabbitMQ. Only the relay that holds the lease (a lock that
+ * expires) publishes. `tenure` has its counters since it acquired the lease.
+ */
 export const RelayStatusSchema = Type.Object({
   nodeId: Type.String(),
   state: oneOf("stopped", "standby", "holder"),

@@ -1,6 +1,7 @@
 /**
- * Search permissions. A document's shelf and readers are determined when it is written; the caller's current
- * memberships become part of every query.
+ * Builds the filters that limit a search to what the caller may read. Each indexed document stores who may read it, in
+ * the fields `shelf` (a group such as a building's residents) and `readers`. Each query compares these fields with the
+ * caller's current roles and residencies.
  */
 
 import type { Filter } from "mongodb";
@@ -17,75 +18,103 @@ import {
   type Role,
 } from "#shared/actor";
 import type { SearchDoc } from "./model.ts";
-import { shelf } from "./shelves.ts";
+import { formatShelf } from "./shelves.ts";
 
-/** Filters that together cover everything the caller may find. Each uses its own index. */
-export interface Allowed {
+/**
+ * What a user may search. A document may be found if it matches any of the `filters`. The filters are separate so that
+ * each can use a suitable index.
+ */
+export interface SearchAccess {
   filters: readonly Filter<SearchDoc>[];
-  /** Vocabularies for expanding the query. */
+  /**
+   * The ids of the buildings whose vocabularies (lists of indexed words) are used to find other forms and spellings of
+   * the query's words.
+   */
   vocabularies: readonly string[];
 }
 
-/** Stands for all buildings. */
-export const EVERYWHERE = "*";
+/**
+ * Used in place of a building's id for the vocabulary that has the words of all buildings. An administrator's search
+ * uses this vocabulary.
+ */
+export const ALL_BUILDINGS = "*";
 
 /**
- * @param waiting buildings in which the caller's claim is not verified yet @param only restricts the search to one
- * building
+ * Returns the filters for the documents that a user may find.
+ * @param pendingBuildingIds the buildings in which the user's residency is not verified yet. There they find only
+ * public texts.
+ * @param onlyBuildingId restricts the search to one building
  */
-export function allowedTo(
+export function buildSearchAccess(
   actor: Actor,
-  homes: readonly Home[],
-  waiting: readonly string[] = [],
-  only?: string,
-): Allowed {
-  const asked = (ids: readonly string[]): string[] =>
-    ids.filter((id) => only === undefined || id === only);
+  residencies: readonly Home[],
+  pendingBuildingIds: readonly string[] = [],
+  onlyBuildingId?: string,
+): SearchAccess {
+  const restrict = (ids: readonly string[]): string[] =>
+    ids.filter((id) => onlyBuildingId === undefined || id === onlyBuildingId);
   if (isAdmin(actor)) {
     const filter =
-      only === undefined ? { shelf: { $ne: null } } : { shelf: { $in: all(only) } };
-    return { filters: [filter], vocabularies: [only ?? EVERYWHERE] };
+      onlyBuildingId === undefined
+        ? { shelf: { $ne: null } }
+        : { shelf: { $in: listShelves(onlyBuildingId) } };
+    return { filters: [filter], vocabularies: [onlyBuildingId ?? ALL_BUILDINGS] };
   }
-  const mine = asked(listBuildings(actor, "visit"));
+  const ownBuildingIds = restrict(listBuildings(actor, "visit"));
   const shelves = [
-    ...asked(waiting).map((id) => shelf("public", id)),
-    ...mine
+    ...restrict(pendingBuildingIds).map((id) => formatShelf("public", id)),
+    ...ownBuildingIds
       .filter((id) => can(actor, "community", id))
-      .flatMap((id) => [shelf("public", id), shelf("home", id)]),
-    ...mine.filter((id) => isStaffOf(actor, id)).map((id) => shelf("staff", id)),
-    ...mine.filter((id) => isManagerOf(actor, id)).map((id) => shelf("some", id)),
+      .flatMap((id) => [formatShelf("public", id), formatShelf("home", id)]),
+    ...ownBuildingIds
+      .filter((id) => isStaffOf(actor, id))
+      .map((id) => formatShelf("staff", id)),
+    ...ownBuildingIds
+      .filter((id) => isManagerOf(actor, id))
+      .map((id) => formatShelf("some", id)),
   ];
-  const readers = mine
+  const readerFilters = ownBuildingIds
     .filter((id) => !isManagerOf(actor, id))
     .map((id) => ({
-      shelf: shelf("some", id),
+      shelf: formatShelf("some", id),
       $or: [
-        { readers: { $in: readerKeysOf(actor, id) } },
-        ...homes.filter(({ buildingId }) => buildingId === id).flatMap(addressedTo),
+        { readers: { $in: listReaderKeys(actor, id) } },
+        ...residencies
+          .filter(({ buildingId }) => buildingId === id)
+          .flatMap(buildUnitFilters),
       ],
     }));
-  // Reporters can still find their tickets after moving out.
-  const own = {
-    // The index is a partial one. Without its condition, MongoDB would read all of it.
+  // Users can find their own texts in their current buildings, and their own tickets even after they have moved out.
+  const ownerFilter = {
+    // `$type` repeats the condition of the partial index on `ownerId`. Without it, MongoDB would scan that whole index.
     ownerId: { $eq: actor.userId, $type: "string" as const },
     shelf: { $ne: null },
     $or: [
-      { buildingId: { $in: mine } },
-      { type: "ticket" as const, ...(only !== undefined && { buildingId: only }) },
+      { buildingId: { $in: ownBuildingIds } },
+      {
+        type: "ticket" as const,
+        ...(onlyBuildingId !== undefined && { buildingId: onlyBuildingId }),
+      },
     ],
   };
-  const shelved = shelves.length > 0 ? [{ shelf: { $in: [...new Set(shelves)] } }] : [];
+  const shelfFilters =
+    shelves.length > 0 ? [{ shelf: { $in: [...new Set(shelves)] } }] : [];
   return {
-    filters: [...shelved, ...readers, own],
-    vocabularies: [...new Set([...mine, ...asked(waiting)])],
+    filters: [...shelfFilters, ...readerFilters, ownerFilter],
+    vocabularies: [...new Set([...ownBuildingIds, ...restrict(pendingBuildingIds)])],
   };
 }
 
-const all = (buildingId: string): string[] =>
-  (["public", "home", "some", "staff"] as const).map((kind) => shelf(kind, buildingId));
+const listShelves = (buildingId: string): string[] =>
+  (["public", "home", "some", "staff"] as const).map((kind) =>
+    formatShelf(kind, buildingId),
+  );
 
-/** A post's id tells when it was written, which is never after its publication. Older documents have nothing else. */
-const addressedTo = ({ unitId, since }: Home): Filter<SearchDoc>[] => [
+/**
+ * Returns the filters for posts that were addressed to a unit after the user's residency in it began. A document
+ * without `publishedAt` is compared by the time in the post's UUIDv7 id, which is never later than its publication.
+ */
+const buildUnitFilters = ({ unitId, since }: Home): Filter<SearchDoc>[] => [
   { readers: `unit:${unitId}`, publishedAt: { $gte: since } },
   {
     readers: `unit:${unitId}`,
@@ -96,11 +125,14 @@ const addressedTo = ({ unitId, since }: Home): Filter<SearchDoc>[] => [
 
 const ROLES: readonly Role[] = ["staff", "manager", "provider"];
 
-/** The keys with which a caller can read in a building. */
-const readerKeysOf = (actor: Actor, buildingId: string): string[] => [
+/**
+ * Returns the user's roles and relations in a building, such as `role:staff` or `relation:owner`. The user may find a
+ * document whose `readers` include one of these keys.
+ */
+const listReaderKeys = (actor: Actor, buildingId: string): string[] => [
   ...(isResidentOf(actor, buildingId) ? ["role:resident"] : []),
   ...actor.memberships
-    .filter((home) => home.buildingId === buildingId)
+    .filter((membership) => membership.buildingId === buildingId)
     .map(({ relation }) => `relation:${relation}`),
   ...ROLES.filter((role) => hasRole(actor, buildingId, [role])).map(
     (role) => `role:${role}`,

@@ -1,47 +1,57 @@
 /**
- * Reads hits in two steps: of hundreds, only what ranks and counts them; of the few that are shown, everything. Decoding
- * all words of all hits would take most of a search's time.
+ * Loads search hits in two steps. For the hundreds of candidates, it loads only the fields that ranking and counting
+ * need. Complete documents are loaded only for the hits that are shown. Decoding all words of all candidates would take
+ * most of a search's time.
  */
 import type { Db, Document, Filter } from "mongodb";
-import type { Allowed } from "./access.ts";
-import { documentsOf } from "./generation.ts";
+import type { SearchAccess } from "./access.ts";
+import { documentCollection } from "./generation.ts";
 import type { SearchDoc } from "./model.ts";
-import type { Rankable, Ranked, Widened } from "./ranking.ts";
+import type { ExpandedWord, Rankable, Ranked } from "./ranking.ts";
 
-/** Its `words` and `titleWords` need only be those that the query asks for. */
+/**
+ * A document that matches a search, with only the fields that ranking and counting need. Its `words` and `titleWords`
+ * may be limited to those that match the query.
+ */
 export interface Candidate
   extends Rankable,
     Pick<SearchDoc, "type" | "refId" | "buildingId" | "status"> {
   generation: number;
 }
-export type Found = Omit<SearchDoc, "readers"> & Candidate;
+export type FullCandidate = Omit<SearchDoc, "readers"> & Candidate;
 
-/** Hits that differ only in their id and time. */
-interface Alike {
+/**
+ * A group of candidates that differ only in their ids and times. MongoDB returns the shared fields once for the group,
+ * so there is less to decode.
+ */
+interface CandidateGroup {
   _id: Pick<Candidate, "type" | "buildingId" | "status" | "words" | "titleWords">;
   ids: string[];
   refIds: string[];
   times: Date[];
 }
 
-interface Newest {
+interface CandidateQuery {
   filter: Filter<SearchDoc>;
   hint: Document;
   limit: number;
 }
 
-/** Up to this number of terms, looking for each of them is cheaper than making a set of a document's words. */
-const FEW = 12;
+/**
+ * With up to this many search terms, MongoDB finds the matching words faster with `$filter`. With more terms,
+ * `$setIntersection` is faster.
+ */
+const MAX_TERMS_FOR_FILTER = 12;
 
-export async function candidatesOf(
+export async function loadCandidates(
   db: Db,
   generation: number,
-  query: readonly Widened[],
-  { filter, hint, limit }: Newest,
+  query: readonly ExpandedWord[],
+  { filter, hint, limit }: CandidateQuery,
 ): Promise<Candidate[]> {
-  const terms = [...new Set(query.flatMap((one) => [...one.terms.keys()]))];
-  const askedIn = (field: string): Document =>
-    terms.length <= FEW
+  const terms = [...new Set(query.flatMap((queryWord) => [...queryWord.terms.keys()]))];
+  const pickTerms = (field: string): Document =>
+    terms.length <= MAX_TERMS_FOR_FILTER
       ? { $filter: { input: { $literal: terms }, cond: { $in: ["$$this", field] } } }
       : { $setIntersection: [{ $literal: terms }, field] };
   const $group = {
@@ -49,43 +59,47 @@ export async function candidatesOf(
       type: "$type",
       buildingId: "$buildingId",
       status: "$status",
-      words: askedIn("$words"),
-      titleWords: askedIn("$titleWords"),
+      words: pickTerms("$words"),
+      titleWords: pickTerms("$titleWords"),
     },
     ids: { $push: "$_id" },
     refIds: { $push: "$refId" },
     times: { $push: "$at" },
   };
-  const groups = await documentsOf(db, generation)
-    .aggregate<Alike>(
+  const groups = await documentCollection(db, generation)
+    .aggregate<CandidateGroup>(
       [{ $match: filter }, { $sort: { at: -1 } }, { $limit: limit }, { $group }],
       { hint, batchSize: limit + 1 },
     )
     .toArray();
-  return groups.flatMap(({ _id: alike, ids, refIds, times }) =>
-    ids.map((_id, n) => ({
+  return groups.flatMap(({ _id: sharedFields, ids, refIds, times }) =>
+    ids.map((_id, index) => ({
       _id,
-      refId: refIds[n] as string,
-      at: times[n] as Date,
+      refId: refIds[index] as string,
+      at: times[index] as Date,
       generation,
-      ...alike,
+      ...sharedFields,
     })),
   );
 }
 
-interface Reader {
+interface ReadContext {
   db: Db;
-  allowed: Allowed;
+  allowed: SearchAccess;
 }
 
-/** Leaves out what the caller may no longer find. @param candidates of one search */
-export async function wholeOf(
-  { db, allowed }: Reader,
+/**
+ * Loads the complete documents of the candidates. The permissions are checked again, so a document that has been hidden
+ * in the meantime is left out.
+ * @param candidates the results of one search, which all come from the same generation (version) of the index
+ */
+export async function loadFullDocs(
+  { db, allowed }: ReadContext,
   candidates: readonly Candidate[],
-): Promise<Found[]> {
+): Promise<FullCandidate[]> {
   const generation = candidates[0]?.generation;
   if (generation === undefined) return [];
-  const docs = await documentsOf(db, generation)
+  const docs = await documentCollection(db, generation)
     .find<Omit<SearchDoc, "readers">>(
       { _id: { $in: candidates.map(({ _id }) => _id) }, $or: [...allowed.filters] },
       { projection: { readers: 0 }, hint: { _id: 1 } },
@@ -94,22 +108,25 @@ export async function wholeOf(
   return docs.map((doc) => ({ ...doc, generation }));
 }
 
-/** The same for hits, whose matches then have the order of the text. */
-export async function withTexts(
-  reader: Reader,
+/**
+ * Replaces each hit's partial document by the complete one, and sorts its matching words into the order in which they
+ * occur in the document. Hits that the caller may no longer find are dropped.
+ */
+export async function loadHitTexts(
+  context: ReadContext,
   hits: readonly Ranked<Candidate>[],
-): Promise<Ranked<Found>[]> {
-  const found = await wholeOf(
-    reader,
+): Promise<Ranked<FullCandidate>[]> {
+  const fullDocs = await loadFullDocs(
+    context,
     hits.map(({ doc }) => doc),
   );
   return hits.flatMap(({ doc: { _id }, score, matches }) => {
-    const doc = found.find((one) => one._id === _id);
+    const doc = fullDocs.find((fullDoc) => fullDoc._id === _id);
     if (!doc) return [];
-    const ordered = matches.map(({ asked, words }) => ({
-      asked,
+    const orderedMatches = matches.map(({ asked: queryWord, words }) => ({
+      asked: queryWord,
       words: doc.words.filter((word) => words.includes(word)),
     }));
-    return { doc, score, matches: ordered };
+    return { doc, score, matches: orderedMatches };
   });
 }

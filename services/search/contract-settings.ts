@@ -1,8 +1,11 @@
-/** The settings that only search reads. */
+/** Declares the settings (environment variables) that only the service `search` reads. */
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { words } from "#shared/settings/setting-readers";
 
-/** Languages of MongoDB's text index. Words in other languages are found by prefixes and trigrams. */
+/**
+ * The languages whose word forms MongoDB's text index recognises. Words of other languages are still found by their
+ * prefixes and by similar spelling.
+ */
 const TEXT_LANGUAGES = "da nl en fi fr de hu it nb pt ro ru es sv tr none".split(" ");
 
 const table = {

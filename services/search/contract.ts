@@ -88,7 +88,7 @@ const SynonymsSchema = Type.Object({
   groups: Groups,
   version: Type.Integer({ description: "0: nothing was set yet." }),
 });
-const SYNONYMS = "/buildings/{id}/synonyms";
+const SYNONYMS_PATH = "/buildings/{id}/synonyms";
 
 export const search = defineContract({
   service: "search",
@@ -180,7 +180,7 @@ export const search = defineContract({
       access: "manager",
       params: byId,
       result: SynonymsSchema,
-      rest: { method: "GET", path: SYNONYMS },
+      rest: { method: "GET", path: SYNONYMS_PATH },
     }),
     putSynonyms: action({
       summary:
@@ -188,7 +188,7 @@ export const search = defineContract({
       access: "manager",
       params: { id: Id, groups: Groups },
       result: SynonymsSchema,
-      rest: { method: "PUT", path: SYNONYMS },
+      rest: { method: "PUT", path: SYNONYMS_PATH },
     }),
     rebuild: action({
       summary:

@@ -1,22 +1,28 @@
-/** Converts events to changes of search documents. The consumer and the rebuild use the same rules. */
+/**
+ * Converts events into changes of the documents in the search index. The event handlers and the rebuild of the index
+ * both use these conversions.
+ */
 import type { IncomingEvent } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import type { Change, Rating, Status } from "./model.ts";
 
 type Event<K extends EventName> = Pick<IncomingEvent<K>, "payload" | "timestamp">;
-type Reader<K extends EventName> = (
+type ChangeBuilder<K extends EventName> = (
   payload: PayloadOf<K>,
   at: Date,
 ) => Change | readonly Change[];
 
-/** Events of deleted authors contain no text any more, so the index keeps its own. */
-function withoutBlank({ text, ...change }: Change): Change[] {
+/**
+ * Removes an empty text from a change, so that the index keeps the text that it has. An event's text is empty if it was
+ * erased when the author's account was deleted.
+ */
+function dropErasedText({ text, ...change }: Change): Change[] {
   if (text && text.title !== "") return [{ ...change, text }];
   return change.status ? [change] : [];
 }
 
-const ticket = ({
+const toTicketKey = ({
   ticketId,
   buildingId,
   version,
@@ -26,12 +32,15 @@ const ticket = ({
   version: number;
 }) => ({ type: "ticket", refId: ticketId, buildingId, version }) as const;
 
-/** Only what both events carry: a field that an update lacks would drop out of the index. */
+/**
+ * The fields that `ticket.created` and `ticket.updated` have in common. Only these may be indexed, because an update
+ * would remove any other field from the index.
+ */
 type TicketText = PayloadOf<"ticket.created" | "ticket.updated">;
-const ticketText = (payload: TicketText, status: string, at: Date): Change => {
+const buildTicketChange = (payload: TicketText, status: string, at: Date): Change => {
   const { reporterId: ownerId, number, title, description: body } = payload;
   return {
-    ...ticket(payload),
+    ...toTicketKey(payload),
     text: {
       ownerId: payload.isForCaller ? null : ownerId,
       number,
@@ -44,7 +53,11 @@ const ticketText = (payload: TicketText, status: string, at: Date): Change => {
   };
 };
 
-function post(payload: PayloadOf<"post.created">, at: Date, isNew: boolean): Change {
+function buildPostChange(
+  payload: PayloadOf<"post.created">,
+  at: Date,
+  isNew: boolean,
+): Change {
   const {
     postId,
     buildingId,
@@ -58,9 +71,9 @@ function post(payload: PayloadOf<"post.created">, at: Date, isNew: boolean): Cha
     ...audience.unitIds.map((id) => `unit:${id}`),
     ...audience.roles.map((role) => `role:${role}`),
   ];
-  const whole = payload.public ? "public" : "building";
+  const buildingAudience = payload.public ? "public" : "building";
   const text = { ownerId, title, body, status: "visible", at };
-  const to = audience.type === "building" ? whole : readers;
+  const searchAudience = audience.type === "building" ? buildingAudience : readers;
   return {
     type: "post",
     refId: postId,
@@ -68,17 +81,20 @@ function post(payload: PayloadOf<"post.created">, at: Date, isNew: boolean): Cha
     version,
     text: {
       ...text,
-      audience: to,
+      audience: searchAudience,
       ...(isNew && audience.type === "unit" && { publishedAt: at }),
     },
   };
 }
 
-/** Absent in older events. */
-const rated = (rating: Rating | undefined) => (rating ? { rating } : {});
+/**
+ * Returns the field `rating` for a search document, or no field if the event has no rating, as in events from earlier
+ * releases.
+ */
+const toRatingField = (rating: Rating | undefined) => (rating ? { rating } : {});
 
-type Listed = Omit<PayloadOf<"service.listing_created">, "buildingIds">;
-const listing = (
+type ListingFields = Omit<PayloadOf<"service.listing_created">, "buildingIds">;
+const buildListingChange = (
   {
     listingId: refId,
     userId: ownerId,
@@ -88,7 +104,7 @@ const listing = (
     providerName,
     rating,
     version,
-  }: Listed,
+  }: ListingFields,
   buildingId: string,
   status: Status,
   at: Date,
@@ -101,7 +117,7 @@ const listing = (
     body,
     status: status.status,
     at,
-    ...rated(rating),
+    ...toRatingField(rating),
   } as const;
   return { type: "listing", refId, buildingId, version, text, status };
 };
@@ -111,7 +127,7 @@ type Provider = Pick<
   PayloadOf<"provider.created">,
   "providerId" | "name" | "description" | "categories" | "version"
 > & { userId: string | null; rating?: Rating };
-const provider = (
+const buildProviderChange = (
   {
     providerId: refId,
     userId: ownerId,
@@ -133,36 +149,48 @@ const provider = (
     body,
     status: status.status,
     at,
-    ...rated(rating),
+    ...toRatingField(rating),
   } as const;
   return { type: "provider", refId, buildingId, version, text, status };
 };
 
-type House = Pick<
+type DocumentFields = Pick<
   PayloadOf<"document.updated">,
   "documentId" | "buildingId" | "version" | "formerPieces"
 >;
-const SHORTER: Status = { status: "shorter", listed: false, removed: false };
-/** Documents have up to 11 pieces. A wrong number in an event must not block the node with millions of changes. */
+const SURPLUS_PIECE: Status = { status: "shorter", listed: false, removed: false };
+/**
+ * The maximum number of pieces into which one document's text is split for the index. Real documents have up to 11. The
+ * limit keeps a wrong number in an event from blocking the process with millions of changes.
+ */
 const MAX_PIECES = 100;
-/** Marks pieces that no longer exist as removed. */
-const formerPieces = (
-  { documentId: refId, buildingId, version, formerPieces: many }: House,
+/**
+ * Returns changes that hide the pieces of a document from the index `from` on. A long text is indexed in pieces, and
+ * these pieces are left over when the text gets shorter or is deleted.
+ */
+const removePieces = (
+  { documentId: refId, buildingId, version, formerPieces: formerCount }: DocumentFields,
   from: number,
   status: Status,
 ): Change[] =>
-  Array.from({ length: Math.min(many, MAX_PIECES) - from }, (_, index) => ({
+  Array.from({ length: Math.min(formerCount, MAX_PIECES) - from }, (_, index) => ({
     ...({ type: "document", refId, buildingId, version, piece: from + index } as const),
     status,
   }));
 
-const READERS_OF = {
+const AUDIENCE_BY_NAME = {
   residents: "building",
   owners: ["relation:owner"],
   managers: [],
 } as const;
-/** Each piece of a long text has its own document. */
-function houseDocument(payload: PayloadOf<"document.updated">, at: Date): Change[] {
+/**
+ * Returns the changes for a building's document, such as the house rules. A long text arrives in pieces, and each piece
+ * becomes a separate search document.
+ */
+function buildDocumentChanges(
+  payload: PayloadOf<"document.updated">,
+  at: Date,
+): Change[] {
   const {
     documentId: refId,
     buildingId,
@@ -173,26 +201,36 @@ function houseDocument(payload: PayloadOf<"document.updated">, at: Date): Change
     audience,
     pieces,
   } = payload;
-  const [first = "", ...others] = pieces.slice(0, MAX_PIECES);
-  const bodies = [[description, first].filter(Boolean).join("\n"), ...others];
-  const head = { type: "document", refId, buildingId, version } as const;
+  const [firstPiece = "", ...otherPieces] = pieces.slice(0, MAX_PIECES);
+  const bodies = [[description, firstPiece].filter(Boolean).join("\n"), ...otherPieces];
+  const documentKey = { type: "document", refId, buildingId, version } as const;
   const status: Status = { status: kind, listed: true, removed: false };
-  const text = { ownerId: null, audience: READERS_OF[audience], title, status: kind, at };
-  const there = bodies.map((body, piece) => ({
-    ...head,
+  const text = {
+    ownerId: null,
+    audience: AUDIENCE_BY_NAME[audience],
+    title,
+    status: kind,
+    at,
+  };
+  const pieceChanges = bodies.map((body, piece) => ({
+    ...documentKey,
     piece,
     text: { ...text, body },
     status,
   }));
-  return [...there, ...formerPieces(payload, bodies.length, SHORTER)];
+  return [...pieceChanges, ...removePieces(payload, bodies.length, SURPLUS_PIECE)];
 }
 
-/** Private texts can't get into the index: events of ticket comments contain no text, and messages are not bound. */
-const READERS = {
-  "ticket.created": (payload, at) => ticketText(payload, "open", at),
-  "ticket.updated": (payload, at) => ticketText(payload, payload.status, at),
-  "post.created": (payload, at) => post(payload, at, true),
-  "post.updated": (payload, at) => post(payload, at, false),
+/**
+ * For each indexed event type, the function that converts it into changes of search documents. Private texts can't get
+ * into the index: comments on tickets and private messages are not listed here, and the service does not subscribe to
+ * them.
+ */
+const CHANGES_BY_EVENT = {
+  "ticket.created": (payload, at) => buildTicketChange(payload, "open", at),
+  "ticket.updated": (payload, at) => buildTicketChange(payload, payload.status, at),
+  "post.created": (payload, at) => buildPostChange(payload, at, true),
+  "post.updated": (payload, at) => buildPostChange(payload, at, false),
   "post.status_changed": ({ postId, buildingId, version, to }) => ({
     type: "post",
     refId: postId,
@@ -207,13 +245,20 @@ const READERS = {
     version,
     status: { status: "expired", listed: false, removed: false },
   }),
-  "document.created": houseDocument,
-  "document.revised": houseDocument,
-  "document.updated": houseDocument,
-  "document.text_found": houseDocument,
+  "document.created": buildDocumentChanges,
+  "document.revised": buildDocumentChanges,
+  "document.updated": buildDocumentChanges,
+  "document.text_found": buildDocumentChanges,
   "document.deleted": (payload) => {
-    const all = { ...payload, formerPieces: Math.max(1, payload.formerPieces) };
-    return formerPieces(all, 0, { status: "deleted", listed: false, removed: true });
+    const deletedDocument = {
+      ...payload,
+      formerPieces: Math.max(1, payload.formerPieces),
+    };
+    return removePieces(deletedDocument, 0, {
+      status: "deleted",
+      listed: false,
+      removed: true,
+    });
   },
   "resource.updated": (
     { resourceId, buildingId, version, name, kind, description, status },
@@ -234,13 +279,18 @@ const READERS = {
     status: { status, listed: status === "active", removed: false },
   }),
   "ticket.status_changed": (payload) => ({
-    ...ticket(payload),
+    ...toTicketKey(payload),
     status: { status: payload.to, listed: true, removed: false },
   }),
-  // Hidden until a building has admitted the provider.
+  // A new provider (a tradesperson) is hidden from searches until a building has admitted them.
   "provider.created": (payload, at) =>
     payload.buildingIds.map((id) =>
-      provider(payload, id, { status: "draft", listed: false, removed: false }, at),
+      buildProviderChange(
+        payload,
+        id,
+        { status: "draft", listed: false, removed: false },
+        at,
+      ),
     ),
   "provider.verified": ({ providerId: refId, buildingIds, version }) =>
     buildingIds.map((buildingId) => {
@@ -252,41 +302,43 @@ const READERS = {
     const removed = status === "closed";
     return [
       ...buildingIds.map((id) =>
-        provider(payload, id, { status, listed: true, removed }, at),
+        buildProviderChange(payload, id, { status, listed: true, removed }, at),
       ),
       ...formerBuildingIds.map((id) =>
-        provider(payload, id, { status, listed: false, removed }, at),
+        buildProviderChange(payload, id, { status, listed: false, removed }, at),
       ),
     ];
   },
   "service.listing_created": (payload, at) =>
-    payload.buildingIds.map((id) => listing(payload, id, PUBLISHED, at)),
+    payload.buildingIds.map((id) => buildListingChange(payload, id, PUBLISHED, at)),
   "service.listing_updated": (payload, at) => {
     const { status, buildingIds, formerBuildingIds } = payload;
     const removed = status === "closed";
     return [
       ...buildingIds.map((id) =>
-        listing(payload, id, { status, listed: true, removed }, at),
+        buildListingChange(payload, id, { status, listed: true, removed }, at),
       ),
       ...formerBuildingIds.map((id) =>
-        listing(payload, id, { status, listed: false, removed }, at),
+        buildListingChange(payload, id, { status, listed: false, removed }, at),
       ),
     ];
   },
-} satisfies { [K in EventName]?: Reader<K> };
+} satisfies { [K in EventName]?: ChangeBuilder<K> };
 
-/** The events that change search documents. */
-export type Readable = keyof typeof READERS;
-export const READABLE = namesOf(READERS);
+/** The types of the events that change the search index. */
+export type IndexedEvent = keyof typeof CHANGES_BY_EVENT;
+export const INDEXED_EVENTS = namesOf(CHANGES_BY_EVENT);
 
-type AnyReader = (payload: never, at: Date) => Change | readonly Change[];
-const readers: Partial<Record<string, AnyReader>> = READERS;
+type AnyChangeBuilder = (payload: never, at: Date) => Change | readonly Change[];
+const changeBuilders: Partial<Record<string, AnyChangeBuilder>> = CHANGES_BY_EVENT;
 
-/** Returns nothing for other events. */
-export function changesOf(
+/** Returns the changes that an event makes to the search index. The list is empty if the event's type is not indexed. */
+export function toChanges(
   eventType: string,
   { payload, timestamp }: Event<EventName>,
 ): Change[] {
-  const read = readers[eventType];
-  return read ? [read(payload as never, timestamp)].flat().flatMap(withoutBlank) : [];
+  const buildChanges = changeBuilders[eventType];
+  return buildChanges
+    ? [buildChanges(payload as never, timestamp)].flat().flatMap(dropErasedText)
+    : [];
 }

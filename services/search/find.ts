@@ -1,285 +1,375 @@
 /**
- * Executes searches: expands the query's words with the vocabulary and the thesaurus, then looks them up together with the permission
- * filter.
+ * Runs a search. Each word of the query is expanded to other forms, synonyms and similar spellings that occur in the
+ * indexed texts. The documents with these words are then looked up, together with the caller's permission filters.
  */
 import type { Db, Filter } from "mongodb";
 import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
 import { isPair, type QueryWord } from "#shared/text/words";
-import type { Allowed } from "./access.ts";
-import { type Candidate, candidatesOf, wholeOf } from "./candidates.ts";
+import type { SearchAccess } from "./access.ts";
+import { type Candidate, loadCandidates, loadFullDocs } from "./candidates.ts";
 import {
   BY_OWNER,
   BY_SHELF,
   BY_WORD,
-  documentsOf,
+  documentCollection,
   readIndex,
-  vocabularyOf,
+  vocabularyCollection,
 } from "./generation.ts";
 import type { SearchDoc } from "./model.ts";
 import {
-  before,
-  hasOne,
-  placeOf,
+  addTypoTerms,
+  buildCloseTerms,
+  comparePositions,
+  dropPrefixTerms,
+  type ExpandedWord,
+  hasMeaningfulMatch,
   type Ranked,
   rank,
-  strongTerms,
-  type Widened,
-  weakTerms,
-  wholeTerms,
+  toSortPosition,
 } from "./ranking.ts";
-import { withRelated } from "./related.ts";
+import { expandSynonyms } from "./related.ts";
 import type { Languages } from "./repository.ts";
-import { tellingWords } from "./thesaurus/meaning.ts";
-import { alike, beginningsOf, sameStem } from "./vocabulary.ts";
+import { parseSignificantWords } from "./thesaurus/meaning.ts";
+import { findByPrefix, findSameStem, findSimilar } from "./vocabulary.ts";
 
-/** More than anybody pages through. For more frequent words, only the newest documents are ranked. */
+/**
+ * The maximum number of documents that one lookup loads for ranking, which is more than anybody pages through. If more
+ * documents match, only the newest are ranked.
+ */
 const MAX_CANDIDATES = 500;
-/** With fewer exact hits, synonyms and typing errors are considered. */
-const ENOUGH = 20;
-/** Number of documents per word of a question. */
-const PER_WORD = 100;
+/**
+ * If the query's own words and their forms find this many documents, the search stops there. With fewer hits, it also
+ * tries synonyms and corrects typing errors.
+ */
+const ENOUGH_HITS = 20;
+/** When a search accepts documents with any of several words, at most this many documents are loaded for each word. */
+const MAX_CANDIDATES_PER_WORD = 100;
 
 export interface Search {
   db: Db;
-  allowed: Allowed;
+  allowed: SearchAccess;
   languages: Languages;
-  /** Additional conditions. */
+  /** An additional filter for the documents, such as a status. */
   where?: Filter<SearchDoc>;
 }
 
-/** Documents with all words, or if there are none, with some of them. Best first. */
+/**
+ * Returns the documents that contain all words of the query, best first. If there are none, returns the documents that
+ * contain some of the words.
+ */
 export async function find(search: Search, query: string): Promise<Ranked<Candidate>[]> {
   const generation = (await readIndex(search.db)).live;
-  const strong = await widened(search, generation, tellingWords(query));
-  const found = new Map<string, Candidate>();
+  const closeQuery = await expandWords(search, generation, parseSignificantWords(query));
+  const candidates = new Map<string, Candidate>();
   const add = (docs: readonly Candidate[]): void => {
-    for (const doc of docs) found.set(doc._id, doc);
+    for (const doc of docs) candidates.set(doc._id, doc);
   };
-  add(await withAll(search, generation, strong));
-  if (found.size >= ENOUGH) return ranked([...found.values()], strong);
-  const wide = await withRelated(
-    scopeOf(search, generation),
+  add(await findWithAllWords(search, generation, closeQuery));
+  if (candidates.size >= ENOUGH_HITS)
+    return rankCandidates([...candidates.values()], closeQuery);
+  const broadQuery = await expandSynonyms(
+    buildScope(search, generation),
     query,
-    await misspelt(search, generation, strong),
+    await expandTypos(search, generation, closeQuery),
   );
-  const widely = await withAll(search, generation, wide);
-  // Exact hits that are older than all the others have not been compared with the new terms yet.
-  if (widely.length >= MAX_CANDIDATES) add(await wholeOf(search, [...found.values()]));
-  add(widely);
-  if (found.size > 0) return ranked([...found.values()], wide);
-  // The synonyms of "open" or "new" would find half of the house, so such a word is looked up as it was written.
-  const written = (one: Widened): Widened =>
-    one.kind === "general" ? (strong.find(({ word }) => word === one.word) ?? one) : one;
-  return ranked(await withAny(search, generation, wide.map(written), wide), wide).filter(
-    ({ matches }) => hasOne(wide, matches),
-  );
+  const broadCandidates = await findWithAllWords(search, generation, broadQuery);
+  // The broader lookup has reached its limit, so it may have missed older hits of the first lookup. Their complete word
+  // lists are loaded, so that the new terms count in their ranking too.
+  if (broadCandidates.length >= MAX_CANDIDATES)
+    add(await loadFullDocs(search, [...candidates.values()]));
+  add(broadCandidates);
+  if (candidates.size > 0) return rankCandidates([...candidates.values()], broadQuery);
+  // No document has all the words, so any word is enough now. A general word, such as "open" or "new", is looked up
+  // without its synonyms, which would match too many documents.
+  const narrowGeneralWord = (queryWord: ExpandedWord): ExpandedWord =>
+    queryWord.kind === "general"
+      ? (closeQuery.find(({ word }) => word === queryWord.word) ?? queryWord)
+      : queryWord;
+  return rankCandidates(
+    await findWithAnyWord(
+      search,
+      generation,
+      broadQuery.map(narrowGeneralWord),
+      broadQuery,
+    ),
+    broadQuery,
+  ).filter(({ matches }) => hasMeaningfulMatch(broadQuery, matches));
 }
 
-/** Documents with some of the words, for questions, which no text matches completely. Best first. */
-export async function findAbout(
+/**
+ * Returns the documents that contain some words of a question, best first, and the question's expanded words. It does
+ * not require all words, because a text rarely contains every word of a question.
+ */
+export async function findForQuestion(
   search: Search,
   question: string,
-): Promise<{ asked: Widened[]; found: Ranked<Candidate>[] }> {
+): Promise<{ asked: ExpandedWord[]; found: Ranked<Candidate>[] }> {
   const generation = (await readIndex(search.db)).live;
-  const strong = await widened(search, generation, tellingWords(question));
-  const related = await withRelated(
-    scopeOf(search, generation),
-    question,
-    strong,
-    wholeTerms,
+  const closeQuery = await expandWords(
+    search,
+    generation,
+    parseSignificantWords(question),
   );
-  // A word that the thesaurus knows is no typing error.
-  const asked = await misspelt(search, generation, related, ({ kind }) => !kind);
-  return { asked, found: ranked(await withAny(search, generation, asked), asked) };
+  const synonymQuery = await expandSynonyms(
+    buildScope(search, generation),
+    question,
+    closeQuery,
+    dropPrefixTerms,
+  );
+  // Only words that the thesaurus does not know (those without a `kind`) are treated as possible typing errors.
+  const expandedQuery = await expandTypos(
+    search,
+    generation,
+    synonymQuery,
+    ({ kind }) => !kind,
+  );
+  return {
+    asked: expandedQuery,
+    found: rankCandidates(
+      await findWithAnyWord(search, generation, expandedQuery),
+      expandedQuery,
+    ),
+  };
 }
 
-const scopeOf = ({ db, allowed }: Search, generation: number) => ({
+const buildScope = ({ db, allowed }: Search, generation: number) => ({
   db,
   generation,
   buildings: allowed.vocabularies,
 });
 
-/** Objects available in several of the caller's buildings are returned once. */
-function ranked(
-  found: readonly Candidate[],
-  query: readonly Widened[],
+/**
+ * Ranks the candidates, best first. An item with several search documents, such as a listing that is offered in several
+ * buildings, is returned only once.
+ */
+function rankCandidates(
+  candidates: readonly Candidate[],
+  query: readonly ExpandedWord[],
 ): Ranked<Candidate>[] {
-  const hits = found
+  const hits = candidates
     .map((doc) => rank(doc, query))
-    .sort((a, b) => before(placeOf(a), placeOf(b)));
-  const firsts = new Map<string, Ranked<Candidate>>();
+    .sort((a, b) => comparePositions(toSortPosition(a), toSortPosition(b)));
+  const bestHits = new Map<string, Ranked<Candidate>>();
   for (const hit of hits) {
     const key = `${hit.doc.type}/${hit.doc.refId}`;
-    if (!firsts.has(key)) firsts.set(key, hit);
+    if (!bestHits.has(key)) bestHits.set(key, hit);
   }
-  return [...firsts.values()];
+  return [...bestHits.values()];
 }
 
-/** Adds other word forms and words with this prefix. */
-function widened(
+/**
+ * Expands each word of the query to the indexed words that are other forms of it or begin with it. For example, "heat"
+ * also matches "heating" and "heatwave".
+ */
+function expandWords(
   { db, allowed, languages }: Search,
   generation: number,
   words: readonly QueryWord[],
-): Promise<Widened[]> {
-  const vocabulary = vocabularyOf(db, generation);
+): Promise<ExpandedWord[]> {
+  const vocabulary = vocabularyCollection(db, generation);
   const { vocabularies } = allowed;
   return Promise.all(
-    words.map(async (asked) => {
-      const all = [asked.word, ...asked.also];
-      const begun = all.filter((word) =>
-        word === asked.word ? canBegin(word) : isSpelt(word) && word.length > 3,
+    words.map(async (queryWord) => {
+      const spellings = [queryWord.word, ...queryWord.also];
+      const prefixes = spellings.filter((word) =>
+        word === queryWord.word
+          ? isUsableAsPrefix(word)
+          : isSpelt(word) && word.length > 3,
       );
-      const [beginnings, stems] = await Promise.all([
-        Promise.all(begun.map((word) => beginningsOf(vocabulary, vocabularies, word))),
+      const [prefixMatches, stems] = await Promise.all([
+        Promise.all(prefixes.map((word) => findByPrefix(vocabulary, vocabularies, word))),
         Promise.all(
-          all
+          spellings
             .filter(isSpelt)
-            .map((word) => sameStem(vocabulary, vocabularies, word, languages)),
+            .map((word) => findSameStem(vocabulary, vocabularies, word, languages)),
         ),
       ]);
-      return strongTerms(asked, stems.flat(), beginnings.flat());
-    }),
-  );
-}
-
-/** A single letter is the prefix of too many words, except in scripts without spaces. */
-const canBegin = (word: string): boolean =>
-  isPair(word) ? [...word].length === 1 : word.length > 1;
-
-/** Adds words that may have been meant, and compounds that contain the word. */
-function misspelt(
-  { db, allowed }: Search,
-  generation: number,
-  query: readonly Widened[],
-  mayBe: (one: Widened) => boolean = () => true,
-): Promise<Widened[]> {
-  const vocabulary = vocabularyOf(db, generation);
-  return Promise.all(
-    query.map(async (one) => {
-      if (editsIn(one.word) === 0 || !mayBe(one)) return one;
-      const candidates = await alike(vocabulary, allowed.vocabularies, one.word);
-      return weakTerms(one, [...candidates, ...swappedIn(one.word)]);
+      return buildCloseTerms(queryWord, stems.flat(), prefixMatches.flat());
     }),
   );
 }
 
 /**
- * MongoDB merges up to this many index ranges in sort order. With more, it reads and sorts everything
- * (`internalQueryMaxScansToExplode`).
+ * Returns whether the search should also find words that begin with this word. A single letter would match too many
+ * words. In scripts without spaces, such as Chinese, only a single character is used as a prefix.
+ */
+const isUsableAsPrefix = (word: string): boolean =>
+  isPair(word) ? [...word].length === 1 : word.length > 1;
+
+/**
+ * Expands each word of the query to the indexed words that the user may have mistyped, and to compound words that
+ * contain it. For example, "lfit" also matches "lift".
+ */
+function expandTypos(
+  { db, allowed }: Search,
+  generation: number,
+  query: readonly ExpandedWord[],
+  mayBeMistyped: (queryWord: ExpandedWord) => boolean = () => true,
+): Promise<ExpandedWord[]> {
+  const vocabulary = vocabularyCollection(db, generation);
+  return Promise.all(
+    query.map(async (queryWord) => {
+      if (editsIn(queryWord.word) === 0 || !mayBeMistyped(queryWord)) return queryWord;
+      const candidates = await findSimilar(
+        vocabulary,
+        allowed.vocabularies,
+        queryWord.word,
+      );
+      return addTypoTerms(queryWord, [...candidates, ...swappedIn(queryWord.word)]);
+    }),
+  );
+}
+
+/**
+ * The maximum number of index ranges in one query. MongoDB merges up to 200 ranges in sort order
+ * (`internalQueryMaxScansToExplode`). With more, it reads all matching documents and sorts them.
  */
 const MAX_RANGES = 200;
 
-/** The best terms. */
-const anyOf = ({ terms }: Widened): string[] =>
+/** Returns the terms to which a query word was expanded, highest weight first, and at most `MAX_RANGES` of them. */
+const listBestTerms = ({ terms }: ExpandedWord): string[] =>
   [...terms]
     .sort(([, a], [, b]) => b - a)
     .slice(0, MAX_RANGES)
     .map(([term]) => term);
 
-/** The shelves of a filter. */
-const shelvesOf = ({ shelf }: Filter<SearchDoc>) =>
+/**
+ * Returns the values in a permission filter's condition `shelf: { $in: […] }`, or undefined if it has no such
+ * condition. A shelf is a group of readers, such as one building's staff.
+ */
+const getShelves = ({ shelf }: Filter<SearchDoc>) =>
   (shelf as { $in?: string[] } | undefined)?.$in;
 
-/** Splits the filters so that none has too many shelves to read in order with this number of terms. */
-const portionsOf = ({ filters }: Allowed, terms: number): Filter<SearchDoc>[] =>
+/**
+ * Splits the permission filters so that no query scans more than `MAX_RANGES` index ranges. A query scans one range for
+ * each combination of a search term and a shelf (a group of readers, such as one building's staff).
+ */
+const splitFilters = (
+  { filters }: SearchAccess,
+  termCount: number,
+): Filter<SearchDoc>[] =>
   filters.flatMap((filter): Filter<SearchDoc>[] => {
-    const shelves = shelvesOf(filter);
+    const shelves = getShelves(filter);
     if (!shelves) return [filter];
-    const size = Math.max(1, Math.floor(MAX_RANGES / terms));
+    const size = Math.max(1, Math.floor(MAX_RANGES / termCount));
     return Array.from({ length: Math.ceil(shelves.length / size) }, (_, index) => ({
       ...filter,
       shelf: { $in: shelves.slice(index * size, (index + 1) * size) },
     }));
   });
 
-/** Looks up the rarest word and checks the others. */
-async function withAll(
+/**
+ * Finds the documents that contain all words of the query. The rarest word is looked up in the index, and the documents
+ * that it finds are filtered by the other words.
+ */
+async function findWithAllWords(
   search: Search,
   generation: number,
-  query: readonly Widened[],
+  query: readonly ExpandedWord[],
 ): Promise<Candidate[]> {
-  const [first, ...others] = await rarestFirst(search, generation, query);
-  if (!first) return [];
-  // The double negation makes MongoDB use the index for the rarest word only.
-  const without = others.map((one) => ({ words: { $nin: anyOf(one) } }));
+  const [rarestWord, ...otherWords] = await sortByRarity(search, generation, query);
+  if (!rarestWord) return [];
+  // The other words are required through a double negation (`$nor` of `$nin`), which can't use an index. This makes
+  // MongoDB scan the index for the rarest word only.
+  const missingWordFilters = otherWords.map((queryWord) => ({
+    words: { $nin: listBestTerms(queryWord) },
+  }));
   return lookUp(
     search,
     generation,
-    first,
-    without.length > 0 ? { $nor: without } : {},
+    rarestWord,
+    missingWordFilters.length > 0 ? { $nor: missingWordFilters } : {},
     MAX_CANDIDATES,
     query,
   );
 }
 
-async function withAny(
+async function findWithAnyWord(
   search: Search,
   generation: number,
-  query: readonly Widened[],
+  query: readonly ExpandedWord[],
   rankedBy = query,
 ): Promise<Candidate[]> {
-  const limit = query.length === 1 ? MAX_CANDIDATES : PER_WORD;
-  const found = await Promise.all(
-    query.map((one) => lookUp(search, generation, one, {}, limit, rankedBy)),
+  const limit = query.length === 1 ? MAX_CANDIDATES : MAX_CANDIDATES_PER_WORD;
+  const results = await Promise.all(
+    query.map((queryWord) => lookUp(search, generation, queryWord, {}, limit, rankedBy)),
   );
-  return [...new Map(found.flat().map((doc) => [doc._id, doc])).values()];
+  return [...new Map(results.flat().map((doc) => [doc._id, doc])).values()];
 }
 
 async function lookUp(
   { db, allowed, where = {} }: Search,
   generation: number,
-  word: Widened,
-  also: Filter<SearchDoc>,
+  word: ExpandedWord,
+  extraFilter: Filter<SearchDoc>,
   limit: number,
-  rankedBy: readonly Widened[],
+  rankedBy: readonly ExpandedWord[],
 ): Promise<Candidate[]> {
-  const terms = anyOf(word);
-  const found = await Promise.all(
-    portionsOf(allowed, terms.length).map((filter) =>
-      candidatesOf(db, generation, rankedBy, {
-        filter: { $and: [filter, { words: { $in: terms } }, where, also] },
-        hint: hintOf(filter),
+  const terms = listBestTerms(word);
+  const results = await Promise.all(
+    splitFilters(allowed, terms.length).map((filter) =>
+      loadCandidates(db, generation, rankedBy, {
+        filter: { $and: [filter, { words: { $in: terms } }, where, extraFilter] },
+        hint: chooseIndex(filter),
         limit,
       }),
     ),
   );
-  // The filters overlap: a document on one of the caller's shelves may also be their own.
-  return [...new Map(found.flat().map((doc) => [doc._id, doc])).values()];
+  // Duplicates are removed because the permission filters overlap. For example, a user's own post matches both the
+  // filter for their building and the filter for their own texts.
+  return [...new Map(results.flat().map((doc) => [doc._id, doc])).values()];
 }
 
-const hintOf = (filter: Filter<SearchDoc>) =>
-  filter.ownerId !== undefined ? BY_OWNER : isOnShelves(filter) ? BY_SHELF : BY_WORD;
-const isOnShelves = (filter: Filter<SearchDoc>): boolean =>
-  typeof filter.shelf === "string" || shelvesOf(filter) !== undefined;
+const chooseIndex = (filter: Filter<SearchDoc>) =>
+  filter.ownerId !== undefined
+    ? BY_OWNER
+    : hasShelfCondition(filter)
+      ? BY_SHELF
+      : BY_WORD;
+const hasShelfCondition = (filter: Filter<SearchDoc>): boolean =>
+  typeof filter.shelf === "string" || getShelves(filter) !== undefined;
 
-/** Rareness is estimated by the age of the document at this position: the rarer the word, the older the document. */
-const SAMPLE = 200;
+/**
+ * To estimate how rare a word is, the search skips this many of the newest documents with the word, and takes the time
+ * of the next one. The older that document is, the rarer the word.
+ */
+const SAMPLE_POSITION = 200;
 
-/** Needs one index lookup per word, equally fast for common and rare words. */
-async function rarestFirst(
+/**
+ * Sorts the query's words so that the rarest comes first. It samples the index instead of counting documents, so a
+ * common word takes no longer than a rare one.
+ */
+async function sortByRarity(
   { db, allowed }: Search,
   generation: number,
-  query: readonly Widened[],
-): Promise<Widened[]> {
+  query: readonly ExpandedWord[],
+): Promise<ExpandedWord[]> {
   if (query.length < 2) return [...query];
-  const documents = documentsOf(db, generation);
-  const sampled = (terms: readonly string[], filter: Filter<SearchDoc>) =>
+  const documents = documentCollection(db, generation);
+  const loadSample = (terms: readonly string[], filter: Filter<SearchDoc>) =>
     documents
       .find(
         { $and: [filter, { words: { $in: terms } }] },
-        { projection: { _id: 0, at: 1 }, hint: hintOf(filter) },
+        { projection: { _id: 0, at: 1 }, hint: chooseIndex(filter) },
       )
       .sort({ at: -1 })
-      .skip(SAMPLE)
+      .skip(SAMPLE_POSITION)
       .limit(1)
       .next();
   const samples = await Promise.all(
-    query.map(async (one) => {
-      const terms = anyOf(one);
-      const portions = portionsOf(allowed, terms.length);
-      const found = await Promise.all(portions.map((filter) => sampled(terms, filter)));
-      return { one, newest: Math.max(...found.map((doc) => doc?.at.getTime() ?? 0)) };
+    query.map(async (queryWord) => {
+      const terms = listBestTerms(queryWord);
+      const filters = splitFilters(allowed, terms.length);
+      const sampleDocs = await Promise.all(
+        filters.map((filter) => loadSample(terms, filter)),
+      );
+      return {
+        one: queryWord,
+        newest: Math.max(...sampleDocs.map((doc) => doc?.at.getTime() ?? 0)),
+      };
     }),
   );
-  return samples.sort((a, b) => a.newest - b.newest).map(({ one }) => one);
+  return samples
+    .sort((a, b) => a.newest - b.newest)
+    .map(({ one: queryWord }) => queryWord);
 }

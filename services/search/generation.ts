@@ -1,6 +1,7 @@
 /**
- * Generations of the index. One is live. During a rebuild another one is filled, and changes are written to both.
- * Switching changes a single document, so there is always an index.
+ * Manages the generations (numbered versions) of the search index, each with its own collections. Searches use the live
+ * generation. A rebuild fills a new generation, and meanwhile changes are written to both. The switch updates a single
+ * document, so searches always have a complete index.
  */
 import type { Collection, Db } from "mongodb";
 import type { Tx } from "#backbone";
@@ -14,13 +15,18 @@ const INDEX_ID = "index";
 
 export interface Rebuild {
   generation: number;
-  /** Version of the word rules. Absent: 1. */
+  /**
+   * The version of the rules for splitting texts into words that this rebuild uses. If it is absent, the version is 1.
+   */
   rules?: number;
-  /** `log`: reading the event log. `merge`: copying documents older than the log. */
+  /**
+   * In the phase `log`, the rebuild indexes the events in the event log. In the phase `merge`, it adds the live index's
+   * documents, because the log lacks old events.
+   */
   phase: "log" | "merge";
   startedAt: Date;
   startedBy: string;
-  /** Cursor of the next page. */
+  /** The position at which the current phase continues, or null at the start of a phase. */
   cursor: string | null;
   events: number;
   documents: number;
@@ -28,44 +34,50 @@ export interface Rebuild {
 export interface IndexDoc {
   _id: string;
   live: number;
-  /** Version of the live generation's word rules. Absent: 1. */
+  /**
+   * The version of the rules for splitting texts into words with which the live generation was built. If it is absent,
+   * the version is 1.
+   */
   rules?: number;
   rebuild: Rebuild | null;
-  /** Result of the last rebuild. */
-  last: EndedRebuild | null;
+  /** The result of the last rebuild that has ended, or null if there was none. */
+  last: RebuildResult | null;
 }
-interface EndedRebuild {
-  /** Absent in older entries. */
+interface RebuildResult {
+  /** The generation (version of the index) that the rebuild has filled. It is absent in records from earlier releases. */
   generation?: number;
   startedAt: Date;
   finishedAt: Date;
   events: number;
   documents: number;
-  /** Why it has failed. Absent: it has not. */
+  /** The reason why the rebuild has failed. It is absent if the rebuild has succeeded. */
   failure?: string;
 }
 
 export const documentsName = (generation: number): string => `documents_${generation}`;
 export const vocabularyName = (generation: number): string => `vocabulary_${generation}`;
 
-export const documentsOf = (db: Db, generation: number): Collection<SearchDoc> =>
+export const documentCollection = (db: Db, generation: number): Collection<SearchDoc> =>
   db.collection<SearchDoc>(documentsName(generation));
-export const vocabularyOf = (db: Db, generation: number): Collection<WordDoc> =>
+export const vocabularyCollection = (db: Db, generation: number): Collection<WordDoc> =>
   db.collection<WordDoc>(vocabularyName(generation));
 
-/** The index for the permission filters (access.ts): shelf, word, newest first. */
+/**
+ * The index for searching by `shelf`, the field that says who may find a document. For each shelf and word, it lists
+ * the newest documents first.
+ */
 export const BY_SHELF = { shelf: 1, words: 1, at: -1 } as const;
 export const BY_OWNER = { ownerId: 1, words: 1, at: -1 } as const;
 export const BY_WORD = { words: 1, at: -1 } as const;
 
 export async function ensureGeneration(db: Db, generation: number): Promise<void> {
   await Promise.all([
-    documentsOf(db, generation).createIndexes([
+    documentCollection(db, generation).createIndexes([
       { key: BY_SHELF },
       { key: BY_OWNER, partialFilterExpression: { ownerId: { $type: "string" } } },
       { key: BY_WORD },
     ]),
-    ensureVocabularyIndexes(vocabularyOf(db, generation)),
+    ensureVocabularyIndexes(vocabularyCollection(db, generation)),
   ]);
 }
 
@@ -77,13 +89,16 @@ export async function ensureIndex(db: Db): Promise<void> {
   );
   const { live, rebuild } = await readIndex(db);
   await Promise.all(
-    [live, ...(rebuild ? [rebuild.generation] : [])].map((one) =>
-      ensureGeneration(db, one),
+    [live, ...(rebuild ? [rebuild.generation] : [])].map((generation) =>
+      ensureGeneration(db, generation),
     ),
   );
 }
 
-/** A failed rebuild may still write to its generation, so its number is not used again. */
+/**
+ * Returns the number for a new generation (version) of the search index. The number of a failed rebuild is skipped,
+ * because that rebuild may still be writing to its collections.
+ */
 export const nextGeneration = ({ live, last }: IndexDoc): number =>
   Math.max(live, last?.generation ?? 0) + 1;
 
@@ -94,7 +109,7 @@ export async function readIndex(db: Db): Promise<IndexDoc> {
   return (await indexes(db).findOne({ _id: INDEX_ID })) as IndexDoc;
 }
 
-export const indexIn = async (tx: Tx<"search">): Promise<IndexDoc> =>
+export const readIndexInTx = async (tx: Tx<"search">): Promise<IndexDoc> =>
   (await indexes(tx).findOne({ _id: INDEX_ID })) as IndexDoc;
 
 export const saveIndex = (tx: Tx<"search">, change: Partial<Omit<IndexDoc, "_id">>) =>

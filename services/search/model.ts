@@ -1,6 +1,6 @@
-/** Search documents: how events change them, and how hits are ranked. */
+/** The documents of the search index, and how a change from an event is applied to them. */
 import { wordOfNumber, wordsOf } from "#shared/text/words";
-import { type Audience, shelfOf } from "./shelves.ts";
+import { type Audience, computeShelf } from "./shelves.ts";
 
 export type DocumentType =
   | "ticket"
@@ -10,42 +10,60 @@ export type DocumentType =
   | "listing"
   | "document";
 
-/** Reviews in figures. null: there are none. */
+/** The number of reviews and their average rating. The average is null if there are no reviews. */
 export interface Rating {
   count: number;
   average: number | null;
 }
 
 export interface SearchDoc {
-  /** Created by `docId`. */
+  /**
+   * The type and id of the indexed item, such as `post/<id>`. A building's id or the number of a piece of a long text
+   * may follow.
+   */
   _id: string;
   type: DocumentType;
   refId: string;
   buildingId: string;
-  /** The author, if only they can find it. null: a former resident, or not needed. */
+  /**
+   * The author, who can find the document even if they are not in its audience. It is null if the author's account has
+   * been deleted, or if the item has no such author.
+   */
   ownerId: string | null;
   audience: Audience;
-  /** Derived from the audience and used by queries (shelves.ts). null: nobody can find it. */
+  /**
+   * The group of people who may find the document, such as `staff:<building id>`. It is derived from `audience`, and
+   * queries filter on it. It is null if the document is hidden.
+   */
   shelf: string | null;
   readers: string[];
   title: string;
   body: string;
-  /** Ticket number. Absent for other types, and in indexes with older rules. */
+  /** The number of a ticket. It is absent for other types, and in an index that an earlier release has built. */
   number?: number;
-  /** For providers and their services. */
+  /** The review figures of a tradesperson or of one of their listings. Other types have none. */
   rating?: Rating;
   words: string[];
   titleWords: string[];
   status: string | null;
-  /** Time of creation. Newer documents come first among equal hits. */
+  /** The time of the event that last set the text. Among hits with the same score, newer documents come first. */
   at: Date;
-  /** For posts to units. Unlike `at`, an edit does not change it. Absent if the post was indexed from an edit. */
+  /**
+   * When a post that is addressed to units was published. Unlike `at`, it does not change when the post is edited. It
+   * is absent if the post was indexed only from an edit.
+   */
   publishedAt?: Date;
-  /** false: currently hidden. */
+  /** Whether searches may find the document. It is false while the item is hidden, for example by a moderator. */
   listed: boolean;
-  /** The text was removed for good. */
+  /**
+   * Whether the item was removed permanently. The document then stays without its text, so that a late event can't
+   * restore the text.
+   */
   removed: boolean;
-  /** Versions of the text and the status. Each is updated only by newer events. */
+  /**
+   * The item's versions from which the text and the status were taken. Events can arrive out of order, so each of the
+   * two parts is updated only by an event with a higher version.
+   */
   textVersion: number;
   statusVersion: number;
 }
@@ -63,36 +81,45 @@ export interface Text {
 }
 export interface Status {
   status: string;
-  /** false: documents with this status are hidden. */
+  /** Whether searches may find a document with this status. */
   listed: boolean;
-  /** Only a marker remains. */
+  /** Whether the item was removed permanently. Its text is then deleted from the search document. */
   removed: boolean;
 }
-/** The changes that an event makes to a document. Both parts can arrive in any order, repeatedly and late. */
+/**
+ * What an event changes in a search document: its text, its status, or both. Changes may arrive late, twice or out of
+ * order, so each has the item's version.
+ */
 export interface Change {
   type: DocumentType;
   refId: string;
   buildingId: string;
   version: number;
-  /** Number of the piece of a long text. Absent for the first. */
+  /** A long text is indexed in several pieces, and this is the piece's index. It is 0 or absent for the first piece. */
   piece?: number;
   text?: Text;
   status?: Status;
 }
 
-/** Types that can belong to several buildings have one document in each, with its own readers. */
-const COPIED: readonly DocumentType[] = ["provider", "listing"];
+/**
+ * The types of item that can belong to several buildings. Such an item has one search document for each building,
+ * because its readers differ by building.
+ */
+const PER_BUILDING_TYPES: readonly DocumentType[] = ["provider", "listing"];
 
-/** `{type}/{id}`, followed by the building for copies, and by the number for later pieces. */
+/**
+ * Returns the id of a search document, such as `post/<id>`. The building's id is appended for items that have a
+ * document in each building. The piece's index is appended for the second and later pieces of a long text.
+ */
 export const docId = ({
   type,
   refId,
   buildingId,
   piece = 0,
 }: Omit<Change, "version">): string =>
-  `${type}/${refId}${COPIED.includes(type) ? `/${buildingId}` : ""}${piece > 0 ? `/${piece}` : ""}`;
+  `${type}/${refId}${PER_BUILDING_TYPES.includes(type) ? `/${buildingId}` : ""}${piece > 0 ? `/${piece}` : ""}`;
 
-const blank = ({ type, refId, buildingId, piece = 0 }: Change): SearchDoc => ({
+const buildEmptyDoc = ({ type, refId, buildingId, piece = 0 }: Change): SearchDoc => ({
   _id: docId({ type, refId, buildingId, piece }),
   type,
   refId,
@@ -113,17 +140,20 @@ const blank = ({ type, refId, buildingId, piece = 0 }: Change): SearchDoc => ({
   statusVersion: 0,
 });
 
-/** Returns the updated document, or null if the event changes nothing, because it is late or repeated. */
-export function withChange(before: SearchDoc | null, change: Change): SearchDoc | null {
-  const doc = before ?? blank(change);
+/**
+ * Applies a change to a search document, and returns the new document. Returns null if the change has no effect because
+ * it is late or repeated.
+ */
+export function applyChange(before: SearchDoc | null, change: Change): SearchDoc | null {
+  const doc = before ?? buildEmptyDoc(change);
   const { version } = change;
   const text = change.text && version > doc.textVersion ? change.text : undefined;
   const status = change.status && version > doc.statusVersion ? change.status : undefined;
   if (!text && !status) return null;
-  return placed({
+  return withShelf({
     ...doc,
-    ...(text && { ...partsOf(text), ...indexed(text), textVersion: version }),
-    // A new text includes its initial status.
+    ...(text && { ...toTextFields(text), ...computeWords(text), textVersion: version }),
+    // The status that comes with the text is used only until the first status change has been applied.
     ...(text && doc.statusVersion === 0 && { status: text.status }),
     ...(status && {
       ...status,
@@ -133,7 +163,7 @@ export function withChange(before: SearchDoc | null, change: Change): SearchDoc 
   });
 }
 
-function partsOf(text: Text) {
+function toTextFields(text: Text) {
   const { ownerId, audience, title, body, number, rating, at, publishedAt } = text;
   const readers = typeof audience === "string" ? [] : [...audience];
   return {
@@ -149,8 +179,8 @@ function partsOf(text: Text) {
   };
 }
 
-/** The ticket number is indexed like a word of the title. */
-function indexed({ title, body, number }: Pick<Text, "title" | "body" | "number">) {
+/** Returns the words under which a text is indexed. A ticket's number counts as a word of its title. */
+function computeWords({ title, body, number }: Pick<Text, "title" | "body" | "number">) {
   const titleWords = [
     ...wordsOf(title),
     ...(number === undefined ? [] : [wordOfNumber(number)]),
@@ -158,8 +188,8 @@ function indexed({ title, body, number }: Pick<Text, "title" | "body" | "number"
   return { titleWords, words: [...new Set([...titleWords, ...wordsOf(body)])] };
 }
 
-function placed(doc: SearchDoc): SearchDoc {
-  const shelf = shelfOf(
+function withShelf(doc: SearchDoc): SearchDoc {
+  const shelf = computeShelf(
     doc.audience,
     doc.buildingId,
     doc.listed && !doc.removed && doc.textVersion > 0,
@@ -171,16 +201,24 @@ function placed(doc: SearchDoc): SearchDoc {
   };
 }
 
-/** Combines two versions of a document, using the newer one for each part. Its words follow the current rules. */
-export function newerOf(a: SearchDoc, b: SearchDoc | null): SearchDoc {
-  if (!b) return placed({ ...a, ...indexed(a) });
+/**
+ * Merges two copies of a search document, taking the newer text and the newer status. The words are computed again, so
+ * that they follow the current rules for splitting texts.
+ */
+export function mergeDocs(a: SearchDoc, b: SearchDoc | null): SearchDoc {
+  if (!b) return withShelf({ ...a, ...computeWords(a) });
   const text = a.textVersion > b.textVersion ? a : b;
   const status = a.statusVersion > b.statusVersion ? a : b;
-  const { status: word, listed, statusVersion } = status;
-  const parts = {
-    status: statusVersion === 0 ? text.status : word,
+  const { status: statusName, listed, statusVersion } = status;
+  const statusFields = {
+    status: statusVersion === 0 ? text.status : statusName,
     listed,
     statusVersion,
   };
-  return placed({ ...text, ...indexed(text), ...parts, removed: a.removed || b.removed });
+  return withShelf({
+    ...text,
+    ...computeWords(text),
+    ...statusFields,
+    removed: a.removed || b.removed,
+  });
 }

@@ -1,36 +1,45 @@
-/** The words that managers add to the thesaurus of their building. They are no part of the index, and outlast a rebuild. */
+/**
+ * The groups of synonyms that managers add for their building, such as "dungeon" and "cellar". They are stored outside
+ * the search index, so a rebuild of the index keeps them.
+ */
 import type { Db } from "mongodb";
 import { declareCollection } from "#shared/mongo/collection";
 import { fold } from "#shared/text/fold";
 
-export const ownWords = declareCollection<OwnWordsDoc>("own_words");
+export const buildingSynonyms = declareCollection<SynonymsDoc>("own_words");
 
-export interface OwnWordsDoc {
-  /** The building. */
+export interface SynonymsDoc {
+  /** The id of the building. */
   _id: string;
-  /** As they were written. */
+  /** The groups of synonyms, spelt as the manager has entered them. */
   groups: string[][];
-  /** The same groups as the index spells them. */
+  /** The groups of synonyms with each word normalised as in the search index, such as "wifi" for "Wi-Fi". */
   keys: string[][];
   version: number;
 }
 
-/** Wi-Fi is indexed as wifi, and O'Brien as obrien. */
-export const keysOf = (groups: readonly (readonly string[])[]): string[][] =>
+/**
+ * Normalises each word of the groups as the search index does. For example, "Wi-Fi" becomes "wifi", and "O'Brien"
+ * becomes "obrien".
+ */
+export const normaliseGroups = (groups: readonly (readonly string[])[]): string[][] =>
   groups.map((group) =>
     group
       .map((word) => fold(word).replace(/[^\p{L}\p{M}\p{N}]/gu, ""))
       .filter((key) => key !== ""),
   );
 
-/** Each building's words are prepared for every search, so a search across many uses only those of the first. */
+/**
+ * A search across many buildings uses the synonyms of at most this many buildings, because each building's synonyms
+ * must be loaded and prepared for every search.
+ */
 const MAX_BUILDINGS = 5;
 
-export async function ownWordsOf(
+export async function loadSynonymGroups(
   db: Db,
   buildings: readonly string[],
 ): Promise<string[][]> {
-  const docs = await ownWords(db)
+  const docs = await buildingSynonyms(db)
     .find({ _id: { $in: [...buildings] } }, { projection: { keys: 1 } })
     .sort({ _id: 1 })
     .limit(MAX_BUILDINGS)

@@ -1,29 +1,32 @@
-/** The texts that a question is about, with what an answer needs to know about its words. */
+/**
+ * Finds the texts that may answer a user's question. The result also says which words of the question each text
+ * matches, which the service `ai` needs to choose a quotation.
+ */
 import type { ResultOf } from "#shared/contract";
-import { withTexts } from "./candidates.ts";
-import { findAbout, type Search } from "./find.ts";
-import { matchedIn, type Widened } from "./ranking.ts";
-import { snippetOf } from "./snippet.ts";
+import { loadHitTexts } from "./candidates.ts";
+import { findForQuestion, type Search } from "./find.ts";
+import { type ExpandedWord, listMatchedWords } from "./ranking.ts";
+import { buildSnippet } from "./snippet.ts";
 
-export async function passagesFor(
+export async function findPassages(
   search: Search,
   question: string,
   limit: number,
 ): Promise<ResultOf<"search.passages">> {
-  const { asked, found } = await findAbout(search, question);
-  const wordsOf = (kind: Widened["kind"]): string[] =>
-    asked.filter((one) => one.kind === kind).map(({ word }) => word);
+  const { asked: questionWords, found: hits } = await findForQuestion(search, question);
+  const listWords = (kind: ExpandedWord["kind"]): string[] =>
+    questionWords.filter((queryWord) => queryWord.kind === kind).map(({ word }) => word);
   return {
-    asked: asked.map(({ word }) => word),
-    subjects: wordsOf("subject"),
-    general: wordsOf("general"),
-    items: (await withTexts(search, found.slice(0, limit))).map(({ doc, matches }) => ({
+    asked: questionWords.map(({ word }) => word),
+    subjects: listWords("subject"),
+    general: listWords("general"),
+    items: (await loadHitTexts(search, hits.slice(0, limit))).map(({ doc, matches }) => ({
       type: doc.type,
       id: doc.refId,
       title: doc.title,
       text: doc.body,
       at: doc.at.toISOString(),
-      snippet: snippetOf(doc.body, matchedIn(matches)),
+      snippet: buildSnippet(doc.body, listMatchedWords(matches)),
       ownerId: doc.ownerId,
       matches,
     })),

@@ -1,78 +1,94 @@
-/** Removes words from the vocabulary that no document contains any more. They may be somebody's name. */
+/**
+ * Removes words from the search vocabulary (the list of indexed words) when no document contains them any more. This
+ * matters for privacy, because such a word may be a person's name.
+ */
 import type { Db } from "mongodb";
 import { type JobKind, type NewJob, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { SECOND_ERASURE_DELAY_MS } from "#backbone/support";
-import { EVERYWHERE } from "./access.ts";
-import { BY_WORD, documentsOf, readIndex, vocabularyName } from "./generation.ts";
+import { ALL_BUILDINGS } from "./access.ts";
+import { BY_WORD, documentCollection, readIndex, vocabularyName } from "./generation.ts";
 import type { SearchDoc } from "./model.ts";
-import { addWords, keyOf, type WordDoc } from "./vocabulary.ts";
+import { addWords, buildWordId, type WordDoc } from "./vocabulary.ts";
 
 const PRUNE = "prune";
 
-interface Lost {
+interface PruneJobData {
   generation: number;
   buildingId: string;
   words: string[];
   isRepeated?: true;
 }
 
-/** No job if the document has lost no word. */
-export function pruning(
+/**
+ * Returns a job that checks the words that a change has removed from a document, and deletes the unused ones from the
+ * vocabulary. The list is empty if no word was removed.
+ */
+export function buildPruneJobs(
   generation: number,
   before: SearchDoc | undefined,
   after: SearchDoc,
-): NewJob<Lost>[] {
+): NewJob<PruneJobData>[] {
   if (!before) return [];
-  const kept = new Set(after.words);
-  const words = before.words.filter((word) => !kept.has(word));
+  const remainingWords = new Set(after.words);
+  const words = before.words.filter((word) => !remainingWords.has(word));
   const data = { generation, buildingId: before.buildingId, words };
   return words.length === 0 ? [] : [{ kind: PRUNE, key: newId(), data }];
 }
 
-/** For each word, a building in which it still occurs: the document's own, if possible. */
-async function usesOf(
+/**
+ * Returns a map from each word that is still in use to a building whose documents contain it. The job's own building is
+ * preferred. Words that no document contains are left out.
+ */
+async function findWordUses(
   db: Db,
-  { generation, buildingId, words }: Lost,
+  { generation, buildingId, words }: PruneJobData,
 ): Promise<Map<string, string>> {
-  const documents = documentsOf(db, generation);
+  const documents = documentCollection(db, generation);
   const options = { projection: { buildingId: 1 }, hint: BY_WORD };
   const uses = new Map<string, string>();
   for (const word of words) {
-    const anywhere = await documents.findOne({ words: word }, options);
-    if (!anywhere) continue;
-    const here = await documents.findOne({ words: word, buildingId }, options);
-    uses.set(word, (here ?? anywhere).buildingId);
+    const docInAnyBuilding = await documents.findOne({ words: word }, options);
+    if (!docInAnyBuilding) continue;
+    const docInSameBuilding = await documents.findOne(
+      { words: word, buildingId },
+      options,
+    );
+    uses.set(word, (docInSameBuilding ?? docInAnyBuilding).buildingId);
   }
   return uses;
 }
 
 /**
- * A transaction that stores a document with one of the words at the same moment has seen it in the vocabulary, and does
- * not add it. So the job runs once more when all such transactions have ended, and restores what is in use.
+ * The job that deletes unused words from the search vocabulary. A concurrent transaction may store a document with such
+ * a word, and not add the word because it still sees it in the vocabulary. So the job runs a second time after those
+ * transactions have ended, and restores the words that are in use.
  */
-export const pruneJob: JobKind<"search", Lost> = {
+export const pruneJob: JobKind<"search", PruneJobData> = {
   kind: PRUNE,
   async run({ data }, { store: { db }, deps: { languages } }) {
     const { generation, buildingId, words, isRepeated } = data;
     const { live, rebuild } = await readIndex(db);
     if (generation !== live && generation !== rebuild?.generation) return async () => {};
-    const uses = await usesOf(db, data);
-    const gone = words.filter((word) => uses.get(word) !== buildingId);
-    const keys = gone.flatMap((word) => [
-      keyOf(buildingId, word),
-      ...(uses.has(word) ? [] : [keyOf(EVERYWHERE, word)]),
+    const uses = await findWordUses(db, data);
+    const unusedWords = words.filter((word) => uses.get(word) !== buildingId);
+    const keys = unusedWords.flatMap((word) => [
+      buildWordId(buildingId, word),
+      ...(uses.has(word) ? [] : [buildWordId(ALL_BUILDINGS, word)]),
     ]);
-    const used = [...uses].map(([word, where]) => ({ buildingId: where, words: [word] }));
+    const usedWords = [...uses].map(([word, usingBuildingId]) => ({
+      buildingId: usingBuildingId,
+      words: [word],
+    }));
     return async (tx) => {
       const name = vocabularyName(generation);
       await tx.collection<WordDoc>(name).deleteMany({ _id: { $in: keys } });
-      if (isRepeated) await addWords(tx, name, used, languages);
-      else if (gone.length > 0)
+      if (isRepeated) await addWords(tx, name, usedWords, languages);
+      else if (unusedWords.length > 0)
         await tx.schedule({
           kind: PRUNE,
           key: newId(),
-          data: { ...data, words: gone, isRepeated: true },
+          data: { ...data, words: unusedWords, isRepeated: true },
           dueAt: later(tx.now, SECOND_ERASURE_DELAY_MS),
         });
     };

@@ -1,155 +1,198 @@
-/** Selects the words to which a query is expanded, and ranks hits. */
+/**
+ * Gives a weight to each indexed word that a query's word can match, such as its other forms and synonyms. Ranks the
+ * hits by these weights.
+ */
 import { editsIn, isPartOf, typosBetween } from "#shared/text/typos";
 import type { QueryWord } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 
-/** A word of the query with all matching words and their weights (0 to 1). */
-export interface Widened extends QueryWord {
+/** A word of the query, expanded to all indexed words that it matches (`terms`). Each term has a weight from 0 to 1. */
+export interface ExpandedWord extends QueryWord {
   terms: ReadonlyMap<string, number>;
-  /** What the thesaurus knows about it: a thing or matter, or a word that says little by itself. */
+  /**
+   * How the thesaurus classifies the word: `subject` for a topic such as "lift", and `general` for a word that says
+   * little on its own, such as "new". It is absent if the thesaurus does not know the word.
+   */
   kind?: "subject" | "general";
 }
 
-const EXACT = 1;
-const STEM = 0.9;
-const BEGINNING = 0.7;
-/** Even in a title, a synonym counts less than a form of the word itself in the text. */
-const SYNONYM = 0.65;
-const SYNONYM_IN_COMPOUND = 0.55;
-/** What a general word counts in a query, beside 1 for the others. */
-const GENERAL = 0.35;
-const IN_TITLE = 1.3;
-/** Weight by number of typing errors. */
-const TYPO: readonly number[] = [1, 0.5, 0.3];
-/** Weight of a compound: Aufzug in Personenaufzug. */
-const PART = 0.2;
+const EXACT_WEIGHT = 1;
+const STEM_WEIGHT = 0.9;
+const PREFIX_WEIGHT = 0.7;
+/**
+ * The weight of a synonym. It is low enough that a synonym in a title (0.65 × 1.3) counts less than a form of the
+ * searched word in the body (0.9).
+ */
+const SYNONYM_WEIGHT = 0.65;
+const COMPOUND_SYNONYM_WEIGHT = 0.55;
+/** How much a general word of the query, such as "new", counts in the score. Every other word counts 1. */
+const GENERAL_WORD_WEIGHT = 0.35;
+const TITLE_FACTOR = 1.3;
+/** The weights of a word that differs from the searched word by 0, 1 or 2 typing errors. */
+const TYPO_WEIGHTS: readonly number[] = [1, 0.5, 0.3];
+/** The weight of a compound word that contains the searched word, such as "Personenaufzug" for "Aufzug". */
+const COMPOUND_WEIGHT = 0.2;
 
-/** @param stems words with the same stem @param beginnings words with this prefix */
-export function strongTerms(
-  asked: QueryWord,
+/**
+ * Expands a query word to its closest matches, and gives each its weight.
+ * @param stems the indexed words with the same stem
+ * @param prefixMatches the indexed words that begin with the query word
+ */
+export function buildCloseTerms(
+  queryWord: QueryWord,
   stems: readonly string[],
-  beginnings: readonly string[],
-): Widened {
-  const { word, also } = asked;
+  prefixMatches: readonly string[],
+): ExpandedWord {
+  const { word, also: variants } = queryWord;
   const terms = new Map<string, number>();
-  for (const term of beginnings) terms.set(term, BEGINNING);
-  for (const term of [...stems, ...also]) terms.set(term, STEM);
-  return { ...asked, terms: terms.set(word, EXACT) };
+  for (const term of prefixMatches) terms.set(term, PREFIX_WEIGHT);
+  for (const term of [...stems, ...variants]) terms.set(term, STEM_WEIGHT);
+  return { ...queryWord, terms: terms.set(word, EXACT_WEIGHT) };
 }
 
-/** Adds words that mean the same. */
-export function relatedTerms(
-  asked: Widened,
+/**
+ * Adds synonyms, and compound words that contain a synonym, to a query word's terms. A term that already has a higher
+ * weight keeps it.
+ */
+export function addSynonymTerms(
+  queryWord: ExpandedWord,
   { synonyms, compounds }: { synonyms: readonly string[]; compounds: readonly string[] },
-): Widened {
-  const terms = new Map(asked.terms);
-  const raise = (term: string, worth: number) =>
-    terms.set(term, Math.max(worth, terms.get(term) ?? 0));
-  for (const term of compounds) raise(term, SYNONYM_IN_COMPOUND);
-  for (const term of synonyms) raise(term, SYNONYM);
-  return { ...asked, terms };
+): ExpandedWord {
+  const terms = new Map(queryWord.terms);
+  const raise = (term: string, termWeight: number) =>
+    terms.set(term, Math.max(termWeight, terms.get(term) ?? 0));
+  for (const term of compounds) raise(term, COMPOUND_SYNONYM_WEIGHT);
+  for (const term of synonyms) raise(term, SYNONYM_WEIGHT);
+  return { ...queryWord, terms };
 }
 
-/** Without the words that only begin like it: a question about a cat is not about the caterer. */
-export const wholeTerms = (asked: Widened): Widened => ({
-  ...asked,
-  terms: new Map([...asked.terms].filter(([, worth]) => worth > BEGINNING)),
+/**
+ * Removes the terms that merely begin with the query word. For example, a question about a "cat" should not match
+ * "caterer".
+ */
+export const dropPrefixTerms = (queryWord: ExpandedWord): ExpandedWord => ({
+  ...queryWord,
+  terms: new Map(
+    [...queryWord.terms].filter(([, termWeight]) => termWeight > PREFIX_WEIGHT),
+  ),
 });
 
-/** Adds words that may have been meant, and compounds. An incomplete word is also compared as a prefix. */
-export function weakTerms(asked: Widened, candidates: readonly string[]): Widened {
-  const { word, also, terms } = asked;
-  const limit = editsIn(word);
-  const wider = new Map(terms);
+/**
+ * Adds the candidates that the user may have mistyped, and the compound words that contain the query word, to its
+ * terms. The query word may be incomplete, so it is also compared with the beginning of each longer candidate.
+ */
+export function addTypoTerms(
+  queryWord: ExpandedWord,
+  candidates: readonly string[],
+): ExpandedWord {
+  const { word, also: variants, terms } = queryWord;
+  const maxTypos = editsIn(word);
+  const extendedTerms = new Map(terms);
   for (const candidate of candidates) {
-    const whole = typosBetween(word, candidate, limit);
-    const begun =
+    const wordTypos = typosBetween(word, candidate, maxTypos);
+    const prefixTypos =
       candidate.length > word.length
-        ? typosBetween(word, candidate.slice(0, word.length), limit)
-        : whole;
-    const typo = Math.max(worthOf(whole, limit), worthOf(begun, limit) * BEGINNING);
-    const worth =
-      typo > 0
-        ? typo
-        : [word, ...also].some((one) => isPartOf(one, candidate))
-          ? PART
+        ? typosBetween(word, candidate.slice(0, word.length), maxTypos)
+        : wordTypos;
+    const typoWeight = Math.max(
+      weighTypos(wordTypos, maxTypos),
+      weighTypos(prefixTypos, maxTypos) * PREFIX_WEIGHT,
+    );
+    const termWeight =
+      typoWeight > 0
+        ? typoWeight
+        : [word, ...variants].some((variant) => isPartOf(variant, candidate))
+          ? COMPOUND_WEIGHT
           : 0;
-    if (worth > 0 && !wider.has(candidate)) wider.set(candidate, worth);
+    if (termWeight > 0 && !extendedTerms.has(candidate))
+      extendedTerms.set(candidate, termWeight);
   }
-  return { ...asked, terms: wider };
+  return { ...queryWord, terms: extendedTerms };
 }
 
-const worthOf = (typos: number, limit: number): number =>
-  typos <= limit ? (TYPO[typos] ?? 0) : 0;
+const weighTypos = (typos: number, maxTypos: number): number =>
+  typos <= maxTypos ? (TYPO_WEIGHTS[typos] ?? 0) : 0;
 
 export interface Ranked<D> {
   doc: D;
-  /** 0 to 1. */
+  /** How well the document matches the query, from 0 to 1. */
   score: number;
-  /** For each matching word of the query: the words in the document. */
+  /**
+   * One entry for each word of the query that the document matches. `asked` is the query's word, and `words` are the
+   * matching words in the document.
+   */
   matches: { asked: string; words: string[] }[];
 }
 /**
- * Whether at least one word matches, or more than half of the pairs in an unspaced run, because single pairs mean
- * little.
+ * Returns whether a document matches at least one whole word of the query. In scripts without spaces, such as Chinese,
+ * a run of text is searched as pairs of characters. A single pair means little, so more than half of the run's pairs
+ * must match.
  */
-export function hasOne(
+export function hasMeaningfulMatch(
   query: readonly QueryWord[],
   matches: Ranked<unknown>["matches"],
 ): boolean {
-  const matched = new Set(matches.map(({ asked }) => asked));
-  const wholes = Map.groupBy(query, ({ word, run }) => run ?? word);
-  return [...wholes.values()].some(
-    (parts) => parts.filter(({ word }) => matched.has(word)).length * 2 > parts.length,
+  const matchedWords = new Set(matches.map(({ asked: queryWord }) => queryWord));
+  const wordGroups = Map.groupBy(query, ({ word, run }) => run ?? word);
+  return [...wordGroups.values()].some(
+    (parts) =>
+      parts.filter(({ word }) => matchedWords.has(word)).length * 2 > parts.length,
   );
 }
 
-export const matchedIn = (matches: Ranked<unknown>["matches"]): string[] =>
+export const listMatchedWords = (matches: Ranked<unknown>["matches"]): string[] =>
   matches.flatMap(({ words }) => words);
 
-/** The fields needed for ranking. */
+/** The fields of a search document that ranking needs. */
 export type Rankable = Pick<SearchDoc, "_id" | "words" | "titleWords" | "at">;
 
 /**
- * 0 to 1: the weighted share of the query's words in the document. Words in the title count more, because people
- * remember titles.
+ * Scores a document from 0 to 1, by the weighted share of the query's words that it contains. A match in the title
+ * counts more, because people remember titles.
  */
-export function rank<D extends Rankable>(doc: D, query: readonly Widened[]): Ranked<D> {
-  const inTitle = new Set(doc.titleWords);
+export function rank<D extends Rankable>(
+  doc: D,
+  query: readonly ExpandedWord[],
+): Ranked<D> {
+  const titleWords = new Set(doc.titleWords);
   const matches: Ranked<D>["matches"] = [];
   let sum = 0;
-  let most = 0;
-  for (const { word: asked, terms, kind } of query) {
-    const weight = kind === "general" ? GENERAL : 1;
-    let best = 0;
+  let maxSum = 0;
+  for (const { word: queryWord, terms, kind } of query) {
+    const weight = kind === "general" ? GENERAL_WORD_WEIGHT : 1;
+    let bestWeight = 0;
     const words: string[] = [];
     for (const word of doc.words) {
-      const worth = (terms.get(word) ?? 0) * (inTitle.has(word) ? IN_TITLE : 1);
-      if (worth > 0) words.push(word);
-      best = Math.max(best, worth);
+      const termWeight =
+        (terms.get(word) ?? 0) * (titleWords.has(word) ? TITLE_FACTOR : 1);
+      if (termWeight > 0) words.push(word);
+      bestWeight = Math.max(bestWeight, termWeight);
     }
-    if (words.length > 0) matches.push({ asked, words });
-    sum += best * weight;
-    most += IN_TITLE * weight;
+    if (words.length > 0) matches.push({ asked: queryWord, words });
+    sum += bestWeight * weight;
+    maxSum += TITLE_FACTOR * weight;
   }
   return {
     doc,
-    score: Math.round((sum / (most || 1)) * 1000) / 1000,
+    score: Math.round((sum / (maxSum || 1)) * 1000) / 1000,
     matches,
   };
 }
 
-export interface Place {
+export interface SortPosition {
   score: number;
   at: number;
   id: string;
 }
-export const placeOf = ({ score, doc }: Ranked<Rankable>): Place => ({
+export const toSortPosition = ({ score, doc }: Ranked<Rankable>): SortPosition => ({
   score,
   at: doc.at.getTime(),
   id: doc._id,
 });
 
-/** Best first, then newest. The order is stable, so a cursor identifies a position. */
-export const before = (a: Place, b: Place): number =>
+/**
+ * Compares two hits for sorting: the higher score first, then the newer hit, then by id. The order never depends on the
+ * request, so a paging cursor can identify a position in it.
+ */
+export const comparePositions = (a: SortPosition, b: SortPosition): number =>
   b.score - a.score || b.at - a.at || (a.id < b.id ? -1 : 1);

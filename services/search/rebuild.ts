@@ -1,22 +1,22 @@
 /**
- * The rebuild of the index. Each job processes one page and schedules the next in the same transaction, so the rebuild
- * continues on any node after a crash. It reads the event log into the next generation, copies older documents from the
- * live one, and switches.
+ * Rebuilds the search index as a new generation (version), while searches use the live one. The rebuild indexes the
+ * event log, merges in the live generation's documents, and then switches to the new generation. Each job processes one
+ * page and schedules the next in the same transaction, so after a crash the rebuild continues on any node.
  */
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { backOff, later } from "#backbone/basics";
 import { codeOf, messageOfError } from "#backbone/support";
 import { WORD_RULES } from "#shared/text/words";
 import { RebuildRunningError } from "./errors.ts";
-import { changesOf, READABLE } from "./event-changes.ts";
+import { INDEXED_EVENTS, toChanges } from "./event-changes.ts";
 import {
+  documentCollection,
   documentsName,
-  documentsOf,
-  indexIn,
   isOutdated,
   nextGeneration,
   type Rebuild,
   readIndex,
+  readIndexInTx,
   saveIndex,
   vocabularyName,
 } from "./generation.ts";
@@ -26,19 +26,29 @@ const REBUILD = "rebuild";
 export const DROP = "drop";
 export const RENEW = "renew";
 
-/** Rebuilds an index with outdated rules. The key ensures that this happens once. */
-export const renewal = { kind: RENEW, key: `rules-${WORD_RULES}`, data: {} };
-
-const PAGE = 200;
-/** A page that has failed, or ended its process, this often ends the rebuild: some five minutes, or ten. */
-const MOST_TRIES = 10;
-/** How long a generation is kept after its end, for running queries and transactions. Milliseconds. */
-const KEEP_MS = 60_000;
 /**
- * Delay before copying, so that all transactions that started before the rebuild have ended
- * (mixins/mongo/with-transaction.ts starts no attempt after 5 s). Later ones write to both generations.
+ * The job that rebuilds an index that was built with older rules for splitting texts into words. Its key contains the
+ * rules' version, so the job is not scheduled twice.
  */
-const SETTLED_MS = 10_000;
+export const renewalJob = { kind: RENEW, key: `rules-${WORD_RULES}`, data: {} };
+
+const PAGE_SIZE = 200;
+/**
+ * The rebuild fails if the job for one page has thrown an error, or has crashed or timed out, this many times. That
+ * takes about five minutes with errors, and ten with crashes.
+ */
+const MAX_ATTEMPTS = 10;
+/**
+ * How long the collections of an unused generation of the index are kept, so that running queries and transactions can
+ * finish.
+ */
+const DROP_DELAY_MS = 60_000;
+/**
+ * The merge phase begins at least this long after the rebuild has started. By then, the transactions that began before
+ * the rebuild and write only to the live index have ended, because no attempt of a transaction starts after 5 seconds.
+ * Later transactions write to both the live and the new index.
+ */
+const MERGE_DELAY_MS = 10_000;
 
 export interface RebuildStep {
   generation: number;
@@ -46,27 +56,33 @@ export interface RebuildStep {
 }
 type RebuildTools = JobTools<"search">;
 
-/** @throws RebuildRunningError */
-export async function startRebuild(tx: Tx<"search">, by: string): Promise<Rebuild> {
-  const index = await indexIn(tx);
+/**
+ * Records that a rebuild of the search index has started, and schedules its first job.
+ * @throws RebuildRunningError if a rebuild is already running
+ */
+export async function startRebuild(
+  tx: Tx<"search">,
+  startedBy: string,
+): Promise<Rebuild> {
+  const index = await readIndexInTx(tx);
   if (index.rebuild) throw new RebuildRunningError();
   const generation = nextGeneration(index);
-  const begun: Rebuild = {
+  const rebuild: Rebuild = {
     generation,
     rules: WORD_RULES,
     phase: "log",
     startedAt: tx.now,
-    startedBy: by,
+    startedBy,
     cursor: null,
     events: 0,
     documents: 0,
   };
-  await saveIndex(tx, { rebuild: begun });
-  await tx.schedule(stepOf(generation, 1));
-  return begun;
+  await saveIndex(tx, { rebuild });
+  await tx.schedule(buildStepJob(generation, 1));
+  return rebuild;
 }
 
-const stepOf = (generation: number, step: number, dueAt?: Date) => ({
+const buildStepJob = (generation: number, step: number, dueAt?: Date) => ({
   kind: REBUILD,
   key: `${generation}/${step}`,
   data: { generation, step },
@@ -78,25 +94,28 @@ export const rebuildJob: JobKind<"search", RebuildStep> = {
   async run({ data, lapses = 0 }, tools) {
     const { rebuild, live } = await readIndex(tools.store.db);
     if (rebuild?.generation !== data.generation) return async () => {};
-    if (lapses >= MOST_TRIES) return failed(data, TOO_MANY_LAPSES);
+    if (lapses >= MAX_ATTEMPTS) return failRebuild(data, TOO_MANY_CRASHES);
     return rebuild.phase === "log"
-      ? readLog(tools, data, rebuild)
-      : takeOver(tools, data, rebuild, live);
+      ? indexLogPage(tools, data, rebuild)
+      : mergeLivePage(tools, data, rebuild, live);
   },
   retryAfter: (failures) =>
-    failures >= MOST_TRIES ? null : backOff(failures, 1_000, 60_000),
+    failures >= MAX_ATTEMPTS ? null : backOff(failures, 1_000, 60_000),
   keepFailed: false,
   giveUp: ({ data }, error) =>
-    failed(data, `${codeOf(error)}: ${messageOfError(error).slice(0, 300)}`),
+    failRebuild(data, `${codeOf(error)}: ${messageOfError(error).slice(0, 300)}`),
 };
 
-const TOO_MANY_LAPSES = `The process ended, or took longer than a minute, ${MOST_TRIES} times at the same page.`;
+const TOO_MANY_CRASHES = `The process ended, or took longer than a minute, ${MAX_ATTEMPTS} times at the same page.`;
 
-/** Ends the rebuild. The live index remains, and another rebuild can start. */
-const failed =
+/**
+ * Returns the step that records the rebuild as failed, and schedules the deletion of its collections. The live index
+ * stays in use, and another rebuild can be started.
+ */
+const failRebuild =
   ({ generation }: RebuildStep, failure: string): Settle<"search"> =>
   async (tx) => {
-    const { rebuild } = await indexIn(tx);
+    const { rebuild } = await readIndexInTx(tx);
     if (rebuild?.generation !== generation) return;
     const { startedAt, events, documents } = rebuild;
     const last = {
@@ -116,10 +135,10 @@ const dropLater = (tx: Tx<"search">, generation: number): Promise<void> =>
     kind: DROP,
     key: String(generation),
     data: { generation, step: 0 },
-    dueAt: later(tx.now, KEEP_MS),
+    dueAt: later(tx.now, DROP_DELAY_MS),
   });
 
-async function readLog(
+async function indexLogPage(
   tools: RebuildTools,
   { generation, step }: RebuildStep,
   rebuild: Rebuild,
@@ -127,32 +146,36 @@ async function readLog(
   const { call, deps } = tools;
   const { languages } = deps;
   const page = await call("analytics.readLog", {
-    eventTypes: [...READABLE],
-    limit: PAGE,
+    eventTypes: [...INDEXED_EVENTS],
+    limit: PAGE_SIZE,
     ...(rebuild.cursor !== null && { cursor: rebuild.cursor }),
   });
   return async (tx) => {
     const changes = page.items.flatMap(({ eventType, payload, timestamp }) =>
-      changesOf(eventType, { payload: payload as never, timestamp: new Date(timestamp) }),
+      toChanges(eventType, { payload: payload as never, timestamp: new Date(timestamp) }),
     );
     await saveInto(tx, generation, changes, languages);
-    const done = page.nextCursor === null;
-    const next: Rebuild = {
+    const isLastPage = page.nextCursor === null;
+    const nextState: Rebuild = {
       ...rebuild,
-      phase: done ? "merge" : "log",
+      phase: isLastPage ? "merge" : "log",
       cursor: page.nextCursor,
       events: rebuild.events + page.items.length,
     };
-    await saveIndex(tx, { rebuild: next });
-    const settled = later(rebuild.startedAt, SETTLED_MS);
-    await tx.schedule(stepOf(generation, step + 1, done ? settled : undefined));
+    await saveIndex(tx, { rebuild: nextState });
+    const mergeStartsAt = later(rebuild.startedAt, MERGE_DELAY_MS);
+    await tx.schedule(
+      buildStepJob(generation, step + 1, isLastPage ? mergeStartsAt : undefined),
+    );
   };
 }
 
 /**
- * Changes made during the rebuild are in both generations. Documents missing in the log are copied from the live one.
+ * Merges one page of the live index's documents into the new index, which adds the items whose events have expired from
+ * the event log. After the last page, the new index becomes the live one. Changes made during the rebuild are already
+ * in both indexes.
  */
-async function takeOver(
+async function mergeLivePage(
   tools: RebuildTools,
   { generation, step }: RebuildStep,
   rebuild: Rebuild,
@@ -160,31 +183,32 @@ async function takeOver(
 ): Promise<Settle<"search">> {
   const { store, deps } = tools;
   const { languages } = deps;
-  const found = await documentsOf(store.db, live)
+  const liveDocs = await documentCollection(store.db, live)
     .find(rebuild.cursor === null ? {} : { _id: { $gt: rebuild.cursor } })
     .sort({ _id: 1 })
-    .limit(PAGE)
+    .limit(PAGE_SIZE)
     .toArray();
   return async (tx) => {
-    await mergeInto(tx, generation, found, languages);
-    const documents = rebuild.documents + found.length;
-    if (found.length === PAGE) {
+    await mergeInto(tx, generation, liveDocs, languages);
+    const documents = rebuild.documents + liveDocs.length;
+    if (liveDocs.length === PAGE_SIZE) {
       await saveIndex(tx, {
-        rebuild: { ...rebuild, cursor: found.at(-1)?._id ?? null, documents },
+        rebuild: { ...rebuild, cursor: liveDocs.at(-1)?._id ?? null, documents },
       });
-      await tx.schedule(stepOf(generation, step + 1));
+      await tx.schedule(buildStepJob(generation, step + 1));
       return;
     }
     const { startedAt, events, rules = 1 } = rebuild;
     const last = { generation, startedAt, finishedAt: tx.now, events, documents };
     await saveIndex(tx, { live: generation, rules, rebuild: null, last });
     await dropLater(tx, live);
-    // An older version had started this rebuild.
-    if (isOutdated({ rules })) await tx.schedule(renewal);
+    // If an earlier release started this rebuild with older rules for splitting texts into words, another rebuild is
+    // needed.
+    if (isOutdated({ rules })) await tx.schedule(renewalJob);
   };
 }
 
-/** Deletes a generation that is no longer used. */
+/** The job that drops the collections of an unused generation (version) of the search index. */
 export const dropJob: JobKind<"search", RebuildStep> = {
   kind: DROP,
   async run({ data: { generation } }, { store }) {

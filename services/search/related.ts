@@ -1,42 +1,52 @@
-/** Widens the words of a query by the thesaurus, to the words that the buildings' texts really contain. */
+/**
+ * Expands the words of a query with their synonyms from the thesaurus. Only synonyms that occur in the buildings' texts
+ * are added.
+ */
 import type { Db } from "mongodb";
-import { vocabularyOf } from "./generation.ts";
-import { ownWordsOf } from "./own-words.ts";
-import { relatedTerms, type Widened } from "./ranking.ts";
-import { Meanings, stemsIn } from "./thesaurus/meaning.ts";
+import { vocabularyCollection } from "./generation.ts";
+import { loadSynonymGroups } from "./own-words.ts";
+import { addSynonymTerms, type ExpandedWord } from "./ranking.ts";
+import { collectStems, Meanings } from "./thesaurus/meaning.ts";
 import type { Concept } from "./thesaurus/thesaurus.ts";
-import { withStems } from "./vocabulary.ts";
+import { findByStems } from "./vocabulary.ts";
 
-export interface Scope {
+export interface VocabularyScope {
   db: Db;
   generation: number;
   buildings: readonly string[];
 }
 
-/** A compound becomes its two parts, each of which also matches what the whole word matches. */
-export async function withRelated(
-  { db, generation, buildings }: Scope,
+/**
+ * Adds synonyms to each word of the query that the thesaurus knows. A German compound of two known words, such as
+ * "Kellerschlüssel", is replaced by its two parts. Each part also keeps the matches of the whole word.
+ */
+export async function expandSynonyms(
+  { db, generation, buildings }: VocabularyScope,
   text: string,
-  query: readonly Widened[],
-  /** Prepares a word that the thesaurus knows. */
-  known: (asked: Widened) => Widened = (asked) => asked,
-): Promise<Widened[]> {
-  const meanings = new Meanings(await ownWordsOf(db, buildings));
-  const meant = meanings.of(text, query);
-  const stems = stemsIn(meant.flat().flatMap(({ concepts }) => concepts));
-  const candidates = await withStems(vocabularyOf(db, generation), buildings, stems);
-  const relatedTo = meanings.sort([...candidates, ...stems.literal]);
-  return query.flatMap((asked, at) =>
-    (meant[at] ?? []).map(({ word, concepts }) =>
+  query: readonly ExpandedWord[],
+  /** Applied to each word that the thesaurus knows, before its synonyms are added. */
+  prepareKnownWord: (queryWord: ExpandedWord) => ExpandedWord = (queryWord) => queryWord,
+): Promise<ExpandedWord[]> {
+  const meanings = new Meanings(await loadSynonymGroups(db, buildings));
+  const wordMeanings = meanings.of(text, query);
+  const stems = collectStems(wordMeanings.flat().flatMap(({ concepts }) => concepts));
+  const candidates = await findByStems(
+    vocabularyCollection(db, generation),
+    buildings,
+    stems,
+  );
+  const findRelated = meanings.sort([...candidates, ...stems.literal]);
+  return query.flatMap((queryWord, index) =>
+    (wordMeanings[index] ?? []).map(({ word, concepts }) =>
       concepts.length === 0
-        ? asked
-        : relatedTerms(
-            { ...known(asked), word, kind: kindOf(concepts) },
-            relatedTo(concepts),
+        ? queryWord
+        : addSynonymTerms(
+            { ...prepareKnownWord(queryWord), word, kind: classifyConcepts(concepts) },
+            findRelated(concepts),
           ),
     ),
   );
 }
 
-const kindOf = (concepts: readonly Concept[]): "general" | "subject" =>
+const classifyConcepts = (concepts: readonly Concept[]): "general" | "subject" =>
   concepts.some(({ general }) => general) ? "general" : "subject";

@@ -1,30 +1,39 @@
-/** Rebuilds an index with outdated word rules (services/shared/text/words.ts) automatically while it remains in use. */
+/**
+ * Rebuilds the search index automatically when a new release has changed the rules for splitting texts into words.
+ * Searches use the old index until the new one is complete.
+ */
 import { type Backbone, type JobKind, untilDone } from "#backbone";
 import { WORD_RULES } from "#shared/text/words";
 import {
   ensureGeneration,
-  indexIn,
   isOutdated,
   nextGeneration,
   readIndex,
+  readIndexInTx,
 } from "./generation.ts";
-import { RENEW, renewal, startRebuild } from "./rebuild.ts";
+import { RENEW, renewalJob, startRebuild } from "./rebuild.ts";
 
-/** Runs at every start of the service. */
+/**
+ * Schedules a rebuild if the search index was built with older rules for splitting texts into words. It runs at every
+ * start of the service.
+ */
 export async function renewIfOutdated(backbone: Backbone): Promise<void> {
   const store = backbone.store("search", { actorId: "system:search" });
   if (!isOutdated(await readIndex(store.db))) return;
-  await store.inTransaction((tx) => tx.schedule(renewal));
+  await store.inTransaction((tx) => tx.schedule(renewalJob));
 }
 
-/** If a rebuild is running, it schedules this job again at its end if necessary. */
+/**
+ * The job that starts a rebuild of an outdated search index. It does nothing if a rebuild is already running, because
+ * that rebuild schedules this job again if its result is outdated too.
+ */
 export const renewJob: JobKind<"search"> = {
   kind: RENEW,
   async run(_job, { store }) {
-    // Outside of the transaction, which can't create indexes.
+    // The indexes of the new collections are created first, because that is not possible inside the transaction.
     await ensureGeneration(store.db, nextGeneration(await readIndex(store.db)));
     return async (tx) => {
-      const index = await indexIn(tx);
+      const index = await readIndexInTx(tx);
       if (!index.rebuild && isOutdated(index))
         await startRebuild(tx, `system:rules-${WORD_RULES}`);
     };

@@ -1,28 +1,37 @@
-/** Writes documents to the live generation and, during a rebuild, to the next one. */
+/**
+ * Writes documents to the search index. While the index is being rebuilt, changes go to both the live generation
+ * (version) and the new one.
+ */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
-import { documentsName, indexIn, vocabularyName } from "./generation.ts";
-import { type Change, docId, newerOf, type SearchDoc, withChange } from "./model.ts";
-import { pruning } from "./prune.ts";
+import { documentsName, readIndexInTx, vocabularyName } from "./generation.ts";
+import { applyChange, type Change, docId, mergeDocs, type SearchDoc } from "./model.ts";
+import { buildPruneJobs } from "./prune.ts";
 import { addWords } from "./vocabulary.ts";
 
-/** Deleted accounts, whose events may still arrive. */
-const gone = declareCollection<GoneDoc>("gone");
-interface GoneDoc {
+/**
+ * The ids of deleted user accounts. Events about their texts may still arrive, and must not make a deleted user the
+ * owner of a search document again.
+ */
+const deletedUsers = declareCollection<DeletedUserDoc>("gone");
+interface DeletedUserDoc {
   _id: string;
   at: Date;
 }
 
 export type Languages = readonly string[];
 
-/** Applies changes, with the same number of operations for many as for one. Repeated or late changes have no effect. */
+/**
+ * Applies changes to the live search index, and also to the new index during a rebuild. All changes are read and
+ * written in bulk. A repeated or late change has no effect.
+ */
 export async function saveChanges(
   tx: Tx<"search">,
   changes: readonly Change[],
   languages: Languages,
 ): Promise<void> {
   if (changes.length === 0) return;
-  const { live, rebuild } = await indexIn(tx);
+  const { live, rebuild } = await readIndexInTx(tx);
   for (const generation of [live, ...(rebuild ? [rebuild.generation] : [])])
     await saveInto(tx, generation, changes, languages);
 }
@@ -33,73 +42,88 @@ export async function saveInto(
   changes: readonly Change[],
   languages: Languages,
 ): Promise<void> {
-  const before = await docsIn(tx, generation, changes.map(docId));
-  const changed = new Map<string, SearchDoc>();
-  for (const one of changes) {
-    const id = docId(one);
-    const after = withChange(changed.get(id) ?? before.get(id) ?? null, one);
-    if (after) changed.set(id, after);
+  const storedDocs = await loadDocs(tx, generation, changes.map(docId));
+  const changedDocs = new Map<string, SearchDoc>();
+  for (const change of changes) {
+    const id = docId(change);
+    const updatedDoc = applyChange(
+      changedDocs.get(id) ?? storedDocs.get(id) ?? null,
+      change,
+    );
+    if (updatedDoc) changedDocs.set(id, updatedDoc);
   }
-  await write(tx, generation, [...changed.values()], before, languages);
+  await writeDocs(tx, generation, [...changedDocs.values()], storedDocs, languages);
 }
 
-/** Copies newer documents from another generation. */
+/**
+ * Merges documents from another generation (version) of the index into this generation. If both have a document, its
+ * newer text and its newer status are kept.
+ */
 export async function mergeInto(
   tx: Tx<"search">,
   generation: number,
   docs: readonly SearchDoc[],
   languages: Languages,
 ): Promise<void> {
-  const before = await docsIn(
+  const storedDocs = await loadDocs(
     tx,
     generation,
     docs.map(({ _id }) => _id),
   );
-  const merged = docs.map((doc) => newerOf(doc, before.get(doc._id) ?? null));
-  await write(tx, generation, merged, before, languages);
+  const mergedDocs = docs.map((doc) => mergeDocs(doc, storedDocs.get(doc._id) ?? null));
+  await writeDocs(tx, generation, mergedDocs, storedDocs, languages);
 }
 
-async function docsIn(
+async function loadDocs(
   tx: Tx<"search">,
   generation: number,
   ids: readonly string[],
 ): Promise<Map<string, SearchDoc>> {
   const documents = tx.collection<SearchDoc>(documentsName(generation));
-  const found = await documents.find({ _id: { $in: [...new Set(ids)] } }).toArray();
-  return new Map(found.map((doc) => [doc._id, doc]));
+  const docs = await documents.find({ _id: { $in: [...new Set(ids)] } }).toArray();
+  return new Map(docs.map((doc) => [doc._id, doc]));
 }
 
-async function write(
+async function writeDocs(
   tx: Tx<"search">,
   generation: number,
   docs: readonly SearchDoc[],
-  before: ReadonlyMap<string, SearchDoc>,
+  storedDocs: ReadonlyMap<string, SearchDoc>,
   languages: Languages,
 ): Promise<void> {
   if (docs.length === 0) return;
-  const found = await gone(tx).idsAmong(docs.flatMap(({ ownerId }) => ownerId ?? []));
-  const owned = docs.map((doc) =>
-    doc.ownerId !== null && found.has(doc.ownerId) ? { ...doc, ownerId: null } : doc,
+  const deletedUserIds = await deletedUsers(tx).idsAmong(
+    docs.flatMap(({ ownerId }) => ownerId ?? []),
+  );
+  const docsToWrite = docs.map((doc) =>
+    doc.ownerId !== null && deletedUserIds.has(doc.ownerId)
+      ? { ...doc, ownerId: null }
+      : doc,
   );
   const { later } = tx.collection<SearchDoc>(documentsName(generation));
-  for (const doc of owned) {
+  for (const doc of docsToWrite) {
     const { _id, ...fields } = doc;
-    if (before.has(_id)) later.updateOne({ _id }, { $set: fields });
+    if (storedDocs.has(_id)) later.updateOne({ _id }, { $set: fields });
     else later.insertOne(doc);
   }
   await addWords(tx, vocabularyName(generation), docs, languages);
-  const jobs = docs.flatMap((doc) => pruning(generation, before.get(doc._id), doc));
+  const jobs = docs.flatMap((doc) =>
+    buildPruneJobs(generation, storedDocs.get(doc._id), doc),
+  );
   if (jobs.length > 0) await tx.schedule(...jobs);
 }
 
-/** Removes the owner from documents, and from later events. The content remains. */
+/**
+ * Removes a deleted user as the owner of their search documents, and records their id so that later events can't
+ * restore it. The texts stay in the index.
+ */
 export async function forgetOwner(tx: Tx<"search">, userId: string): Promise<void> {
-  await gone(tx).updateOne(
+  await deletedUsers(tx).updateOne(
     { _id: userId },
     { $setOnInsert: { at: tx.now } },
     { upsert: true },
   );
-  const { live, rebuild } = await indexIn(tx);
+  const { live, rebuild } = await readIndexInTx(tx);
   for (const generation of [live, ...(rebuild ? [rebuild.generation] : [])])
     await tx
       .collection<SearchDoc>(documentsName(generation))

@@ -1,40 +1,49 @@
-/** Creates the excerpt of a hit around the first match, as safe HTML. */
+/** Builds the excerpt that is shown for a search hit. It is the text around the first match, as escaped HTML. */
 import { characterStart } from "#backbone/basics";
 import { escapeHtml } from "#shared/text/html";
 import { tokensOf } from "#shared/text/words";
 
-const LENGTH = 160;
-const BEFORE = 40;
+const SNIPPET_LENGTH = 160;
+const CONTEXT_BEFORE_MATCH = 40;
 
 interface Range {
   start: number;
   end: number;
 }
 
-/** @param matched words, as returned by `wordsOf` @returns the escaped text with matches in `<mark>` */
-export function snippetOf(text: string, matched: readonly string[]): string {
-  const marks = marksIn(text, new Set(matched));
-  const first = marks[0]?.start ?? 0;
-  const from = first <= BEFORE ? 0 : characterStart(text, first - BEFORE);
-  const to = characterStart(text, from + LENGTH);
+/**
+ * Returns about 160 characters around the first match as escaped HTML, with each match in `<mark>`.
+ * @param matchedWords the words to highlight, normalised as in the search index
+ */
+export function buildSnippet(text: string, matchedWords: readonly string[]): string {
+  const marks = findMarks(text, new Set(matchedWords));
+  const firstMatchStart = marks[0]?.start ?? 0;
+  const from =
+    firstMatchStart <= CONTEXT_BEFORE_MATCH
+      ? 0
+      : characterStart(text, firstMatchStart - CONTEXT_BEFORE_MATCH);
+  const to = characterStart(text, from + SNIPPET_LENGTH);
   let html = from > 0 ? "…" : "";
-  let at = from;
+  let position = from;
   for (const { start, end } of marks) {
     if (start >= to) break;
-    const shown = Math.min(end, to);
-    html += `${escapeHtml(text.slice(at, start))}<mark>${escapeHtml(text.slice(start, shown))}</mark>`;
-    at = shown;
+    const markEnd = Math.min(end, to);
+    html += `${escapeHtml(text.slice(position, start))}<mark>${escapeHtml(text.slice(start, markEnd))}</mark>`;
+    position = markEnd;
   }
-  return `${html}${escapeHtml(text.slice(at, to))}${to < text.length ? "…" : ""}`;
+  return `${html}${escapeHtml(text.slice(position, to))}${to < text.length ? "…" : ""}`;
 }
 
-/** Pairs of characters overlap, so their marks are merged. */
-function marksIn(text: string, wanted: ReadonlySet<string>): Range[] {
+/**
+ * Returns the ranges of the text to highlight. Overlapping ranges are merged, because scripts without spaces, such as
+ * Chinese, are indexed as overlapping pairs of characters.
+ */
+function findMarks(text: string, matchedWords: ReadonlySet<string>): Range[] {
   const marks: Range[] = [];
   for (const { start, end, words } of tokensOf(text)) {
-    if (!words.some((word) => wanted.has(word))) continue;
-    const last = marks.at(-1);
-    if (last && start < last.end) last.end = end;
+    if (!words.some((word) => matchedWords.has(word))) continue;
+    const lastMark = marks.at(-1);
+    if (lastMark && start < lastMark.end) lastMark.end = end;
     else marks.push({ start, end });
   }
   return marks;

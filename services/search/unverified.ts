@@ -1,8 +1,11 @@
 import type { Call } from "#backbone";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 
-/** Buildings in which the caller's claim is not verified yet. Empty if residency is unavailable. */
-export async function unverifiedBuildings(call: Call): Promise<string[]> {
+/**
+ * Returns the ids of the buildings in which the caller has claimed a residency that is not verified yet. Returns an
+ * empty list if the service `residency` is unavailable, so that the search still works.
+ */
+export async function loadPendingBuildingIds(call: Call): Promise<string[]> {
   try {
     const { items } = await call("residency.listResidencies", {
       status: "pending",

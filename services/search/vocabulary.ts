@@ -1,21 +1,30 @@
 /**
- * The distinct words of each building's documents. Queries are expanded here, among thousands of words instead of a
- * hundred thousand documents: word forms by MongoDB's text index, prefixes by the key, typing errors by trigrams. Words
- * that no longer occur are removed by prune.ts.
+ * The search vocabulary lists the distinct words of each building's documents. A query's words are expanded in this
+ * small list, instead of in all documents. Other word forms are found by MongoDB's text index, prefixes by a range of
+ * `_id`, and typing errors by trigrams (sequences of three letters).
  */
 import type { Collection } from "mongodb";
 import type { Tx } from "#backbone";
 import { gramsOfWord, isSpelt, sharedAtLeast } from "#shared/text/typos";
-import { EVERYWHERE } from "./access.ts";
+import { ALL_BUILDINGS } from "./access.ts";
 
 export interface WordDoc {
-  /** `{building}|{word}`, with `*` for the common vocabulary. */
+  /**
+   * The id has the form `{building id}|{word}`. In the combined vocabulary of all buildings, `*` replaces the
+   * building's id.
+   */
   _id: string;
   building: string;
   word: string;
-  /** Trigrams. Empty for numbers and pairs of characters. */
+  /**
+   * The word's trigrams (sequences of three letters), which are used to find similar spellings. The list is empty for
+   * numbers, and for words in scripts without spaces.
+   */
   grams: string[];
-  /** The text index determines the stem for each language. */
+  /**
+   * The word once for each configured language, so that MongoDB's text index stores its stem in each of these
+   * languages.
+   */
   forms: { language: string; word: string }[];
 }
 
@@ -30,9 +39,13 @@ export async function ensureVocabularyIndexes(words: Collection<WordDoc>): Promi
   ]);
 }
 
-export const keyOf = (building: string, word: string): string => `${building}|${word}`;
+export const buildWordId = (building: string, word: string): string =>
+  `${building}|${word}`;
 
-/** Adds missing words. Existing ones are only read, so that transactions do not conflict over common words. */
+/**
+ * Adds the documents' new words to their building's vocabulary, and to the combined vocabulary of all buildings. Words
+ * that already exist are not written, so that concurrent transactions don't conflict over common words.
+ */
 export async function addWords(
   tx: Tx<"search">,
   name: string,
@@ -40,30 +53,38 @@ export async function addWords(
   languages: readonly string[],
 ): Promise<void> {
   const collection = tx.collection<WordDoc>(name);
-  const wanted = new Map(
+  const missingWords = new Map(
     docs.flatMap(({ buildingId, words }) =>
-      [buildingId, EVERYWHERE].flatMap((where) =>
+      [buildingId, ALL_BUILDINGS].flatMap((building) =>
         words
-          .filter(isWidened)
-          .map((word) => [keyOf(where, word), { where, word }] as const),
+          .filter(isExpandable)
+          .map(
+            (word) => [buildWordId(building, word), { where: building, word }] as const,
+          ),
       ),
     ),
   );
-  for (const known of await collection.idsAmong([...wanted.keys()])) wanted.delete(known);
+  for (const existingId of await collection.idsAmong([...missingWords.keys()]))
+    missingWords.delete(existingId);
   collection.later.insertMany(
-    [...wanted.values()].map(({ where, word }) => wordDoc(where, word, languages)),
+    [...missingWords.values()].map(({ where: building, word }) =>
+      wordDoc(building, word, languages),
+    ),
   );
 }
 
-/** Emoji and ticket numbers are not expanded. */
-const isWidened = (word: string): boolean => /^[\p{L}\p{N}]/u.test(word);
+/**
+ * Returns whether a word belongs in the vocabulary. Emojis and ticket numbers don't, because they are only ever matched
+ * exactly.
+ */
+const isExpandable = (word: string): boolean => /^[\p{L}\p{N}]/u.test(word);
 
 export const wordDoc = (
   building: string,
   word: string,
   languages: readonly string[],
 ): WordDoc => ({
-  _id: keyOf(building, word),
+  _id: buildWordId(building, word),
   building,
   word,
   grams: isSpelt(word) ? gramsOfWord(word) : [],
@@ -71,20 +92,23 @@ export const wordDoc = (
 });
 
 const MAX_STEMS = 200;
-const MAX_BEGINNINGS = 100;
+const MAX_PREFIX_MATCHES = 100;
 const MAX_TYPOS = 200;
 const OPTIONS = { projection: { _id: 0, word: 1 } };
-const asWords = (found: readonly Pick<WordDoc, "word">[]): string[] =>
-  found.map(({ word }) => word);
+const toWords = (wordDocs: readonly Pick<WordDoc, "word">[]): string[] =>
+  wordDocs.map(({ word }) => word);
 
-/** One query per language, because a text query supports only one. */
-export async function sameStem(
+/**
+ * Finds the words in the buildings' vocabularies that have the same stem as the given word, such as "leaks" for
+ * "leaking". It runs one query for each language, because a text query supports only one language.
+ */
+export async function findSameStem(
   words: Collection<WordDoc>,
   buildings: readonly string[],
   word: string,
   languages: readonly string[],
 ): Promise<string[]> {
-  const found = await Promise.all(
+  const wordDocs = await Promise.all(
     languages.map(($language) =>
       words
         .find(
@@ -95,49 +119,59 @@ export async function sameStem(
         .toArray(),
     ),
   );
-  return asWords(found.flat());
+  return toWords(wordDocs.flat());
 }
 
-/** The first of each building, shortest first. */
-export async function beginningsOf(
+/**
+ * Finds the words that begin with the prefix. For each building, it returns the first `MAX_PREFIX_MATCHES` words in
+ * alphabetical order.
+ */
+export async function findByPrefix(
   words: Collection<WordDoc>,
   buildings: readonly string[],
-  start: string,
+  prefix: string,
 ): Promise<string[]> {
   const ranges = buildings.map((building) => ({
-    _id: { $gte: keyOf(building, start), $lt: `${keyOf(building, start)}\u{10ffff}` },
+    _id: {
+      $gte: buildWordId(building, prefix),
+      $lt: `${buildWordId(building, prefix)}\u{10ffff}`,
+    },
   }));
   if (ranges.length > 1) {
-    const limit = ranges.length * MAX_BEGINNINGS;
-    const all = await words
+    const limit = ranges.length * MAX_PREFIX_MATCHES;
+    const prefixDocs = await words
       .find(
         { $or: ranges },
         { projection: { building: 1, word: 1 }, sort: { _id: 1 }, limit },
       )
       .toArray();
-    // At the limit, one building's words may have crowded out another's, so each is asked by itself.
-    if (all.length < limit) {
-      const byBuilding = Map.groupBy(all, ({ building }) => building);
-      return asWords(
-        buildings.flatMap((id) => byBuilding.get(id)?.slice(0, MAX_BEGINNINGS) ?? []),
+    // If the combined query has reached its limit, one building's words may have displaced another's. Each building is
+    // then queried separately.
+    if (prefixDocs.length < limit) {
+      const byBuilding = Map.groupBy(prefixDocs, ({ building }) => building);
+      return toWords(
+        buildings.flatMap((id) => byBuilding.get(id)?.slice(0, MAX_PREFIX_MATCHES) ?? []),
       );
     }
   }
-  const found = await Promise.all(
-    ranges.map((range) => words.find(range, OPTIONS).limit(MAX_BEGINNINGS).toArray()),
+  const wordDocs = await Promise.all(
+    ranges.map((range) => words.find(range, OPTIONS).limit(MAX_PREFIX_MATCHES).toArray()),
   );
-  return asWords(found.flat());
+  return toWords(wordDocs.flat());
 }
 
-/** Words with enough common trigrams: misspelt words or compounds. The edit distance is checked later. */
-export async function alike(
+/**
+ * Finds words that share enough trigrams (sequences of three letters) with the given word. They may be its correct
+ * spelling, or compounds that contain it. The caller checks the edit distance.
+ */
+export async function findSimilar(
   words: Collection<WordDoc>,
   buildings: readonly string[],
   word: string,
 ): Promise<string[]> {
   const grams = gramsOfWord(word);
   const shared = { $size: { $setIntersection: ["$grams", grams] } };
-  const found = await words
+  const wordDocs = await words
     .aggregate<Pick<WordDoc, "word">>([
       { $match: { building: { $in: [...buildings] }, grams: { $in: grams } } },
       { $set: { shared } },
@@ -147,16 +181,17 @@ export async function alike(
       { $project: { _id: 0, word: 1 } },
     ])
     .toArray();
-  return asWords(found);
+  return toWords(wordDocs);
 }
 
 const MAX_RELATED = 1_000;
 
 /**
- * Words that begin with one of `starts`, or end with one of `ends` and an inflection. Shortest first, so that the limit
- * cuts off compounds. The stems consist of letters.
+ * Finds words that begin with one of the stems in `starts`, or end with one of the stems in `ends` plus up to three
+ * letters. The shortest words come first, so that the limit cuts off only long compounds. The stems consist of letters,
+ * so they need no escaping in the regular expression.
  */
-export async function withStems(
+export async function findByStems(
   words: Collection<WordDoc>,
   buildings: readonly string[],
   { starts, ends }: { starts: readonly string[]; ends: readonly string[] },
@@ -167,7 +202,7 @@ export async function withStems(
     `^(?:${starts.join("|")})`,
     ...(ends.length > 0 ? [`(?:${ends.join("|")}).{0,3}$`] : []),
   ];
-  const found = await words
+  const wordDocs = await words
     .aggregate<{ _id: string }>([
       {
         $match: {
@@ -182,5 +217,5 @@ export async function withStems(
       { $limit: MAX_RELATED },
     ])
     .toArray();
-  return found.map(({ _id }) => _id);
+  return wordDocs.map(({ _id }) => _id);
 }

@@ -7,7 +7,11 @@ import type { Doc } from "#backbone/support";
 import { WORD_RULES } from "#shared/text/words";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { documentsOf, indexes, readIndex } from "../../services/search/generation.ts";
+import {
+  documentCollection,
+  indexes,
+  readIndex,
+} from "../../services/search/generation.ts";
 import searchService from "../../services/search/search.service.ts";
 import { findJobs } from "../support/find-jobs.ts";
 import { setUpSearch } from "../support/fixtures/search.ts";
@@ -183,7 +187,7 @@ describe("search", () => {
     // The log has lost one, and the live index another.
     const events = broker.backbone.database("analytics").collection("events");
     await events.deleteMany({ payload: { $regex: ids["For staff"] as string } });
-    const live = documentsOf(db, (await readIndex(db)).live);
+    const live = documentCollection(db, (await readIndex(db)).live);
     await live.deleteOne({ refId: ids["For everybody"] as string });
     expect((await all()).length).toBe(before.length - 1);
 
@@ -277,7 +281,7 @@ describe("search", () => {
     const { live } = await readIndex(db);
     // The index is made to look as an earlier release left it.
     await indexes(db).updateMany({}, { $unset: { rules: 1 } });
-    await documentsOf(db, live).updateMany({}, { $pull: { words: "wifi" } });
+    await documentCollection(db, live).updateMany({}, { $pull: { words: "wifi" } });
     expect(await titles(home.manager, "q=wifi")).toEqual([]);
     await broker.destroyService("search");
     broker.createService(searchService);

@@ -1,8 +1,11 @@
 import { describe, expect, it } from "@jest/globals";
 import type { EventTrace } from "#backbone/operations";
 import { type Contract, defineContract, event } from "#shared/contract";
-import { buildEventHistory, type Known } from "../../services/analytics/event-history.ts";
-import { countsOf, eventDoc } from "../../services/analytics/model.ts";
+import {
+  buildEventHistory,
+  type EventRecords,
+} from "../../services/analytics/event-history.ts";
+import { buildEventDoc, computeCounts } from "../../services/analytics/model.ts";
 
 const ID = "01932b6e-7c00-7000-8000-000000000001";
 const at = (second: number): Date => new Date(Date.UTC(2026, 0, 31, 9, 30, second));
@@ -76,12 +79,12 @@ const audit = (id: string, step: string, actorId: string): EventTrace["audit"][n
     detail: { x: 1 },
   }) as EventTrace["audit"][number];
 
-const told = (known: Partial<Known>) =>
+const told = (known: Partial<EventRecords>) =>
   buildEventHistory(
     { eventId: ID, logged: null, traces: [], unavailable: [], ...known },
     contracts,
   );
-const stateIn = (known: Partial<Known>, name: string) =>
+const stateIn = (known: Partial<EventRecords>, name: string) =>
   told(known)?.consumers.find((consumer) => consumer.service === name)?.state;
 
 describe("the history of an event", () => {
@@ -219,7 +222,7 @@ describe("the history of an event", () => {
   });
 
   it("rests on the log once the outbox row has expired", () => {
-    const logged = eventDoc(
+    const logged = buildEventDoc(
       {
         eventId: ID,
         eventType: "ticket.created",
@@ -259,7 +262,7 @@ describe("the history of an event", () => {
 
 describe("daily counts", () => {
   it("count by the UTC day of the event, its building and its type", () => {
-    const doc = eventDoc(
+    const doc = buildEventDoc(
       {
         eventId: ID,
         eventType: "ticket.created",
@@ -271,7 +274,7 @@ describe("daily counts", () => {
       event({}),
       at(0),
     );
-    expect(countsOf([doc, doc])).toEqual([
+    expect(computeCounts([doc, doc])).toEqual([
       {
         _id: "2026-01-31|b|ticket.created",
         day: "2026-01-31",

@@ -3,9 +3,9 @@ import { describe, expect, it } from "@jest/globals";
 import type { PayloadOf } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import type { EventDoc } from "../../services/analytics/event-doc.ts";
-import { eventDoc } from "../../services/analytics/model.ts";
-import { movedBy } from "../../services/analytics/saga/stories.ts";
-import { storyOf } from "../../services/analytics/saga/story.ts";
+import { buildEventDoc } from "../../services/analytics/model.ts";
+import { computeSagaStates } from "../../services/analytics/saga/stories.ts";
+import { buildStory } from "../../services/analytics/saga/story.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const registry = createRegistry(contracts);
@@ -40,7 +40,7 @@ function logged<K extends Known>(
     timestamp: at(minute),
     meta: { actorId: "olga" },
   };
-  return eventDoc({ ...about, eventType, payload }, def, at(minute));
+  return buildEventDoc({ ...about, eventType, payload }, def, at(minute));
 }
 const money = { amount: 1_000, currency: "EUR" };
 const ofBooking = { subject: { type: "booking", id: BOOKING }, ...money } as const;
@@ -57,7 +57,7 @@ const booked = [
 
 describe("a booking's saga", () => {
   it("waits for the payment until the hold ends, and is stuck when nobody has ended it long after", () => {
-    const story = storyOf(`booking/${BOOKING}`, booked, at(5));
+    const story = buildStory(`booking/${BOOKING}`, booked, at(5));
     expect(story).toMatchObject({
       kind: "booking",
       state: "running",
@@ -67,8 +67,8 @@ describe("a booking's saga", () => {
       "booking.created",
       "payment.initiated",
     ]);
-    expect(storyOf(`booking/${BOOKING}`, booked, at(24)).state).toBe("running");
-    expect(storyOf(`booking/${BOOKING}`, booked, at(26)).state).toBe("stuck");
+    expect(buildStory(`booking/${BOOKING}`, booked, at(24)).state).toBe("running");
+    expect(buildStory(`booking/${BOOKING}`, booked, at(26)).state).toBe("stuck");
   });
 
   it("has ended once it is paid and confirmed, or not paid in time", () => {
@@ -82,14 +82,15 @@ describe("a booking's saga", () => {
         startsAt: iso(600),
       });
     expect(
-      storyOf(`booking/${BOOKING}`, [...booked, paid, step("confirmed")], at(99)).state,
+      buildStory(`booking/${BOOKING}`, [...booked, paid, step("confirmed")], at(99))
+        .state,
     ).toBe("done");
     const failed = logged(2, "payment.failed", {
       ...ofBooking,
       code: "expired",
       reason: "It was not paid in time.",
     });
-    const ended = storyOf(
+    const ended = buildStory(
       `booking/${BOOKING}`,
       [...booked, failed, step("expired")],
       at(99),
@@ -126,12 +127,12 @@ describe("a job's saga", () => {
   ];
 
   it("names who has to do what next, whoever's requests it was made by", () => {
-    expect(storyOf(`job/${QUOTE}`, begun, at(4)).waitsFor).toEqual({
+    expect(buildStory(`job/${QUOTE}`, begun, at(4)).waitsFor).toEqual({
       for: "the work",
       by: "provider",
       until: iso(600 + 14 * 24 * 60),
     });
-    const delivered = storyOf(
+    const delivered = buildStory(
       `job/${QUOTE}`,
       [...begun, step(5, "booked", "delivered")],
       at(6),
@@ -143,7 +144,7 @@ describe("a job's saga", () => {
     const cancelled = step(5, "booked", "cancelled", 500);
     const refunded = (minute: number) => logged(minute, "refund.issued", ofQuote);
     for (const end of [[cancelled], [refunded(4), cancelled], [cancelled, refunded(7)]])
-      expect(storyOf(`job/${QUOTE}`, [...begun, ...end], at(999))).toMatchObject({
+      expect(buildStory(`job/${QUOTE}`, [...begun, ...end], at(999))).toMatchObject({
         state: "done",
         waitsFor: null,
       });
@@ -152,8 +153,8 @@ describe("a job's saga", () => {
   it("is kept as its newest step has left it, whatever the order of the news", () => {
     const [, accepted, , step3] = begun as [EventDoc, EventDoc, EventDoc, EventDoc];
     const expected = [{ _id: `job/${QUOTE}`, until: at(600 + 14 * 24 * 60), at: at(3) }];
-    expect(movedBy([accepted, step3])).toMatchObject(expected);
-    expect(movedBy([step3, accepted])).toMatchObject(expected);
+    expect(computeSagaStates([accepted, step3])).toMatchObject(expected);
+    expect(computeSagaStates([step3, accepted])).toMatchObject(expected);
   });
 });
 
@@ -162,12 +163,15 @@ it("events of others belong to no saga", () => {
   if (!def) throw new Error("user.deleted is no event.");
   const about = { eventId: ID, version: "v1" as const, timestamp: at(0), meta: {} };
   expect(
-    eventDoc({ ...about, eventType: "user.deleted", payload: { userId: ID } }, def, at(0))
-      .sagaId,
+    buildEventDoc(
+      { ...about, eventType: "user.deleted", payload: { userId: ID } },
+      def,
+      at(0),
+    ).sagaId,
   ).toBeNull();
 });
 
 it("a payment without a job does not make its saga wait for the refund", () => {
   const rejected = logged(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
-  expect(storyOf(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
+  expect(buildStory(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { changesOf } from "../../services/search/event-changes.ts";
+import { toChanges } from "../../services/search/event-changes.ts";
 
 /** Returns for each changed piece of a document whether it is still listed. */
 function listedAfter(eventType: string, pieces: string[], formerPieces: number) {
@@ -16,7 +16,7 @@ function listedAfter(eventType: string, pieces: string[], formerPieces: number) 
     pieces,
     formerPieces,
   } as const;
-  return changesOf(eventType, { payload, timestamp: new Date() }).map(
+  return toChanges(eventType, { payload, timestamp: new Date() }).map(
     ({ status }) => status?.listed,
   );
 }

@@ -4,14 +4,14 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { firstIdAt } from "#backbone/basics";
 import type { Actor, RoleGrant } from "#shared/actor";
-import { allowedTo } from "../../services/search/access.ts";
+import { buildSearchAccess } from "../../services/search/access.ts";
 import {
+  applyChange,
   type Change,
-  newerOf,
+  mergeDocs,
   type SearchDoc,
-  withChange,
 } from "../../services/search/model.ts";
-import { shelfOf } from "../../services/search/shelves.ts";
+import { computeShelf } from "../../services/search/shelves.ts";
 
 describe("changes of a document", () => {
   const at = new Date("2030-01-01T00:00:00Z");
@@ -34,7 +34,7 @@ describe("changes of a document", () => {
     status: { status: to, listed: to === "visible", removed: to === "removed" },
   });
   const told = (...changes: Change[]) =>
-    changes.reduce<SearchDoc | null>((doc, one) => withChange(doc, one) ?? doc, null);
+    changes.reduce<SearchDoc | null>((doc, one) => applyChange(doc, one) ?? doc, null);
 
   it("in any order and any number of times, come to the same document", () => {
     const all = [
@@ -96,9 +96,9 @@ describe("changes of a document", () => {
       told(text(1, "one"), status(4, "hidden")),
       told(text(3, "three")),
     ] as SearchDoc[];
-    const both = newerOf(older as SearchDoc, newer as SearchDoc);
+    const both = mergeDocs(older as SearchDoc, newer as SearchDoc);
     expect(both).toMatchObject({ body: "three", status: "hidden", shelf: null });
-    expect(newerOf(newer as SearchDoc, older as SearchDoc)).toEqual(both);
+    expect(mergeDocs(newer as SearchDoc, older as SearchDoc)).toEqual(both);
   });
 });
 
@@ -118,7 +118,7 @@ describe("who finds what", () => {
     buildingId,
     ownerId,
     type: "post",
-    shelf: shelfOf(audience, buildingId, true),
+    shelf: computeShelf(audience, buildingId, true),
     readers: typeof audience === "string" ? [] : audience,
     refId: firstIdAt(movedIn),
     publishedAt: movedIn as Date | undefined,
@@ -149,7 +149,7 @@ describe("who finds what", () => {
       throw new Error(`unknown filter ${field}`);
     });
   const finds = (who: Actor, one: Doc, waiting: string[] = [], only?: string): boolean =>
-    allowedTo(
+    buildSearchAccess(
       who,
       who.memberships.map((home) => ({ ...home, userId: "me", since: movedIn })),
       waiting,

@@ -4,16 +4,16 @@ import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { swappedIn } from "#shared/text/typos";
 import { parseQueryWords, wordsOf } from "#shared/text/words";
-import { type SearchDoc, withChange } from "../../services/search/model.ts";
+import { applyChange, type SearchDoc } from "../../services/search/model.ts";
 import {
-  before,
-  hasOne,
-  placeOf,
+  addTypoTerms,
+  buildCloseTerms,
+  comparePositions,
+  hasMeaningfulMatch,
   rank,
-  strongTerms,
-  weakTerms,
+  toSortPosition,
 } from "../../services/search/ranking.ts";
-import { snippetOf } from "../../services/search/snippet.ts";
+import { buildSnippet } from "../../services/search/snippet.ts";
 
 describe("ranking", () => {
   const only = (word: string) => ({ word, also: [] });
@@ -31,7 +31,7 @@ describe("ranking", () => {
   it("the word itself counts more than its other forms, these more than beginnings, these more than typing errors, these more than parts", () => {
     const candidates = ["lake", "leek", "rainleak", "roof"];
     const query = [
-      weakTerms(strongTerms(only("leak"), ["leaking"], ["leakproof"]), candidates),
+      addTypoTerms(buildCloseTerms(only("leak"), ["leaking"], ["leakproof"]), candidates),
     ];
     const worse = ["leak", "leaking", "leakproof", "leek", "rainleak", "roof"];
     const scores = worse.map((word) => rank(doc("", word), query).score);
@@ -56,7 +56,10 @@ describe("ranking", () => {
   ])("%s asks for %s, and the word itself comes before", (query, text) => {
     const candidates = wordsOf(text);
     const widened = parseQueryWords(query).map((asked) =>
-      weakTerms(strongTerms(asked, [], []), [...candidates, ...swappedIn(asked.word)]),
+      addTypoTerms(buildCloseTerms(asked, [], []), [
+        ...candidates,
+        ...swappedIn(asked.word),
+      ]),
     );
     const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
     expect(scores[1]).toBeGreaterThan(0);
@@ -65,8 +68,8 @@ describe("ranking", () => {
 
   it("half of a run without spaces is no match, more than half is", () => {
     const matches = (query: string, text: string) => {
-      const asked = parseQueryWords(query).map((one) => strongTerms(one, [], []));
-      return hasOne(asked, rank(doc(text, ""), asked).matches);
+      const asked = parseQueryWords(query).map((one) => buildCloseTerms(one, [], []));
+      return hasMeaningfulMatch(asked, rank(doc(text, ""), asked).matches);
     };
     expect(matches("エスカレーター", "エレベーター")).toBe(false);
     expect(matches("电梯坏了", "电梯今天坏了")).toBe(true);
@@ -83,11 +86,11 @@ describe("ranking", () => {
       status: "open",
       at,
     } as const;
-    const ticket = withChange(null, {
+    const ticket = applyChange(null, {
       ...about,
       text: { ...text, number: 61 },
     }) as SearchDoc;
-    const named = withChange(null, {
+    const named = applyChange(null, {
       ...about,
       text: { ...text, number: 7, body: "see 61" },
     }) as SearchDoc;
@@ -96,7 +99,7 @@ describe("ranking", () => {
         (one) =>
           rank(
             one,
-            parseQueryWords(query).map((asked) => strongTerms(asked, [], [])),
+            parseQueryWords(query).map((asked) => buildCloseTerms(asked, [], [])),
           ).score,
       );
       expect(own).toBeGreaterThan(other);
@@ -105,20 +108,22 @@ describe("ranking", () => {
   });
 
   it("the order is total and the same at any time, so that a cursor names a place in it", () => {
-    const query = [strongTerms(only("tap"), [], [])];
+    const query = [buildCloseTerms(only("tap"), [], [])];
     const docs = Array.from({ length: 20 }, (_, n) =>
       doc(n % 3 === 0 ? "tap" : "", "tap", new Date(n % 4)),
     );
-    const order = docs.map((one) => placeOf(rank(one, query))).sort(before);
+    const order = docs
+      .map((one) => toSortPosition(rank(one, query)))
+      .sort(comparePositions);
     fc.assert(
       fc.property(fc.shuffledSubarray(docs, { minLength: 20 }), (shuffled) => {
-        expect(shuffled.map((one) => placeOf(rank(one, query))).sort(before)).toEqual(
-          order,
-        );
+        expect(
+          shuffled.map((one) => toSortPosition(rank(one, query))).sort(comparePositions),
+        ).toEqual(order);
       }),
     );
     for (const [index, place] of order.entries())
-      expect(order.filter((other) => before(place, other) < 0)).toEqual(
+      expect(order.filter((other) => comparePositions(place, other) < 0)).toEqual(
         order.slice(index + 1),
       );
   });
@@ -132,7 +137,7 @@ describe("a snippet", () => {
     });
     fc.assert(
       fc.property(nasty, nasty, (text, query) => {
-        const left = snippetOf(text, wordsOf(query))
+        const left = buildSnippet(text, wordsOf(query))
           .replaceAll("<mark>", "")
           .replaceAll("</mark>", "");
         expect(left).not.toMatch(/[<>"]/);
@@ -140,10 +145,10 @@ describe("a snippet", () => {
       }),
       { numRuns: 500 },
     );
-    expect(snippetOf("A <b>leak</b> here", ["leak"])).toBe(
+    expect(buildSnippet("A <b>leak</b> here", ["leak"])).toBe(
       "A &lt;b&gt;<mark>leak</mark>&lt;/b&gt; here",
     );
-    expect(snippetOf("Bei Müller tropft es", ["muller"])).toBe(
+    expect(buildSnippet("Bei Müller tropft es", ["muller"])).toBe(
       "Bei <mark>Müller</mark> tropft es",
     );
   });
@@ -153,7 +158,7 @@ describe("a snippet", () => {
     (character) => {
       for (let n = 100; n < 162; n++) {
         const text = `${"x".repeat(n)}${character} leak ${"x".repeat(n)}${character} tail`;
-        const shown = snippetOf(text, ["leak"]).replace(/<.?mark>|…/g, "");
+        const shown = buildSnippet(text, ["leak"]).replace(/<.?mark>|…/g, "");
         expect(shown.isWellFormed()).toBe(true);
         expect(shown.replaceAll(character, "")).toMatch(/^x* leak x*[ tail]*$/);
       }
@@ -162,7 +167,7 @@ describe("a snippet", () => {
 
   it("marks words as they are written, and what pairs of characters have in common once", () => {
     const marked = (text: string, query: string) =>
-      snippetOf(
+      buildSnippet(
         text,
         parseQueryWords(query).map(({ word }) => word),
       );
@@ -180,6 +185,6 @@ describe("a snippet", () => {
 
   it("is around the first match of a long text", () => {
     const text = `${"words before it ".repeat(30)}the leak and ${"words after it ".repeat(30)}`;
-    expect(snippetOf(text, ["leak"])).toMatch(/^….{20,60}<mark>leak<\/mark>.*…$/);
+    expect(buildSnippet(text, ["leak"])).toMatch(/^….{20,60}<mark>leak<\/mark>.*…$/);
   });
 });

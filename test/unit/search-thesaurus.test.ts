@@ -1,17 +1,20 @@
 /** The thesaurus: its data, the forms of its words, compounds, phrases and a building's own words. */
 import { describe, expect, it } from "@jest/globals";
 import { wordsOf } from "#shared/text/words";
-import { keysOf } from "../../services/search/own-words.ts";
-import { rank, relatedTerms, strongTerms } from "../../services/search/ranking.ts";
-import { Meanings, tellingWords } from "../../services/search/thesaurus/meaning.ts";
+import { normaliseGroups } from "../../services/search/own-words.ts";
+import { addSynonymTerms, buildCloseTerms, rank } from "../../services/search/ranking.ts";
+import {
+  Meanings,
+  parseSignificantWords,
+} from "../../services/search/thesaurus/meaning.ts";
 import { CONCEPTS } from "../../services/search/thesaurus/thesaurus.ts";
 
 /** Whether every word of the query means some word of the text. */
 function means(query: string, text: string, groups: string[][] = []): boolean {
-  const meanings = new Meanings(keysOf(groups));
+  const meanings = new Meanings(normaliseGroups(groups));
   const relatedTo = meanings.sort(wordsOf(text));
   return meanings
-    .of(query, tellingWords(query))
+    .of(query, parseSignificantWords(query))
     .flat()
     .every(({ concepts }) => Object.values(relatedTo(concepts)).flat().length > 0);
 }
@@ -71,9 +74,9 @@ describe("the thesaurus", () => {
   });
 
   it("a synonym in a title counts less than a form of the word itself in a text", () => {
-    const asked = strongTerms({ word: "elevator", also: [] }, ["elevators"], []);
+    const asked = buildCloseTerms({ word: "elevator", also: [] }, ["elevators"], []);
     const query = [
-      relatedTerms(asked, {
+      addSynonymTerms(asked, {
         synonyms: ["lift", "elevator"],
         compounds: ["lastenaufzug"],
       }),

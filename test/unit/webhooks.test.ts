@@ -2,12 +2,12 @@
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import {
+  buildSecretRotation,
+  buildSignedMessage,
   type DeliveryDoc,
   type EndpointDoc,
   getRetryDelayMs,
   isFailing,
-  rotated,
-  signedMessage,
 } from "../../services/integrations/model.ts";
 import { post } from "../../services/integrations/post.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -29,7 +29,7 @@ const delivery: DeliveryDoc = {
 
 describe("a signed message", () => {
   it("is taken by a library of the standard, and refused with another body, id or secret", () => {
-    const { headers, body } = signedMessage(delivery, { secret }, new Date());
+    const { headers, body } = buildSignedMessage(delivery, { secret }, new Date());
     const webhook = new Webhook(secret);
     expect(webhook.verify(body, headers)).toEqual({
       type: "ticket.created",
@@ -49,11 +49,11 @@ describe("a signed message", () => {
   it("is taken with the old secret too for a day after a new one was made", () => {
     const now = new Date();
     const next = `whsec_${Buffer.alloc(32, 9).toString("base64")}`;
-    const secrets = rotated({ secret } as EndpointDoc, next, now);
-    const early = signedMessage(delivery, secrets, now);
+    const secrets = buildSecretRotation({ secret } as EndpointDoc, next, now);
+    const early = buildSignedMessage(delivery, secrets, now);
     for (const one of [secret, next])
       expect(() => new Webhook(one).verify(early.body, early.headers)).not.toThrow();
-    const late = signedMessage(
+    const late = buildSignedMessage(
       delivery,
       secrets,
       new Date(now.getTime() + 24 * 3_600_000),
@@ -62,7 +62,7 @@ describe("a signed message", () => {
   });
 
   it("is refused when somebody sends it again later", () => {
-    const { headers, body } = signedMessage(
+    const { headers, body } = buildSignedMessage(
       delivery,
       { secret },
       new Date(Date.now() - 600_000),

@@ -5,8 +5,11 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type CountDoc, counts } from "../repository.ts";
 
-/** `{day}|{buildingId}|{eventType}` */
-const KEY = /^\d{4}-\d{2}-\d{2}\|[^|]*\|.+$/;
+/**
+ * Matches the id of a daily count, `{day}|{buildingId}|{eventType}`. It validates the paging cursor, which contains
+ * such an id.
+ */
+const COUNT_ID_PATTERN = /^\d{4}-\d{2}-\d{2}\|[^|]*\|.+$/;
 
 interface CountParams {
   buildingId?: string;
@@ -15,9 +18,9 @@ interface CountParams {
   to?: string;
 }
 
-const dayOf = (time: string): string => new Date(time).toISOString().slice(0, 10);
+const toUtcDay = (time: string): string => new Date(time).toISOString().slice(0, 10);
 
-const countsOf = ({
+const buildCountFilter = ({
   buildingId,
   eventType,
   from,
@@ -25,19 +28,25 @@ const countsOf = ({
 }: CountParams): Filter<CountDoc> => ({
   ...(buildingId !== undefined && { buildingId }),
   ...(eventType !== undefined && { eventType }),
-  // Days are UTC dates; both limits are included.
+  // The range is compared by UTC date, and includes both the first and the last day.
   ...((from !== undefined || to !== undefined) && {
     day: {
-      ...(from !== undefined && { $gte: dayOf(from) }),
-      ...(to !== undefined && { $lte: dayOf(to) }),
+      ...(from !== undefined && { $gte: toUtcDay(from) }),
+      ...(to !== undefined && { $lte: toUtcDay(to) }),
     },
   }),
 });
 
 export const dailyCounts = implement("analytics.dailyCounts", ({ params, store }) =>
-  findPage(counts(store.db), countsOf(params), params, ({ _id, ...count }) => count, {
-    form: KEY,
-  }),
+  findPage(
+    counts(store.db),
+    buildCountFilter(params),
+    params,
+    ({ _id, ...count }) => count,
+    {
+      form: COUNT_ID_PATTERN,
+    },
+  ),
 );
 
 export const buildingCounts = implement(
@@ -45,10 +54,10 @@ export const buildingCounts = implement(
   async ({ params, actor, store }) => {
     const { id: buildingId, ...range } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    const filter = countsOf({ buildingId, ...range });
+    const filter = buildCountFilter({ buildingId, ...range });
     const view = ({ day, eventType, count }: CountDoc) => ({ day, eventType, count });
     return findPage(counts(store.db), filter, params, view, {
-      form: KEY,
+      form: COUNT_ID_PATTERN,
     });
   },
 );

@@ -1,19 +1,22 @@
 import { implement } from "#shared/domain/implement";
 import { events } from "../repository.ts";
-import { loggedEvent } from "../views.ts";
+import { viewLoggedEvent } from "../views.ts";
 
-/** Only the latest events, because an export is a single response. */
+/** The export includes only this many of the latest events, because it must fit into a single response. */
 const MAX_EVENTS = 5_000;
 
-/** The logged events of somebody's actions. */
+/**
+ * Returns the logged events that the user's actions have caused, without their payloads, for the export of the user's
+ * personal data.
+ */
 export const exportPerson = implement(
   "analytics.exportPerson",
   async ({ params: { userId }, store }) => {
-    const found = await events(store.db)
+    const eventDocs = await events(store.db)
       .find({ actorId: userId }, { projection: { payload: 0 } })
       .sort({ _id: -1 })
       .limit(MAX_EVENTS)
       .toArray();
-    return { events: found.map(loggedEvent) };
+    return { events: eventDocs.map(viewLoggedEvent) };
   },
 );

@@ -1,21 +1,27 @@
-/** An operator's intervention in a saga. It is recorded, and an event informs the services involved. */
+/**
+ * The actions with which an operator resumes or cancels a stuck saga (a process that spans services, such as a paid
+ * booking). The intervention is stored, and an event tells the services involved to carry it out.
+ */
 
 import type { Store } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { partsOf, SUBJECTS } from "../saga/chapters.ts";
+import { parseSagaId, SUBJECT_TYPE_BY_KIND } from "../saga/chapters.ts";
 import { findSaga } from "../saga/find.ts";
 import { intervene } from "../saga/intervention.ts";
 import { type Intervention, sagas, viewSaga } from "../saga/stories.ts";
 
-interface Caller {
+interface InterventionContext {
   params: { correlationId: string; reason: string };
   actor: Actor;
   store: Store<"analytics">;
 }
 
-async function stepIn({ params, actor, store }: Caller, step: Intervention["step"]) {
+async function recordIntervention(
+  { params, actor, store }: InterventionContext,
+  step: Intervention["step"],
+) {
   const { sagaId } = await findSaga(store.db, params.correlationId);
   if (sagaId === null) throw new NotFoundError("The booking, job or house fee");
   const { reason } = params;
@@ -27,22 +33,22 @@ async function stepIn({ params, actor, store }: Caller, step: Intervention["step
       { _id: sagaId },
       { $set: { intervention: after.intervention } },
     );
-    const { kind, id } = partsOf(sagaId);
+    const { kind, id } = parseSagaId(sagaId);
     const { buildingId } = after;
-    const told = {
-      subject: { type: SUBJECTS[kind], id },
+    const payload = {
+      subject: { type: SUBJECT_TYPE_BY_KIND[kind], id },
       buildingId,
       reason,
       actorId: actor.userId,
     };
-    tx.publish(`saga.${step}`, told, { aggregateId: id });
+    tx.publish(`saga.${step}`, payload, { aggregateId: id });
     return viewSaga(after);
   });
 }
 
 export const resumeSaga = implement("analytics.resumeSaga", (context) =>
-  stepIn(context, "resumed"),
+  recordIntervention(context, "resumed"),
 );
 export const compensateSaga = implement("analytics.compensateSaga", (context) =>
-  stepIn(context, "compensated"),
+  recordIntervention(context, "compensated"),
 );

@@ -23,7 +23,7 @@ export const listBuildingAudit = implement(
       action: eventType,
       at: at.toISOString(),
       actorId,
-      // null: a former resident, or the system.
+      // The name is null if the actor's account has been deleted, or if the system made the change.
       actorName: names.get(actorId ?? "") ?? null,
       detail,
     }));

@@ -14,7 +14,7 @@ export const readLog = implement(
       events(store.db),
       filter,
       request,
-      (doc) => current(doc, registry, logger),
+      (doc) => toCurrentVersion(doc, registry, logger),
       { order: "oldest" },
     );
     return {
@@ -24,20 +24,26 @@ export const readLog = implement(
   },
 );
 
-/** @returns null if no contract can read the event any more */
-function current(
+/**
+ * Returns a logged event with its payload converted to the current version of its schema. Logs a warning and returns
+ * null if the event type is unknown or the payload can't be converted.
+ */
+function toCurrentVersion(
   { _id, eventType, timestamp, payload, payloadVersion, version }: EventDoc,
   registry: Registry,
   logger: Logger,
 ) {
-  const known = registry.event(eventType);
-  const reading = known?.read(payloadVersion ?? known.def.current, JSON.parse(payload));
-  if (reading?.ok)
+  const registeredEvent = registry.event(eventType);
+  const parseResult = registeredEvent?.read(
+    payloadVersion ?? registeredEvent.def.current,
+    JSON.parse(payload),
+  );
+  if (parseResult?.ok)
     return {
       eventId: _id,
       eventType,
       timestamp: timestamp.toISOString(),
-      payload: reading.payload,
+      payload: parseResult.payload,
     };
   logger.warn(
     `analytics: ${eventType} ${version} ${_id} in the event log can't be read any more`,

@@ -8,19 +8,22 @@ import { implement } from "#shared/domain/implement";
 import { buildEventHistory } from "../event-history.ts";
 import { events } from "../repository.ts";
 
-/** Asks every service that publishes or consumes events, and reports those that are unavailable. */
+/**
+ * Returns the history of one event. It asks every service that publishes or consumes events what it knows about the
+ * event. The response lists the services that were unavailable.
+ */
 export const showEvent = implement(
   "analytics.showEvent",
   async ({ params: { eventId }, store, call, registry }) => {
     const services = registry.contracts.filter(hasOutbox);
-    const [logged, ...answers] = await Promise.all([
+    const [logEntry, ...responses] = await Promise.all([
       events(store.db).findOne({ _id: eventId }),
-      ...services.map(({ service }) => traceIn(call, service, eventId)),
+      ...services.map(({ service }) => fetchTrace(call, service, eventId)),
     ]);
-    const traces = answers.filter((answer) => typeof answer !== "string");
-    const unavailable = answers.filter((answer) => typeof answer === "string");
+    const traces = responses.filter((response) => typeof response !== "string");
+    const unavailable = responses.filter((response) => typeof response === "string");
     const history = buildEventHistory(
-      { eventId, logged, traces, unavailable },
+      { eventId, logged: logEntry, traces, unavailable },
       registry.contracts,
     );
     if (history) return history;
@@ -32,14 +35,18 @@ export const showEvent = implement(
   },
 );
 
-/** @returns the service's data, or its name if it is unavailable */
-async function traceIn(
+/**
+ * Asks a service for its records of an event, such as its outbox row, inbox entry and dead letter. Returns the
+ * service's name instead if the service is unavailable.
+ */
+async function fetchTrace(
   call: Call,
   service: string,
   eventId: string,
 ): Promise<EventTrace | string> {
   try {
-    // A backbone action that is in no contract (services/shared/domain/backbone-actions.ts).
+    // `traceEvent` is added to each service by the shared infrastructure and is not declared in a contract, so it can't
+    // be called with the typed `call`.
     return await callInternal<EventTrace>(call, `${service}.traceEvent`, { eventId });
   } catch (error) {
     if (isAppError(error) && error.status === 503) return service;

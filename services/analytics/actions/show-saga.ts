@@ -1,25 +1,31 @@
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
-import { eventsOf, findSaga, MAX_EVENTS } from "../saga/find.ts";
+import { findSaga, loadEvents, MAX_EVENTS } from "../saga/find.ts";
 import { sagas, viewIntervention } from "../saga/stories.ts";
-import { storyOf } from "../saga/story.ts";
-import { loggedEvent } from "../views.ts";
+import { buildStory } from "../saga/story.ts";
+import { viewLoggedEvent } from "../views.ts";
 
-/** Shows everything caused by a request, and the complete saga it belongs to, including later requests. */
+/**
+ * Returns the events that one request has caused. If they belong to a saga (a process such as a paid booking), also
+ * returns all steps of that saga, including those of other requests.
+ */
 export const showSaga = implement(
   "analytics.showSaga",
   async ({ params: { correlationId }, store: { db }, now }) => {
     const { events, sagaId } = await findSaga(db, correlationId);
-    const story = sagaId === null ? null : await tell(db, sagaId, now);
-    const items = events.slice(0, MAX_EVENTS).map(loggedEvent);
+    const story = sagaId === null ? null : await loadStory(db, sagaId, now);
+    const items = events.slice(0, MAX_EVENTS).map(viewLoggedEvent);
     return { correlationId, items, truncated: events.length > MAX_EVENTS, story };
   },
 );
 
-async function tell(db: Db, sagaId: string, now: Date) {
+async function loadStory(db: Db, sagaId: string, now: Date) {
   const [events, saga] = await Promise.all([
-    eventsOf(db, { sagaId }),
+    loadEvents(db, { sagaId }),
     sagas(db).findOne({ _id: sagaId }),
   ]);
-  return { ...storyOf(sagaId, events, now), intervention: viewIntervention(saga ?? {}) };
+  return {
+    ...buildStory(sagaId, events, now),
+    intervention: viewIntervention(saga ?? {}),
+  };
 }

@@ -3,66 +3,78 @@ import { findErasedPersonId, type Registry } from "#backbone/contracts";
 import { whoHasLeft } from "#backbone/support";
 import type { EventName } from "#shared/contract";
 import { UNHURRIED } from "#shared/flow/lingering";
-import { auditDocs } from "../audit.ts";
+import { buildAuditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
-import { type AnyEvent, countsOf, erasedPayload, eventDoc } from "../model.ts";
+import { type AnyEvent, buildEventDoc, computeCounts, erasePayload } from "../model.ts";
 import { audit, counts, events } from "../repository.ts";
-import { moveSagas } from "../saga/stories.ts";
+import { updateSagas } from "../saga/stories.ts";
 
-/** Number of events processed at once when a person's data are erased. Long-term residents have some thousands. */
-const PORTION = 1_000;
+/**
+ * The number of logged events that are updated at once when a person's data are erased. A long-term resident can have
+ * thousands of events.
+ */
+const ERASURE_BATCH_SIZE = 1_000;
 
-/** Stores and counts every event, also those of other teams, and erases the data of deleted accounts. */
+/**
+ * The handler for all events, including those of external services. It logs and counts each event, and updates the
+ * audit log and the sagas' state. When an account is deleted, it erases that person's data from the logged events.
+ */
 export const onAny: BatchHandler<EventName, "analytics"> = {
   ...UNHURRIED,
   foreign: true,
-  async handleAll(arrivals, { registry }) {
-    const [{ tx }] = arrivals;
-    const all = arrivals.map(({ event }) => ({
+  async handleAll(batch, { registry }) {
+    const [{ tx }] = batch;
+    const eventsWithDefs = batch.map(({ event }) => ({
       event,
       def: registry.event(event.eventType)?.def,
     }));
-    const docs = all.map(({ event, def }) => eventDoc(event as AnyEvent, def, tx.now));
-    const gone = all.flatMap(
+    const docs = eventsWithDefs.map(({ event, def }) =>
+      buildEventDoc(event as AnyEvent, def, tx.now),
+    );
+    const deletedUserIds = eventsWithDefs.flatMap(
       ({ event, def }) => findErasedPersonId(def, event.payload) ?? [],
     );
-    const named = docs.flatMap(({ personId }) => personId ?? []);
-    const left = new Set([...gone, ...(await whoHasLeft(tx, named))]);
+    const personIds = docs.flatMap(({ personId }) => personId ?? []);
+    const erasedUserIds = new Set([
+      ...deletedUserIds,
+      ...(await whoHasLeft(tx, personIds)),
+    ]);
     for (const doc of docs)
-      if (doc.personId !== null && left.has(doc.personId))
-        doc.payload = erasedPayload(doc, registry);
-    // A replay older than the inbox finds the event here and is not counted again.
-    const fresh = await events(tx).insertMissing(docs);
-    count(tx, fresh);
-    await audit(tx).insertMissing(auditDocs(fresh));
-    await moveSagas(tx, docs);
-    await forget(tx, registry, gone);
+      if (doc.personId !== null && erasedUserIds.has(doc.personId))
+        doc.payload = erasePayload(doc, registry);
+    // An event that is replayed after its inbox entry has expired reaches this handler again. It is already in the log,
+    // so it is not inserted or counted a second time.
+    const insertedDocs = await events(tx).insertMissing(docs);
+    incrementCounts(tx, insertedDocs);
+    await audit(tx).insertMissing(buildAuditDocs(insertedDocs));
+    await updateSagas(tx, docs);
+    await erasePersonalData(tx, registry, deletedUserIds);
   },
 };
 
-function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): void {
+function incrementCounts(tx: Tx<"analytics">, docs: readonly EventDoc[]): void {
   const { later } = counts(tx);
-  for (const { _id, count, ...fields } of countsOf(docs))
+  for (const { _id, count, ...fields } of computeCounts(docs))
     later.updateOne({ _id }, { $inc: { count }, $setOnInsert: fields }, { upsert: true });
 }
 
-async function forget(
+async function erasePersonalData(
   tx: Tx<"analytics">,
   registry: Registry,
   personIds: readonly string[],
 ): Promise<void> {
   if (personIds.length === 0) return;
-  const theirs = events(tx).find(
+  const cursor = events(tx).find(
     { personId: { $in: [...personIds] } },
-    { batchSize: PORTION },
+    { batchSize: ERASURE_BATCH_SIZE },
   );
-  while (await theirs.hasNext()) {
-    const portion = theirs.readBufferedDocuments();
+  while (await cursor.hasNext()) {
+    const docs = cursor.readBufferedDocuments();
     await events(tx).bulkWrite(
-      portion.map((doc) => ({
+      docs.map((doc) => ({
         updateOne: {
           filter: { _id: doc._id },
-          update: { $set: { payload: erasedPayload(doc, registry) } },
+          update: { $set: { payload: erasePayload(doc, registry) } },
         },
       })),
     );

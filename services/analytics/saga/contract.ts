@@ -1,11 +1,14 @@
-/** What operators can do about stuck sagas. */
+/**
+ * The actions and events with which operators handle stuck sagas. A saga is a process that spans services, such as a
+ * paid booking.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { command, Id, nullable, oneOf, reference, text } from "#shared/fields";
 import { SagaSchema } from "./schemas.ts";
 
-const asked = event({
+const interventionEvent = event({
   subject: Type.Object({ type: oneOf("booking", "quote", "invoice"), id: Id }),
   buildingId: nullable(Type.String()),
   reason: Type.String(),
@@ -13,13 +16,19 @@ const asked = event({
 });
 
 export const sagaEvents = {
-  /** The service that owns the overdue step repeats it: timers, payments, refunds. */
-  "saga.resumed": asked,
-  /** Every service that owns a part undoes it: bookings are cancelled and payments refunded. */
-  "saga.compensated": asked,
+  /**
+   * An operator has resumed a stuck saga. The service that is responsible for the overdue step, such as a timer,
+   * payment or refund, runs that step again.
+   */
+  "saga.resumed": interventionEvent,
+  /**
+   * An operator has cancelled a stuck saga. Each service undoes its part of it, so bookings are cancelled and payments
+   * are refunded.
+   */
+  "saga.compensated": interventionEvent,
 };
 
-const intervention = { correlationId: reference(1, 200), reason: text(500) };
+const interventionParams = { correlationId: reference(1, 200), reason: text(500) };
 
 export const sagaActions = {
   listStuckSagas: action({
@@ -33,7 +42,7 @@ export const sagaActions = {
     summary:
       "Repeat the overdue step of a booking, job or house fee; its history shows the result",
     access: "admin",
-    params: intervention,
+    params: interventionParams,
     result: SagaSchema,
     rest: command("/ops/sagas/{correlationId}/resume"),
   }),
@@ -41,7 +50,7 @@ export const sagaActions = {
     summary:
       "Cancel a stuck booking, job or house fee, and refund everything that was paid",
     access: "admin",
-    params: intervention,
+    params: interventionParams,
     result: SagaSchema,
     rest: command("/ops/sagas/{correlationId}/compensate"),
   }),

@@ -1,14 +1,23 @@
-/** Finds sagas by any id that operators may have. */
+/**
+ * Finds a saga (a process such as a paid booking) by a request's correlation id, or by the id of its booking, quote or
+ * invoice.
+ */
 import type { Db, Filter } from "mongodb";
 import type { EventDoc } from "../event-doc.ts";
 import { events } from "../repository.ts";
 import { SAGA_KINDS } from "./chapters.ts";
 
-/** A saga normally has some dozen events; more than this indicates a loop. */
+/**
+ * The maximum number of events that are shown for a request or saga. A saga normally has a few dozen events, so more
+ * than this indicates a loop.
+ */
 export const MAX_EVENTS = 500;
 
-/** Ordered, and one more than the maximum. */
-export const eventsOf = (db: Db, filter: Filter<EventDoc>): Promise<EventDoc[]> =>
+/**
+ * Loads the matching events, oldest first. It loads one more than `MAX_EVENTS`, so that the caller can tell whether the
+ * list is truncated.
+ */
+export const loadEvents = (db: Db, filter: Filter<EventDoc>): Promise<EventDoc[]> =>
   events(db)
     .find(filter)
     .sort({ _id: 1 })
@@ -16,16 +25,20 @@ export const eventsOf = (db: Db, filter: Filter<EventDoc>): Promise<EventDoc[]> 
     .toArray();
 
 /**
- * @param correlationId of a request, or the id of a booking, quote or invoice
- * @returns all events caused by the request, and the saga it belongs to
+ * Returns the events that have this correlation id, and the id of the saga to which they belong.
+ * @param correlationId a request's correlation id. The id of a booking, quote or invoice finds its saga too.
  */
 export async function findSaga(
   db: Db,
   correlationId: string,
 ): Promise<{ events: EventDoc[]; sagaId: string | null }> {
-  const events = await eventsOf(db, { correlationId });
-  const named = { sagaId: { $in: SAGA_KINDS.map((kind) => `${kind}/${correlationId}`) } };
-  const [first] =
-    events.length > 0 ? events.filter(({ sagaId }) => sagaId) : await eventsOf(db, named);
-  return { events, sagaId: first?.sagaId ?? null };
+  const events = await loadEvents(db, { correlationId });
+  const sagaFilter = {
+    sagaId: { $in: SAGA_KINDS.map((kind) => `${kind}/${correlationId}`) },
+  };
+  const [firstEvent] =
+    events.length > 0
+      ? events.filter(({ sagaId }) => sagaId)
+      : await loadEvents(db, sagaFilter);
+  return { events, sagaId: firstEvent?.sagaId ?? null };
 }

@@ -1,29 +1,34 @@
-/** Decides which interventions in a saga are possible. */
+/**
+ * Decides whether an operator may resume or cancel a saga, which is a process that spans services, such as a paid
+ * booking.
+ */
 import type { Wait } from "./chapters.ts";
 import { SagaHandledError, SagaNotStuckError } from "./errors.ts";
 import type { Intervention, SagaDoc } from "./stories.ts";
-import { GRACE_MS, stateOf } from "./story.ts";
+import { computeSagaState, OVERDUE_AFTER_MS } from "./story.ts";
 
-const inWords = (wait: Wait | null): string => {
+const describeWait = (wait: Wait | null): string => {
   if (wait === null) return "it has ended";
   return `it waits for ${wait.for}${wait.until === null ? "" : ` until ${wait.until}`}`;
 };
 
 /**
- * The same intervention can be repeated only after a pause; the other one is possible at once.
- * @throws SagaNotStuckError, SagaHandledError
+ * Returns the saga with the operator's intervention (resume or cancel) recorded in it.
+ * @throws SagaNotStuckError if the saga's next step is not overdue
+ * @throws SagaHandledError if the same kind of intervention was made in the last ten minutes, and the saga has not
+ * advanced since
  */
 export function intervene(
   saga: SagaDoc,
-  asked: Intervention,
+  intervention: Intervention,
 ): SagaDoc & { intervention: Intervention } {
-  const { waitsFor, intervention: last, at } = saga;
-  if (stateOf(waitsFor, asked.at) !== "stuck")
-    throw new SagaNotStuckError(inWords(waitsFor));
-  const isUnderWay =
-    last?.step === asked.step &&
-    last.at > at &&
-    last.at.getTime() + GRACE_MS > asked.at.getTime();
-  if (isUnderWay) throw new SagaHandledError(last.step, last.at.toISOString());
-  return { ...saga, intervention: asked };
+  const { waitsFor, intervention: previous, at: movedAt } = saga;
+  if (computeSagaState(waitsFor, intervention.at) !== "stuck")
+    throw new SagaNotStuckError(describeWait(waitsFor));
+  const isInProgress =
+    previous?.step === intervention.step &&
+    previous.at > movedAt &&
+    previous.at.getTime() + OVERDUE_AFTER_MS > intervention.at.getTime();
+  if (isInProgress) throw new SagaHandledError(previous.step, previous.at.toISOString());
+  return { ...saga, intervention };
 }

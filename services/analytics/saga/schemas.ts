@@ -1,4 +1,4 @@
-/** How operators see sagas. */
+/** The API schemas with which operators see a saga, which is a process that spans services, such as a paid booking. */
 import Type from "typebox";
 import { nullable, oneOf, Time } from "#shared/fields";
 
@@ -27,7 +27,7 @@ export const InterventionSchema = nullable(
   ),
 );
 
-/** The current state of a saga. */
+/** The current state of a saga: what it waits for, and when it last advanced (`movedAt`). */
 export const SagaSchema = Type.Object({
   id: Type.String({ description: "Id of the booking, quote or invoice." }),
   kind: SagaKindSchema,

@@ -1,5 +1,6 @@
 /**
- * The current state of each saga, updated in the transaction that stores its events, so that stuck ones can be listed.
+ * Stores the current state of each saga (a process such as a paid booking), so that stuck sagas can be listed. The
+ * state is updated in the transaction that logs the saga's events.
  */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
@@ -7,7 +8,7 @@ import { DAY_S } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import type { EventDoc } from "../event-doc.ts";
-import { chapterOf, partsOf, type Wait } from "./chapters.ts";
+import { parseSagaId, toSagaStep, type Wait } from "./chapters.ts";
 
 export interface Intervention {
   step: "resumed" | "compensated";
@@ -19,13 +20,16 @@ export interface Intervention {
 export const sagas = declareCollection<SagaDoc>("sagas");
 
 export interface SagaDoc {
-  /** `{kind}/{id}` */
+  /** The saga's kind and the id of its booking, quote or invoice, such as `booking/<id>`. */
   _id: string;
   buildingId: string | null;
   waitsFor: Wait | null;
-  /** Deadline of the current step. null: it has none, or the saga has ended. */
+  /**
+   * The deadline of the step that the saga waits for. It is null if that step has no deadline, or if the saga has
+   * ended.
+   */
   until: Date | null;
-  /** Time of the latest event that changed the state. */
+  /** The time of the latest event that changed the saga's state. */
   at: Date;
   /** An operator's latest intervention, if any. */
   intervention?: Intervention;
@@ -41,13 +45,17 @@ export async function ensureSagaIndexes(db: Db, retentionDays: number): Promise<
   ]);
 }
 
-/** The latest state of each saga, according to its events. */
-export function movedBy(docs: readonly EventDoc[]): SagaDoc[] {
-  const moved = new Map<string, SagaDoc>();
+/**
+ * Returns the state in which these events leave each saga. The latest event that says what the saga waits for decides.
+ */
+export function computeSagaStates(docs: readonly EventDoc[]): SagaDoc[] {
+  const states = new Map<string, SagaDoc>();
   for (const { sagaId, eventType, payload, timestamp: at, buildingId } of docs) {
-    const wait = sagaId ? chapterOf(eventType, JSON.parse(payload), at)?.wait : undefined;
-    if (!sagaId || wait === undefined || (moved.get(sagaId)?.at ?? at) > at) continue;
-    moved.set(sagaId, {
+    const wait = sagaId
+      ? toSagaStep(eventType, JSON.parse(payload), at)?.wait
+      : undefined;
+    if (!sagaId || wait === undefined || (states.get(sagaId)?.at ?? at) > at) continue;
+    states.set(sagaId, {
       _id: sagaId,
       buildingId,
       waitsFor: wait,
@@ -55,39 +63,41 @@ export function movedBy(docs: readonly EventDoc[]): SagaDoc[] {
       at,
     });
   }
-  return [...moved.values()];
+  return [...states.values()];
 }
 
-/** Events can arrive late or twice; older ones change nothing. */
-export async function moveSagas(
+/**
+ * Stores the states in which these events leave their sagas. Events can arrive late or twice, so a state that is older
+ * than the stored one is ignored.
+ */
+export async function updateSagas(
   tx: Tx<"analytics">,
   docs: readonly EventDoc[],
 ): Promise<void> {
-  const moved = movedBy(docs);
-  if (moved.length === 0) return;
-  const known = await sagas(tx)
-    .find({ _id: { $in: moved.map(({ _id }) => _id) } })
+  const states = computeSagaStates(docs);
+  if (states.length === 0) return;
+  const storedSagas = await sagas(tx)
+    .find({ _id: { $in: states.map(({ _id }) => _id) } })
     .toArray();
-  const newer = moved.filter(
-    ({ _id, at }) => (known.find((one) => one._id === _id)?.at ?? new Date(0)) <= at,
+  const newerStates = states.filter(
+    ({ _id, at }) =>
+      (storedSagas.find((saga) => saga._id === _id)?.at ?? new Date(0)) <= at,
   );
-  if (newer.length === 0) return;
+  if (newerStates.length === 0) return;
   await sagas(tx).bulkWrite(
-    newer.map(({ _id, ...fields }) => ({
+    newerStates.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields }, upsert: true },
     })),
   );
 }
 
-export const viewIntervention = ({
-  intervention: last,
-}: Pick<SagaDoc, "intervention">) =>
-  last ? { ...last, at: last.at.toISOString() } : null;
+export const viewIntervention = ({ intervention }: Pick<SagaDoc, "intervention">) =>
+  intervention ? { ...intervention, at: intervention.at.toISOString() } : null;
 
-export const viewSaga = ({ _id, buildingId, waitsFor, at, ...known }: SagaDoc) => ({
-  ...partsOf(_id),
+export const viewSaga = ({ _id, buildingId, waitsFor, at, ...otherFields }: SagaDoc) => ({
+  ...parseSagaId(_id),
   buildingId,
   waitsFor,
   movedAt: at.toISOString(),
-  intervention: viewIntervention(known),
+  intervention: viewIntervention(otherFields),
 });

@@ -1,14 +1,17 @@
-/** The steps of a saga, what it waits for, and whether it is stuck. */
+/**
+ * Builds the story of a saga (a process such as a paid booking) for operators: its steps so far, what it waits for, and
+ * whether it is stuck.
+ */
 import type { EventDoc } from "../event-doc.ts";
 import {
-  type Chapter,
-  chapterOf,
-  partsOf,
+  parseSagaId,
   type SagaKind,
+  type SagaStep,
+  toSagaStep,
   type Wait,
 } from "./chapters.ts";
 
-export interface Step extends Pick<Chapter, "step" | "outcome"> {
+export interface Step extends Pick<SagaStep, "step" | "outcome"> {
   at: string;
   eventId: string;
   eventType: string;
@@ -18,30 +21,40 @@ export interface Step extends Pick<Chapter, "step" | "outcome"> {
 export interface Story {
   id: string;
   kind: SagaKind;
-  /** `stuck`: the step it waits for is overdue. */
+  /** A saga is `stuck` if the step that it waits for is overdue. */
   state: "running" | "stuck" | "done";
   steps: Step[];
   waitsFor: Wait | null;
 }
 
-/** Timers run within seconds of their due time. After this, the step counts as overdue. */
-export const GRACE_MS = 10 * 60_000;
+/**
+ * How long after its deadline a step counts as overdue. Timers normally run within seconds of their due time, so ten
+ * minutes indicate a problem.
+ */
+export const OVERDUE_AFTER_MS = 10 * 60_000;
 
-export const stateOf = (wait: Wait | null, now: Date): Story["state"] => {
+export const computeSagaState = (wait: Wait | null, now: Date): Story["state"] => {
   if (wait === null) return "done";
-  return wait.until !== null && Date.parse(wait.until) + GRACE_MS < now.getTime()
+  return wait.until !== null && Date.parse(wait.until) + OVERDUE_AFTER_MS < now.getTime()
     ? "stuck"
     : "running";
 };
 
-/** @param events of one saga, in order */
-export function storyOf(sagaId: string, events: readonly EventDoc[], now: Date): Story {
+/**
+ * Returns the steps of a saga and its current state.
+ * @param events the saga's events, oldest first
+ */
+export function buildStory(
+  sagaId: string,
+  events: readonly EventDoc[],
+  now: Date,
+): Story {
   const steps: Step[] = [];
   let waitsFor: Wait | null = null;
   for (const { _id: eventId, eventType, payload, timestamp, actorId } of events) {
-    const chapter = chapterOf(eventType, JSON.parse(payload), timestamp);
-    if (!chapter) continue;
-    const { step, outcome, wait } = chapter;
+    const sagaStep = toSagaStep(eventType, JSON.parse(payload), timestamp);
+    if (!sagaStep) continue;
+    const { step, outcome, wait } = sagaStep;
     steps.push({
       at: timestamp.toISOString(),
       eventId,
@@ -52,5 +65,10 @@ export function storyOf(sagaId: string, events: readonly EventDoc[], now: Date):
     });
     if (wait !== undefined) waitsFor = wait;
   }
-  return { ...partsOf(sagaId), state: stateOf(waitsFor, now), steps, waitsFor };
+  return {
+    ...parseSagaId(sagaId),
+    state: computeSagaState(waitsFor, now),
+    steps,
+    waitsFor,
+  };
 }

@@ -15,21 +15,24 @@ export const listDeliveries = implement(
   },
 );
 
-/** Uses the same id, so that the receiver can recognise a duplicate. */
+/**
+ * Sends a webhook delivery again, immediately. The message keeps its `webhook-id`, so that the receiver can recognise
+ * it as a duplicate.
+ */
 export const resend = implement(
   "integrations.resend",
   async ({ params: { id, deliveryId }, actor, store }) => {
     const { status } = await findEndpoint(store.db, id, actor);
     if (status === "disabled") throw new EndpointDisabledError();
     return store.inTransaction(async (tx) => {
-      const again = { $set: { status: "waiting" } } as const;
-      const found = await deliveries(tx).findOneAndUpdate(
+      const update = { $set: { status: "waiting" } } as const;
+      const delivery = await deliveries(tx).findOneAndUpdate(
         { _id: deliveryId, endpointId: id },
-        again,
+        update,
       );
-      if (!found) throw new NotFoundError("The delivery");
+      if (!delivery) throw new NotFoundError("The delivery");
       await tx.reschedule(newDeliveryJob(deliveryId));
-      return viewDelivery(found);
+      return viewDelivery(delivery);
     });
   },
 );

@@ -3,13 +3,13 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { save } from "#shared/mongo/save";
-import { backerOf, ownedBy } from "../backing.ts";
+import { toOwnerFields, toPrincipal } from "../backing.ts";
 import { WebhookUrlError } from "../errors.ts";
 import {
+  buildManagedFilter,
+  buildSecretRotation,
   type EndpointDoc,
-  managedBy,
   managesAll,
-  rotated,
   viewEndpoint,
 } from "../model.ts";
 import { endpoints, findEndpoint } from "../repository.ts";
@@ -31,7 +31,7 @@ export const createEndpoint = implement(
       version: 1,
       createdAt: now,
       updatedAt: now,
-      ...ownedBy(actor),
+      ...toOwnerFields(actor),
       ...params,
       secret: newSecret(),
       status: "active",
@@ -46,7 +46,7 @@ export const createEndpoint = implement(
 export const listEndpoints = implement(
   "integrations.listEndpoints",
   ({ params, actor, store: { db } }) =>
-    findPage(endpoints(db), managedBy(actor), params, viewEndpoint),
+    findPage(endpoints(db), buildManagedFilter(actor), params, viewEndpoint),
 );
 
 export const getEndpoint = implement(
@@ -69,12 +69,13 @@ export const updateEndpoint = implement(
       const status = changes.status ?? before.status;
       const disabledBecause =
         status === "active" ? null : (before.disabledBecause ?? "by_hand");
-      const isRedirected = (changes.url ?? before.url) !== before.url;
+      const hasNewUrl = (changes.url ?? before.url) !== before.url;
       const after = await save(tx, endpoints, before, {
         ...changes,
-        ...(isRedirected && ownedBy(actor)),
-        // Whoever enables an endpoint answers for it as it is.
-        ...(changes.status === "active" && { ...ownedBy(actor), secretBy: null }),
+        ...(hasNewUrl && toOwnerFields(actor)),
+        // The user who enables an endpoint becomes its owner, and accepts its current URL and secret. So the endpoint
+        // stops depending on the rights of whoever last changed the secret.
+        ...(changes.status === "active" && { ...toOwnerFields(actor), secretBy: null }),
         disabledBecause,
       });
       return viewEndpoint(after);
@@ -90,8 +91,8 @@ export const rotateSecret = implement(
       const before = await endpoints(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The webhook endpoint");
       const changes = {
-        ...rotated(before, newSecret(), tx.now),
-        secretBy: backerOf(actor),
+        ...buildSecretRotation(before, newSecret(), tx.now),
+        secretBy: toPrincipal(actor),
       };
       const after = await save(tx, endpoints, before, changes, ifMatch);
       return { ...viewEndpoint(after), secret: changes.secret };

@@ -5,11 +5,14 @@ import { endpoints, keys } from "../repository.ts";
 export const exportPerson = implement(
   "integrations.exportPerson",
   async ({ params: { userId }, store: { db } }) => {
-    const own = { ownerId: userId };
-    const [apiKeys, made] = await Promise.all([
-      keys(db).find(own).toArray(),
-      endpoints(db).find(own).toArray(),
+    const ownerFilter = { ownerId: userId };
+    const [apiKeys, ownEndpoints] = await Promise.all([
+      keys(db).find(ownerFilter).toArray(),
+      endpoints(db).find(ownerFilter).toArray(),
     ]);
-    return { apiKeys: apiKeys.map(viewKey), webhookEndpoints: made.map(viewEndpoint) };
+    return {
+      apiKeys: apiKeys.map(viewKey),
+      webhookEndpoints: ownEndpoints.map(viewEndpoint),
+    };
   },
 );

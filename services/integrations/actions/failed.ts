@@ -6,45 +6,47 @@ import { EndpointDisabledError } from "../errors.ts";
 import type { DeliveryDoc } from "../model.ts";
 import { deliveries, endpoints } from "../repository.ts";
 
-function view({
+function viewFailedDelivery({
   _id,
   eventType,
   endpointId,
   tries,
   createdAt,
 }: DeliveryDoc): FailedDelivery {
-  const last = tries.at(-1);
+  const lastAttempt = tries.at(-1);
   return {
     id: _id,
     channel: "webhook",
     what: eventType,
     recipientId: endpointId,
-    cause: last?.answer ? `HTTP_${last.answer}` : (last?.fault ?? "NOT_SENT"),
-    failedAt: (last?.at ?? createdAt).toISOString(),
+    cause: lastAttempt?.answer
+      ? `HTTP_${lastAttempt.answer}`
+      : (lastAttempt?.fault ?? "NOT_SENT"),
+    failedAt: (lastAttempt?.at ?? createdAt).toISOString(),
   };
 }
 
 export const listFailed = implement(
   "integrations.listFailed",
   async ({ params: { before, limit }, store }) => {
-    const found = deliveries(store.db).find(
+    const cursor = deliveries(store.db).find(
       { status: "failed", ...(before !== undefined && { _id: { $lt: before } }) },
       { sort: { _id: -1 }, limit, projection: { payload: 0 } },
     );
-    return { items: (await found.toArray()).map(view) };
+    return { items: (await cursor.toArray()).map(viewFailedDelivery) };
   },
 );
 
 export const retryFailed = implement("integrations.retryFailed", ({ params, store }) =>
   store.inTransaction(async (tx) => {
-    const found = await deliveries(tx).findOneAndUpdate(
+    const delivery = await deliveries(tx).findOneAndUpdate(
       { _id: params.id, status: "failed" },
       { $set: { status: "waiting" } },
     );
-    if (!found) throw new NotFoundError("The failed delivery");
-    const endpoint = await endpoints(tx).findOne({ _id: found.endpointId });
+    if (!delivery) throw new NotFoundError("The failed delivery");
+    const endpoint = await endpoints(tx).findOne({ _id: delivery.endpointId });
     if (endpoint?.status !== "active") throw new EndpointDisabledError();
-    await tx.reschedule(newDeliveryJob(found._id));
-    return view(found);
+    await tx.reschedule(newDeliveryJob(delivery._id));
+    return viewFailedDelivery(delivery);
   }),
 );

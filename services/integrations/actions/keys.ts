@@ -8,14 +8,14 @@ import { disableAll, keys } from "../repository.ts";
 export const createKey = implement(
   "integrations.createKey",
   async ({ params, actor, store, now }) => {
-    const { expiresInDays = 365, ...asked } = params;
-    if (!managesAll(actor, asked.buildingIds))
+    const { expiresInDays = 365, ...keyFields } = params;
+    if (!managesAll(actor, keyFields.buildingIds))
       throw new NotFoundError("One of the buildings");
     const secret = randomBytes(32).toString("base64url");
     const doc: ApiKeyDoc = {
       _id: newId(),
       ownerId: actor.userId,
-      ...asked,
+      ...keyFields,
       hash: hashKey(secret),
       createdAt: now,
       expiresAt: later(now, expiresInDays * DAY_MS),

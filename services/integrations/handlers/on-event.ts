@@ -7,25 +7,26 @@ import type { DeliveryDoc } from "../model.ts";
 import { deliveries, endpoints } from "../repository.ts";
 import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
 
-/** Creates a delivery with its job for each endpoint that has subscribed to the event. */
-const send: BatchHandler<WebhookEvent, "integrations"> = {
+/**
+ * Creates a webhook delivery, and the job that sends it, for each active endpoint that has subscribed to the event's
+ * type and building.
+ */
+const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
   ...UNHURRIED,
-  async handleAll(arrivals, { registry }) {
-    const [{ tx }] = arrivals;
-    const buildingIds = [
-      ...new Set(arrivals.map(({ event }) => event.payload.buildingId)),
-    ];
-    const asking = await endpoints(tx)
+  async handleAll(batch, { registry }) {
+    const [{ tx }] = batch;
+    const buildingIds = [...new Set(batch.map(({ event }) => event.payload.buildingId))];
+    const activeEndpoints = await endpoints(tx)
       .find({ buildingIds: { $in: buildingIds }, status: "active" })
       .toArray();
-    for (const { event, tx: own } of arrivals) {
+    for (const { event, tx: eventTx } of batch) {
       const { eventId, eventType, timestamp, payload } = event;
       const person = findPersonId(registry.event(eventType)?.def, payload);
-      const made = asking
+      const newDeliveries = activeEndpoints
         .filter(
-          (one) =>
-            one.buildingIds.includes(payload.buildingId) &&
-            one.eventTypes.includes(eventType),
+          (endpoint) =>
+            endpoint.buildingIds.includes(payload.buildingId) &&
+            endpoint.eventTypes.includes(eventType),
         )
         .map(
           ({ _id: endpointId }): DeliveryDoc => ({
@@ -41,11 +42,11 @@ const send: BatchHandler<WebhookEvent, "integrations"> = {
             createdAt: tx.now,
           }),
         );
-      if (made.length === 0) continue;
-      deliveries(own).later.insertMany(made);
-      await own.schedule(...made.map(({ _id }) => newDeliveryJob(_id)));
+      if (newDeliveries.length === 0) continue;
+      deliveries(eventTx).later.insertMany(newDeliveries);
+      await eventTx.schedule(...newDeliveries.map(({ _id }) => newDeliveryJob(_id)));
     }
   },
 };
 
-export const onEvent = tableOf(WEBHOOK_EVENTS, () => send);
+export const onEvent = tableOf(WEBHOOK_EVENTS, () => createDeliveries);

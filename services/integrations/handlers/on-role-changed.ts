@@ -1,29 +1,39 @@
 import type { HandlersOf } from "#backbone";
 import { endsManaging, lostAmong } from "#shared/access/lost-rights";
-import { whyUnbacked } from "../backing.ts";
+import { findDisableReason } from "../backing.ts";
 import { disable, endpoints, keys } from "../repository.ts";
 
 export const onRoleChanged = {
-  /** Every use checks the owner's rights too. This keeps a later role from reviving what an earlier one has set up. */
+  /**
+   * When a user stops managing a building, removes that building from their API keys, and disables the webhook
+   * endpoints that depend on their rights. Rights are also checked at every use, but without this handler the old keys
+   * and endpoints would work again if the user got the role back.
+   */
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
       if (!endsManaging(payload)) return;
       const { userId: ownerId } = payload;
-      const own = await keys(tx).find({ ownerId }).toArray();
-      const lost = await lostAmong(
+      const ownKeys = await keys(tx).find({ ownerId }).toArray();
+      const lostBuildingIds = await lostAmong(
         call,
         payload,
-        own.flatMap((key) => key.buildingIds),
+        ownKeys.flatMap((key) => key.buildingIds),
       );
-      if (lost.length > 0) {
-        await keys(tx).updateMany({ ownerId }, { $pullAll: { buildingIds: lost } });
+      if (lostBuildingIds.length > 0) {
+        await keys(tx).updateMany(
+          { ownerId },
+          { $pullAll: { buildingIds: lostBuildingIds } },
+        );
         await keys(tx).deleteMany({ ownerId, buildingIds: { $size: 0 } });
       }
-      const backed = await endpoints(tx)
+      const affectedEndpoints = await endpoints(tx)
         .find({ status: "active", $or: [{ ownerId }, { "secretBy.userId": ownerId }] })
         .toArray();
-      for (const endpoint of backed) {
-        const reason = await whyUnbacked({ db: tx.db, call, now: tx.now }, endpoint);
+      for (const endpoint of affectedEndpoints) {
+        const reason = await findDisableReason(
+          { db: tx.db, call, now: tx.now },
+          endpoint,
+        );
         if (reason) await disable(tx, endpoint._id, reason);
       }
     },

@@ -1,9 +1,9 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { keysOf, ownWords } from "../own-words.ts";
+import { buildingSynonyms, normaliseGroups } from "../own-words.ts";
 
-const NONE = { groups: [], version: 0 };
+const NO_SYNONYMS = { groups: [], version: 0 };
 
 function checkManager(actor: Actor, buildingId: string): void {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
@@ -13,7 +13,8 @@ export const getSynonyms = implement(
   "search.getSynonyms",
   async ({ params: { id }, actor, store }) => {
     checkManager(actor, id);
-    const { groups, version } = (await ownWords(store.db).findOne({ _id: id })) ?? NONE;
+    const { groups, version } =
+      (await buildingSynonyms(store.db).findOne({ _id: id })) ?? NO_SYNONYMS;
     return { buildingId: id, groups, version };
   },
 );
@@ -22,13 +23,13 @@ export const putSynonyms = implement(
   "search.putSynonyms",
   ({ params: { id, groups }, actor, store, ifMatch }) => {
     checkManager(actor, id);
-    const keys = keysOf(groups);
+    const keys = normaliseGroups(groups);
     return store.inTransaction(async (tx) => {
-      const all = ownWords(tx);
-      const old = (await all.findOne({ _id: id })) ?? NONE;
-      checkVersion(old, ifMatch);
-      const version = old.version + 1;
-      await all.updateOne(
+      const collection = buildingSynonyms(tx);
+      const previous = (await collection.findOne({ _id: id })) ?? NO_SYNONYMS;
+      checkVersion(previous, ifMatch);
+      const version = previous.version + 1;
+      await collection.updateOne(
         { _id: id },
         { $set: { groups, keys, version } },
         { upsert: true },

@@ -2,22 +2,25 @@ import { NotFoundError } from "#backbone/basics";
 import { homesOrNone } from "#shared/access/homes";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { allowedTo } from "../access.ts";
-import { passagesFor } from "../passages.ts";
-import { unverifiedBuildings } from "../unverified.ts";
+import { buildSearchAccess } from "../access.ts";
+import { findPassages } from "../passages.ts";
+import { loadPendingBuildingIds } from "../unverified.ts";
 
-/** Uses the same permission filter as the search. */
+/**
+ * Returns a building's texts that may answer a question, for the service `ai`. It applies the same permission filters
+ * as a normal search.
+ */
 export const passages = implement(
   "search.passages",
   async ({ deps: { languages }, params, actor, store, call }) => {
     const { buildingId, question, limit } = params;
-    const [homes, waiting] = await Promise.all([
+    const [residencies, pendingBuildingIds] = await Promise.all([
       homesOrNone(call, actor),
-      unverifiedBuildings(call),
+      loadPendingBuildingIds(call),
     ]);
-    if (!belongsTo(actor, buildingId) && !waiting.includes(buildingId))
+    if (!belongsTo(actor, buildingId) && !pendingBuildingIds.includes(buildingId))
       throw new NotFoundError("The building");
-    const allowed = allowedTo(actor, homes, waiting, buildingId);
-    return passagesFor({ db: store.db, allowed, languages }, question, limit);
+    const allowed = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
+    return findPassages({ db: store.db, allowed, languages }, question, limit);
   },
 );

@@ -11,29 +11,30 @@ import { startRebuild } from "../rebuild.ts";
 export const rebuild = implement("search.rebuild", async ({ actor, store }) => {
   const index = await readIndex(store.db);
   if (index.rebuild) throw new RebuildRunningError();
-  // Outside of the transaction, which can't create indexes. The new generation is still empty.
+  // The indexes of the new generation (version of the search index) are created first, because that is not possible
+  // inside the transaction. Its collections are still empty, so this is fast.
   await ensureGeneration(store.db, nextGeneration(index));
   return store.inTransaction(async (tx) => {
-    const begun = await startRebuild(tx, actor.userId);
-    return view({ rebuild: begun, last: null });
+    const startedRebuild = await startRebuild(tx, actor.userId);
+    return viewRebuild({ rebuild: startedRebuild, last: null });
   });
 });
 
 export const showRebuild = implement("search.showRebuild", async ({ store }) =>
-  view(await readIndex(store.db)),
+  viewRebuild(await readIndex(store.db)),
 );
 
-function view({ rebuild, last }: Pick<IndexDoc, "rebuild" | "last">) {
-  const of = rebuild ?? last;
+function viewRebuild({ rebuild, last }: Pick<IndexDoc, "rebuild" | "last">) {
+  const latestRebuild = rebuild ?? last;
   const failure = rebuild ? null : (last?.failure ?? null);
-  const ended = failure === null ? ("idle" as const) : ("failed" as const);
+  const endState = failure === null ? ("idle" as const) : ("failed" as const);
   return {
-    state: rebuild ? ("running" as const) : ended,
+    state: rebuild ? ("running" as const) : endState,
     failure,
     phase: rebuild?.phase ?? null,
-    startedAt: of?.startedAt.toISOString() ?? null,
+    startedAt: latestRebuild?.startedAt.toISOString() ?? null,
     finishedAt: rebuild ? null : (last?.finishedAt.toISOString() ?? null),
-    events: of?.events ?? 0,
-    documents: of?.documents ?? 0,
+    events: latestRebuild?.events ?? 0,
+    documents: latestRebuild?.documents ?? 0,
   };
 }

@@ -1,18 +1,21 @@
 import type { BatchHandler } from "#backbone";
 import { tableOf } from "#backbone/basics";
 import { SOON } from "#shared/flow/lingering";
-import { changesOf, READABLE, type Readable } from "../event-changes.ts";
+import { INDEXED_EVENTS, type IndexedEvent, toChanges } from "../event-changes.ts";
 import { saveChanges } from "../repository.ts";
 
-const change: BatchHandler<Readable, "search"> = {
+const updateIndex: BatchHandler<IndexedEvent, "search"> = {
   ...SOON,
-  handleAll: (arrivals, { deps }) =>
+  handleAll: (batch, { deps }) =>
     saveChanges(
-      arrivals[0].tx,
-      arrivals.flatMap(({ event }) => changesOf(event.eventType, event)),
+      batch[0].tx,
+      batch.flatMap(({ event }) => toChanges(event.eventType, event)),
       deps.languages,
     ),
 };
 
-/** All events about documents. */
-export const onDocument = tableOf(READABLE, () => change);
+/**
+ * The handlers for all events that change the search index, such as `post.created`. They all use the same batch
+ * handler.
+ */
+export const onDocument = tableOf(INDEXED_EVENTS, () => updateIndex);

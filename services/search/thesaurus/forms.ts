@@ -1,6 +1,7 @@
 /**
- * The forms of a listed word, as stems with the endings that they take. MongoDB's text index knows no Ukrainian, and
- * would need a query for each word of a concept. All words are folded, so й is и and ї is і.
+ * Derives the inflected forms of a thesaurus word, as stems with their possible endings. MongoDB's text index is not
+ * used for this, because it does not support Ukrainian and would need one query for each synonym. All words are in
+ * lower case without accents, so й is written as и, and ї as і.
  */
 
 export type Language = "en" | "de" | "uk";
@@ -10,42 +11,48 @@ export interface Stem {
   endings: ReadonlySet<string>;
 }
 
-/** `-` is the stem by itself. */
-const endings = (list: string): ReadonlySet<string> =>
+/**
+ * Parses a list of word endings that are separated by spaces. `-` stands for the empty ending, which is the stem alone.
+ */
+const parseEndings = (list: string): ReadonlySet<string> =>
   new Set(list.split(" ").map((ending) => ending.replace("-", "")));
 
-const NONE = endings("-");
-const EN = endings("- s ed ing");
-const EN_PLURAL = endings("- s");
-const EN_HISS = endings("- es ed ing");
-const EN_E = endings("e es ed ing");
-const EN_Y = endings("y ys ies ied ying");
-const EN_DOUBLED = endings("ed ing");
-const DE = endings("- e en er es em ern s");
-const DE_E = endings("e en er es");
-const DE_L_R = endings("- n s t");
-const DE_VERB = endings("en ens e t et st te ten");
-const DE_PARTICIPLE = endings("t et en");
-const UK = endings(
+const NO_ENDING = parseEndings("-");
+const EN = parseEndings("- s ed ing");
+const EN_PLURAL = parseEndings("- s");
+const EN_SIBILANT = parseEndings("- es ed ing");
+const EN_E = parseEndings("e es ed ing");
+const EN_Y = parseEndings("y ys ies ied ying");
+const EN_DOUBLED = parseEndings("ed ing");
+const DE = parseEndings("- e en er es em ern s");
+const DE_E = parseEndings("e en er es");
+const DE_L_R = parseEndings("- n s t");
+const DE_VERB = parseEndings("en ens e t et st te ten");
+const DE_PARTICIPLE = parseEndings("t et en");
+const UK = parseEndings(
   "- а я у ю и і о е є ь ом ем єм ою ею єю ів іи еи ам ям ами ями ах ях ові еві ии ого ому им ім их іх ими оі",
 );
-/** The vowel that ends a verb's stem, the person or tense, and the reflexive particle. */
+/**
+ * The endings of Ukrainian verbs. Each combines the stem's final vowel, a suffix for the person or tense, and an
+ * optional reflexive particle.
+ */
 const UK_VERB = new Set(
-  [...endings("- а я и і у ю ува юва")].flatMap((vowel) =>
-    [...endings("ти в ла ло ли ю є е ть єш єте ємо ите те ють тиме тимуть")].flatMap(
+  [...parseEndings("- а я и і у ю ува юва")].flatMap((vowel) =>
+    [...parseEndings("ти в ла ло ли ю є е ть єш єте ємо ите те ють тиме тимуть")].flatMap(
       (ending) => ["", "ся", "ться"].map((particle) => vowel + ending + particle),
     ),
   ),
 );
 
-/** A shorter stem with an ending is too often another word. */
-const MIN_STEM = 3;
+/** Shorter stems are not used, because with an ending they too often spell an unrelated word. */
+const MIN_STEM_LENGTH = 3;
 
-function english(word: string): Stem[] {
+function stemEnglish(word: string): Stem[] {
   if (word.endsWith("e")) return [{ stem: word.slice(0, -1), endings: EN_E }];
   if (/[^aeou]y$/.test(word)) return [{ stem: word.slice(0, -1), endings: EN_Y }];
-  if (/(?:s|x|ch|sh)$/.test(word)) return [{ stem: word, endings: EN_HISS }];
-  // Caring is no form of car, nor rated of rat.
+  if (/(?:s|x|ch|sh)$/.test(word)) return [{ stem: word, endings: EN_SIBILANT }];
+  // A short word such as "rat" doubles its last letter before "ed" and "ing". So "rated" is not taken for a form of
+  // "rat", nor "caring" for a form of "car".
   if (/^[^aeiou]{1,3}[aeiou][bdgmnprt]$/.test(word))
     return [
       { stem: word, endings: EN_PLURAL },
@@ -54,7 +61,7 @@ function english(word: string): Stem[] {
   return [{ stem: word, endings: EN }];
 }
 
-function german(word: string): Stem[] {
+function stemGerman(word: string): Stem[] {
   if (word.endsWith("en")) {
     const stem = word.slice(0, -2);
     return [
@@ -66,26 +73,34 @@ function german(word: string): Stem[] {
   return [{ stem: word, endings: /e[lr]$/.test(word) ? DE_L_R : DE }];
 }
 
-function ukrainian(word: string): Stem[] {
+function stemUkrainian(word: string): Stem[] {
   const verb = /(?:[ую]ва|[аяиіу])ти(?:ся)?$/.exec(word);
-  if (verb && verb.index >= MIN_STEM)
+  if (verb && verb.index >= MIN_STEM_LENGTH)
     return [{ stem: word.slice(0, verb.index), endings: UK_VERB }];
   return [{ stem: word.replace(/(?:ии|іи|[аяуиіоеь])$/, ""), endings: UK }];
 }
 
-const RULES = { en: english, de: german, uk: ukrainian };
+const STEMMERS = { en: stemEnglish, de: stemGerman, uk: stemUkrainian };
 
-/** The word itself is always among its forms. */
-export function stemsOf(word: string, language: Language): Stem[] {
-  const stems = RULES[language](word).filter(({ stem }) => stem.length >= MIN_STEM);
-  return stems.some((one) => isFormOf(word, one))
+/**
+ * Returns the stems and endings that make up a word's forms. If they don't cover the word itself, it is added as a stem
+ * without endings.
+ */
+export function listStems(word: string, language: Language): Stem[] {
+  const stems = STEMMERS[language](word).filter(
+    ({ stem }) => stem.length >= MIN_STEM_LENGTH,
+  );
+  return stems.some((stem) => isFormOf(word, stem))
     ? stems
-    : [...stems, { stem: word, endings: NONE }];
+    : [...stems, { stem: word, endings: NO_ENDING }];
 }
 
 export const isFormOf = (word: string, { stem, endings }: Stem): boolean =>
   word.startsWith(stem) && endings.has(word.slice(stem.length));
 
-/** The languages in which a word of unknown origin may be written. */
-export const languagesOf = (word: string): Language[] =>
+/**
+ * Returns the languages that a word may belong to: Ukrainian if it has Cyrillic letters, and otherwise English or
+ * German.
+ */
+export const guessLanguages = (word: string): Language[] =>
   /\p{Script=Cyrillic}/u.test(word) ? ["uk"] : ["en", "de"];

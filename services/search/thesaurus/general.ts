@@ -1,4 +1,8 @@
-/** Words that say little by themselves, in the form of subjects.ts. They count less, and an answer need not contain them. */
+/**
+ * The thesaurus of general words, which say little on their own, such as "new". They count less in the ranking, and an
+ * answer to a question need not contain them. Each line lists synonyms as English | German | Ukrainian, and `_` joins
+ * the words of a phrase.
+ */
 export const GENERAL = `
 broken faulty defective fault fail down out_of_order out_of_service not_working | kaputt defekt störung ausfall ausgefallen außer_betrieb | зламаний зламатися поломка несправний не_працює
 repair fix mend | reparatur reparieren instandsetzung beheben | ремонт ремонтувати лагодити полагодити відремонтувати
@@ -60,7 +64,10 @@ spring | frühling frühjahr | весна весняний
 autumn | herbst | осінь восени
 `;
 
-/** What people put around the words that matter. Left out of a query that has other words. */
+/**
+ * Filler words in English, German and Ukrainian, such as "really" and "anybody". They are removed from a query, unless
+ * it has no other words.
+ */
 export const FILLERS = `
 im ive id cant wont didnt arent wheres whos hows no yes up out again still yet just really also too very ever actually
 anyone anybody someone somebody something anything somewhere anywhere myself ourselves doing going getting go want like

@@ -1,34 +1,49 @@
-/** Decides what the words of a query mean, and which words of the texts mean the same. */
+/**
+ * Looks up the concepts (groups of synonyms) to which a query's words belong, and finds the indexed words that belong
+ * to the same concepts.
+ */
 import { isSpelt } from "#shared/text/typos";
 import { parseQueryWords, type QueryWord, tokensOf, wordsOf } from "#shared/text/words";
-import { languagesOf, stemsOf } from "./forms.ts";
+import { guessLanguages, listStems } from "./forms.ts";
 import { FILLERS } from "./general.ts";
-import { type Concept, HOUSE, type Listed, type Part, Thesaurus } from "./thesaurus.ts";
+import {
+  BUILT_IN_THESAURUS,
+  type Concept,
+  Thesaurus,
+  type ThesaurusWord,
+  type WordMeaning,
+} from "./thesaurus.ts";
 
-const IGNORED = new Set(wordsOf(FILLERS));
+const FILLER_WORDS = new Set(wordsOf(FILLERS));
 
-/** The words of a query that matter. */
-export const tellingWords = (query: string): QueryWord[] =>
-  parseQueryWords(query, IGNORED);
+/**
+ * Splits a query into its significant words. Stop words and fillers such as "really" are dropped, unless the query has
+ * no other words.
+ */
+export const parseSignificantWords = (query: string): QueryWord[] =>
+  parseQueryWords(query, FILLER_WORDS);
 
-/** The built-in thesaurus together with the groups of words that managers have added. */
+/** Looks up words in the built-in thesaurus, and in the groups of synonyms that a building's managers have added. */
 export class Meanings {
-  readonly #own: Thesaurus;
-  /** A group with a built-in word belongs to that word's concepts. */
+  readonly #customThesaurus: Thesaurus;
+  /**
+   * Links each custom group of synonyms with the built-in concepts of its words, in both directions. For example, the
+   * group "dungeon, cellar" makes "dungeon" a synonym of "basement" too.
+   */
   readonly #links = new Map<Concept, Concept[]>();
 
   constructor(groups: readonly (readonly string[])[]) {
-    const own = groups.map((group) => ({
+    const customConcepts = groups.map((group) => ({
       general: false,
       words: group.flatMap((word) =>
-        languagesOf(word).map((language) => ({ word, language })),
+        guessLanguages(word).map((language) => ({ word, language })),
       ),
       phrases: [],
     }));
-    this.#own = new Thesaurus(own);
-    for (const [at, group] of own.entries())
+    this.#customThesaurus = new Thesaurus(customConcepts);
+    for (const [index, group] of customConcepts.entries())
       for (const concept of new Set(
-        groups[at]?.flatMap((word) => HOUSE.conceptsOf(word)),
+        groups[index]?.flatMap((word) => BUILT_IN_THESAURUS.conceptsOf(word)),
       )) {
         this.#link(group, concept);
         this.#link(concept, group);
@@ -39,67 +54,91 @@ export class Meanings {
     this.#links.set(from, [...(this.#links.get(from) ?? []), to]);
   }
 
-  #conceptsOf(word: string): Concept[] {
-    return [...HOUSE.conceptsOf(word), ...this.#own.conceptsOf(word)];
+  #findConcepts(word: string): Concept[] {
+    return [
+      ...BUILT_IN_THESAURUS.conceptsOf(word),
+      ...this.#customThesaurus.conceptsOf(word),
+    ];
   }
 
-  /** For each asked word its meaning, or the two of a compound. In a phrase, a word means what the phrase means. */
-  of(query: string, asked: readonly QueryWord[]): Part[][] {
-    const phrases = HOUSE.phrasesIn(tokensOf(query).flatMap(({ words }) => words));
-    return asked.map(({ word, also }) => {
-      const inPhrase = phrases.filter(({ words }) => words.includes(word));
+  /**
+   * Returns the concepts (groups of synonyms) of each word of the query. A German compound of two known words gets one
+   * entry for each part. A word inside a known phrase, such as "front door", gets the phrase's concept instead of its
+   * own.
+   */
+  of(query: string, queryWords: readonly QueryWord[]): WordMeaning[][] {
+    const phrases = BUILT_IN_THESAURUS.phrasesIn(
+      tokensOf(query).flatMap(({ words }) => words),
+    );
+    return queryWords.map(({ word, also: variants }) => {
+      const containingPhrases = phrases.filter(({ words }) => words.includes(word));
       const concepts =
-        inPhrase.length > 0
-          ? inPhrase.map(({ concept }) => concept)
-          : [word, ...also].flatMap((one) => this.#conceptsOf(one));
-      const parts = concepts.length > 0 ? [] : HOUSE.partsOf(word);
+        containingPhrases.length > 0
+          ? containingPhrases.map(({ concept }) => concept)
+          : [word, ...variants].flatMap((variant) => this.#findConcepts(variant));
+      const parts = concepts.length > 0 ? [] : BUILT_IN_THESAURUS.partsOf(word);
       return (parts.length > 0 ? parts : [{ word, concepts }]).map((part) => ({
         word: part.word,
         concepts: [
           ...new Set(
-            part.concepts.flatMap((one) => [one, ...(this.#links.get(one) ?? [])]),
+            part.concepts.flatMap((concept) => [
+              concept,
+              ...(this.#links.get(concept) ?? []),
+            ]),
           ),
         ],
       }));
     });
   }
 
-  /** Returns a function that picks the candidates which are words of some concepts, or compounds with one. */
-  sort(candidates: readonly string[]): (concepts: readonly Concept[]) => Related {
-    const all = candidates.map((word) => ({
+  /**
+   * Returns a function that selects, for some concepts, the candidate words that are their synonyms, and the compound
+   * words that contain such a synonym.
+   */
+  sort(candidates: readonly string[]): (concepts: readonly Concept[]) => RelatedWords {
+    const candidateConcepts = candidates.map((word) => ({
       word,
-      whole: this.#conceptsOf(word),
-      inside: [...HOUSE.conceptsIn(word), ...this.#own.conceptsIn(word)],
+      whole: this.#findConcepts(word),
+      inside: [
+        ...BUILT_IN_THESAURUS.conceptsIn(word),
+        ...this.#customThesaurus.conceptsIn(word),
+      ],
     }));
     return (concepts) => {
-      const having = (how: "whole" | "inside"): string[] =>
-        all
-          .filter((one) => one[how].some((concept) => concepts.includes(concept)))
+      const pickWords = (relation: "whole" | "inside"): string[] =>
+        candidateConcepts
+          .filter((candidate) =>
+            candidate[relation].some((concept) => concepts.includes(concept)),
+          )
           .map(({ word }) => word);
-      return { synonyms: having("whole"), compounds: having("inside") };
+      return { synonyms: pickWords("whole"), compounds: pickWords("inside") };
     };
   }
 }
 
-export interface Related {
+export interface RelatedWords {
   synonyms: string[];
   compounds: string[];
 }
 
-/** What to look for in the vocabulary: beginnings, the ends of German compounds, and words with digits as they are. */
-export function stemsIn(concepts: readonly Concept[]) {
-  const listed = concepts.flatMap(({ words }) => words);
-  const spelt = listed.filter(({ word }) => isSpelt(word));
-  const stems = (words: readonly Listed[]): string[] => [
+/**
+ * Returns what to look for in the list of indexed words, to find all forms of these concepts' words. `starts` are stems
+ * that a word may begin with, and `ends` are German stems that may end a compound. `literal` are words that must match
+ * exactly, such as those with digits.
+ */
+export function collectStems(concepts: readonly Concept[]) {
+  const entries = concepts.flatMap(({ words }) => words);
+  const alphabeticEntries = entries.filter(({ word }) => isSpelt(word));
+  const toStems = (words: readonly ThesaurusWord[]): string[] => [
     ...new Set(
       words.flatMap(({ word, language }) =>
-        stemsOf(word, language).map(({ stem }) => stem),
+        listStems(word, language).map(({ stem }) => stem),
       ),
     ),
   ];
   return {
-    starts: stems(spelt),
-    ends: stems(spelt.filter(({ language }) => language === "de")),
-    literal: listed.map(({ word }) => word).filter((word) => !isSpelt(word)),
+    starts: toStems(alphabeticEntries),
+    ends: toStems(alphabeticEntries.filter(({ language }) => language === "de")),
+    literal: entries.map(({ word }) => word).filter((word) => !isSpelt(word)),
   };
 }

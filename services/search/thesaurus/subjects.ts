@@ -1,7 +1,9 @@
 /**
- * What people in a house talk about, one concept a line: English | German | Ukrainian. Words stand in their basic form;
- * a form with another stem is listed too. `_` joins a phrase, which is recognised in a query, while texts are searched
- * for the single words of its line. German compounds of listed words need no entry. Written by a model.
+ * The built-in thesaurus of topics from life in a building. It was written by an AI model. Each line lists the synonyms
+ * for one concept, as English | German | Ukrainian.
+ * Words are in their base form, and a form with a different stem is listed too. German compounds of listed words need
+ * no entry. `_` joins the words of a phrase. A phrase is recognised only in a query, which then searches for the single
+ * words of the phrase's line.
  */
 
 const BUILDING = `

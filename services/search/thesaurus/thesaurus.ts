@@ -1,34 +1,40 @@
-/** Finds the concepts that a word, a compound or a phrase stands for. All words are folded. */
+/**
+ * Looks up the concepts (groups of synonyms in English, German and Ukrainian) that a word, compound word or phrase
+ * stands for. All words are in lower case without accents.
+ */
 import { fold } from "#shared/text/fold";
-import { isFormOf, type Language, type Stem, stemsOf } from "./forms.ts";
+import { isFormOf, type Language, listStems, type Stem } from "./forms.ts";
 import { GENERAL } from "./general.ts";
 import { SUBJECTS } from "./subjects.ts";
 
-export interface Listed {
+export interface ThesaurusWord {
   word: string;
   language: Language;
 }
 export interface Concept {
-  /** It says little by itself. */
+  /** Whether the concept's words say little on their own, such as "new". They count less in the ranking. */
   general: boolean;
-  words: Listed[];
-  phrases: Listed[][];
+  words: ThesaurusWord[];
+  phrases: ThesaurusWord[][];
 }
 export interface Phrase {
   words: string[];
   concept: Concept;
 }
-export interface Part {
+export interface WordMeaning {
   word: string;
   concepts: Concept[];
 }
-interface Entry extends Listed, Stem {
+interface Entry extends ThesaurusWord, Stem {
   concept: Concept;
 }
 
-/** Length of the shortest part of a compound, and of one that is believed although the other part is unknown. */
-const MIN_PART = 3;
-const SURE_PART = 5;
+/**
+ * The minimum length of each part of a compound word. If only one part is in the thesaurus, that part must have
+ * `MIN_LONE_PART_LENGTH` letters, to avoid accidental matches.
+ */
+const MIN_PART_LENGTH = 3;
+const MIN_LONE_PART_LENGTH = 5;
 
 export class Thesaurus {
   readonly #byStem: ReadonlyMap<string, Entry[]>;
@@ -36,9 +42,9 @@ export class Thesaurus {
 
   constructor(concepts: readonly Concept[]) {
     const entries = concepts.flatMap((concept) =>
-      concept.words.flatMap((listed) =>
-        stemsOf(listed.word, listed.language).map((stem) => ({
-          ...listed,
+      concept.words.flatMap((thesaurusWord) =>
+        listStems(thesaurusWord.word, thesaurusWord.language).map((stem) => ({
+          ...thesaurusWord,
           ...stem,
           concept,
         })),
@@ -47,92 +53,111 @@ export class Thesaurus {
     this.#byStem = Map.groupBy(entries, ({ stem }) => stem);
     this.#phrases = concepts.flatMap((concept) =>
       concept.phrases.map((words) => ({
-        stems: words.map(({ word, language }) => stemsOf(word, language)),
+        stems: words.map(({ word, language }) => listStems(word, language)),
         concept,
       })),
     );
   }
 
-  /** A word that is listed itself is not taken for a form of another: Mieter is no Miete. */
-  conceptsOf(word: string, only?: Language): Concept[] {
+  /**
+   * Returns the concepts of which the word is a form. If the word is listed itself, only its own concepts are returned.
+   * For example, "Mieter" (tenant) is not taken for a form of "Miete" (rent).
+   */
+  conceptsOf(word: string, onlyLanguage?: Language): Concept[] {
     const entries: Entry[] = [];
     for (let length = word.length; length > 0; length--)
       for (const entry of this.#byStem.get(word.slice(0, length)) ?? [])
-        if (isFormOf(word, entry) && entry.language === (only ?? entry.language))
+        if (isFormOf(word, entry) && entry.language === (onlyLanguage ?? entry.language))
           entries.push(entry);
-    const listed = entries.filter((entry) => entry.word === word);
-    return [...new Set((listed.length > 0 ? listed : entries).map((one) => one.concept))];
+    const exactEntries = entries.filter((entry) => entry.word === word);
+    return [
+      ...new Set(
+        (exactEntries.length > 0 ? exactEntries : entries).map((entry) => entry.concept),
+      ),
+    ];
   }
 
-  /** The two words of a German compound, if both are known: Keller|schlüssel. */
-  partsOf(word: string): Part[] {
+  /**
+   * Splits a German compound into two words of the thesaurus, such as "Kellerschlüssel" into "Keller" and "Schlüssel".
+   * Returns an empty list if there is no such split.
+   */
+  partsOf(word: string): WordMeaning[] {
     return (
-      this.#cuts(word).find((parts) =>
+      this.#listSplits(word).find((parts) =>
         parts.every(({ concepts }) => concepts.length > 0),
       ) ?? []
     );
   }
 
-  /** The concepts in a German compound, of which one part may be unknown: Lasten|aufzug. */
+  /**
+   * Returns the concepts of a German compound's parts, even if only one part is in the thesaurus. For example,
+   * "Lastenaufzug" gives the concept of "Aufzug".
+   */
   conceptsIn(word: string): Concept[] {
-    const known = this.partsOf(word);
+    const knownParts = this.partsOf(word);
     const parts =
-      known.length > 0
-        ? known
-        : this.#cuts(word)
+      knownParts.length > 0
+        ? knownParts
+        : this.#listSplits(word)
             .flat()
-            .filter((part) => part.word.length >= SURE_PART);
+            .filter((part) => part.word.length >= MIN_LONE_PART_LENGTH);
     return parts.flatMap(({ concepts }) => concepts);
   }
 
-  #cuts(word: string): Part[][] {
-    const cuts: Part[][] = [];
-    for (let at = MIN_PART; at <= word.length - MIN_PART; at++)
-      cuts.push(
-        [word.slice(0, at), word.slice(at)].map((part) => ({
+  #listSplits(word: string): WordMeaning[][] {
+    const splits: WordMeaning[][] = [];
+    for (
+      let position = MIN_PART_LENGTH;
+      position <= word.length - MIN_PART_LENGTH;
+      position++
+    )
+      splits.push(
+        [word.slice(0, position), word.slice(position)].map((part) => ({
           word: part,
           concepts: this.conceptsOf(part, "de"),
         })),
       );
-    return cuts;
+    return splits;
   }
 
-  /** The phrases among the words of a text, in their order. */
+  /** Returns the thesaurus's phrases, such as "front door", that occur as consecutive words in the given list. */
   phrasesIn(words: readonly string[]): Phrase[] {
     return this.#phrases.flatMap(({ stems, concept }) => {
-      const at = words.findIndex((_, start) =>
-        stems.every((forms, n) =>
-          forms.some((one) => isFormOf(words[start + n] ?? "", one)),
+      const phraseStart = words.findIndex((_, start) =>
+        stems.every((forms, offset) =>
+          forms.some((form) => isFormOf(words[start + offset] ?? "", form)),
         ),
       );
-      return at < 0 ? [] : [{ words: words.slice(at, at + stems.length), concept }];
+      return phraseStart < 0
+        ? []
+        : [{ words: words.slice(phraseStart, phraseStart + stems.length), concept }];
     });
   }
 }
 
 const LANGUAGES: readonly Language[] = ["en", "de", "uk"];
 
-function conceptsFrom(table: string, general: boolean): Concept[] {
+function parseConcepts(table: string, general: boolean): Concept[] {
   const lines = fold(table).replaceAll("'", "").split("\n");
   return lines
     .filter((line) => line !== "")
     .map((line) => {
       const columns = line.split(" | ");
-      const all = LANGUAGES.flatMap((language, at) =>
-        (columns[at] ?? "")
+      const entries = LANGUAGES.flatMap((language, column) =>
+        (columns[column] ?? "")
           .split(" ")
           .map((entry) => entry.split("_").map((word) => ({ word, language }))),
       );
       return {
         general,
-        words: all.filter((entry) => entry.length === 1).flat(),
-        phrases: all.filter((entry) => entry.length > 1),
+        words: entries.filter((entry) => entry.length === 1).flat(),
+        phrases: entries.filter((entry) => entry.length > 1),
       };
     });
 }
 
 export const CONCEPTS: readonly Concept[] = [
-  ...conceptsFrom(SUBJECTS, false),
-  ...conceptsFrom(GENERAL, true),
+  ...parseConcepts(SUBJECTS, false),
+  ...parseConcepts(GENERAL, true),
 ];
-export const HOUSE = new Thesaurus(CONCEPTS);
+export const BUILT_IN_THESAURUS = new Thesaurus(CONCEPTS);

@@ -6,7 +6,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { publishEvents } from "../../../proof/world/crowd.ts";
 import { contracts } from "../../../services/contracts.ts";
 import relay from "../../../services/relay/relay.service.ts";
-import { documentsOf } from "../../../services/search/generation.ts";
+import { documentCollection } from "../../../services/search/generation.ts";
 import type { SearchDoc } from "../../../services/search/model.ts";
 import search from "../../../services/search/search.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -29,7 +29,7 @@ it("search looks once more, when no transaction is left that knew the person", a
   );
   // MongoDB lets a transaction live for 60 s.
   expect(job.dueAt.getTime() - Date.now()).toBeGreaterThan(60_000);
-  const documents = documentsOf(db, 1);
+  const documents = documentCollection(db, 1);
   const late = {
     _id: `post/${newId()}`,
     type: "post",

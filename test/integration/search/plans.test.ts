@@ -2,15 +2,15 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "#shared/actor";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { type Allowed, allowedTo } from "../../../services/search/access.ts";
-import { withTexts } from "../../../services/search/candidates.ts";
+import { buildSearchAccess, type SearchAccess } from "../../../services/search/access.ts";
+import { loadHitTexts } from "../../../services/search/candidates.ts";
 import { find } from "../../../services/search/find.ts";
 import {
-  documentsOf,
+  documentCollection,
   ensureIndex,
-  vocabularyOf,
+  vocabularyCollection,
 } from "../../../services/search/generation.ts";
-import { type SearchDoc, withChange } from "../../../services/search/model.ts";
+import { applyChange, type SearchDoc } from "../../../services/search/model.ts";
 import { wordDoc } from "../../../services/search/vocabulary.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -44,7 +44,7 @@ function document(n: number): SearchDoc {
     status: "visible",
     at: new Date(n * 60_000),
   };
-  return withChange(null, {
+  return applyChange(null, {
     type: "post",
     refId: String(n),
     buildingId,
@@ -58,12 +58,12 @@ const db = await setUp(async (defer) => {
   defer(() => world.dispose());
   const db = world.client.db(`${world.env.DB_PREFIX}_search`);
   await ensureIndex(db);
-  await documentsOf(db, 1).insertMany(
+  await documentCollection(db, 1).insertMany(
     Array.from({ length: DOCUMENTS }, (_, n) => document(n)),
   );
   const words = ["common", "usual", "seldom", ...BEGUN];
   for (const building of ["*", ...BUILDINGS])
-    await vocabularyOf(db, 1).insertMany(
+    await vocabularyCollection(db, 1).insertMany(
       words.map((word) => wordDoc(building, word, LANGUAGES)),
     );
   return db;
@@ -78,7 +78,7 @@ describe("the plans of a search", () => {
 
   /** What was found, and how the documents were read. */
   async function searched(
-    allowed: typeof everywhere | typeof manyShelves | Allowed,
+    allowed: typeof everywhere | typeof manyShelves | SearchAccess,
     query: string,
   ) {
     await db.command({ profile: 0 });
@@ -117,7 +117,7 @@ describe("the plans of a search", () => {
 
   it("somebody's own documents are found without reading the index of everybody's", async () => {
     const actor = { userId: "owner7", roles: [], memberships: [{ buildingId: "b7" }] };
-    const { filters, vocabularies } = allowedTo(actor as unknown as Actor, []);
+    const { filters, vocabularies } = buildSearchAccess(actor as unknown as Actor, []);
     const own = { filters: filters.slice(-1), vocabularies };
     const { found, reads } = await searched(own, "common");
     expect(found).toHaveLength(10);
@@ -128,12 +128,17 @@ describe("the plans of a search", () => {
   it("a hit that is hidden before its text is read is not shown", async () => {
     const search = { db, allowed: everywhere, languages: LANGUAGES };
     const hits = (await find(search, "usual")).slice(0, 2);
-    const [first, second] = await withTexts(search, hits);
+    const [first, second] = await loadHitTexts(search, hits);
     expect(first?.doc.title).toContain("common usual");
     const shelve = (shelf: string | null = null) =>
-      documentsOf(db, 1).updateOne({ _id: first?.doc._id ?? "" }, { $set: { shelf } });
+      documentCollection(db, 1).updateOne(
+        { _id: first?.doc._id ?? "" },
+        { $set: { shelf } },
+      );
     await shelve(null);
-    const shown = await withTexts(search, hits).finally(() => shelve(first?.doc.shelf));
+    const shown = await loadHitTexts(search, hits).finally(() =>
+      shelve(first?.doc.shelf),
+    );
     expect(shown).toEqual([second]);
   });
 

@@ -3,12 +3,12 @@ import { type AnswerContext, MAX_PASSAGES } from "../../../services/ai/answering
 import { localProvider } from "../../../services/ai/local/provider.ts";
 import type { Search } from "../../../services/search/find.ts";
 import {
-  documentsOf,
+  documentCollection,
   ensureIndex,
-  vocabularyOf,
+  vocabularyCollection,
 } from "../../../services/search/generation.ts";
-import { type SearchDoc, withChange } from "../../../services/search/model.ts";
-import { passagesFor } from "../../../services/search/passages.ts";
+import { applyChange, type SearchDoc } from "../../../services/search/model.ts";
+import { findPassages } from "../../../services/search/passages.ts";
 import { wordDoc } from "../../../services/search/vocabulary.ts";
 import { FRESH_TEXTS } from "./fresh.ts";
 import { DOCUMENTS } from "./house-rules.ts";
@@ -23,7 +23,7 @@ export async function indexHouses(db: Db): Promise<(house: string) => Search> {
   for (const [buildingId, texts] of Object.entries(HOUSES)) {
     const docs = texts.map(
       ({ id, title, body }, at) =>
-        withChange(null, {
+        applyChange(null, {
           type: buildingId === "documents" ? "document" : "post",
           refId: `${buildingId}/${id}`,
           buildingId,
@@ -38,9 +38,9 @@ export async function indexHouses(db: Db): Promise<(house: string) => Search> {
           },
         }) as SearchDoc,
     );
-    await documentsOf(db, 1).insertMany(docs);
+    await documentCollection(db, 1).insertMany(docs);
     const words = [...new Set(docs.flatMap((doc) => doc.words))];
-    await vocabularyOf(db, 1).insertMany(
+    await vocabularyCollection(db, 1).insertMany(
       words.map((word) => wordDoc(buildingId, word, languages)),
     );
   }
@@ -53,7 +53,7 @@ export async function indexHouses(db: Db): Promise<(house: string) => Search> {
 
 export const askRules = (search: Search): AnswerContext => ({
   ai: localProvider,
-  search: (question) => passagesFor(search, question, MAX_PASSAGES),
+  search: (question) => findPassages(search, question, MAX_PASSAGES),
   known: () => ({ names: async () => [] }),
   logger: console,
   patience: new AbortController().signal,
