@@ -35,7 +35,7 @@ run(async () => {
       domain: "product",
       sharedDatabase: [],
       ownServers: undefined,
-      patience: 1,
+      timeoutFactor: 1,
     });
     chaos = new Chaos(lab, { ...options, onStep: say });
     const result = await chaos.run();

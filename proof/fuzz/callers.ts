@@ -14,7 +14,7 @@ const MAX_ATTEMPTS = 3;
  * Resets the limits on failed logins. Otherwise the fuzzer's random logins would lock out its real users too, because
  * all requests come from one IP address.
  */
-export type ForgetTries = () => Promise<unknown>;
+export type ResetLoginLimits = () => Promise<unknown>;
 
 export class Callers {
   readonly house: House;
@@ -22,17 +22,17 @@ export class Callers {
   readonly #usersByRole = new Map<string, Person>();
   readonly #pendingLogins = new Map<string, Promise<void>>();
 
-  readonly #forgetTries: ForgetTries;
+  readonly #resetLoginLimits: ResetLoginLimits;
 
-  private constructor(rest: Rest, house: House, forgetTries: ForgetTries) {
+  private constructor(rest: Rest, house: House, resetLoginLimits: ResetLoginLimits) {
     this.#rest = rest;
     this.house = house;
-    this.#forgetTries = forgetTries;
+    this.#resetLoginLimits = resetLoginLimits;
   }
 
-  static async create(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
+  static async create(rest: Rest, resetLoginLimits: ResetLoginLimits): Promise<Callers> {
     const house = await seedHouse(rest, await rest.admin());
-    const callers = new Callers(rest, house, forgetTries);
+    const callers = new Callers(rest, house, resetLoginLimits);
     // Creates a new user for each role, so that random requests don't change the users that the test building was set
     // up with.
     await Promise.all(ROLES.map((role) => callers.#createUser(role)));
@@ -68,7 +68,7 @@ export class Callers {
    */
   async #logInAgain(caller: string): Promise<void> {
     const { email, password } = this.#usersByRole.get(caller) as Person;
-    await this.#forgetTries();
+    await this.#resetLoginLimits();
     try {
       this.#usersByRole.set(caller, await this.#rest.login(email, password));
     } catch {
@@ -79,7 +79,7 @@ export class Callers {
   async #createUser(role: Exclude<ActorName, "anonymous">): Promise<void> {
     for (let attempt = 1; ; attempt++)
       try {
-        await this.#forgetTries();
+        await this.#resetLoginLimits();
         // Logs the administrator in before each attempt, because a concurrent fuzz request may end that session at any
         // time.
         Object.assign(this.house.admin, await this.#rest.admin());

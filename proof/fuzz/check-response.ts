@@ -19,9 +19,10 @@ export function findProblem(
   request: RawRequest,
   response: RawResponse,
 ): string | undefined {
-  const { status, took } = response;
+  const { status, durationMs } = response;
   if (status >= 500) return `${status}: a failure of the server`;
-  if (took > MAX_RESPONSE_MS) return `answered after ${Math.round(took / 1000)} s`;
+  if (durationMs > MAX_RESPONSE_MS)
+    return `answered after ${Math.round(durationMs / 1000)} s`;
   return (
     findResponseProblem(operation, response) ??
     findWrongAcceptance(operation, request, status)
@@ -31,7 +32,7 @@ export function findProblem(
 /** Checks a response's status, headers and body against the OpenAPI document. Returns the first problem, or undefined. */
 export function findResponseProblem(
   operation: Operation,
-  response: Omit<RawResponse, "took">,
+  response: Omit<RawResponse, "durationMs">,
 ): string | undefined {
   const { status } = response;
   const content = operation.responses.get(status);
@@ -45,7 +46,7 @@ export function findResponseProblem(
 
 function findBodyProblem(
   content: Content,
-  { status, headers, body }: Omit<RawResponse, "took">,
+  { status, headers, body }: Omit<RawResponse, "durationMs">,
 ): string | undefined {
   const type = headers["content-type"]?.split(";", 1)[0]?.trim() ?? "";
   if (content.size === 0)
@@ -86,7 +87,11 @@ function findWrongAcceptance(
   if (isRejected) return undefined;
   const isUnauthenticated =
     request.caller === "anonymous" || request.caller === "garbage";
-  if (operation.secured && isUnauthenticated && !request.spoiled.includes("header"))
+  if (
+    operation.secured &&
+    isUnauthenticated &&
+    !request.corruptionKinds.includes("header")
+  )
     return `${status} without a token`;
   const schemaError =
     request.json &&

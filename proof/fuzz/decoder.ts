@@ -54,7 +54,7 @@ export function fuzzDecoder(
  * @throws if that code throws, rejects an intact message, or returns an invalid result
  */
 function decodeAndCheck(
-  { content, headers, properties, whole }: FuzzMessage,
+  { content, headers, properties, isIntact }: FuzzMessage,
   registry: Registry,
 ): string {
   const message = {
@@ -66,7 +66,7 @@ function decodeAndCheck(
   const outcome = decoded.ok ? "event" : decoded.refusal.code;
   if (!decoded.ok && !REJECTION_CODES.has(outcome))
     throw new Error(`an unknown refusal: ${outcome}`);
-  if (whole && !decoded.ok)
+  if (isIntact && !decoded.ok)
     throw new Error(`a whole message is refused: ${decoded.refusal.message}`);
   const state = readDeliveryState(message);
   if (!(state.attempts >= 0 && state.episode >= 0))

@@ -14,7 +14,7 @@ export interface RawResponse {
   headers: IncomingHttpHeaders;
   body: Buffer;
   /** The time from sending the request until the end of the response, in milliseconds. */
-  took: number;
+  durationMs: number;
 }
 
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -76,7 +76,7 @@ function sendOnce(
           status: response.statusCode ?? 0,
           headers: response.headers,
           body: Buffer.concat(chunks),
-          took: performance.now() - startedAt,
+          durationMs: performance.now() - startedAt,
         }),
       );
     });

@@ -26,15 +26,15 @@ import {
   type RequestDraft,
   randomDrafts,
 } from "./requests.ts";
-import { poolOf, type RestOptions, selectedOperations } from "./rest.ts";
+import { createIdPool, fetchOperations, type RestOptions } from "./rest.ts";
 
-export const MAX_HOLD_MS = 100;
+export const MAX_BLOCKED_MS = 100;
 
 export interface RequestCost {
   operation: string;
   description: string;
   status: number;
-  holdMs: number;
+  blockedMs: number;
   /**
    * How long the first attempt blocked the event loop. It can be longer, because that attempt may have loaded a
    * package.
@@ -47,7 +47,10 @@ export interface RequestCost {
   fault: string | undefined;
 }
 
-export type LimitsOptions = Pick<RestOptions, "url" | "forgetTries" | "seed" | "only"> & {
+export type LimitsOptions = Pick<
+  RestOptions,
+  "url" | "resetLoginLimits" | "seed" | "only"
+> & {
   /** Waits until the background work of earlier requests has finished, or until a timeout. */
   untilIdle: () => Promise<void>;
   /** Is called for the most expensive request of each operation, and for every request that has a problem. */
@@ -66,14 +69,14 @@ const maxUploadBytesByRoute = new Map(
 
 /** Tests the limits of the selected operations, and returns the measurements of all requests. */
 export async function fuzzLimits(options: LimitsOptions): Promise<RequestCost[]> {
-  const { url, seed, only = "", forgetTries, onCost } = options;
+  const { url, seed, only = "", resetLoginLimits, onCost } = options;
   const rest = new Rest(url);
-  const operations = await selectedOperations(rest, only);
-  const tester = new LimitTester(options, await Callers.create(rest, forgetTries));
+  const operations = await fetchOperations(rest, only);
+  const tester = new LimitTester(options, await Callers.create(rest, resetLoginLimits));
   const allCosts: RequestCost[] = [];
   const recordCosts = (costs: RequestCost[]): void => {
     allCosts.push(...costs);
-    const [costliest] = costs.toSorted((a, b) => b.holdMs - a.holdMs);
+    const [costliest] = costs.toSorted((a, b) => b.blockedMs - a.blockedMs);
     for (const cost of costs) if (cost === costliest || cost.fault) onCost?.(cost);
   };
   // DELETE operations run last, because the other operations need the resources that they delete.
@@ -109,7 +112,7 @@ class LimitTester {
   constructor(options: LimitsOptions, callers: Callers) {
     this.#options = options;
     this.#callers = callers;
-    this.#pool = poolOf(callers);
+    this.#pool = createIdPool(callers);
   }
 
   async testFields(operation: Operation, seed: number): Promise<RequestCost[]> {
@@ -183,7 +186,7 @@ class LimitTester {
 
   /** Returns a client with a new administrator session, because other requests may have ended the previous session. */
   async #logInAsAdmin(): Promise<Rest> {
-    await this.#options.forgetTries();
+    await this.#options.resetLoginLimits();
     const { rest } = this.#callers.house;
     return rest.as(await rest.admin());
   }
@@ -226,7 +229,7 @@ class LimitTester {
       .sample(randomDrafts(operation), { seed: seed | 0, numRuns: MAX_DRAFTS })
       .map((draft, n) => ({
         ...draft,
-        spoils: [],
+        corruptions: [],
         headers: {},
         ...(n === 0 && { caller: "admin" }),
       }));
@@ -234,7 +237,7 @@ class LimitTester {
     for (const draft of candidates) {
       const { status, body } = (
         await this.#send(operation, { description: "", draft, ...overrides })
-      ).answer;
+      ).response;
       if (status === 409 || status === 422) bestDraft = draft;
       if (status >= 300) continue;
       // Ids are not collected from GET responses, because a list would reveal the first administrator, whom a later
@@ -255,30 +258,27 @@ class LimitTester {
     description: string,
     build: () => Promise<ExtremeRequest>,
   ): Promise<RequestCost> {
-    const { answer: response, holdMs: firstMs } = await this.#send(
-      operation,
-      await build(),
-    );
+    const { response, blockedMs: firstMs } = await this.#send(operation, await build());
     const secondAttempt =
-      firstMs > MAX_HOLD_MS
+      firstMs > MAX_BLOCKED_MS
         ? await this.#options
             .untilIdle()
             .then(async () => this.#send(operation, await build()))
         : undefined;
-    const holdMs = Math.min(firstMs, secondAttempt?.holdMs ?? firstMs);
+    const blockedMs = Math.min(firstMs, secondAttempt?.blockedMs ?? firstMs);
     const { status } = response;
     const fault =
       findProblem(operation, response) ??
-      (secondAttempt && findProblem(operation, secondAttempt.answer)) ??
-      (holdMs > MAX_HOLD_MS ? `longer than ${MAX_HOLD_MS} ms` : undefined);
-    return { operation: operation.id, description, status, holdMs, firstMs, fault };
+      (secondAttempt && findProblem(operation, secondAttempt.response)) ??
+      (blockedMs > MAX_BLOCKED_MS ? `longer than ${MAX_BLOCKED_MS} ms` : undefined);
+    return { operation: operation.id, description, status, blockedMs, firstMs, fault };
   }
 
   async #send(operation: Operation, extreme: ExtremeRequest) {
     const { caller } = extreme.draft;
     const token = this.#callers.getToken(caller);
     const request = this.#buildRequest(operation, extreme);
-    const [response, holdMs] = await measureLongestBlock(() =>
+    const [response, blockedMs] = await measureLongestBlock(() =>
       send(this.#options.url, operation, request).catch((error: Error) => ({
         status: NO_RESPONSE_STATUS,
         headers: {},
@@ -288,8 +288,8 @@ class LimitTester {
     if (response.status === 401 && !extreme.headers?.authorization)
       await this.#callers.renewSession(caller, token);
     // Resets the login limits, because the rejected logins would otherwise lock out the fuzzer's IP address.
-    if (response.status === 429) await this.#options.forgetTries();
-    return { answer: response, holdMs };
+    if (response.status === 429) await this.#options.resetLoginLimits();
+    return { response, blockedMs };
   }
 
   #buildRequest(
@@ -325,5 +325,5 @@ const createBuildingDraft = (id: string): RequestDraft => ({
   body: [],
   contentType: 0,
   headers: {},
-  spoils: [],
+  corruptions: [],
 });

@@ -12,7 +12,7 @@ export interface FuzzMessage {
   headers: Record<string, unknown>;
   properties: Record<string, unknown>;
   /** Whether the message is undamaged, so that the decoder must accept it. */
-  whole: boolean;
+  isIntact: boolean;
 }
 
 /** Returns a generator of intact and damaged messages, based on all versions of the registry's events. */
@@ -21,7 +21,10 @@ export function randomMessages(registry: Registry): Arbitrary<FuzzMessage> {
   const content = fc.oneof(
     {
       weight: 3,
-      arbitrary: envelope.map((event) => ({ content: toJsonBytes(event), whole: true })),
+      arbitrary: envelope.map((event) => ({
+        content: toJsonBytes(event),
+        isIntact: true,
+      })),
     },
     {
       weight: 4,
@@ -35,7 +38,7 @@ export function randomMessages(registry: Registry): Arbitrary<FuzzMessage> {
         .tuple(envelope, fc.array(damage, { minLength: 1, maxLength: 4 }))
         .map(applyDamages),
     },
-    { weight: 1, arbitrary: noise.map((bytes) => ({ content: bytes, whole: false })) },
+    { weight: 1, arbitrary: noise.map((bytes) => ({ content: bytes, isIntact: false })) },
   );
   return fc
     .tuple(content, headers, properties)
@@ -63,13 +66,13 @@ function randomEnvelopes({ type, def }: KnownEvent): Arbitrary<Envelope>[] {
 const toJsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? "");
 
 /**
- * A random change of a message's JSON. It replaces, drops or adds a field in the envelope or, with `inside`, in the
+ * A random change of a message's JSON. It replaces, drops or adds a field in the envelope or, with `inPayload`, in the
  * payload.
  */
 const change = fc.record({
-  inside: fc.boolean(),
+  inPayload: fc.boolean(),
   do: fc.constantFrom("replace", "drop", "add"),
-  which: fc.nat(20),
+  fieldIndex: fc.nat(20),
   name: fc.oneof(
     fc.constantFrom("__proto__", "constructor", "$set", "a.b", "extra", "version"),
     hostileText,
@@ -80,13 +83,13 @@ type Change = typeof change extends Arbitrary<infer C> ? C : never;
 
 function applyChanges([envelope, changes]: [Envelope, Change[]]): {
   content: Buffer;
-  whole: boolean;
+  isIntact: boolean;
 } {
   let current = envelope;
   for (const fieldChange of changes) {
     const { payload } = current;
     const isInPayload =
-      fieldChange.inside &&
+      fieldChange.inPayload &&
       typeof payload === "object" &&
       payload !== null &&
       !Array.isArray(payload);
@@ -94,16 +97,16 @@ function applyChanges([envelope, changes]: [Envelope, Change[]]): {
       ? { ...current, payload: applyChange(payload as Envelope, fieldChange) }
       : applyChange(current, fieldChange);
   }
-  return { content: toJsonBytes(current), whole: false };
+  return { content: toJsonBytes(current), isIntact: false };
 }
 
 function applyChange(
   target: Envelope,
-  { do: operation, which, name, value }: Change,
+  { do: operation, fieldIndex, name, value }: Change,
 ): Envelope {
   const entries = Object.entries(target);
   const key =
-    operation === "add" ? name : entries[which % Math.max(1, entries.length)]?.[0];
+    operation === "add" ? name : entries[fieldIndex % Math.max(1, entries.length)]?.[0];
   const otherEntries = entries.filter(([entryKey]) => entryKey !== key);
   return Object.fromEntries(
     operation === "drop" || key === undefined
@@ -123,9 +126,9 @@ type Damage = typeof damage extends Arbitrary<infer D> ? D : never;
 
 function applyDamages([envelope, damages]: [Envelope, Damage[]]): {
   content: Buffer;
-  whole: boolean;
+  isIntact: boolean;
 } {
-  return { content: damages.reduce(damageBytes, toJsonBytes(envelope)), whole: false };
+  return { content: damages.reduce(damageBytes, toJsonBytes(envelope)), isIntact: false };
 }
 
 function damageBytes(

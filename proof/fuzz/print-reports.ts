@@ -55,15 +55,15 @@ export function printCost({
   operation,
   description,
   status,
-  holdMs,
+  blockedMs,
   firstMs,
   fault,
 }: RequestCost): void {
   const firstAttemptNote =
-    firstMs > holdMs ? `, ${Math.round(firstMs)} ms the first time` : "";
+    firstMs > blockedMs ? `, ${Math.round(firstMs)} ms the first time` : "";
   const finding = fault ? `; FINDING: ${fault}` : "";
   console.log(
-    `${holdMs.toFixed(0).padStart(5)} ms  ${operation}: ${description} (${status}${firstAttemptNote})${finding}`,
+    `${blockedMs.toFixed(0).padStart(5)} ms  ${operation}: ${description} (${status}${firstAttemptNote})${finding}`,
   );
 }
 
@@ -73,7 +73,7 @@ export function printLimitsReport(costs: readonly RequestCost[]): number {
   const succeededOperations = new Set(
     costs.filter(({ status }) => status < 300).map(({ operation }) => operation),
   );
-  const longestMs = costs.reduce((max, { holdMs }) => Math.max(max, holdMs), 0);
+  const longestMs = costs.reduce((max, { blockedMs }) => Math.max(max, blockedMs), 0);
   say(
     `limits: ${costs.length} requests, ${operations.size} operations (${succeededOperations.size} got through); longest hold ${Math.round(longestMs)} ms; ${findingCount} findings`,
   );

@@ -18,7 +18,7 @@ export async function openProduct() {
     world,
     broker,
     url: rest.url,
-    forgetTries: () => loginAttempts.deleteMany({}),
+    resetLoginLimits: () => loginAttempts.deleteMany({}),
     untilIdle,
   };
 }

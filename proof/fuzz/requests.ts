@@ -14,16 +14,16 @@ export interface RequestDraft {
   /** Selects the content type, as an index into those that the operation documents. */
   contentType: number;
   headers: Record<string, string>;
-  spoils: Corruption[];
+  corruptions: Corruption[];
 }
 
 type Corruption =
-  | { kind: "field" | "drop" | "extra"; which: number; name: string; value: unknown }
+  | { kind: "field" | "drop" | "extra"; fieldIndex: number; name: string; value: unknown }
   | { kind: "raw"; text: string; type: string }
   | { kind: "whole"; value: unknown }
-  | { kind: "path"; which: number; text: string }
+  | { kind: "path"; fieldIndex: number; text: string }
   | { kind: "query"; name: string; text: string }
-  | { kind: "twice"; which: number }
+  | { kind: "twice"; fieldIndex: number }
   | { kind: "header"; name: string; text: string };
 
 export interface RawRequest {
@@ -35,7 +35,7 @@ export interface RawRequest {
   caller: string;
   /** The body before serialization, or undefined if the request has no JSON body. */
   json: { value: unknown } | undefined;
-  spoiled: readonly Corruption["kind"][];
+  corruptionKinds: readonly Corruption["kind"][];
 }
 
 const [, ...LOGGED_IN_ROLES] = ACTORS;
@@ -70,7 +70,7 @@ export function randomDrafts(operation: Operation): Arbitrary<RequestDraft> {
       { weight: 3, arbitrary: fc.constant({}) },
       { weight: 1, arbitrary: randomHeaders(parametersIn("header")) },
     ),
-    spoils: fc.oneof(
+    corruptions: fc.oneof(
       { weight: 5, arbitrary: fc.constant([]) },
       {
         weight: 4,
@@ -170,26 +170,26 @@ const rawText = fc.oneof(
   ),
   fc.string({ unit: "binary", maxLength: 200 }),
 );
-const which = fc.nat(30);
+const fieldIndex = fc.nat(30);
 const randomCorruption: Arbitrary<Corruption> = fc.oneof(
   {
     weight: 6,
     arbitrary: fc.record({
       kind: fc.constant("field" as const),
-      which,
+      fieldIndex,
       name: fc.constant(""),
       value: hostileValue,
     }),
   },
   fc.record({
     kind: fc.constant("drop" as const),
-    which,
+    fieldIndex,
     name: fc.constant(""),
     value: fc.constant(null),
   }),
   fc.record({
     kind: fc.constant("extra" as const),
-    which,
+    fieldIndex,
     name: fc.oneof(
       fc.constantFrom(
         "isAdmin",
@@ -214,7 +214,7 @@ const randomCorruption: Arbitrary<Corruption> = fc.oneof(
     }),
   },
   fc.record({ kind: fc.constant("whole" as const), value: hostileValue }),
-  fc.record({ kind: fc.constant("path" as const), which, text: hostileText }),
+  fc.record({ kind: fc.constant("path" as const), fieldIndex, text: hostileText }),
   {
     weight: 2,
     arbitrary: fc.record({
@@ -235,7 +235,7 @@ const randomCorruption: Arbitrary<Corruption> = fc.oneof(
       text: hostileText,
     }),
   },
-  fc.record({ kind: fc.constant("twice" as const), which }),
+  fc.record({ kind: fc.constant("twice" as const), fieldIndex }),
   {
     weight: 2,
     arbitrary: fc.record({
@@ -264,7 +264,7 @@ export function buildRawRequest(
       `01900000-0000-7000-8000-${String(placeholder.n).padStart(12, "0")}`,
     );
   const corruptionsOfKind = <K extends Corruption["kind"]>(kind: K) =>
-    draft.spoils.filter((corruption) => corruption.kind === kind) as Extract<
+    draft.corruptions.filter((corruption) => corruption.kind === kind) as Extract<
       Corruption,
       { kind: K }
     >[];
@@ -289,7 +289,7 @@ export function buildRawRequest(
   for (const { name, text } of corruptionsOfKind("header"))
     headers[name.toLowerCase()] = toSafeHeaderValue(text);
   const path = resolvePlaceholders(draft.path, resolveId) as Record<string, unknown>;
-  for (const { which: n, text } of corruptionsOfKind("path")) {
+  for (const { fieldIndex: n, text } of corruptionsOfKind("path")) {
     const names = Object.keys(path);
     const name = names[n % names.length];
     // An empty value is skipped, because it would turn the path into that of another operation.
@@ -311,19 +311,19 @@ export function buildRawRequest(
     body,
     caller: draft.caller,
     json: isJson ? { value: json.value } : undefined,
-    spoiled: draft.spoils.map(({ kind }) => kind),
+    corruptionKinds: draft.corruptions.map(({ kind }) => kind),
   };
 }
 
 function buildBody(
   { body }: Operation,
   bodies: unknown,
-  { contentType, spoils }: RequestDraft,
+  { contentType, corruptions }: RequestDraft,
 ): { value: unknown; type: string } | undefined {
   if (!body) return undefined;
   const type = [...body.content.keys()][contentType] ?? "application/json";
   let value = (bodies as unknown[])[contentType];
-  for (const corruption of spoils) value = corruptBody(value, corruption);
+  for (const corruption of corruptions) value = corruptBody(value, corruption);
   return { value, type };
 }
 
@@ -332,7 +332,9 @@ function corruptBody(value: unknown, corruption: Corruption): unknown {
   if (!isRecord(value)) return value;
   const entries = Object.entries(value);
   const name =
-    "which" in corruption ? entries[corruption.which % entries.length]?.[0] : undefined;
+    "fieldIndex" in corruption
+      ? entries[corruption.fieldIndex % entries.length]?.[0]
+      : undefined;
   if (corruption.kind === "field" && name) return { ...value, [name]: corruption.value };
   if (corruption.kind === "drop")
     return Object.fromEntries(entries.filter(([key]) => key !== name));
@@ -360,7 +362,7 @@ const toSafeHeaderValue = (text: string): string =>
 
 function buildQuery(
   fields: Record<string, unknown>,
-  { spoils }: RequestDraft,
+  { corruptions }: RequestDraft,
   extraParameters: { name: string; text: string }[],
 ): string {
   const pairs = Object.entries(fields).map(([name, value]): [string, string] => [
@@ -368,10 +370,10 @@ function buildQuery(
     Array.isArray(value) ? value.join(",") : String(value),
   ]);
   for (const { name, text } of extraParameters) pairs.push([name, text]);
-  for (const corruption of spoils) {
+  for (const corruption of corruptions) {
     const pair =
       corruption.kind === "twice"
-        ? pairs[corruption.which % Math.max(1, pairs.length)]
+        ? pairs[corruption.fieldIndex % Math.max(1, pairs.length)]
         : undefined;
     if (pair) pairs.push(pair);
   }

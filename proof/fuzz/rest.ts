@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { StartError } from "../../cli/terminal/say.ts";
 import { Rest } from "../world/product.ts";
-import { Callers, type ForgetTries } from "./callers.ts";
+import { Callers, type ResetLoginLimits } from "./callers.ts";
 import { findProblem } from "./check-response.ts";
 import { formatAsCurl, type RawResponse, send } from "./http.ts";
 import { IdPool } from "./id-pool.ts";
@@ -20,7 +20,7 @@ import {
 export interface RestOptions {
   /** The gateway's base URL, such as `http://127.0.0.1:3000`. */
   url: string;
-  forgetTries: ForgetTries;
+  resetLoginLimits: ResetLoginLimits;
   cases: number;
   seed: number;
   /** The number of operations that are fuzzed at the same time. The default is 4. */
@@ -60,7 +60,7 @@ const MAX_ROUNDS = 5;
  * Fetches the OpenAPI document, and returns the operations whose id contains `only`.
  * @throws StartError if there is no such operation
  */
-export async function selectedOperations(rest: Rest, only: string): Promise<Operation[]> {
+export async function fetchOperations(rest: Rest, only: string): Promise<Operation[]> {
   const document = (await rest.ok(200, rest.get("/openapi.json")))
     .body as OpenApiDocument;
   const allOperations = parseOperations(document);
@@ -74,7 +74,7 @@ export async function selectedOperations(rest: Rest, only: string): Promise<Oper
 }
 
 /** Creates a pool of ids for generated requests. It starts with the ids of the test building, its unit and its users. */
-export function poolOf({ house }: Callers): IdPool {
+export function createIdPool({ house }: Callers): IdPool {
   const pool = new IdPool();
   pool.add("building", house.buildingId);
   pool.add("unit", house.unitId);
@@ -86,10 +86,10 @@ export function poolOf({ house }: Callers): IdPool {
 export async function fuzzRest(options: RestOptions): Promise<RestReport> {
   const { url, cases, seed, concurrency = 4, only = "", onRound, onFinding } = options;
   const rest = new Rest(url);
-  const operations = await selectedOperations(rest, only);
+  const operations = await fetchOperations(rest, only);
   const fuzzer = new RestFuzzer(
     url,
-    await Callers.create(rest, options.forgetTries),
+    await Callers.create(rest, options.resetLoginLimits),
     onFinding,
   );
   const rounds = Math.max(1, Math.min(MAX_ROUNDS, Math.floor(cases / operations.length)));
@@ -125,7 +125,7 @@ class RestFuzzer {
     this.#url = url;
     this.#onFinding = onFinding;
     this.#callers = callers;
-    this.#pool = poolOf(callers);
+    this.#pool = createIdPool(callers);
   }
 
   /**
@@ -173,7 +173,7 @@ class RestFuzzer {
       );
     }
     this.#recordResponse(operation, request, response);
-    if (response.status === 401 && !request.spoiled.includes("header"))
+    if (response.status === 401 && !request.corruptionKinds.includes("header"))
       await this.#callers.renewSession(draft.caller, token);
     const fault = findProblem(operation, request, response);
     return fault
@@ -218,7 +218,7 @@ class RestFuzzer {
       const value = JSON.parse(body.toString());
       if (status < 300) this.#pool.addFromResponse(operation, status, value);
       if (status >= 400) count(value.code);
-      if (request.spoiled.length === 0 && value.code === "INVALID_INPUT") {
+      if (request.corruptionKinds.length === 0 && value.code === "INVALID_INPUT") {
         const key = `${operation.id} ${value.errors?.[0]?.path ?? ""} ${value.detail}`;
         this.#rejectedValidRequests[key] = (this.#rejectedValidRequests[key] ?? 0) + 1;
       }

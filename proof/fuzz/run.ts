@@ -77,7 +77,7 @@ async function fuzzProduct(
   });
   let findingCount = 0;
   try {
-    const { world, url, forgetTries, untilIdle } = await productPromise;
+    const { world, url, resetLoginLimits, untilIdle } = await productPromise;
     if (parts.includes("rest")) {
       const { fuzzRest } = await import("./rest.ts");
       const onRound = (done: number, total: number) =>
@@ -85,7 +85,7 @@ async function fuzzProduct(
       const onFinding = (finding: Finding) => interrupted || printFinding(finding);
       const options = {
         url,
-        forgetTries,
+        resetLoginLimits,
         cases: getCaseCount("rest"),
         seed,
         only,
@@ -109,7 +109,14 @@ async function fuzzProduct(
     if (parts.includes("limits")) {
       const { fuzzLimits } = await import("./limits.ts");
       findingCount += printLimitsReport(
-        await fuzzLimits({ url, forgetTries, untilIdle, seed, only, onCost: printCost }),
+        await fuzzLimits({
+          url,
+          resetLoginLimits,
+          untilIdle,
+          seed,
+          only,
+          onCost: printCost,
+        }),
       );
     }
   } finally {

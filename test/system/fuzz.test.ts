@@ -68,8 +68,8 @@ describe("the judge", () => {
   ): string | undefined =>
     findProblem(
       operation as NonNullable<typeof operation>,
-      { ...request, spoiled: [], ...asked },
-      { status, headers, body: Buffer.from(JSON.stringify(body)), took: 1 },
+      { ...request, corruptionKinds: [], ...asked },
+      { status, headers, body: Buffer.from(JSON.stringify(body)), durationMs: 1 },
     );
 
   it("lets pass what the document says", () => {
@@ -93,14 +93,14 @@ describe("the hold of the event loop", () => {
       const since = process.threadCpuUsage();
       while (process.threadCpuUsage(since).user < ms * 1_000);
     };
-    const [, holdMs] = await measureLongestBlock(async () => {
+    const [, blockedMs] = await measureLongestBlock(async () => {
       for (let n = 0; n < 20; n++) {
         work(20);
         await setImmediate();
       }
     });
-    expect(holdMs).toBeGreaterThanOrEqual(20);
-    expect(holdMs).toBeLessThan(400);
+    expect(blockedMs).toBeGreaterThanOrEqual(20);
+    expect(blockedMs).toBeLessThan(400);
   });
 });
 

@@ -92,7 +92,7 @@ export interface LabOptions {
   /** Dedicated servers to use instead of the servers that all scenarios share. They are stopped when the lab closes. */
   ownServers: OwnServers | undefined;
   /** Multiplies the timeouts of `waitForQuiet` and `check`. A value above 1 means that other tests share the machine. */
-  patience: number;
+  timeoutFactor: number;
 }
 
 /** The system counts as quiet when this many polls in a row have found no work. */
@@ -235,7 +235,8 @@ export class Lab {
   startLoad(perSecond: number, write: () => Promise<unknown>): Load {
     // A machine that also runs other tests may not keep up with the rate. The writes in flight are limited there,
     // because they would otherwise pile up until they time out.
-    const maxInFlight = this.#options.patience > 1 ? perSecond : Number.POSITIVE_INFINITY;
+    const maxInFlight =
+      this.#options.timeoutFactor > 1 ? perSecond : Number.POSITIVE_INFINITY;
     const load = new Load(perSecond, write, maxInFlight);
     this.#loads.push(load);
     return load;
@@ -415,7 +416,7 @@ export class Lab {
    */
   waitForQuiet(deadlineMs: number): Promise<boolean> {
     return this.#waitForQuietUntil(
-      performance.now() + deadlineMs * this.#options.patience,
+      performance.now() + deadlineMs * this.#options.timeoutFactor,
     );
   }
 
@@ -460,7 +461,7 @@ export class Lab {
    */
   async requireQuiet(deadlineMs: number): Promise<void> {
     if (await this.waitForQuiet(deadlineMs)) return;
-    const seconds = (deadlineMs * this.#options.patience) / 1_000;
+    const seconds = (deadlineMs * this.#options.timeoutFactor) / 1_000;
     throw new Error(`Not quiet after ${seconds} s: ${await this.describePendingWork()}`);
   }
 
@@ -537,7 +538,7 @@ export class Lab {
    */
   async check(deadlineMs = 60_000): Promise<Verdict> {
     await Promise.all([...this.#loads, ...this.#users].map((source) => source.stop()));
-    const deadline = performance.now() + deadlineMs * this.#options.patience;
+    const deadline = performance.now() + deadlineMs * this.#options.timeoutFactor;
     const { isQuiet, work } = await readWhenQuiet(
       () => this.#waitForQuietUntil(deadline),
       () => this.#readWork(deadline),

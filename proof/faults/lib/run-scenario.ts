@@ -53,15 +53,15 @@ export async function runScenario(
     load: 0,
   };
   const domain = aloneReason === undefined ? "product" : (scenario.domain ?? "probe");
-  const patience = isShared ? SHARED_TIMEOUT_FACTOR : 1;
-  const labPromise = openLab(scenario, servers, { domain, patience });
+  const timeoutFactor = isShared ? SHARED_TIMEOUT_FACTOR : 1;
+  const labPromise = openLab(scenario, servers, { domain, timeoutFactor });
   openLabs.add(labPromise);
   let lab: Lab | undefined;
   let users: { readonly summary: string } | undefined;
   try {
     lab = await labPromise;
     if (aloneReason === undefined) users = await lab.addProduct();
-    Object.assign(result, await within(deadlineMs * patience, scenario.run(lab)));
+    Object.assign(result, await within(deadlineMs * timeoutFactor, scenario.run(lab)));
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);
@@ -87,7 +87,7 @@ export async function runScenario(
 async function openLab(
   scenario: Scenario,
   servers: FaultServers,
-  options: Pick<LabOptions, "domain" | "patience">,
+  options: Pick<LabOptions, "domain" | "timeoutFactor">,
 ): Promise<Lab> {
   const ownServers = await scenario.startServers?.(servers.dataDir);
   const { sharedDatabase = [] } = scenario;

@@ -23,7 +23,7 @@ export class SimulatedUser {
   #isPaused = false;
   #isActing = false;
 
-  /** @param getUrl returns the URL of the gateway that gets the next request */
+  /** Creates a user who sends each request to the gateway whose URL `getUrl` returns. */
   constructor(fixture: BuildingFixture, getUrl: () => string) {
     this.#fixture = fixture;
     this.#getUrl = getUrl;

@@ -14,8 +14,8 @@ import { scenario } from "../lib/scenario.ts";
  * after it.
  */
 const CRASH_POINTS = [
-  { asked: "service.in-transaction", told: "consumer.mid-handler" },
-  { asked: "service.after-commit", told: "consumer.before-ack" },
+  { onRequest: "service.in-transaction", onEvent: "consumer.mid-handler" },
+  { onRequest: "service.after-commit", onEvent: "consumer.before-ack" },
 ] as const;
 type CrashPoints = (typeof CRASH_POINTS)[number];
 const WAIT_TIMEOUT_MS = 60_000;
@@ -106,7 +106,7 @@ async function retryUntilOk(
 /** Takes a marketplace job from the quote to its completion, with a crash at each step. Returns the number of crashes. */
 async function runJobWithCrashes(
   product: RunningProduct,
-  { asked: onRequest, told: onEvent }: CrashPoints,
+  { onRequest, onEvent }: CrashPoints,
 ): Promise<number> {
   const { checkout, resident, tradesperson, listing, extraNodes, getClient } = product;
   const [marketplace, billing] = extraNodes as [FaultNode, FaultNode];
@@ -129,7 +129,7 @@ async function runJobWithCrashes(
   );
   const offer = {
     lines: line(8_000),
-    ...workTime(new Date(), onRequest === CRASH_POINTS[0].asked ? 48 : 72),
+    ...workTime(new Date(), onRequest === CRASH_POINTS[0].onRequest ? 48 : 72),
   };
   await sendWithCrash("offer", (key) =>
     provider.post(`/quotes/${id}/offers`, offer, key),
