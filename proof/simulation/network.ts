@@ -2,8 +2,8 @@
  * Simulates requests to the database. A request is executed some time after it was sent, and its response arrives later
  * or never.
  */
-/** A step that the simulation can take next. It picks one of the possible steps at random, by `weight`. */
 
+/** A step that the simulation can take next. It picks one of the possible steps at random, by `weight`. */
 export interface Action {
   name: string;
   weight: number;

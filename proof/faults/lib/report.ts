@@ -34,6 +34,7 @@ export interface ChaosResult {
 /** The result of testing with a mutant, which is a bug that was inserted on purpose. */
 export interface MutantResult {
   name: string;
+  /** A sentence that describes the bug. */
   what: string;
   caughtBy: string | null;
   how: string;

@@ -79,6 +79,7 @@ export const scenario = (definition: Scenario): Scenario => definition;
 
 /** A measured value with the limits that the design guarantees for it. */
 export interface Measurement {
+  /** The name of the measured quantity, such as "longest time without an effect". */
   what: string;
   value: number;
   unit: string;
