@@ -56,7 +56,7 @@ const ConsumerHistory = Type.Object({
       "discarded",
       "unknown",
     ),
-    "ignored: the queue is bound to the event, but the service has no handler. unknown: the service does not answer.",
+    "How far this consumer has got with the event. `ignored` means that the service receives the event but has no handler for it. `unknown` means that the service did not respond.",
   ),
   handledAt: nullable(Time),
   /** The number of the attempt that succeeded, or null if the event has not been handled. */
@@ -86,7 +86,7 @@ const EventHistory = Type.Object({
   receivedAt: nullable(Time),
   payload: Type.Unknown({
     description:
-      "In its current version. null: the event log does not contain it, or no longer.",
+      "The event's payload, in the version that was current when the event was logged. It is null if neither the event log nor the publisher's outbox has the event.",
   }),
   committed: nullable(Type.Object({ service: Type.String(), at: Time })),
   published: Type.Object({
@@ -104,7 +104,8 @@ const EventHistory = Type.Object({
    */
   history: Type.Array(Step),
   unavailable: Type.Array(Type.String(), {
-    description: "Services that did not answer; their part is missing.",
+    description:
+      "The services that did not respond. Their records are missing from this history.",
   }),
 });
 
@@ -113,7 +114,7 @@ const StorySchema = Type.Object({
   kind: SagaKindSchema,
   state: described(
     oneOf("running", "stuck", "done"),
-    "stuck: the step it waits for is overdue.",
+    "The state of the saga. It is `stuck` if the step that it waits for is overdue.",
   ),
   steps: Type.Array(
     Type.Object({
@@ -123,7 +124,7 @@ const StorySchema = Type.Object({
       step: Type.String(),
       outcome: described(
         oneOf("ok", "failed", "compensated"),
-        "compensated: its effects were undone.",
+        "The outcome of the step. `compensated` means that the step has undone earlier steps, as a cancellation or refund does.",
       ),
       actorId: nullable(Type.String()),
     }),
@@ -203,7 +204,10 @@ export const analytics = defineContract({
           at: Time,
           actorId: nullable(Type.String()),
           actorName: nullable(
-            Type.String({ description: "null: a former resident, or the system." }),
+            Type.String({
+              description:
+                "The actor's display name. It is null if their account has been deleted, or if the system made the change.",
+            }),
           ),
           detail: Type.Record(Type.String(), Type.Unknown()),
         }),

@@ -45,13 +45,14 @@ const Scopes = Type.Array(Type.Unsafe<Scope>(Type.Enum(SCOPES)), {
   maxItems: SCOPES.length,
   uniqueItems: true,
   description:
-    "First segment of the path with read or write: `tickets:read`. `finance`, `staff` and `premises` are the parts of `buildings`.",
+    "What the key may do. A scope is the first segment of a route's path, followed by `read` or `write`, such as `tickets:read`. The scopes `finance`, `staff` and `premises` each allow a part of the routes under `/buildings`.",
 });
 const EventTypes = Type.Array(Type.Unsafe<WebhookEvent>(Type.Enum([...WEBHOOK_EVENTS])), {
   minItems: 1,
   maxItems: WEBHOOK_EVENTS.length,
   uniqueItems: true,
-  description: "The AsyncAPI document describes their payloads.",
+  description:
+    "The event types that the endpoint receives. The AsyncAPI document describes their payloads.",
 });
 const Url = patterned(
   "^https?://[^\\s@]+$",
@@ -59,7 +60,8 @@ const Url = patterned(
   {
     maxLength: 1_000,
     examples: ["https://example.com/hooks"],
-    description: "It must use https and have a public address.",
+    description:
+      "The URL to which events are posted. It must use https and have a public address.",
   },
 );
 
@@ -76,11 +78,19 @@ export const ApiKeySchema = Type.Object({
   scopes: Scopes,
   createdAt: Time,
   expiresAt: Time,
-  lastUsedAt: nullable(described(Time, "Rounded to the hour.")),
+  lastUsedAt: nullable(
+    described(
+      Time,
+      "When the key was last used. This time is updated at most once an hour.",
+    ),
+  ),
 });
 export const NewApiKeySchema = Type.Object({
   ...ApiKeySchema.properties,
-  key: Type.String({ description: "Use it as a bearer token. It can't be shown again." }),
+  key: Type.String({
+    description:
+      "The API key, which you send as a bearer token. It is shown only in this response.",
+  }),
 });
 
 export const createEndpointParams = {
@@ -105,7 +115,7 @@ export const EndpointSchema = Type.Object({
   disabledBecause: nullable(
     described(
       DisabledBecauseSchema,
-      "`gone`: the endpoint returned 410. `failing`: one message could not be delivered within a day, and no later one either. `owner_not_manager`: whoever has set its URL or enabled it no longer manages one of the buildings. `key_ended`: that was done with an API key that is revoked or expired. `secret_exposed`: one of these applies to whoever has changed its secret.",
+      "Why the endpoint is disabled. `by_hand`: a user has disabled it. `gone`: the endpoint returned 410. `failing`: a message could not be delivered for a day, and no other message was delivered in that time. `owner_not_manager`: the user who last set its URL or enabled it no longer manages one of its buildings. `key_ended`: that user used an API key that is now revoked or expired. `secret_exposed`: the user who last changed its secret no longer manages one of its buildings, or used an API key that is now revoked or expired.",
     ),
   ),
 });
@@ -114,7 +124,7 @@ export const NewEndpointSchema = Type.Object({
   ...EndpointSchema.properties,
   secret: Type.String({
     description:
-      "For verifying signatures (standardwebhooks.com). It can't be shown again.",
+      "The secret with which you verify the messages' signatures (see standardwebhooks.com). It is shown only in this response.",
   }),
 });
 export const updateEndpointParams = {
@@ -130,7 +140,7 @@ export const WebhookDeliverySchema = Type.Object({
   endpointId: Id,
   eventId: Type.String({
     description:
-      "Also in the header `webhook-id`. It is the same for every attempt, so that receivers can recognise duplicates.",
+      "The id of the event, which is also sent in the header `webhook-id`. It is the same for every attempt, so that receivers can recognise duplicates.",
   }),
   eventType: Type.String(),
   status: DeliveryStatusSchema,
@@ -138,10 +148,16 @@ export const WebhookDeliverySchema = Type.Object({
     Type.Object({
       at: Time,
       answer: nullable(
-        Type.Integer({ description: "HTTP status. null: there was no response." }),
+        Type.Integer({
+          description:
+            "The HTTP status of the response, or null if there was no response.",
+        }),
       ),
       fault: nullable(
-        Type.String({ description: "Code for the reason why there was no response." }),
+        Type.String({
+          description:
+            "If there was no response, a code for the reason, such as `NAME_NOT_FOUND`.",
+        }),
       ),
     }),
     { description: "The last 20 attempts." },

@@ -12,7 +12,10 @@ export const RelayStatusSchema = Type.Object({
   holder: nullable(Type.String()),
   epoch: nullable(Type.Integer()),
   streamFault: Type.Optional(
-    Type.String({ description: "Why the holder's change stream does not work." }),
+    Type.String({
+      description:
+        "The reason why the change stream of the relay that holds the lease is not working.",
+    }),
   ),
   tenure: nullable(
     Type.Object({
@@ -25,7 +28,8 @@ export const RelayStatusSchema = Type.Object({
       swept: Type.Integer(),
       refusedKeys: Type.Optional(
         Type.Array(Type.String(), {
-          description: "Routing keys of rows that wait because a queue refuses them.",
+          description:
+            "The routing keys of outbox rows that are waiting because a queue rejects them.",
         }),
       ),
       lostPlaces: Type.Integer({
@@ -36,10 +40,12 @@ export const RelayStatusSchema = Type.Object({
         description: "Seconds since the change stream last made progress.",
       }),
       oldestWaitingSeconds: Type.Integer({
-        description: "Age of the oldest waiting row. 0: none is waiting.",
+        description:
+          "The age in seconds of the oldest outbox row that is waiting to be published, or 0 if no row is waiting.",
       }),
       stalled: Type.Boolean({
-        description: "Rows are waiting, and nothing was published for a while.",
+        description:
+          "True if outbox rows are waiting, but nothing has been published for a while.",
       }),
       blocked: Type.Boolean(),
     }),

@@ -20,16 +20,25 @@ export const Hit = Type.Object({
   title: Type.String(),
   snippet: Type.String({ description: "HTML: escaped text with matches in <mark>." }),
   status: nullable(Type.String()),
-  score: Type.Number({ minimum: 0, description: "0 to 1." }),
+  score: Type.Number({
+    minimum: 0,
+    description: "How well the result matches the query, from 0 to 1.",
+  }),
   rating: nullable(
     Type.Object(
       {
         count: Type.Integer(),
         average: nullable(
-          Type.Number({ description: "1 to 5. null: there are no reviews." }),
+          Type.Number({
+            description:
+              "The average rating from 1 to 5, or null if there are no reviews.",
+          }),
         ),
       },
-      { description: "For providers and their services." },
+      {
+        description:
+          "The number of reviews and their average. Only providers and their listings have a rating.",
+      },
     ),
   ),
 });
@@ -49,7 +58,8 @@ const RebuildSchema = Type.Object({
   finishedAt: nullable(Time),
   events: Type.Integer({ description: "Events read from the event log so far." }),
   documents: Type.Integer({
-    description: "Documents taken from the previous index because they were newer.",
+    description:
+      "The number of documents that have been merged from the previous index so far.",
   }),
 });
 
@@ -80,13 +90,16 @@ const Groups = Type.Array(
   {
     maxItems: 100,
     description:
-      "Each group lists single words that mean the same in this building, in any language. A word of the built-in thesaurus brings its synonyms along.",
+      "Each group lists single words that mean the same in this building, in any language. If a word is in the built-in thesaurus, its built-in synonyms belong to the group too.",
   },
 );
 const SynonymsSchema = Type.Object({
   buildingId: Id,
   groups: Groups,
-  version: Type.Integer({ description: "0: nothing was set yet." }),
+  version: Type.Integer({
+    description:
+      "The number of times that the groups have been saved. It is 0 if the building has never set any.",
+  }),
 });
 const SYNONYMS_PATH = "/buildings/{id}/synonyms";
 
@@ -164,12 +177,14 @@ export const search = defineContract({
         }),
         subjects: Type.Optional(
           Type.Array(Type.String(), {
-            description: "Those that the thesaurus knows as a thing or matter.",
+            description:
+              'The words of the question that the thesaurus knows as a topic, such as "lift".',
           }),
         ),
         general: Type.Optional(
           Type.Array(Type.String(), {
-            description: "Those that say little by themselves.",
+            description:
+              'The words of the question that say little on their own, such as "new".',
           }),
         ),
         items: Type.Array(Passage),

@@ -11,7 +11,10 @@ export const WaitSchema = nullable(
       by: oneOf("customer", "provider", "manager", "payment_provider", "timer"),
       until: nullable(Time),
     },
-    { description: "null: the saga has ended." },
+    {
+      description:
+        "What the saga is waiting for, who must act, and by when. It is null if the saga has ended.",
+    },
   ),
 );
 
