@@ -28,14 +28,14 @@ export async function expandSynonyms(
   prepareKnownWord: (queryWord: ExpandedWord) => ExpandedWord = (queryWord) => queryWord,
 ): Promise<ExpandedWord[]> {
   const meanings = new Meanings(await loadSynonymGroups(db, buildings));
-  const wordMeanings = meanings.of(text, query);
+  const wordMeanings = meanings.resolve(text, query);
   const stems = collectStems(wordMeanings.flat().flatMap(({ concepts }) => concepts));
   const candidates = await findByStems(
     vocabularyCollection(db, generation),
     buildings,
     stems,
   );
-  const findRelated = meanings.sort([...candidates, ...stems.literal]);
+  const findRelated = meanings.createMatcher([...candidates, ...stems.literal]);
   return query.flatMap((queryWord, index) =>
     (wordMeanings[index] ?? []).map(({ word, concepts }) =>
       concepts.length === 0

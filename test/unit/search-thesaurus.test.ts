@@ -12,9 +12,9 @@ import { CONCEPTS } from "../../services/search/thesaurus/thesaurus.ts";
 /** Whether every word of the query means some word of the text. */
 function means(query: string, text: string, groups: string[][] = []): boolean {
   const meanings = new Meanings(normaliseGroups(groups));
-  const relatedTo = meanings.sort(wordsOf(text));
+  const relatedTo = meanings.createMatcher(wordsOf(text));
   return meanings
-    .of(query, parseSignificantWords(query))
+    .resolve(query, parseSignificantWords(query))
     .flat()
     .every(({ concepts }) => Object.values(relatedTo(concepts)).flat().length > 0);
 }

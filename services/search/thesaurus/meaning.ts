@@ -43,7 +43,7 @@ export class Meanings {
     this.#customThesaurus = new Thesaurus(customConcepts);
     for (const [index, group] of customConcepts.entries())
       for (const concept of new Set(
-        groups[index]?.flatMap((word) => BUILT_IN_THESAURUS.conceptsOf(word)),
+        groups[index]?.flatMap((word) => BUILT_IN_THESAURUS.findConcepts(word)),
       )) {
         this.#link(group, concept);
         this.#link(concept, group);
@@ -56,8 +56,8 @@ export class Meanings {
 
   #findConcepts(word: string): Concept[] {
     return [
-      ...BUILT_IN_THESAURUS.conceptsOf(word),
-      ...this.#customThesaurus.conceptsOf(word),
+      ...BUILT_IN_THESAURUS.findConcepts(word),
+      ...this.#customThesaurus.findConcepts(word),
     ];
   }
 
@@ -66,8 +66,8 @@ export class Meanings {
    * entry for each part. A word inside a known phrase, such as "front door", gets the phrase's concept instead of its
    * own.
    */
-  of(query: string, queryWords: readonly QueryWord[]): WordMeaning[][] {
-    const phrases = BUILT_IN_THESAURUS.phrasesIn(
+  resolve(query: string, queryWords: readonly QueryWord[]): WordMeaning[][] {
+    const phrases = BUILT_IN_THESAURUS.findPhrases(
       tokensOf(query).flatMap(({ words }) => words),
     );
     return queryWords.map(({ word, also: variants }) => {
@@ -76,7 +76,7 @@ export class Meanings {
         containingPhrases.length > 0
           ? containingPhrases.map(({ concept }) => concept)
           : [word, ...variants].flatMap((variant) => this.#findConcepts(variant));
-      const parts = concepts.length > 0 ? [] : BUILT_IN_THESAURUS.partsOf(word);
+      const parts = concepts.length > 0 ? [] : BUILT_IN_THESAURUS.splitCompound(word);
       return (parts.length > 0 ? parts : [{ word, concepts }]).map((part) => ({
         word: part.word,
         concepts: [
@@ -95,13 +95,15 @@ export class Meanings {
    * Returns a function that selects, for some concepts, the candidate words that are their synonyms, and the compound
    * words that contain such a synonym.
    */
-  sort(candidates: readonly string[]): (concepts: readonly Concept[]) => RelatedWords {
+  createMatcher(
+    candidates: readonly string[],
+  ): (concepts: readonly Concept[]) => RelatedWords {
     const candidateConcepts = candidates.map((word) => ({
       word,
       whole: this.#findConcepts(word),
       inside: [
-        ...BUILT_IN_THESAURUS.conceptsIn(word),
-        ...this.#customThesaurus.conceptsIn(word),
+        ...BUILT_IN_THESAURUS.findCompoundConcepts(word),
+        ...this.#customThesaurus.findCompoundConcepts(word),
       ],
     }));
     return (concepts) => {

@@ -63,7 +63,7 @@ export class Thesaurus {
    * Returns the concepts of which the word is a form. If the word is listed itself, only its own concepts are returned.
    * For example, "Mieter" (tenant) is not taken for a form of "Miete" (rent).
    */
-  conceptsOf(word: string, onlyLanguage?: Language): Concept[] {
+  findConcepts(word: string, onlyLanguage?: Language): Concept[] {
     const entries: Entry[] = [];
     for (let length = word.length; length > 0; length--)
       for (const entry of this.#byStem.get(word.slice(0, length)) ?? [])
@@ -81,7 +81,7 @@ export class Thesaurus {
    * Splits a German compound into two words of the thesaurus, such as "Kellerschlüssel" into "Keller" and "Schlüssel".
    * Returns an empty list if there is no such split.
    */
-  partsOf(word: string): WordMeaning[] {
+  splitCompound(word: string): WordMeaning[] {
     return (
       this.#listSplits(word).find((parts) =>
         parts.every(({ concepts }) => concepts.length > 0),
@@ -93,8 +93,8 @@ export class Thesaurus {
    * Returns the concepts of a German compound's parts, even if only one part is in the thesaurus. For example,
    * "Lastenaufzug" gives the concept of "Aufzug".
    */
-  conceptsIn(word: string): Concept[] {
-    const knownParts = this.partsOf(word);
+  findCompoundConcepts(word: string): Concept[] {
+    const knownParts = this.splitCompound(word);
     const parts =
       knownParts.length > 0
         ? knownParts
@@ -114,14 +114,14 @@ export class Thesaurus {
       splits.push(
         [word.slice(0, position), word.slice(position)].map((part) => ({
           word: part,
-          concepts: this.conceptsOf(part, "de"),
+          concepts: this.findConcepts(part, "de"),
         })),
       );
     return splits;
   }
 
   /** Returns the thesaurus's phrases, such as "front door", that occur as consecutive words in the given list. */
-  phrasesIn(words: readonly string[]): Phrase[] {
+  findPhrases(words: readonly string[]): Phrase[] {
     return this.#phrases.flatMap(({ stems, concept }) => {
       const phraseStart = words.findIndex((_, start) =>
         stems.every((forms, offset) =>
