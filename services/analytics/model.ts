@@ -5,7 +5,7 @@ import { blankPayload, findPersonId, type Registry } from "#backbone/contracts";
 import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
-import { findSagaId } from "./saga/chapters.ts";
+import { findSagaId } from "./saga/saga-steps.ts";
 
 export type AnyEvent = Pick<
   IncomingEvent,

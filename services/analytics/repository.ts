@@ -5,7 +5,7 @@ import { makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import type { AuditDoc } from "./audit.ts";
 import type { EventDoc } from "./event-doc.ts";
-import { ensureSagaIndexes } from "./saga/stories.ts";
+import { ensureSagaIndexes } from "./saga/saga-state.ts";
 
 export const audit = declareCollection<AuditDoc>("audit_of_buildings");
 export const events = declareCollection<EventDoc>("events");

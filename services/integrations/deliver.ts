@@ -4,7 +4,6 @@
  */
 
 import type { JobKind, NewJob } from "#backbone";
-import { findDisableReason } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
 import {
   buildSignedMessage,
@@ -12,6 +11,7 @@ import {
   getRetryDelayMs,
   isFailing,
 } from "./model.ts";
+import { findDisableReason } from "./owner-rights.ts";
 import { type PostResult, post } from "./post.ts";
 import { deliveries, disable, endpoints } from "./repository.ts";
 

@@ -3,8 +3,8 @@
  * are added.
  */
 import type { Db } from "mongodb";
+import { loadSynonymGroups } from "./building-synonyms.ts";
 import { vocabularyCollection } from "./generation.ts";
-import { loadSynonymGroups } from "./own-words.ts";
 import { addSynonymTerms, type ExpandedWord } from "./ranking.ts";
 import { collectStems, Meanings } from "./thesaurus/meaning.ts";
 import type { Concept } from "./thesaurus/thesaurus.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/analytics/analytics.service.ts";
 import { closeRefundWaits } from "../../services/analytics/saga/close-refund-waits.ts";
-import { sagas } from "../../services/analytics/saga/stories.ts";
+import { sagas } from "../../services/analytics/saga/saga-state.ts";
 import { newActor } from "../support/services/actors.ts";
 import { ticketCreated, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";

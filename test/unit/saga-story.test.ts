@@ -4,7 +4,7 @@ import type { PayloadOf } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import type { EventDoc } from "../../services/analytics/event-doc.ts";
 import { buildEventDoc } from "../../services/analytics/model.ts";
-import { computeSagaStates } from "../../services/analytics/saga/stories.ts";
+import { computeSagaStates } from "../../services/analytics/saga/saga-state.ts";
 import { buildStory } from "../../services/analytics/saga/story.ts";
 import { contracts } from "../../services/contracts.ts";
 

@@ -1,7 +1,7 @@
 /** The thesaurus: its data, the forms of its words, compounds, phrases and a building's own words. */
 import { describe, expect, it } from "@jest/globals";
 import { wordsOf } from "#shared/text/words";
-import { normaliseGroups } from "../../services/search/own-words.ts";
+import { normaliseGroups } from "../../services/search/building-synonyms.ts";
 import { addSynonymTerms, buildCloseTerms, rank } from "../../services/search/ranking.ts";
 import {
   Meanings,

@@ -7,10 +7,10 @@ import type { Store } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { parseSagaId, SUBJECT_TYPE_BY_KIND } from "../saga/chapters.ts";
 import { findSaga } from "../saga/find.ts";
 import { intervene } from "../saga/intervention.ts";
-import { type Intervention, sagas, viewSaga } from "../saga/stories.ts";
+import { type Intervention, sagas, viewSaga } from "../saga/saga-state.ts";
+import { parseSagaId, SUBJECT_TYPE_BY_KIND } from "../saga/saga-steps.ts";
 
 interface InterventionContext {
   params: { correlationId: string; reason: string };

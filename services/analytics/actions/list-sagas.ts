@@ -1,7 +1,7 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { sagas, viewSaga } from "../saga/stories.ts";
+import { sagas, viewSaga } from "../saga/saga-state.ts";
 import { OVERDUE_AFTER_MS } from "../saga/story.ts";
 
 const SAGA_ID_PATTERN = /^(booking|job|house_fee)\/[0-9a-f-]{36}$/;

@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { findSaga, loadEvents, MAX_EVENTS } from "../saga/find.ts";
-import { sagas, viewIntervention } from "../saga/stories.ts";
+import { sagas, viewIntervention } from "../saga/saga-state.ts";
 import { buildStory } from "../saga/story.ts";
 import { viewLoggedEvent } from "../views.ts";
 

@@ -7,7 +7,7 @@ import { buildAuditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, buildEventDoc, computeCounts, erasePayload } from "../model.ts";
 import { audit, counts, events } from "../repository.ts";
-import { updateSagas } from "../saga/stories.ts";
+import { updateSagas } from "../saga/saga-state.ts";
 
 /**
  * The number of logged events that are updated at once when a person's data are erased. A long-term resident can have

@@ -1,5 +1,5 @@
 import type { Migration } from "#backbone/support";
-import { sagas } from "./stories.ts";
+import { sagas } from "./saga-state.ts";
 
 /** Ends the sagas that an earlier release has left waiting for a refund, because billing lists missing and failed refunds. */
 export const closeRefundWaits: Migration = async (db) => {

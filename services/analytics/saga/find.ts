@@ -5,7 +5,7 @@
 import type { Db, Filter } from "mongodb";
 import type { EventDoc } from "../event-doc.ts";
 import { events } from "../repository.ts";
-import { SAGA_KINDS } from "./chapters.ts";
+import { SAGA_KINDS } from "./saga-steps.ts";
 
 /**
  * The maximum number of events that are shown for a request or saga. A saga normally has a few dozen events, so more

@@ -2,9 +2,10 @@
  * Decides whether an operator may resume or cancel a saga, which is a process that spans services, such as a paid
  * booking.
  */
-import type { Wait } from "./chapters.ts";
+
 import { SagaHandledError, SagaNotStuckError } from "./errors.ts";
-import type { Intervention, SagaDoc } from "./stories.ts";
+import type { Intervention, SagaDoc } from "./saga-state.ts";
+import type { Wait } from "./saga-steps.ts";
 import { computeSagaState, OVERDUE_AFTER_MS } from "./story.ts";
 
 const describeWait = (wait: Wait | null): string => {

@@ -9,7 +9,7 @@ import {
   type SagaStep,
   toSagaStep,
   type Wait,
-} from "./chapters.ts";
+} from "./saga-steps.ts";
 
 export interface Step extends Pick<SagaStep, "step" | "outcome"> {
   at: string;

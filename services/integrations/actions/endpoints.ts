@@ -3,7 +3,6 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { save } from "#shared/mongo/save";
-import { toOwnerFields, toPrincipal } from "../backing.ts";
 import { WebhookUrlError } from "../errors.ts";
 import {
   buildManagedFilter,
@@ -12,6 +11,7 @@ import {
   managesAll,
   viewEndpoint,
 } from "../model.ts";
+import { toOwnerFields, toPrincipal } from "../owner-rights.ts";
 import { endpoints, findEndpoint } from "../repository.ts";
 
 const checkUrl = (url: string | undefined, isPrivateAllowed: boolean): void => {

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { endsManaging, lostAmong } from "#shared/access/lost-rights";
-import { findDisableReason } from "../backing.ts";
+import { findDisableReason } from "../owner-rights.ts";
 import { disable, endpoints, keys } from "../repository.ts";
 
 export const onRoleChanged = {

@@ -1,4 +1,4 @@
-export * from "./own-words.ts";
 export * from "./passages.ts";
 export * from "./query.ts";
 export * from "./rebuild.ts";
+export * from "./synonyms.ts";

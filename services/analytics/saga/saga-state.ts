@@ -8,7 +8,7 @@ import { DAY_S } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import type { EventDoc } from "../event-doc.ts";
-import { parseSagaId, toSagaStep, type Wait } from "./chapters.ts";
+import { parseSagaId, toSagaStep, type Wait } from "./saga-steps.ts";
 
 export interface Intervention {
   step: "resumed" | "compensated";

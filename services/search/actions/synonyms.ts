@@ -1,7 +1,7 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { buildingSynonyms, normaliseGroups } from "../own-words.ts";
+import { buildingSynonyms, normaliseGroups } from "../building-synonyms.ts";
 
 const NO_SYNONYMS = { groups: [], version: 0 };
 
