@@ -18,7 +18,7 @@ export class AckBatcher {
    * Registers a delivered message. Call it for every message of the channel, or a combined ack could acknowledge an
    * unfinished message.
    */
-  received(message: Message): void {
+  track(message: Message): void {
     this.#unsettled.add(message);
   }
 

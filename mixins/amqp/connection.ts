@@ -45,7 +45,7 @@ interface ConnectLoop {
   /**
    * Resolves with the open connection, or with the next connection while there is none. Rejects when `stop` is called.
    */
-  next: Deferred<ChannelModel>;
+  connection: Deferred<ChannelModel>;
   readonly pause: Pause;
 }
 
@@ -68,9 +68,9 @@ export class EventConnection {
   async start(): Promise<void> {
     if (this.#loop) return;
     const urls = amqpUrls(this.#options.url);
-    const loop: ConnectLoop = { next: deferred(), pause: new Pause() };
+    const loop: ConnectLoop = { connection: deferred(), pause: new Pause() };
     this.#loop = loop;
-    const firstConnection = loop.next.promise;
+    const firstConnection = loop.connection.promise;
     void this.#keepConnected(loop, urls);
     await firstConnection;
   }
@@ -86,8 +86,8 @@ export class EventConnection {
     this.#loop = undefined;
     this.#model = undefined;
     // Prevents an unhandled rejection if nobody is waiting for the connection.
-    loop?.next.promise.catch(() => {});
-    loop?.next.reject(reason);
+    loop?.connection.promise.catch(() => {});
+    loop?.connection.reject(reason);
     loop?.pause.wake();
   }
 
@@ -143,7 +143,7 @@ export class EventConnection {
       connectionClosed.resolve();
       if (this.#model !== model) return;
       this.#model = undefined;
-      loop.next = deferred();
+      loop.connection = deferred();
       logger.warn(
         `RabbitMQ: connection lost (${error?.message ?? "Connection closed"}).`,
       );
@@ -160,7 +160,7 @@ export class EventConnection {
     coalesceWrites(model);
     watchMajority(model, urls.length);
     this.#model = model;
-    loop.next.resolve(model);
+    loop.connection.resolve(model);
     logger.info(`RabbitMQ: connected${setup ? ", topology asserted" : ""}.`);
     await connectionClosed.promise;
   }
@@ -229,7 +229,7 @@ export class EventConnection {
 
   #waitForConnection(): Promise<ChannelModel> {
     if (!this.#loop) throw new Error("The event connection is not started.");
-    return this.#loop.next.promise;
+    return this.#loop.connection.promise;
   }
 }
 

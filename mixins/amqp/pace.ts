@@ -33,11 +33,11 @@ export class PublishPacer {
    * Restarts the confirm timeout. Call it when no message is waiting for a confirm, and while RabbitMQ is blocked or
    * disconnected.
    */
-  begin(now: number): void {
+  restartTimeout(now: number): void {
     this.#lastProgressAt = now;
   }
 
-  confirmed(now: number): void {
+  onConfirm(now: number): void {
     this.#lastProgressAt = now;
     this.#timeoutsInARow = 0;
     // Each confirm raises the limit by one, so the limit doubles when a full set of messages is confirmed, as in TCP
@@ -53,7 +53,7 @@ export class PublishPacer {
    * Call it when a channel is replaced because its confirms have timed out.
    * @param sentCount the number of unconfirmed messages on that channel
    */
-  gaveUp(sentCount: number): void {
+  onTimeout(sentCount: number): void {
     this.#timeoutsInARow += 1;
     this.#limit = Math.max(1, Math.floor(sentCount / 4));
   }

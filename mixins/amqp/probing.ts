@@ -22,14 +22,14 @@ export interface OutageProberOptions {
    * Retries the failed operation for the probe, the one message that is kept during an outage.
    * @returns whether the outage is over, even if the message has failed for another reason
    */
-  tryAgain: (probe: Delivery) => Promise<boolean>;
+  retry: (probe: Delivery) => Promise<boolean>;
   /**
    * Sends a copy of the message to the back of its queue, so that other messages can be tried. Resolves when RabbitMQ
    * has confirmed the copy.
    */
-  toEnd: (probe: Delivery) => Promise<void>;
+  moveToBack: (probe: Delivery) => Promise<void>;
   /** Called if `moveToBack` fails. */
-  onFault: (error: unknown) => void;
+  onMoveFailed: (error: unknown) => void;
   onResumed: () => void;
 }
 
@@ -62,7 +62,7 @@ export class OutageProber {
    * Returns whether the caller may handle a new delivery. If not, the delivery has been requeued, or is kept to test
    * whether the outage is over.
    */
-  takes(delivery: Delivery): boolean {
+  admit(delivery: Delivery): boolean {
     const { subscription } = this.#options;
     if (this.#state === "running") return true;
     if (this.#state === "stopped" || this.#probe) subscription.giveBack(delivery);
@@ -125,12 +125,7 @@ export class OutageProber {
   }
 
   async #tryProbe(probe: Delivery): Promise<boolean> {
-    const {
-      tryAgain: retry,
-      toEnd: moveToBack,
-      onFault: onMoveFailed,
-      subscription,
-    } = this.#options;
+    const { retry, moveToBack, onMoveFailed, subscription } = this.#options;
     if (await retry(probe)) return true;
     if (performance.now() - this.#probeHeldSince <= MAX_PROBE_MS) return false;
     try {

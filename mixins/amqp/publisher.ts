@@ -109,14 +109,14 @@ export class ConfirmedPublisher {
     return this.#unconfirmed.size;
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     const { window, windowBytes } = this.#options;
     return this.#unconfirmed.size < window && this.#unconfirmed.bytes < windowBytes;
   }
 
   /** Resolves when another message may be published, when the publisher is stopped, or when `wake` is called. */
-  async room(): Promise<void> {
-    if (!this.hasRoom && !this.#stopped) await this.#capacityPause.wait();
+  async waitForCapacity(): Promise<void> {
+    if (!this.hasCapacity && !this.#stopped) await this.#capacityPause.wait();
   }
 
   /** Wakes all callers of `waitForCapacity`. They must check `hasCapacity` again. */
@@ -134,7 +134,7 @@ export class ConfirmedPublisher {
   }
 
   /** Publishes one message and waits for the result. Rejects if the publisher is stopped first. */
-  published(message: OutgoingMessage): Promise<Outcome> {
+  publishAndWait(message: OutgoingMessage): Promise<Outcome> {
     return new Promise((resolve, reject) => {
       if (this.#stopped) return reject(new Error("The publisher is stopped."));
       this.#pendingRejections.add(reject);
@@ -151,7 +151,7 @@ export class ConfirmedPublisher {
 
   #sendBacklog(): void {
     const { channel } = this.#unconfirmed;
-    if (this.#sentCount === 0) this.#pacer.begin(performance.now());
+    if (this.#sentCount === 0) this.#pacer.restartTimeout(performance.now());
     while (
       channel &&
       channel === this.#unconfirmed.channel &&
@@ -169,7 +169,7 @@ export class ConfirmedPublisher {
     this.#timer ??= detach(() =>
       setInterval(() => this.#checkTimeouts(), TIMEOUT_CHECK_INTERVAL_MS),
     );
-    this.#unconfirmed.sent(entry);
+    this.#unconfirmed.markSent(entry);
     const { exchange, routingKey, content, options } = entry.message;
     try {
       checkHeaderSize(channel, options.headers);
@@ -181,7 +181,7 @@ export class ConfirmedPublisher {
           : error.message === "channel closed"
             ? "closed"
             : "nack";
-        const outcome = this.#unconfirmed.answered(entry, channel, answer);
+        const outcome = this.#unconfirmed.toOutcome(entry, channel, answer);
         if (outcome === "ignore") return;
         if (answer === "nack" && this.#channelState === "none")
           this.#channelState = "nacked";
@@ -200,10 +200,10 @@ export class ConfirmedPublisher {
   #settle(entry: InFlightMessage, outcome: Outcome): void {
     if (!this.#unconfirmed.settle(entry)) return;
     this.#failures = 0;
-    this.#pacer.confirmed(performance.now());
+    this.#pacer.onConfirm(performance.now());
     if (this.#backlog.length > 0) this.#sendBacklog();
     entry.onSettled(outcome);
-    if (this.hasRoom) this.wake();
+    if (this.hasCapacity) this.wake();
   }
 
   /**
@@ -224,13 +224,13 @@ export class ConfirmedPublisher {
     // The timeout restarts while RabbitMQ is blocked or disconnected, or while no sent message is waiting for a
     // confirm.
     if (connection.blocked || !connection.connected || this.#sentCount === 0)
-      return this.#pacer.begin(now);
+      return this.#pacer.restartTimeout(now);
     const afterNackMs = this.#pacer.timeoutMs * TIMEOUT_SHARE_AFTER_NACK;
     if (this.#channelState === "draining" && this.#pacer.isOverdue(now, afterNackMs))
       return this.#reopen("silence after a nack");
     if (!this.#unconfirmed.channel || !this.#pacer.isOverdue(now)) return;
     const silentMs = this.#pacer.timeoutMs;
-    this.#pacer.gaveUp(this.#sentCount);
+    this.#pacer.onTimeout(this.#sentCount);
     this.#reopen(`no confirm for ${silentMs} ms`);
   }
 
@@ -273,7 +273,7 @@ export class ConfirmedPublisher {
       if (this.#stopped) return void closeChannel(channel);
       this.#watch(channel);
       this.#channelState = "none";
-      this.#backlog = this.#unconfirmed.opened(channel);
+      this.#backlog = this.#unconfirmed.onChannelOpen(channel);
       this.#sendBacklog();
     } catch (error) {
       if (!this.#stopped)
@@ -283,7 +283,10 @@ export class ConfirmedPublisher {
 
   #watch(channel: ConfirmChannel): void {
     channel.on("return", (message: Message) => {
-      this.#unconfirmed.returned(message.fields.routingKey, message.properties.messageId);
+      this.#unconfirmed.markReturned(
+        message.fields.routingKey,
+        message.properties.messageId,
+      );
     });
     let reason = "closed by the broker";
     channel.on("error", (error: Error & { code?: number }) => {
@@ -293,14 +296,14 @@ export class ConfirmedPublisher {
       if (error.code === 404) void this.#options.connection.repair();
       if (error.code !== PRECONDITION_FAILED || channel !== this.#unconfirmed.channel)
         return;
-      const faultyEntry = this.#unconfirmed.blame();
-      this.#unconfirmed.closed();
+      const faultyEntry = this.#unconfirmed.findFaultyMessage();
+      this.#unconfirmed.onChannelClose();
       if (faultyEntry) this.#settle(faultyEntry, { kind: "failed", reason });
       this.#onChannelLost(reason);
     });
     channel.on("close", () => {
       if (channel !== this.#unconfirmed.channel) return;
-      this.#unconfirmed.closed();
+      this.#unconfirmed.onChannelClose();
       this.#onChannelLost(reason);
     });
   }
@@ -315,7 +318,7 @@ export class ConfirmedPublisher {
 
   async #closeChannel(): Promise<void> {
     const channel = this.#unconfirmed.channel;
-    this.#unconfirmed.closed();
+    this.#unconfirmed.onChannelClose();
     if (channel) await closeChannel(channel);
   }
 }

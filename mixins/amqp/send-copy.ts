@@ -39,7 +39,7 @@ export function createCopySender(
   connection: EventConnection,
 ): SendCopy {
   const execute = async (step: CopyStep): Promise<unknown> => {
-    if (step.do === "publish") return publisher.published(step.copy);
+    if (step.do === "publish") return publisher.publishAndWait(step.copy);
     if (step.do === "wait") return delay(backOff(step.tries));
     await connection.repair();
     return delay(

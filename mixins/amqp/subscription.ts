@@ -200,7 +200,7 @@ export class Subscription {
 
   #onMessage(message: ConsumeMessage | null, channel: Channel): void {
     if (message) {
-      if (channel === this.#channel) this.#acks?.received(message);
+      if (channel === this.#channel) this.#acks?.track(message);
       return this.#options.onDelivery({ message, channel });
     }
     this.#logFailure("the broker cancelled the consumer");

@@ -64,14 +64,14 @@ export class UnconfirmedMessages<C> {
    * Switches to a new channel.
    * @returns the unconfirmed messages, which must be resent on that channel in this order
    */
-  opened(channel: C): InFlightMessage[] {
+  onChannelOpen(channel: C): InFlightMessage[] {
     this.#channel = channel;
     this.#sent.clear();
     return [...this.#inFlight];
   }
 
   /** Forgets the current channel. Its later responses are ignored, because all unconfirmed messages will be resent. */
-  closed(): void {
+  onChannelClose(): void {
     this.#channel = undefined;
   }
 
@@ -83,7 +83,7 @@ export class UnconfirmedMessages<C> {
     return this.#suspects.size === 0 || this.#sent.size === 0;
   }
 
-  sent(entry: InFlightMessage): void {
+  markSent(entry: InFlightMessage): void {
     entry.returned = false;
     this.#sent.add(entry);
   }
@@ -92,7 +92,7 @@ export class UnconfirmedMessages<C> {
    * Call it when RabbitMQ closes the channel because of a bad message, without saying which one. If only one message
    * was unconfirmed, that message is returned. Otherwise all unconfirmed messages become suspects.
    */
-  blame(): InFlightMessage | undefined {
+  findFaultyMessage(): InFlightMessage | undefined {
     const [onlyEntry] = this.#sent;
     if (this.#sent.size === 1) return onlyEntry;
     for (const entry of this.#sent) this.#suspects.add(entry);
@@ -103,7 +103,7 @@ export class UnconfirmedMessages<C> {
    * Records that RabbitMQ has returned a message as unroutable. Its confirm arrives afterwards. If the same message was
    * sent twice, the first copy that is not marked yet gets the mark, because returns arrive in sending order.
    */
-  returned(routingKey: string, messageId: unknown): void {
+  markReturned(routingKey: string, messageId: unknown): void {
     for (const entry of this.#inFlight) {
       const { routingKey: key, options } = entry.message;
       if (entry.returned || key !== routingKey || options.messageId !== messageId)
@@ -117,7 +117,11 @@ export class UnconfirmedMessages<C> {
    * Converts RabbitMQ's ack or nack to the message's outcome. A nack affects only its own message, and the caller
    * decides when to retry that. Responses from an old channel are ignored, because its messages are resent.
    */
-  answered(entry: InFlightMessage, channel: C, answer: BrokerAnswer): Outcome | "ignore" {
+  toOutcome(
+    entry: InFlightMessage,
+    channel: C,
+    answer: BrokerAnswer,
+  ): Outcome | "ignore" {
     if (channel !== this.#channel || answer === "closed") return "ignore";
     if (answer === "nack")
       return { kind: "refused", routingKey: entry.message.routingKey };

@@ -76,14 +76,14 @@ export class AttemptRunner {
   /**
    * Postpones an event without counting a failed attempt, because `error` says that a service or server is unavailable.
    */
-  wait(item: WorkItem, error: unknown): Promise<void> {
+  postpone(item: WorkItem, error: unknown): Promise<void> {
     const { context, logger, meter, isOrdered } = this.#options;
     const { eventType, eventId } = item.event;
     if (this.#postponeLog.isDue(false))
       logger.warn(
         `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
       );
-    meter.postponed(codeOf(error), item.state.waitedMs);
+    meter.onPostponed(codeOf(error), item.state.waitedMs);
     const delays = context.backbone.settings.retryDelaysSeconds;
     return this.#runSteps(postponeSteps(item.state, { delays, isOrdered }), item);
   }
@@ -99,7 +99,7 @@ export class AttemptRunner {
    * @returns the events that still have to be handled, which are always fewer than `items`
    * @throws any error of a handler or of MongoDB, after the transaction was rolled back
    */
-  async together(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
+  async runBatch(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
     const copiesByEventId = groupBy(items, ({ event }) => event.eventId);
     const firstCopies = new Set(
       [...copiesByEventId.values()].flatMap(([firstCopy]) => firstCopy ?? []),
@@ -151,7 +151,7 @@ export class AttemptRunner {
   async #execute(step: DeliveryStep, item: WorkItem): Promise<unknown> {
     switch (step.do) {
       case "look up":
-        return this.#options.router.recorded(item);
+        return this.#options.router.loadAttempts(item);
       case "attempt":
         return this.#attempt(item, step);
       case "record":
@@ -231,7 +231,7 @@ export class AttemptRunner {
     await traceHandling(context, items, attempt, (tracedItems) =>
       handleEvents(context, tracedItems, attempt),
     );
-    meter.handled(items, startedAt);
+    meter.onCommitted(items, startedAt);
   }
 
   #recordFailure(
@@ -240,12 +240,12 @@ export class AttemptRunner {
   ): Promise<number> {
     const { context, logger, router, meter } = this.#options;
     const { eventType, eventId } = item.event;
-    meter.failed(eventType);
+    meter.onFailed(eventType);
     item.state.errorCode = codeOf(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
-    return router.record(item, attempt, error, context.backbone.clock());
+    return router.recordFailure(item, attempt, error, context.backbone.clock());
   }
 
   #hold(item: WorkItem, { seconds, state }: StepOfKind<"hold">): void {
@@ -269,7 +269,7 @@ export class AttemptRunner {
       `${context.service}: ${item.event.eventType} ${item.event.eventId}, next: ${destination}.`,
     );
     const forwarding = traceForwarding(context, item, step, () =>
-      router.moveOn(item, step, attempt, error, context.backbone.clock()),
+      router.forward(item, step, attempt, error, context.backbone.clock()),
     );
     if (step.kind === "dead-letter") {
       await forwarding;

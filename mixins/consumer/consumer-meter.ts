@@ -51,7 +51,7 @@ export class ConsumerMeter {
     this.#consumer = consumer;
   }
 
-  received({ attempts, waitedMs, deliveryCount }: DeliveryState): void {
+  onReceived({ attempts, waitedMs, deliveryCount }: DeliveryState): void {
     const { activity } = this.#backbone;
     activity.steps++;
     if ((attempts > 0 || waitedMs > 0) && deliveryCount === 0)
@@ -62,7 +62,7 @@ export class ConsumerMeter {
    * Updates the metrics after a transaction has committed these events.
    * @param startedAt when the transaction began, by `performance.now()`
    */
-  handled(items: readonly WorkItem[], startedAt: number): void {
+  onCommitted(items: readonly WorkItem[], startedAt: number): void {
     const { activity, metrics, clock, registry } = this.#backbone;
     const consumer = this.#consumer;
     const durationMs = performance.now() - startedAt;
@@ -94,7 +94,7 @@ export class ConsumerMeter {
    * @param code the code of the error that reported the outage
    * @param waitedMs how long this event has already waited
    */
-  postponed(code: string, waitedMs: number): void {
+  onPostponed(code: string, waitedMs: number): void {
     this.count("postponed");
     this.#postponedUntil = performance.now() + POSTPONE_WINDOW_MS;
     if (waitedMs === 0) return;
@@ -108,7 +108,7 @@ export class ConsumerMeter {
   countRetry(change: 1 | -1): void {
     this.#backbone.activity.countRetry(this.#consumer, change);
   }
-  failed(eventType: string): void {
+  onFailed(eventType: string): void {
     this.#failures++;
     this.#backbone.activity.traffic.add(this.#consumer, "failed");
     const labels = { consumer: this.#consumer, event_type: eventType };

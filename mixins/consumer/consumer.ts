@@ -229,7 +229,7 @@ export class Consumer implements Worker {
   busy(): string | undefined {
     const { service } = this.#options;
     if (this.state === "paused") return `${service} has paused for an outage`;
-    const types = this.#runningBatches.flatMap(({ chunk: items }) =>
+    const types = this.#runningBatches.flatMap(({ items }) =>
       items.map(({ event }) => event.eventType),
     );
     return this.#activeTasks > 0
@@ -277,7 +277,7 @@ export class Consumer implements Worker {
     if (this.state === "stopped")
       return this.#isOrdered ? undefined : this.#subscription.giveBack(delivery);
     const state = readDeliveryState(delivery.message);
-    this.#meter.received(state);
+    this.#meter.onReceived(state);
     this.#decodeAndBuffer(delivery, state);
   }
 
@@ -415,7 +415,7 @@ export class Consumer implements Worker {
       this.#dispatch();
     }, SLOW_TRANSACTION_MS);
     try {
-      await this.#runBatch(plan.chunk);
+      await this.#runBatch(plan.items);
     } finally {
       clearTimeout(slowTimer);
       this.#runningBatches = this.#runningBatches.filter(
@@ -429,7 +429,7 @@ export class Consumer implements Worker {
     let remainingItems: readonly WorkItem[] = items.filter((item) => this.#isLive(item));
     try {
       while (remainingItems.length > 1)
-        remainingItems = await this.#attemptRunner.together(remainingItems);
+        remainingItems = await this.#attemptRunner.runBatch(remainingItems);
     } catch (error) {
       if (error instanceof BatchEnded) this.#backoff.ended(error);
       else if (!(await this.#isOutage(error))) {
@@ -467,7 +467,7 @@ export class Consumer implements Worker {
   async #waitIfTransient(error: unknown, item: WorkItem): Promise<void> {
     if (!isTransient(error)) throw error;
     if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(item, 0);
-    else if (this.#isLive(item)) await this.#attemptRunner.wait(item, error);
+    else if (this.#isLive(item)) await this.#attemptRunner.postpone(item, error);
   }
 
   async #isOutage(error: unknown): Promise<boolean> {
@@ -511,7 +511,7 @@ export class Consumer implements Worker {
         this.#meter.counts.pauses++;
         tools.logger.warn(`${service}: paused, ${messageOfError(error)}`);
       },
-      onLasting: () => {
+      onLongOutage: () => {
         void this.#subscription.close();
         this.#onChannelLost();
       },

@@ -23,7 +23,7 @@ export function buildHeartbeatReport(
     since: receivedAt,
     handler,
   }: WorkItem): boolean => Math.max(dueAt, receivedAt + (handler?.lingerMs ?? 0)) > now;
-  const heldItems = [...buffer, ...running.flatMap(({ chunk: items }) => items)];
+  const heldItems = [...buffer, ...running.flatMap(({ items }) => items)];
   // A redelivered message counts as infinitely old, because the time of its first delivery is unknown.
   const ages = heldItems.map(({ delivery, since: receivedAt }) =>
     delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - receivedAt,

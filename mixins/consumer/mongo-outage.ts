@@ -17,7 +17,7 @@ export interface MongoOutageOptions {
    * Called when the outage has lasted longer than a replica set election. The node should then leave its messages to
    * other nodes.
    */
-  onLasting: () => void;
+  onLongOutage: () => void;
   onEnd: () => void;
 }
 
@@ -61,7 +61,7 @@ export class MongoOutage {
   }
 
   async #waitForRecovery(error: unknown): Promise<void> {
-    const { probe, onBegin, onLasting: onLongOutage, onEnd } = this.#options;
+    const { probe, onBegin, onLongOutage, onEnd } = this.#options;
     this.#isOngoing = true;
     if (this.#isStopped) return;
     onBegin(error);

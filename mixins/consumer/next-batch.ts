@@ -42,7 +42,7 @@ export interface Candidate {
 
 export interface BatchPlan<W extends Candidate = Candidate> {
   /** The messages to handle now, all in one transaction. */
-  readonly chunk: readonly W[];
+  readonly items: readonly W[];
   /**
    * How the transaction is scheduled:
    * - `shared`: a normal transaction, for one message or a batch.
@@ -121,12 +121,7 @@ export function takeNextBatch<W extends Candidate>(
     running.filter(({ kind }) => kind === "single").length < limits.singles;
   const mustWait = (item: W): boolean =>
     (item.dueAt ?? 0) > now || (!canStartSingle && isSlow(item));
-  const { healthy: healthyItems, suspects } = selectReady(
-    buffer,
-    running,
-    mustWait,
-    isOrdered,
-  );
+  const { healthyItems, suspects } = selectReady(buffer, running, mustWait, isOrdered);
   const [firstItem] = healthyItems;
   if (!firstItem) {
     const suspect =
@@ -143,7 +138,7 @@ export function takeNextBatch<W extends Candidate>(
       : undefined;
   if (
     runningShared.length >= limits.shared ||
-    runningShared.some(({ chunk: items }) => items.some(hasHandleAll))
+    runningShared.some(({ items }) => items.some(hasHandleAll))
   )
     return undefined;
   const end = healthyItems.findIndex(
@@ -184,7 +179,7 @@ function fillBatch<W extends Candidate>(
   for (const item of items) {
     const aggregate = findAggregate(item, isOrdered);
     if (blockedAggregates.has(aggregate)) continue;
-    if (batch.length === maxSize || calls.exceeds(item, backoff.calls)) break;
+    if (batch.length === maxSize || calls.exceeds(item, backoff.maxCalls)) break;
     if (calls.add(item, aggregate)) batch.push(item);
     else blockedAggregates.add(aggregate);
   }
@@ -240,10 +235,10 @@ function selectReady<W extends Candidate>(
   running: readonly BatchPlan<W>[],
   mustWait: (item: W) => boolean,
   isOrdered: boolean,
-): { healthy: W[]; suspects: W[] } {
+): { healthyItems: W[]; suspects: W[] } {
   const toAggregate = (item: W): string | undefined => findAggregate(item, isOrdered);
   const blockedAggregates = new Set(
-    running.flatMap(({ chunk: items }) => items.map(toAggregate)),
+    running.flatMap(({ items }) => items.map(toAggregate)),
   );
   const healthyItems: W[] = [];
   const suspects: W[] = [];
@@ -256,7 +251,7 @@ function selectReady<W extends Candidate>(
       if (isOrdered) blockedAggregates.add(aggregate);
     } else healthyItems.push(item);
   }
-  return { healthy: healthyItems, suspects };
+  return { healthyItems, suspects };
 }
 
 function takeFromBuffer<W extends Candidate>(
@@ -265,7 +260,7 @@ function takeFromBuffer<W extends Candidate>(
   kind: BatchPlan["kind"],
 ): BatchPlan<W> {
   for (const item of items) buffer.splice(buffer.indexOf(item), 1);
-  return { chunk: items, kind };
+  return { items, kind };
 }
 
 /** Returns whether the message has been redelivered so often that it may have crashed the process. */
@@ -279,7 +274,7 @@ const hasHandleAll = ({ handler }: Candidate): boolean =>
 
 const needsOwnTransaction = (
   { split: splitReason, dueAt, handler }: Candidate,
-  { calling: actionCallers }: BatchBackoff,
+  { actionCallers }: BatchBackoff,
 ): boolean =>
   splitReason !== undefined || dueAt !== undefined || actionCallers.has(handler);
 

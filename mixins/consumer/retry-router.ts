@@ -43,7 +43,7 @@ export class RetryRouter {
    * Sends a copy of the failed message, with its error, to a retry queue or the dead letter queue, and waits for
    * RabbitMQ's confirm.
    */
-  async moveOn(
+  async forward(
     item: WorkItem,
     step: Exclude<NextStep, { kind: "again" }>,
     attempt: number,
@@ -87,7 +87,7 @@ export class RetryRouter {
    * Loads the number of the event's failed attempts, and the last error. MongoDB may know more attempts than the
    * message's header, for example if a process crashed before its ack.
    */
-  async recorded(item: WorkItem): Promise<RecordedAttempts> {
+  async loadAttempts(item: WorkItem): Promise<RecordedAttempts> {
     const { event, state } = item;
     const _id = inboxKey(this.#service, event.eventId);
     const entry = await bookkeeping(
@@ -107,7 +107,7 @@ export class RetryRouter {
    * additional attempts.
    * @returns the number of failures since the event arrived or was last replayed, including this failure
    */
-  async record(
+  async recordFailure(
     item: WorkItem,
     attempt: number,
     error: unknown,

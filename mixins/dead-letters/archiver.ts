@@ -100,9 +100,9 @@ export class DeadLetterArchiver implements Worker {
     this.#probing = new OutageProber({
       subscription: this.#subscription,
       prefetch: PREFETCH,
-      tryAgain: async (letter) => (await this.#write([letter])) === undefined,
-      toEnd: (letter) => this.#toEnd(letter),
-      onFault: (error) =>
+      retry: async (letter) => (await this.#write([letter])) === undefined,
+      moveToBack: (letter) => this.#toEnd(letter),
+      onMoveFailed: (error) =>
         logger.error(`${service}: archiver fault, ${messageOfError(error)}`),
       onResumed: () => logger.info(`${service}: dead letters are archived again.`),
     });
@@ -154,7 +154,7 @@ export class DeadLetterArchiver implements Worker {
     this.#options.backbone.activity.steps++;
     if (readDeliveryCount(delivery.message) >= RENEW_AFTER)
       return void this.#renew(delivery);
-    if (!this.#probing.takes(delivery)) return;
+    if (!this.#probing.admit(delivery)) return;
     this.#waiting.push(delivery);
     // Letters from one read of the socket share a transaction.
     this.#working ??= new Promise((resolve) => setImmediate(resolve))

@@ -51,7 +51,7 @@ export class PublishWindow {
     const awaitingReceiptCount =
       this.#unfinishedRows.size - this.#publisher.inFlight - this.receipts.stuckCount;
     return (
-      this.#publisher.hasRoom &&
+      this.#publisher.hasCapacity &&
       awaitingReceiptCount < this.#options.backbone.settings.relay.window
     );
   }
@@ -73,7 +73,7 @@ export class PublishWindow {
    */
   waitForCapacity(): Promise<void> {
     if (this.hasCapacity || this.#ended) return Promise.resolve();
-    if (!this.#publisher.hasRoom) return this.#publisher.room();
+    if (!this.#publisher.hasCapacity) return this.#publisher.waitForCapacity();
     return new Promise((resolve) => this.#receiptWaiters.push(resolve));
   }
 

@@ -32,7 +32,7 @@ export async function resendToQueue(
   const [sentIds, failedIds] = [new Set<string>(), new Set<string>()];
   const target = { queue, headers: {} };
   const send = async (row: OutboxRow): Promise<string> => {
-    const outcome = await publisher.published(toAmqpMessage({ ...row, target }));
+    const outcome = await publisher.publishAndWait(toAmqpMessage({ ...row, target }));
     (outcome.kind === "failed" ? failedIds : sentIds).add(row._id);
     if (outcome.kind === "failed")
       logger.warn(`Relay: ${queue} can't get the event ${row._id} (${outcome.reason}).`);

@@ -238,7 +238,7 @@ export class SimConsumer implements Caller {
     });
     if (!plan) return;
     this.#running = [...this.#running, plan];
-    const chunk = plan.chunk.filter((item) => this.#isOnCurrentChannel(item));
+    const chunk = plan.items.filter((item) => this.#isOnCurrentChannel(item));
     const done = (): void => {
       this.#running = this.#running.filter((runningPlan) => runningPlan !== plan);
     };

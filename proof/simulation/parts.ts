@@ -96,13 +96,13 @@ class AlwaysReopensStream extends StreamPosition<Position> {
 }
 
 class NackTreatedAsAck extends UnconfirmedMessages<object> {
-  override answered(entry: InFlightMessage, channel: object, answer: BrokerAnswer) {
-    return super.answered(entry, channel, answer === "nack" ? "ack" : answer);
+  override toOutcome(entry: InFlightMessage, channel: object, answer: BrokerAnswer) {
+    return super.toOutcome(entry, channel, answer === "nack" ? "ack" : answer);
   }
 }
 
 class BadMessageNotIdentified extends UnconfirmedMessages<object> {
-  override blame(): undefined {}
+  override findFaultyMessage(): undefined {}
 }
 
 /**
@@ -117,14 +117,14 @@ class RefusedRowStaysInProgress extends PublishPipeline<Position> {
 }
 
 class NoResendOnNewChannel extends UnconfirmedMessages<object> {
-  override opened(channel: object): InFlightMessage[] {
-    super.opened(channel);
+  override onChannelOpen(channel: object): InFlightMessage[] {
+    super.onChannelOpen(channel);
     return [];
   }
 }
 
 class ReturnIgnored extends UnconfirmedMessages<object> {
-  override returned(): void {}
+  override markReturned(): void {}
 }
 
 /** A deliberate bug: acks the message first, and handles it afterwards. */

@@ -96,7 +96,7 @@ export class SimPublisher {
   #openChannel(): void {
     const channel: PublishChannel = { toBroker: [], toClient: [], isOpen: true };
     this.#channel = channel;
-    this.#backlog = this.#unconfirmed.opened(channel);
+    this.#backlog = this.#unconfirmed.onChannelOpen(channel);
     this.#sendBacklog();
   }
 
@@ -111,12 +111,12 @@ export class SimPublisher {
   #closeChannel(arrivingCount: number): void {
     const channel = this.#channel;
     this.#channel = undefined;
-    this.#unconfirmed.closed();
+    this.#unconfirmed.onChannelClose();
     if (channel) this.#broker.close(channel, arrivingCount);
   }
 
   #send(channel: PublishChannel, entry: InFlightMessage): void {
-    this.#unconfirmed.sent(entry);
+    this.#unconfirmed.markSent(entry);
     channel.toBroker.push({ message: entry.message, tag: entry });
   }
 
@@ -124,18 +124,18 @@ export class SimPublisher {
     const reply = channel.toClient.shift();
     if (!reply) return;
     if (reply.kind === "return")
-      return this.#unconfirmed.returned(
+      return this.#unconfirmed.markReturned(
         reply.message.routingKey,
         reply.message.options.messageId,
       );
     if (reply.kind === "objection") {
-      const badEntry = this.#unconfirmed.blame();
+      const badEntry = this.#unconfirmed.findFaultyMessage();
       this.#closeChannel(0);
       if (badEntry) this.#settle(badEntry, { kind: "failed", reason: "406" });
       return;
     }
     const entry = reply.tag as InFlightMessage;
-    const outcome = this.#unconfirmed.answered(entry, channel, reply.kind);
+    const outcome = this.#unconfirmed.toOutcome(entry, channel, reply.kind);
     if (outcome !== "ignore") this.#settle(entry, outcome);
   }
 

@@ -20,7 +20,7 @@ function delivered(count: number) {
     nack: (message, multiple) => settle("nack", message, multiple),
     reject: (message) => settle("reject", message),
   });
-  for (const message of messages) acks.received(message);
+  for (const message of messages) acks.track(message);
   return { acks, fates, frames, at: (tag: number) => messages[tag] as Message };
 }
 

@@ -28,9 +28,9 @@ describe("the consumer", () => {
   const limits = { batch: 5, shared: 2, beside: 3, singles: 4 };
   const isSuspect = ({ state }: Candidate) =>
     state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
-  const aggregatesOf = ({ chunk }: BatchPlan) =>
+  const aggregatesOf = ({ items: chunk }: BatchPlan) =>
     chunk.flatMap(({ event }) => event.meta.aggregateId ?? []);
-  const takesAll = ({ chunk }: BatchPlan) =>
+  const takesAll = ({ items: chunk }: BatchPlan) =>
     chunk.some(({ handler }) => handler?.handleAll);
   const candidate = fc
     .record({
@@ -64,7 +64,7 @@ describe("the consumer", () => {
       const plan = takeNextBatch(buffer, running, limits);
       if (plan) {
         look(plan, running);
-        order.push(...plan.chunk);
+        order.push(...plan.items);
         running.push(plan);
       } else {
         expect(running).not.toEqual([]);
@@ -96,7 +96,7 @@ describe("the consumer", () => {
     );
 
   it("takes each message once, those of one aggregate in their order, singles for themselves, suspects last", () => {
-    always(({ chunk, kind }) => {
+    always(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
       expect(chunk.length).toBeLessThanOrEqual(kind === "shared" ? limits.batch : 1);
       for (const one of chunk) {
@@ -139,7 +139,7 @@ describe("the consumer", () => {
         const buffer = [...all];
         const next = () => takeNextBatch(buffer, [], limits, { isOrdered: true, now: 1 });
         const taken: Candidate[] = [];
-        for (let plan = next(); plan; plan = next()) taken.push(...plan.chunk);
+        for (let plan = next(); plan; plan = next()) taken.push(...plan.items);
         for (const id of [undefined, "a", "b", "c", "d"]) {
           const isIts = ({ event }: Candidate) => event.meta.aggregateId === id;
           const waits = all.findIndex((one) => isIts(one) && one.dueAt);
@@ -162,7 +162,7 @@ describe("the consumer", () => {
     const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
     const slow = { ...quick, ...sign };
     const running = Array(limits.singles).fill({ chunk: [slow], kind: "single" });
-    expect(takeNextBatch([slow, quick], running, limits)?.chunk).toEqual([quick]);
+    expect(takeNextBatch([slow, quick], running, limits)?.items).toEqual([quick]);
   });
 
   it("begins a second shared transaction while the first one runs if enough is there", () => {
@@ -172,21 +172,21 @@ describe("the consumer", () => {
       event: { meta: { aggregateId: String(n) } },
     }));
     const first = takeNextBatch(buffer, [], limits) as BatchPlan;
-    expect(first.chunk).toHaveLength(5);
+    expect(first.items).toHaveLength(5);
     const second = takeNextBatch([...buffer], [first], limits) as BatchPlan;
-    expect(second.chunk).toHaveLength(3);
-    expect(takeNextBatch([...first.chunk], [first, second], limits)).toBeUndefined();
+    expect(second.items).toHaveLength(3);
+    expect(takeNextBatch([...first.items], [first, second], limits)).toBeUndefined();
     const tooFew = buffer.slice(1);
     expect(takeNextBatch(tooFew, [first], limits)).toBeUndefined();
-    expect(takeNextBatch([...tooFew], [], limits)?.chunk).toHaveLength(2);
+    expect(takeNextBatch([...tooFew], [], limits)?.items).toHaveLength(2);
     // The same minimum applies while other services hold the node's slots.
     const taken = { taken: true };
     expect(takeNextBatch([...tooFew], [], limits, taken)).toBeUndefined();
-    expect(takeNextBatch([...first.chunk], [], limits, taken)?.chunk).toHaveLength(5);
+    expect(takeNextBatch([...first.items], [], limits, taken)?.items).toHaveLength(5);
     const single = { ...(tooFew[0] as Candidate), handler: { batch: false } };
     expect(takeNextBatch([single], [], limits, taken)?.kind).toBe("single");
     const watched = { ...single, handler: { interactive: true } };
-    expect(takeNextBatch([watched], [first], limits)?.chunk).toEqual([watched]);
+    expect(takeNextBatch([watched], [first], limits)?.items).toEqual([watched]);
     expect(takeNextBatch([watched], [first, second], limits)).toBeUndefined();
   });
 });

@@ -136,8 +136,8 @@ describe("a pause", () => {
       };
       const probing = new OutageProber({
         subscription,
-        tryAgain: async () => false,
-        toEnd: async (probe) => moved.push(probe),
+        retry: async () => false,
+        moveToBack: async (probe) => moved.push(probe),
       });
       probing.start();
       await probing.begin(["first"]);
@@ -146,7 +146,7 @@ describe("a pause", () => {
       expect([moved, fetched]).toEqual([[], []]);
       await jest.advanceTimersByTimeAsync(21_000);
       expect([moved, fetched]).toEqual([["first"], [1]]);
-      probing.takes("second");
+      probing.admit("second");
       await jest.advanceTimersByTimeAsync(45_000);
       expect(moved).toEqual(["first"]);
       await jest.advanceTimersByTimeAsync(25_000);

@@ -4,10 +4,10 @@ import { PublishPacer } from "../../mixins/amqp/pace.ts";
 describe("the pace of a publisher", () => {
   it("takes any confirm for progress", () => {
     const pace = new PublishPacer(5_000);
-    pace.begin(0);
+    pace.restartTimeout(0);
     for (let now = 4_000; now < 100_000; now += 4_000) {
       expect(pace.isOverdue(now)).toBe(false);
-      pace.confirmed(now);
+      pace.onConfirm(now);
     }
     expect(pace.isOverdue(103_000)).toBe(true);
   });
@@ -15,7 +15,7 @@ describe("the pace of a publisher", () => {
   it("waits twice as long after each channel that brought nothing, a minute at most, and carries a quarter of it", () => {
     const pace = new PublishPacer(5_000);
     const seen = [1_200, 300, 75, 18, 4, 1].map((sent) => {
-      pace.gaveUp(sent);
+      pace.onTimeout(sent);
       return [pace.timeoutMs, pace.limit];
     });
     expect(seen).toEqual([
@@ -30,9 +30,9 @@ describe("the pace of a publisher", () => {
 
   it("is back at its first patience with the first confirm, and at full speed within a few rounds", () => {
     const pace = new PublishPacer(5_000);
-    pace.gaveUp(1_000);
+    pace.onTimeout(1_000);
     for (let round = 0; round < 3; round++)
-      for (let n = pace.limit; n > 0; n--) pace.confirmed(1);
+      for (let n = pace.limit; n > 0; n--) pace.onConfirm(1);
     expect(pace.timeoutMs).toBe(5_000);
     expect(pace.limit).toBe(2_000);
   });

@@ -14,19 +14,19 @@ const MAX_CALLS = 1_000;
 /** Learns from aborted batches how many handlers can share a transaction, and which handlers need their own. */
 export class BatchBackoff {
   /** The maximum number of handler calls in one batch. Handlers with the option `pure` may exceed it. */
-  calls = MAX_CALLS;
+  maxCalls = MAX_CALLS;
   /**
    * The handlers that have called a Moleculer action. They get their own transaction, because a call can't be rolled
    * back with the batch.
    */
-  readonly calling = new Set<unknown>();
+  readonly actionCallers = new Set<unknown>();
 
   ended({ member: handlerIndex, handler, reason }: BatchEnded): void {
-    if (reason === "call") this.calling.add(handler);
-    else this.calls = Math.max(1, Math.min(this.calls, handlerIndex));
+    if (reason === "call") this.actionCallers.add(handler);
+    else this.maxCalls = Math.max(1, Math.min(this.maxCalls, handlerIndex));
   }
 
   committed(): void {
-    this.calls = Math.min(MAX_CALLS, this.calls * GROWTH_FACTOR);
+    this.maxCalls = Math.min(MAX_CALLS, this.maxCalls * GROWTH_FACTOR);
   }
 }

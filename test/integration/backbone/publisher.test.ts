@@ -54,11 +54,13 @@ describe("publishing with confirms", () => {
       arguments: { "x-max-length": 1, "x-overflow": "reject-publish" },
     });
     const publishing = publisher({ confirmTimeoutMs: 300_000 });
-    expect(await publishing.published(message("full.q", 1))).toEqual({ kind: "routed" });
+    expect(await publishing.publishAndWait(message("full.q", 1))).toEqual({
+      kind: "routed",
+    });
     await channel.assertQueue("roomy.q");
     const outcomes = await Promise.all(
       Array.from({ length: 100 }, (_, n) =>
-        publishing.published(message(n % 10 === 0 ? "full.q" : "roomy.q", n)),
+        publishing.publishAndWait(message(n % 10 === 0 ? "full.q" : "roomy.q", n)),
       ),
     );
     expect(outcomes.filter(({ kind }) => kind !== "routed")).toEqual(
@@ -66,7 +68,9 @@ describe("publishing with confirms", () => {
     );
     expect((await channel.checkQueue("roomy.q")).messageCount).toBe(90);
     await channel.purgeQueue("full.q");
-    expect(await publishing.published(message("full.q", 2))).toEqual({ kind: "routed" });
+    expect(await publishing.publishAndWait(message("full.q", 2))).toEqual({
+      kind: "routed",
+    });
     await publishing.stop();
   });
 
@@ -77,7 +81,7 @@ describe("publishing with confirms", () => {
       Array.from({ length: 20 }, (_, n) => {
         const { options, ...rest } = message("strict.q", n);
         const sender = n === 7 && { userId: "somebody-else" };
-        return publishing.published({ ...rest, options: { ...options, ...sender } });
+        return publishing.publishAndWait({ ...rest, options: { ...options, ...sender } });
       }),
     );
     expect(outcomes.splice(7, 1)).toEqual([
@@ -92,7 +96,7 @@ describe("publishing with confirms", () => {
     const publishing = publisher({ window: 50 });
     const outcomes = await Promise.all(
       Array.from({ length: 300 }, (_, n) =>
-        publishing.published(message(n % 3 === 0 ? "nobody.q" : "some.q", n)),
+        publishing.publishAndWait(message(n % 3 === 0 ? "nobody.q" : "some.q", n)),
       ),
     );
     outcomes.forEach((outcome, n) => {
@@ -109,8 +113,8 @@ describe("publishing with confirms", () => {
     const publishing = publisher();
     const huge = { ...message("other.q", 1), options: { messageId: "x".repeat(400) } };
     const [bad, good] = await Promise.all([
-      publishing.published(huge),
-      publishing.published(message("other.q", 2)),
+      publishing.publishAndWait(huge),
+      publishing.publishAndWait(message("other.q", 2)),
     ]);
     expect(bad).toMatchObject({ kind: "failed", reason: expect.stringMatching(/./) });
     expect(good).toEqual({ kind: "routed" });
@@ -156,7 +160,7 @@ describe("publishing with confirms", () => {
     const publishing = publisher({ connection: slow, confirmTimeoutMs: 3_000 });
     const content = Buffer.alloc(1_000, "x");
     const sent = Array.from({ length: 400 }, (_, n) =>
-      publishing.published({ ...message("slow.q", n), content }),
+      publishing.publishAndWait({ ...message("slow.q", n), content }),
     );
     expect(new Set((await Promise.all(sent)).map(({ kind }) => kind))).toEqual(
       new Set(["routed"]),
@@ -174,7 +178,7 @@ describe("publishing with confirms", () => {
       createConfirmChannel: () => new Promise(() => {}),
     };
     const publishing = publisher({ connection: away as unknown as EventConnection });
-    const waiting = publishing.published(message("nobody.q", 1));
+    const waiting = publishing.publishAndWait(message("nobody.q", 1));
     await publishing.stop();
     await expect(waiting).rejects.toThrow("stopped");
   });
