@@ -12,10 +12,10 @@ import { inTime } from "../util/time/in-time.ts";
 import { Pause } from "../util/time/pause.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
+import { coalesceWrites } from "./coalesce-writes.ts";
 import { destroyConnection, REPLY_TIMEOUT_MS, ReplyDeadlines } from "./deadlines.ts";
 import { watchMajority } from "./majority.ts";
 import { toConnectOptions } from "./url.ts";
-import { coalesceWrites } from "./write-together.ts";
 
 const CONNECT_TIMEOUT_MS = 5_000;
 

@@ -6,7 +6,11 @@
  */
 import type { ChannelModel } from "amqplib";
 import { partOf } from "../util/values/part-of.ts";
-import { type ChannelSource, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
+import {
+  type ChannelSource,
+  REPLY_CODE,
+  withTemporaryChannel,
+} from "./temporary-channel.ts";
 
 /**
  * The exchange that the probe deletes. The name ends with `.owner`, because our RabbitMQ user already needs permission

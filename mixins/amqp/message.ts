@@ -4,9 +4,9 @@
  */
 import type { ConsumeMessage, MessageProperties, Options } from "amqplib";
 import { canonicalIds } from "../util/values/ids.ts";
+import { MAX_HEADER_BYTES, pickCustomHeaders } from "./custom-headers.ts";
 import type { EventMeta } from "./envelope.ts";
 import { EVENTS_EXCHANGE, HEADER } from "./names.ts";
-import { MAX_HEADER_BYTES, pickCustomHeaders } from "./own-headers.ts";
 
 /**
  * The fields of an outbox row from which a message is built. The row is a new event, or an operator's replay of a

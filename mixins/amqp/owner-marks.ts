@@ -12,7 +12,7 @@ import {
   ignoreReplyCodes,
   REPLY_CODE,
   withTemporaryChannel,
-} from "./own-channel.ts";
+} from "./temporary-channel.ts";
 
 export interface QueueClaim {
   owner: string;

@@ -12,6 +12,7 @@ import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
+import { checkHeaderSize } from "./header-size.ts";
 import type { OutgoingMessage } from "./message.ts";
 import { PublishPacer } from "./pace.ts";
 import {
@@ -19,7 +20,6 @@ import {
   type Outcome,
   UnconfirmedMessages,
 } from "./unconfirmed.ts";
-import { checkHeaderSize } from "./unsendable.ts";
 
 export type { Outcome } from "./unconfirmed.ts";
 

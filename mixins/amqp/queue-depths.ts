@@ -4,7 +4,11 @@ import { inTime } from "../util/time/in-time.ts";
 import type { EventConnection } from "./connection.ts";
 import { BrokerUnavailableError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
-import { ignoreReplyCodes, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
+import {
+  ignoreReplyCodes,
+  REPLY_CODE,
+  withTemporaryChannel,
+} from "./temporary-channel.ts";
 
 /** The time limit for reading the queues. Without it, a hanging RabbitMQ would block the caller. */
 const REQUEST_TIMEOUT_MS = 3_000;

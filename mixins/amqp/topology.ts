@@ -15,7 +15,11 @@ import {
   queueNames,
   RETRY_DELAYS_S,
 } from "./names.ts";
-import { ignoreReplyCodes, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
+import {
+  ignoreReplyCodes,
+  REPLY_CODE,
+  withTemporaryChannel,
+} from "./temporary-channel.ts";
 
 type QueueArguments = Readonly<Record<string, string | number | boolean>>;
 

@@ -4,7 +4,7 @@
  */
 import type { Db } from "mongodb";
 import type { EventConnection } from "../amqp/connection.ts";
-import { withTemporaryChannel } from "../amqp/own-channel.ts";
+import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { buildQueueSpecs } from "../amqp/topology.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";

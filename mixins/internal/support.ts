@@ -2,7 +2,7 @@
 
 export { destroyConnection } from "../amqp/deadlines.ts";
 export { probeMajority, repeatWhileOpen } from "../amqp/majority.ts";
-export { withTemporaryChannel } from "../amqp/own-channel.ts";
+export { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 export { erasePerson } from "../consumer/erase-person.ts";
 export {
   buildSecondErasureJob,

@@ -1,11 +1,11 @@
 /** The options of `tx.publish`. They are checked at the call, because the relay could only fail long after the commit. */
 import { isDate } from "node:util/types";
-import type { EventMeta } from "../amqp/envelope.ts";
 import {
   isSendableNumber,
   MAX_HEADER_BYTES,
   pickCustomHeaders,
-} from "../amqp/own-headers.ts";
+} from "../amqp/custom-headers.ts";
+import type { EventMeta } from "../amqp/envelope.ts";
 import type { Version } from "../contracts/contract.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import { formatId } from "../util/values/ids.ts";

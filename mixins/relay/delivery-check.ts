@@ -12,7 +12,7 @@ import {
   ignoreReplyCodes,
   REPLY_CODE,
   withTemporaryChannel,
-} from "../amqp/own-channel.ts";
+} from "../amqp/temporary-channel.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import {

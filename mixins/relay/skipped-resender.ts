@@ -7,7 +7,7 @@
  * the next run sends it again. Each run also checks for events that never reached the service.
  */
 import type { Collection, Db, Filter } from "mongodb";
-import { withTemporaryChannel } from "../amqp/own-channel.ts";
+import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";

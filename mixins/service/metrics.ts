@@ -1,7 +1,7 @@
 /** Metrics of every service: outbox, queues, dead letters, schedules. */
 
 import type { Channel } from "amqplib";
-import { withTemporaryChannel } from "../amqp/own-channel.ts";
+import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";

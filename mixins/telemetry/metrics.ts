@@ -3,8 +3,8 @@
  * connects the metrics to an exporter.
  */
 import { inTime } from "../util/time/in-time.ts";
+import { METRICS } from "./library-metrics.ts";
 import type { Labels, MetricDef, MetricName, MetricTable } from "./metric-table.ts";
-import { METRICS } from "./table.ts";
 
 export type Sampler = () => void | Promise<void>;
 /** A function that updates one metric: it adds to a counter, sets a gauge, or records a value in a histogram. */
