@@ -1,11 +1,15 @@
 import { fileURLToPath } from "node:url";
 import { switchNode } from "./test/support/jest/switch-node.mjs";
 
-// An editor starts Jest with the system's Node, which may be too old for this code.
+// Switches to the project's own Node 24 if necessary, because an editor starts Jest with the system's Node, which may
+// be too old for this code.
 if (Number.parseInt(process.versions.node, 10) < 24)
   await switchNode(fileURLToPath(new URL("node_modules/.bin/node", import.meta.url)));
 
-/** Tests are ES modules that Node loads directly, with types stripped. */
+/**
+ * Jest's configuration. It has no transform, because Node loads the tests directly as ES modules and strips their
+ * types.
+ */
 export default {
   transform: {},
   testEnvironment: "<rootDir>/test/support/jest/environment.cjs",
@@ -13,7 +17,8 @@ export default {
   runtime: "<rootDir>/test/support/jest/runtime.cjs",
   testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
-  // The benchmarks keep a copy of the library in `.data/shops`, and the manual's site has packages of its own.
+  // Jest must not scan these folders: the benchmarks keep a copy of the library in `.data/shops`, and the manual's
+  // website has its own packages.
   modulePathIgnorePatterns: ["<rootDir>/.data/shops/", "<rootDir>/site/"],
   coverageProvider: "v8",
   collectCoverageFrom: [
@@ -22,10 +27,13 @@ export default {
     "!mixins/dist/**",
   ],
   maxWorkers: 2,
-  // A worker's heap grows with each file. At 2.8 GB, garbage collections took seconds and caused missed heartbeats.
+  // Restarts a worker above this limit, because its heap grows with each test file. At 2.8 GB, garbage collections take
+  // seconds and cause missed heartbeats.
   workerIdleMemoryLimit: "1GB",
-  // On busy cores, a worker needs more than the default 0.5 s to exit, and jest would report a leak.
+  // On a busy machine, a worker needs more than the default of 0.5 s to exit, so the limit is raised. Jest would
+  // otherwise report a leak.
   workerGracefulExitTimeout: 10_000,
-  // Ends what hangs. Waits in tests have their own, shorter limits, which say what did not come.
+  // This timeout only ends tests that hang. The tests' wait helpers have their own shorter timeouts, whose errors say
+  // what was being waited for.
   testTimeout: 600_000,
 };

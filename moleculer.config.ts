@@ -1,4 +1,7 @@
-/** The broker options of every node. The settings come from the environment (services/settings.ts, .env.example). */
+/**
+ * The options of Moleculer's broker on every node. The settings come from environment variables, which .env.example
+ * lists.
+ */
 import type { BrokerOptions } from "moleculer";
 import { amqpUrls } from "#backbone/support";
 import type { Contract } from "#shared/contract";
@@ -22,14 +25,15 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
   ({
     namespace: env.DB_PREFIX,
     nodeID: env.NODE_ID,
-    // Shown to operators, who can follow the progress of a rolling update.
+    // Operators see each node's version, so that they can follow the progress of a rolling update.
     metadata: { version: VERSION },
     logger: new CalmLogger({
       level: env.LOG_LEVEL,
       formatter: env.NODE_ENV === "production" ? jsonLine : readableLine,
       colors: false,
     }) as never,
-    // Carries calls only. Events go through the outbox, because the transporter may lose a message.
+    // The transporter carries calls of actions, but not the services' events. Those go through the outbox, because the
+    // transporter may lose a message.
     transporter: createTransporter(env) as never,
     requestTimeout: env.REQUEST_TIMEOUT_MS,
     validator: new TypeBoxValidator(),
@@ -40,14 +44,15 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     registry: { strategy: "RoundRobin", preferLocal: true, stopDelay: 100 },
     middlewares: [
       runtimeMiddleware(),
-      // `backbone()` of mixins/backbone.middleware.ts, which the services' mixins need, and the page of metrics.
+      // Adds the library's `backbone()` middleware, which the services' mixins need, and the HTTP endpoint for metrics.
       ...backboneMiddlewares({
         env,
         registry: createRegistry(contracts),
         metricsAt: { host: env.METRICS_HOST, port: env.METRICS_PORT },
       }),
       ...tracingMiddlewares(env),
-      // These two end a process whose transporter or event loop hangs, so that it is started again.
+      // The watchdog ends the process if its transporter hangs, and the loop guard ends it if its event loop hangs, so
+      // that the process is restarted.
       watchdogMiddleware({
         limitMs: env.WATCHDOG_MS,
         urls: amqpUrls(env.TRANSPORTER_URL),
@@ -56,7 +61,8 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     ],
   }) satisfies BrokerOptions;
 
-// Under `npm start`: shut down if the supervisor has died.
+// `npm start` runs a node as a child of a supervisor process. If the supervisor dies, the IPC channel disconnects, and
+// the node shuts down.
 process.on("disconnect", () => process.kill(process.pid, "SIGTERM"));
 
 export default brokerOptions(readEnv(), allContracts);

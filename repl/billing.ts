@@ -1,4 +1,7 @@
-/** `billing`: payments, ledger, and problems that need an operator. */
+/**
+ * The REPL command `billing`. It shows the state of payments and of the ledger, and lets an operator resolve stuck
+ * payments and failed refunds.
+ */
 import {
   type Arguments,
   type Ask,
@@ -15,18 +18,18 @@ import {
 } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
-interface Count {
+interface StatusCount {
   status: string;
   count: number;
 }
-interface State {
-  payments: Count[];
-  webhooks: Count[];
+interface BillingState {
+  payments: StatusCount[];
+  webhooks: StatusCount[];
   stuck: number;
   failedRefunds: number;
   imbalance: { currency: string; amount: number }[];
 }
-interface Stuck {
+interface StuckPayment {
   payment: { id: string; status: string; amount: number; currency: string };
   reason: string;
   nextLookAt: string | null;
@@ -45,11 +48,11 @@ interface Refund {
   currency: string;
   failure: string | null;
 }
-interface Balance {
+interface TrialBalance {
   lines: { account: string; currency: string; balance: number }[];
   balanced: boolean;
 }
-interface Compared {
+interface ReconcileResult {
   checked: number;
   items: {
     paymentId: string;
@@ -58,15 +61,16 @@ interface Compared {
   }[];
 }
 
-const minor = (amount: number, currency: string): string => `${amount} ${currency}`;
+const formatAmount = (amount: number, currency: string): string =>
+  `${amount} ${currency}`;
 
-const showState = ({
+const formatState = ({
   payments,
   webhooks,
   stuck,
   failedRefunds,
   imbalance,
-}: State): string =>
+}: BillingState): string =>
   facts([
     ...payments.map(({ status, count }): [string, unknown] => [
       `payments ${status} today`,
@@ -84,40 +88,46 @@ const showState = ({
     ],
   ]);
 
-const idOf = ({ id }: Arguments, verb: string): string => {
+const requireId = ({ id }: Arguments, verb: string): string => {
   if (typeof id !== "string") throw new UsageError(`billing ${verb} needs an id.`);
   return id;
 };
 
-const whyOf = (args: Arguments, verb: string): string => {
+const requireReason = (args: Arguments, verb: string): string => {
   const reason = stringOption(args, "reason");
   if (reason === undefined) throw new UsageError(`billing ${verb} needs --reason "why".`);
   return reason;
 };
-/** The reason is optional, and recorded in the building's audit log. */
-const mayHaveReason = (args: Arguments) =>
+/**
+ * Returns `{ reason }` if `--reason` is given, and otherwise an empty object. The reason is recorded in the building's
+ * audit log.
+ */
+const readOptionalReason = (args: Arguments) =>
   defined({ reason: stringOption(args, "reason") });
 
-const resolve =
-  (verb: string, outcome: string, done: string) =>
+const createResolveCommand =
+  (verb: string, outcome: string, successText: string) =>
   (ask: Ask, args: Arguments): Promise<Output> =>
     asked(
       ask("billing.resolvePayment", {
-        id: idOf(args, verb),
+        id: requireId(args, verb),
         outcome,
-        reason: whyOf(args, verb),
+        reason: requireReason(args, verb),
       }),
-      () => done,
+      () => successText,
     );
 
-/** No column is shortened, because the runbook tells operators to look for words of the reason. */
-function showStuck(items: readonly Stuck[]): string {
-  const columns: Column<Stuck>[] = [
+/**
+ * Formats the stuck payments as a table. No column is truncated, because the runbook tells operators to look for
+ * certain words in the reason.
+ */
+function formatStuckPayments(items: readonly StuckPayment[]): string {
+  const columns: Column<StuckPayment>[] = [
     { title: "payment", value: ({ payment }) => payment.id },
     { title: "status", value: ({ payment }) => payment.status },
     {
       title: "amount",
-      value: ({ payment }) => minor(payment.amount, payment.currency),
+      value: ({ payment }) => formatAmount(payment.amount, payment.currency),
       right: true,
     },
     { title: "next look", value: ({ nextLookAt }) => when(nextLookAt) },
@@ -125,15 +135,15 @@ function showStuck(items: readonly Stuck[]): string {
   ];
   return table(
     items,
-    columns.map((one) => ({ ...one, whole: true })),
+    columns.map((column) => ({ ...column, whole: true })),
     "No payment is stuck.",
   );
 }
 
-const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
+const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   stuck: (ask) =>
-    asked(ask("billing.listStuckPayments"), ({ items }: { items: Stuck[] }) =>
-      showStuck(items),
+    asked(ask("billing.listStuckPayments"), ({ items }: { items: StuckPayment[] }) =>
+      formatStuckPayments(items),
     ),
   refunds: (ask) =>
     asked(
@@ -145,7 +155,7 @@ const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
             { title: "refund", value: ({ id }) => id, whole: true },
             {
               title: "amount",
-              value: ({ amount, currency }) => minor(amount, currency),
+              value: ({ amount, currency }) => formatAmount(amount, currency),
               right: true,
             },
             { title: "reason", value: ({ failure }) => failure },
@@ -154,54 +164,62 @@ const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
         ),
     ),
   balance: (ask) =>
-    asked(ask("billing.trialBalance"), ({ lines, balanced }: Balance) => {
+    asked(ask("billing.trialBalance"), ({ lines, balanced }: TrialBalance) => {
       const columns = table(lines, [
         { title: "account", value: ({ account }) => account, whole: true },
         {
           title: "balance",
-          value: ({ balance, currency }) => minor(balance, currency),
+          value: ({ balance, currency }) => formatAmount(balance, currency),
           right: true,
         },
       ]);
       return `${columns}\n\n${balanced ? "The books balance." : "The books do NOT balance."}`;
     }),
   reconcile: (ask) =>
-    asked(ask("billing.reconcile", { limit: 100 }), ({ checked, items }: Compared) =>
-      table(
-        items.flatMap(({ paymentId, differences }) =>
-          differences.map((one) => ({ paymentId, ...one })),
+    asked(
+      ask("billing.reconcile", { limit: 100 }),
+      ({ checked, items }: ReconcileResult) =>
+        table(
+          items.flatMap(({ paymentId, differences }) =>
+            differences.map((difference) => ({ paymentId, ...difference })),
+          ),
+          [
+            { title: "payment", value: ({ paymentId }) => paymentId, whole: true },
+            { title: "field", value: ({ field }) => field },
+            { title: "ours", value: ({ ours }) => ours },
+            { title: "provider's", value: ({ theirs }) => theirs },
+          ],
+          `The last ${checked} payments match the provider's data.`,
         ),
-        [
-          { title: "payment", value: ({ paymentId }) => paymentId, whole: true },
-          { title: "field", value: ({ field }) => field },
-          { title: "ours", value: ({ ours }) => ours },
-          { title: "provider's", value: ({ theirs }) => theirs },
-        ],
-        `The last ${checked} payments match the provider's data.`,
-      ),
     ),
   look: (ask, args) =>
     asked(
-      ask("billing.lookAtPayment", { id: idOf(args, "look"), ...mayHaveReason(args) }),
+      ask("billing.lookAtPayment", {
+        id: requireId(args, "look"),
+        ...readOptionalReason(args),
+      }),
       ({ status }: { status: string }) =>
         `The payment is ${status}; the provider is being asked.`,
     ),
   retry: (ask, args) =>
     asked(
-      ask("billing.retryRefund", { id: idOf(args, "retry"), ...mayHaveReason(args) }),
+      ask("billing.retryRefund", {
+        id: requireId(args, "retry"),
+        ...readOptionalReason(args),
+      }),
       () => "The refund is being sent again.",
     ),
   cancel: (ask, args) =>
     asked(
       ask("billing.cancelPayment", {
-        id: idOf(args, "cancel"),
-        reason: whyOf(args, "cancel"),
+        id: requireId(args, "cancel"),
+        reason: requireReason(args, "cancel"),
       }),
       () =>
         "The payment is being cancelled at the provider. If it was paid in the meantime, that counts.",
     ),
-  refund: resolve("refund", "refunded", "What was due is being refunded."),
-  keep: resolve(
+  refund: createResolveCommand("refund", "refunded", "What was due is being refunded."),
+  keep: createResolveCommand(
     "keep",
     "kept",
     "The money is kept, and the payment is not listed any more.",
@@ -209,8 +227,8 @@ const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   settle: (ask, args) =>
     asked(
       ask("billing.settleRefund", {
-        id: idOf(args, "settle"),
-        reason: whyOf(args, "settle"),
+        id: requireId(args, "settle"),
+        reason: requireReason(args, "settle"),
       }),
       () => "The refund was booked as paid from the building's bank account.",
     ),
@@ -243,9 +261,10 @@ export const billing = replCommand({
       description: "look, cancel, refund, keep, retry, settle: reason for the audit log",
     },
   ],
-  words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),
+  words: async (precedingWords) =>
+    precedingWords.length === 0 ? Object.keys(subcommands) : [],
   run: (ask, args) =>
     args.verb === undefined
-      ? asked(ask("billing.billingState"), showState)
-      : verbOf(verbs, "billing", args)(ask, args),
+      ? asked(ask("billing.billingState"), formatState)
+      : verbOf(subcommands, "billing", args)(ask, args),
 });

@@ -1,4 +1,7 @@
-/** How our commands reach the cluster: as an operator, and through the service ops. */
+/**
+ * Connects the product's REPL commands to the cluster. They call actions as an operator, mostly those of the service
+ * `ops`.
+ */
 import type { ServiceBroker } from "moleculer";
 import {
   type Ask,
@@ -16,16 +19,27 @@ export const operator = (role: Role = "admin"): Actor => ({
   memberships: [],
 });
 
-const watching = new WeakSet<ServiceBroker>();
-/** Makes the REPL read-only: our commands refuse every change. */
-export const onlyWatch = (broker: ServiceBroker): void => void watching.add(broker);
+const readOnlyBrokers = new WeakSet<ServiceBroker>();
+/**
+ * Makes this broker's REPL read-only. The product's commands then call with the role `observer`, which may not change
+ * anything.
+ */
+export const makeReadOnly = (broker: ServiceBroker): void =>
+  void readOnlyBrokers.add(broker);
 
-/** The library's questions to the whole cluster are the actions of ops with the same names. */
-export const askOf =
+/**
+ * Returns the function with which a REPL command calls an action as an operator. The library's commands use names
+ * without a service, such as `queues`. Such a name calls the action of `ops` that covers the whole cluster, here
+ * `ops.queues`.
+ */
+export const createAsk =
   (broker: ServiceBroker): Ask =>
   (name, params = {}, meta = {}) =>
     broker.call(name.includes(".") ? name : `ops.${name}`, params, {
-      meta: { ...meta, actor: operator(watching.has(broker) ? "observer" : "admin") },
+      meta: {
+        ...meta,
+        actor: operator(readOnlyBrokers.has(broker) ? "observer" : "admin"),
+      },
     });
 
-export const replCommand = (def: CommandDef): ReplCommand => commandOf(def, askOf);
+export const replCommand = (def: CommandDef): ReplCommand => commandOf(def, createAsk);

@@ -1,4 +1,7 @@
-/** `deliveries failed | retry`: e-mails, text messages, pushes and webhooks that have failed for good. */
+/**
+ * The REPL commands `deliveries failed` and `deliveries retry`. They list and resend e-mails, text messages, push
+ * notifications and webhooks that have failed permanently.
+ */
 
 import {
   type Arguments,
@@ -17,19 +20,19 @@ import {
 import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import { replCommand } from "./command.ts";
 
-interface Listed {
+interface FailedDeliveryPage {
   items: FailedDelivery[];
   nextCursor: string | null;
   unavailable: string[];
 }
 
-function failed(ask: Ask, args: Arguments): Promise<Output> {
+function listFailed(ask: Ask, args: Arguments): Promise<Output> {
   const params = defined({
     channel: stringOption(args, "channel"),
     limit: integerOption(args, "limit"),
     cursor: stringOption(args, "cursor"),
   });
-  return asked<Listed>(
+  return asked<FailedDeliveryPage>(
     ask("ops.listFailedDeliveries", params),
     ({ items, nextCursor, unavailable }) =>
       table(
@@ -60,7 +63,7 @@ function retry(ask: Ask, args: Arguments): Promise<Output> {
   );
 }
 
-const verbs = { failed, retry };
+const subcommands = { failed: listFailed, retry };
 
 export const deliveries = replCommand({
   command: "deliveries <verb> [id]",
@@ -72,6 +75,7 @@ export const deliveries = replCommand({
     { option: "--limit <n>", description: "Maximum number" },
     { option: "--cursor <cursor>", description: "Cursor of the page" },
   ],
-  words: (before) => (before.length === 0 ? Object.keys(verbs) : []),
-  run: async (ask, args) => verbOf(verbs, "deliveries", args)(ask, args),
+  words: (precedingWords) =>
+    precedingWords.length === 0 ? Object.keys(subcommands) : [],
+  run: async (ask, args) => verbOf(subcommands, "deliveries", args)(ask, args),
 });

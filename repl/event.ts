@@ -1,4 +1,7 @@
-/** `event <id>`: the history of an event. */
+/**
+ * The REPL command `event <id>`. It shows when an event was committed and published, and how each consumer has handled
+ * it.
+ */
 import { isId } from "#backbone/basics";
 import { away, cut, facts, table, UsageError, when } from "#backbone/repl";
 import type { analytics } from "../services/analytics/contract.ts";
@@ -13,8 +16,8 @@ export const event = replCommand({
   description:
     "The complete history of an event: commit, publication, attempts per consumer, dead letters and operators' actions.",
   example: "event 0198c0de-5a3e-7c1a-9d52-3f6b8a1e7c90",
-  words: async (before, ask) => {
-    if (before.length > 0) return [];
+  words: async (precedingWords, ask) => {
+    if (precedingWords.length > 0) return [];
     const { items }: { items: { eventId: string }[] } = await ask(
       "analytics.listEvents",
       { limit: 50 },
@@ -24,14 +27,17 @@ export const event = replCommand({
   async run(ask, { id }) {
     if (!isId(id)) throw new UsageError(`${String(id)} is not an event id (a UUID).`);
     const data: EventHistory = await ask("analytics.showEvent", { eventId: id });
-    const parts = [head(data), consumers(data), failures(data), history(data)].filter(
-      (part) => part !== "",
-    );
+    const parts = [
+      formatSummary(data),
+      formatConsumers(data),
+      formatFailures(data),
+      formatHistory(data),
+    ].filter((part) => part !== "");
     return { data, text: parts.join("\n\n") + away(data.unavailable) };
   },
 });
 
-const head = (event: EventHistory): string =>
+const formatSummary = (event: EventHistory): string =>
   facts([
     ["event", `${event.eventId} ${event.eventType} ${event.version}`],
     [
@@ -57,27 +63,29 @@ const head = (event: EventHistory): string =>
     ["payload", cut(JSON.stringify(event.payload), 600)],
   ]);
 
-const consumers = (event: EventHistory): string =>
+const formatConsumers = (event: EventHistory): string =>
   table(
     event.consumers,
     [
-      { title: "consumer", value: (way) => way.service, whole: true },
-      { title: "state", value: (way) => way.state, whole: true },
-      { title: "at", value: (way) => when(way.handledAt), whole: true },
-      { title: "attempt", value: (way) => way.attempt, right: true },
-      { title: "failures", value: (way) => way.failures.length, right: true },
+      { title: "consumer", value: (consumer) => consumer.service, whole: true },
+      { title: "state", value: (consumer) => consumer.state, whole: true },
+      { title: "at", value: (consumer) => when(consumer.handledAt), whole: true },
+      { title: "attempt", value: (consumer) => consumer.attempt, right: true },
+      { title: "failures", value: (consumer) => consumer.failures.length, right: true },
       {
         title: "dead letter",
-        value: (way) =>
-          way.deadLetter ? `${way.deadLetter.status}: ${way.deadLetter.code}` : "",
+        value: (consumer) =>
+          consumer.deadLetter
+            ? `${consumer.deadLetter.status}: ${consumer.deadLetter.code}`
+            : "",
       },
     ],
     "No service consumes it.",
   );
 
-function failures(event: EventHistory): string {
-  const rows = event.consumers.flatMap((way) =>
-    way.failures.map((failure) => ({ service: way.service, ...failure })),
+function formatFailures(event: EventHistory): string {
+  const rows = event.consumers.flatMap((consumer) =>
+    consumer.failures.map((failure) => ({ service: consumer.service, ...failure })),
   );
   if (rows.length === 0) return "";
   return table(rows, [
@@ -90,7 +98,7 @@ function failures(event: EventHistory): string {
   ]);
 }
 
-function history(event: EventHistory): string {
+function formatHistory(event: EventHistory): string {
   if (event.history.length === 0) return "";
   return table(event.history, [
     { title: "at", value: (step) => when(step.at), whole: true },

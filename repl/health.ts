@@ -1,6 +1,6 @@
 /**
- * `health`: the state of the cluster. Each line is requested separately with its own deadline, so a hanging part does
- * not hide the others; its last known state is shown instead.
+ * The REPL command `health`, which shows the state of the cluster. Each check has its own request and timeout, so that
+ * a part that hangs doesn't hide the others. A check that gets no response shows its last result.
  */
 
 import { inTime } from "#backbone/basics";
@@ -8,16 +8,20 @@ import { needsConsumer, type Problem, type QueueDepth } from "#backbone/operatio
 import { age, facts } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
-/** Time limit per line, in milliseconds. */
-const PATIENCE_MS = 4_000;
+/** How long each check waits for its response, in milliseconds. */
+const CHECK_TIMEOUT_MS = 4_000;
 
-interface Line {
+interface CheckResult {
   what: string;
+  /**
+   * `look` means that an operator should look into a problem. `away` means that the check's request has failed or timed
+   * out.
+   */
   state: "ok" | "look" | "away";
   detail: string;
 }
 
-interface Relay {
+interface RelayStatus {
   state: string;
   holder: string | null;
   streamFault?: string;
@@ -31,7 +35,7 @@ export const health = replCommand({
   async run(ask) {
     const problems: Promise<{ items: Problem[] }> = ask("ops.problems");
     const lines = await Promise.all([
-      look(
+      runCheck(
         "outboxes",
         ask("ops.relays"),
         ({
@@ -56,14 +60,14 @@ export const health = replCommand({
           ];
           return {
             fine: failed + unroutable + unavailable.length === 0,
-            detail: `${pending} pending${oldest ? `, the oldest for ${age(oldest)}` : ""}, ${unroutable} unroutable, ${failed} failed${missing(unavailable)}`,
+            detail: `${pending} pending${oldest ? `, the oldest for ${age(oldest)}` : ""}, ${unroutable} unroutable, ${failed} failed${formatUnavailable(unavailable)}`,
           };
         },
       ),
-      look(
+      runCheck(
         "relay",
         ask("relay.status"),
-        ({ state, holder, tenure, streamFault }: Relay) => ({
+        ({ state, holder, tenure, streamFault }: RelayStatus) => ({
           fine:
             holder !== null &&
             !streamFault &&
@@ -72,29 +76,31 @@ export const health = replCommand({
           detail: `${state}, lease held by ${holder ?? "nobody"}${streamFault ? `; ${streamFault}` : ""}${tenure?.stalled ? "; rows are waiting, but nothing is published" : ""}${tenure?.refusedKeys?.length ? `; a full queue refuses ${tenure.refusedKeys.join(", ")}` : ""}`,
         }),
       ),
-      look(
+      runCheck(
         "queues",
         Promise.all([
           ask("ops.queues"),
-          inTime(PATIENCE_MS / 2, problems, late).catch(() => ({ items: [] })),
+          inTime(CHECK_TIMEOUT_MS / 2, problems, createTimeoutError).catch(() => ({
+            items: [],
+          })),
         ]),
-        ([{ items }, found]: [{ items: QueueDepth[] }, { items: Problem[] }]) => {
-          const paused = found.items.flatMap(({ code, subject }) =>
+        ([{ items }, problemList]: [{ items: QueueDepth[] }, { items: Problem[] }]) => {
+          const paused = problemList.items.flatMap(({ code, subject }) =>
             code === "paused" ? subject : [],
           );
-          const alone = items
+          const queuesWithoutConsumer = items
             .filter(
               ({ name, consumers }) =>
                 needsConsumer(name) && !consumers && !paused.includes(name),
             )
             .map(({ name }) => name);
           return {
-            fine: alone.length === 0,
-            detail: `${sum(items, "messages")} messages${alone.length > 0 ? `; no consumer for ${alone.join(", ")}` : ""}`,
+            fine: queuesWithoutConsumer.length === 0,
+            detail: `${sum(items, "messages")} messages${queuesWithoutConsumer.length > 0 ? `; no consumer for ${queuesWithoutConsumer.join(", ")}` : ""}`,
           };
         },
       ),
-      look(
+      runCheck(
         "dead letters",
         ask("ops.groupDeadLetters"),
         ({
@@ -105,10 +111,10 @@ export const health = replCommand({
           unavailable: string[];
         }) => ({
           fine: items.length === 0 && unavailable.length === 0,
-          detail: `${sum(items, "count")} open of ${items.length} causes${missing(unavailable)}`,
+          detail: `${sum(items, "count")} open of ${items.length} causes${formatUnavailable(unavailable)}`,
         }),
       ),
-      look("progress", problems, ({ items }: { items: Problem[] }) => ({
+      runCheck("progress", problems, ({ items }: { items: Problem[] }) => ({
         fine: items.length === 0,
         detail:
           items
@@ -117,7 +123,7 @@ export const health = replCommand({
       })),
     ]);
     const width = Math.max(...lines.map(({ what }) => what.length));
-    // Reasons are shown completely, because operators need them.
+    // The details are printed line by line and are never truncated, because operators need the complete reasons.
     const text = facts(
       lines.flatMap(({ what, state, detail }) =>
         detail
@@ -133,29 +139,36 @@ const sum = <K extends string>(
   items: readonly Record<K, number | null>[],
   field: K,
 ): number => items.reduce((total, item) => total + (item[field] ?? 0), 0);
-const missing = (services: readonly string[]): string =>
+const formatUnavailable = (services: readonly string[]): string =>
   services.length > 0 ? `; no answer from ${services.join(", ")}` : "";
 
-const late = () => new Error(`No answer within ${PATIENCE_MS / 1000} seconds.`);
-/** The last successful answer for each line in this terminal. */
-const known = new Map<string, { at: number; detail: string }>();
+const createTimeoutError = () =>
+  new Error(`No answer within ${CHECK_TIMEOUT_MS / 1000} seconds.`);
+/**
+ * The last result of each check in this REPL session, with its time. It is shown when the check later gets no response.
+ */
+const lastResults = new Map<string, { at: number; detail: string }>();
 
-async function look<T>(
-  what: string,
-  question: Promise<T>,
-  judge: (answer: T) => { fine: boolean; detail: string },
-): Promise<Line> {
+async function runCheck<T>(
+  checkName: string,
+  request: Promise<T>,
+  evaluate: (answer: T) => { fine: boolean; detail: string },
+): Promise<CheckResult> {
   try {
-    const { fine, detail } = judge(await inTime<T>(PATIENCE_MS, question, late));
-    known.set(what, { at: Date.now(), detail });
-    return { what, state: fine ? "ok" : "look", detail };
+    const { fine: isHealthy, detail } = evaluate(
+      await inTime<T>(CHECK_TIMEOUT_MS, request, createTimeoutError),
+    );
+    lastResults.set(checkName, { at: Date.now(), detail });
+    return { what: checkName, state: isHealthy ? "ok" : "look", detail };
   } catch (error) {
-    const last = known.get(what);
-    const before = last ? ` (${age(new Date(last.at))} ago: ${last.detail})` : "";
+    const lastResult = lastResults.get(checkName);
+    const lastResultText = lastResult
+      ? ` (${age(new Date(lastResult.at))} ago: ${lastResult.detail})`
+      : "";
     return {
-      what,
+      what: checkName,
       state: "away",
-      detail: `${error instanceof Error ? error.message : String(error)}${before}`,
+      detail: `${error instanceof Error ? error.message : String(error)}${lastResultText}`,
     };
   }
 }

@@ -1,4 +1,7 @@
-/** Our commands for the Moleculer REPL (`npm run repl`): `repl(broker, { customCommands: commands })`. */
+/**
+ * The product's commands for the Moleculer REPL (`npm run repl`). Use them as `repl(broker, { customCommands: commands
+ * })`.
+ */
 
 import {
   eventTypes,

@@ -1,27 +1,32 @@
-/** `market`: a summary of quotes and jobs. */
+/** The REPL command `market`, which shows a summary of the marketplace's quotes and jobs. */
 
 import { asked, facts } from "#backbone/repl";
 import type { marketplace } from "../services/marketplace/contract.ts";
 import { replCommand } from "./command.ts";
 
-type State = NonNullable<
+type MarketplaceState = NonNullable<
   (typeof marketplace)["actions"]["marketplaceState"]["types"]
 >["result"];
 
-const HOUR_S = 3_600;
-const lasting = (seconds: number | null): string => {
+const SECONDS_PER_HOUR = 3_600;
+const formatDuration = (seconds: number | null): string => {
   if (seconds === null) return "there was none";
-  return seconds < HOUR_S
+  return seconds < SECONDS_PER_HOUR
     ? `${Math.ceil(seconds / 60)} min`
-    : `${Math.round(seconds / HOUR_S)} h`;
+    : `${Math.round(seconds / SECONDS_PER_HOUR)} h`;
 };
 
-const shown = ({ quotes, jobs, stuckJobs, firstOfferSeconds }: State): string =>
+const formatState = ({
+  quotes,
+  jobs,
+  stuckJobs,
+  firstOfferSeconds,
+}: MarketplaceState): string =>
   facts([
     ...quotes.map(({ status, count }): [string, unknown] => [`quotes ${status}`, count]),
     ...jobs.map(({ status, count }): [string, unknown] => [`jobs ${status}`, count]),
     ["jobs stuck", stuckJobs === 0 ? 0 : `${stuckJobs}: see \`saga\``],
-    ["time to the first offer", lasting(firstOfferSeconds)],
+    ["time to the first offer", formatDuration(firstOfferSeconds)],
   ]);
 
 export const market = replCommand({
@@ -29,5 +34,5 @@ export const market = replCommand({
   description:
     "A summary of the marketplace: quotes and jobs by status, time to the first offer, and stuck jobs.",
   example: "market --json",
-  run: (ask) => asked(ask("marketplace.marketplaceState"), shown),
+  run: (ask) => asked(ask("marketplace.marketplaceState"), formatState),
 });

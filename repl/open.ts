@@ -1,71 +1,85 @@
-/** Opens the Moleculer REPL with our commands and their tab completion. */
+/** Opens the Moleculer REPL with the product's commands and their tab completion. */
 import type { REPLEval, REPLServer } from "node:repl";
 import type { ServiceBroker } from "moleculer";
 import repl from "moleculer-repl";
 import { partOf } from "#backbone/basics";
 import { complete } from "#backbone/repl";
-import { askOf } from "./command.ts";
+import { createAsk } from "./command.ts";
 import { commands } from "./index.ts";
 
-type Done = (error: Error | null, completion: [string[], string]) => void;
+type CompletionCallback = (error: Error | null, completion: [string[], string]) => void;
 
 export function openRepl(broker: ServiceBroker, delimiter: string): void {
   stopOnce(broker);
-  hideStacksOfTypos(broker);
+  hideUsageErrorStacks(broker);
   const server = repl(broker, {
     customCommands: commands as never,
     delimiter,
   }) as unknown as REPLServer;
-  const builtIn = server.completer as (line: string, done: Done) => void;
-  const ask = askOf(broker);
-  const completer = (line: string, done: Done): void => {
-    const ours = complete(
+  const builtInCompleter = server.completer as (
+    line: string,
+    done: CompletionCallback,
+  ) => void;
+  const ask = createAsk(broker);
+  const completer = (line: string, done: CompletionCallback): void => {
+    const customCompletion = complete(
       line,
       commands.map((command) => command.completable),
       ask,
     );
-    // If nobody answers, there are no completions.
-    ours.then(
-      (found) => (found ? done(null, found) : builtIn(line, done)),
+    // If the cluster can't supply the completions, such as ids, none are offered and no error is shown.
+    customCompletion.then(
+      (completion) =>
+        completion ? done(null, completion) : builtInCompleter(line, done),
       () => done(null, [[], line]),
     );
   };
   Object.assign(server, { completer });
-  takeTurns(server);
+  runLinesInSequence(server);
 }
 
-/** Node would run pasted or piped lines all at once, and exit at the end of a pipe while they still run. */
-function takeTurns(server: REPLServer): void {
+/**
+ * Makes the REPL run its input lines one after the other. By default, Node would start all pasted or piped lines at
+ * once, and would exit at the end of piped input while they are still running.
+ */
+function runLinesInSequence(server: REPLServer): void {
   const evaluate = server.eval.bind(server);
-  let last = Promise.resolve();
+  let lastEvaluation = Promise.resolve();
   let hasEnded = false;
-  const inTurn: REPLEval = (line, context, file, done) => {
-    last = last.then(async () => {
-      const end = await new Promise<Parameters<typeof done>>((resolve) =>
-        evaluate(line, context, file, (...given) => resolve(given)),
+  const evaluateInSequence: REPLEval = (line, context, file, done) => {
+    lastEvaluation = lastEvaluation.then(async () => {
+      const outcome = await new Promise<Parameters<typeof done>>((resolve) =>
+        evaluate(line, context, file, (...callbackArgs) => resolve(callbackArgs)),
       );
-      if (!hasEnded) done(...end);
+      if (!hasEnded) done(...outcome);
     });
   };
-  const exits = server.listeners("exit");
+  const exitListeners = server.listeners("exit");
   server.removeAllListeners("exit").on("exit", async () => {
     hasEnded = true;
-    // On a terminal, somebody wants to leave now.
-    if (!server.terminal) await last;
-    for (const exit of exits) exit.call(server);
+    // With piped input, the remaining lines are finished first. On a terminal, the user has asked to exit, so the REPL
+    // doesn't wait.
+    if (!server.terminal) await lastEvaluation;
+    for (const exit of exitListeners) exit.call(server);
   });
-  Object.assign(server, { eval: inTurn });
+  Object.assign(server, { eval: evaluateInSequence });
 }
 
-/** The parser explains a wrong command line itself. moleculer-repl would log its stack trace too. */
-function hideStacksOfTypos({ logger }: ServiceBroker): void {
+/**
+ * Stops moleculer-repl from logging a stack trace for a mistyped command. Commander, which parses the command, has
+ * already printed an explanation.
+ */
+function hideUsageErrorStacks({ logger }: ServiceBroker): void {
   const log = logger.error.bind(logger);
   logger.error = (...parts: unknown[]) => {
     if (partOf(parts[0], "name") !== "CommanderError") log(...parts);
   };
 }
 
-/** moleculer-repl stops the broker at `quit`, and again at the end of its input, when its ports are already closed. */
+/**
+ * Makes repeated calls of `broker.stop()` stop the broker only once. moleculer-repl calls it at `quit`, and again at
+ * the end of its input, when the broker's ports are already closed.
+ */
 export function stopOnce(broker: ServiceBroker): void {
   const stop = broker.stop.bind(broker);
   let stopping: Promise<void> | undefined;

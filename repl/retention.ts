@@ -1,28 +1,34 @@
-/** `retention`: what is deleted automatically, with a preview for other settings. */
+/**
+ * The REPL command `retention`. It shows which data are deleted automatically, and can preview the effect of another
+ * retention period.
+ */
 
 import { away, integerOption, stringOption, table, when } from "#backbone/repl";
 import type { Retained } from "#shared/operations/retention";
 import { replCommand } from "./command.ts";
 
-/** One line per kind of data, which usually exists in every service's database. */
-interface Kind extends Omit<Retained, "service" | "collection"> {
+/**
+ * The totals for one type of data, such as published events. Most types exist in every service's database, and the
+ * table shows them in one row.
+ */
+interface RetentionSummary extends Omit<Retained, "service" | "collection"> {
   services: number;
 }
 
-function kindsOf(items: readonly Retained[]): Kind[] {
+function summarizeAcrossServices(items: readonly Retained[]): RetentionSummary[] {
   const groups = Map.groupBy(items, ({ what, keptDays }) => `${what}/${keptDays}`);
-  return [...groups.values()].flatMap((all) => {
-    const [first] = all;
-    const oldest = all.flatMap(({ oldestAt }) => oldestAt ?? []).sort();
-    const sum = (of: "documents" | "goes"): number =>
-      all.reduce((total, one) => total + one[of], 0);
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group;
+    const oldestDates = group.flatMap(({ oldestAt }) => oldestAt ?? []).sort();
+    const sum = (field: "documents" | "goes"): number =>
+      group.reduce((total, item) => total + item[field], 0);
     return first
       ? {
           ...first,
-          services: all.length,
+          services: group.length,
           documents: sum("documents"),
           goes: sum("goes"),
-          oldestAt: oldest[0] ?? null,
+          oldestAt: oldestDates[0] ?? null,
         }
       : [];
   });
@@ -48,19 +54,19 @@ export const retention = replCommand({
         ...(days !== undefined && { days }),
       },
     );
-    const text = table(kindsOf(data.items), [
-      { title: "what", value: (kind) => kind.what },
+    const text = table(summarizeAcrossServices(data.items), [
+      { title: "what", value: (summary) => summary.what },
       {
         title: "days",
-        value: (kind) => (kind.keptDays === 0 ? "for ever" : kind.keptDays),
+        value: (summary) => (summary.keptDays === 0 ? "for ever" : summary.keptDays),
         right: true,
       },
-      { title: "by", value: (kind) => kind.setting },
-      { title: "documents", value: (kind) => kind.documents, right: true },
-      { title: "oldest", value: (kind) => when(kind.oldestAt) },
+      { title: "by", value: (summary) => summary.setting },
+      { title: "documents", value: (summary) => summary.documents, right: true },
+      { title: "oldest", value: (summary) => when(summary.oldestAt) },
       {
         title: days === undefined ? "expires in a day" : "would expire",
-        value: (kind) => kind.goes,
+        value: (summary) => summary.goes,
         right: true,
       },
     ]);

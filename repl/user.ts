@@ -1,4 +1,7 @@
-/** `user <email>`: an account with its roles and residencies, and help for people who are locked out. */
+/**
+ * The REPL command `user <email>`. It shows an account with its roles and residencies. For a user who is locked out, it
+ * can replace the e-mail address or reset the second factor.
+ */
 
 import { facts, stringOption, table, UsageError, when } from "#backbone/repl";
 import type { iam } from "../services/iam/contract.ts";
@@ -36,11 +39,11 @@ export const user = replCommand({
     const { id } = data;
     if (newEmail) await ask("iam.replaceEmail", { id, email: newEmail });
     if (args.options.resetSecondFactor) await ask("iam.resetSecondFactor", { id });
-    return { data, text: `${head(data)}\n\n${places(data)}` };
+    return { data, text: `${formatAccount(data)}\n\n${formatRolesAndUnits(data)}` };
   },
 });
 
-const head = (account: User): string =>
+const formatAccount = (account: User): string =>
   facts([
     ["account", account.id],
     ["name", account.displayName],
@@ -52,7 +55,7 @@ const head = (account: User): string =>
     ["since", `${when(account.createdAt)}, version ${account.version}`],
   ]);
 
-function places({ roles, memberships }: User): string {
+function formatRolesAndUnits({ roles, memberships }: User): string {
   const rows = [
     ...roles.map(({ role, buildingId }) => ({ as: role, buildingId, unitId: null })),
     ...memberships.map(({ relation, buildingId, unitId }) => ({

@@ -1,3 +1,4 @@
 #!/usr/bin/env node
-// Units, jobs and the image name this file and the commands beside it, so these paths must stay.
+// Don't move this file or the commands next to it, because systemd units, Kubernetes jobs and the container image start
+// them by their paths.
 import "../cli/residents.mjs";

@@ -1,6 +1,7 @@
 /**
- * The first stage of every command: plain JavaScript without dependencies for the system's Node (>= 20). If the lock
- * file has changed, it installs the dependencies, including Node 24. Otherwise it takes only milliseconds.
+ * Installs the dependencies, including Node 24, if the lock file has changed. Otherwise it takes only milliseconds. It
+ * runs as the first step of the npm commands, so it is plain JavaScript without dependencies that works on the system's
+ * Node (20 or later).
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -10,30 +11,31 @@ import { fileURLToPath } from "node:url";
 import { withLock } from "../cli/system/lock.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
-const stamp = join(root, "node_modules", ".residents-stamp");
-const OLDEST_NODE = 20;
+const stampFile = join(root, "node_modules", ".residents-stamp");
+const MIN_NODE_VERSION = 20;
 
-function stop(sentence) {
-  console.error(`✗ ${sentence}`);
+function exitWithError(message) {
+  console.error(`✗ ${message}`);
   process.exit(1);
 }
 
 const major = Number(process.versions.node.split(".")[0]);
-if (major < OLDEST_NODE)
-  stop(
-    `Node ${process.versions.node} is too old; remedy: install Node ${OLDEST_NODE} or later, then try again.`,
+if (major < MIN_NODE_VERSION)
+  exitWithError(
+    `Node ${process.versions.node} is too old; remedy: install Node ${MIN_NODE_VERSION} or later, then try again.`,
   );
 
-const lock = createHash("sha256")
+const lockFileHash = createHash("sha256")
   .update(readFileSync(join(root, "package-lock.json")))
   .digest("hex");
-const isInstalled = () => existsSync(stamp) && readFileSync(stamp, "utf8") === lock;
+const isInstalled = () =>
+  existsSync(stampFile) && readFileSync(stampFile, "utf8") === lockFileHash;
 
 function installPackages() {
   console.log("• dependencies: npm ci (about a minute for the first start)");
   const { status, error } = spawnSync(
     "npm",
-    // The portal is built from development packages, also with NODE_ENV=production.
+    // Development packages are installed even with NODE_ENV=production, because they are needed to build the portal.
     ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"],
     {
       cwd: root,
@@ -43,19 +45,21 @@ function installPackages() {
     },
   );
   if (error)
-    stop(`npm could not be run (${error.message}); remedy: install npm, then try again.`);
+    exitWithError(
+      `npm could not be run (${error.message}); remedy: install npm, then try again.`,
+    );
   if (status !== 0)
-    stop(
+    exitWithError(
       "npm ci failed, see above; remedy: check that the npm registry is reachable, then try again.",
     );
-  writeFileSync(stamp, lock);
+  writeFileSync(stampFile, lockFileHash);
 }
 
 /**
- * The scripts use `node_modules/.bin/node`, because a shell that has already run the system's `node` would find that
- * one again.
+ * Checks that `node_modules/.bin/node` is Node 24. The scripts start Node by this path, because a shell that has
+ * already run the system's `node` remembers it and would run it again.
  */
-const node24 = () =>
+const hasNode24 = () =>
   /^v24\./.test(
     spawnSync(join(root, "node_modules", ".bin", "node"), ["--version"], {
       encoding: "utf8",
@@ -74,15 +78,16 @@ function installNode() {
 
 function install() {
   if (!isInstalled()) installPackages();
-  if (!node24()) installNode();
-  if (!node24())
-    stop(
+  if (!hasNode24()) installNode();
+  if (!hasNode24())
+    exitWithError(
       "Node 24 is missing in node_modules; remedy: npm must be allowed to run the install script of the package `node` (allowScripts in package.json).",
     );
 }
 
-// `npm ci` first deletes node_modules, including what another one has just written.
-if (!isInstalled() || !node24())
+// The lock lets only one process install at a time, because `npm ci` first deletes node_modules, including what another
+// process has just installed.
+if (!isInstalled() || !hasNode24())
   await withLock(join(root, ".data", "setup.lock"), install, (holder) =>
     console.log(`• dependencies: waiting for the installation by process ${holder}`),
-  ).catch((error) => stop(error.message));
+  ).catch((error) => exitWithError(error.message));

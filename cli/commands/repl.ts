@@ -4,7 +4,7 @@
  */
 import { resolve } from "node:path";
 import { ServiceBroker } from "moleculer";
-import { onlyWatch } from "../../repl/command.ts";
+import { makeReadOnly } from "../../repl/command.ts";
 import { openRepl } from "../../repl/open.ts";
 import { serviceCommand } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
@@ -42,6 +42,6 @@ run(async () => {
   const broker = new ServiceBroker(config as never);
   await broker.start();
   const isReadOnly = process.argv.includes("--read-only");
-  if (isReadOnly) onlyWatch(broker);
+  if (isReadOnly) makeReadOnly(broker);
   openRepl(broker, isReadOnly ? "residents (read only) $" : "residents $");
 });

@@ -7,147 +7,158 @@ import { unpublished } from "../world/outbox.ts";
 import { producerService } from "../world/probe-domain.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
-import { DEBEZIUM, DEBEZIUM_QUEUE, debeziumPeer } from "./lib/debezium.ts";
+import { DEBEZIUM, DEBEZIUM_QUEUE, openDebezium } from "./lib/debezium.ts";
 import { insertRows } from "./lib/insert-worker.ts";
-import { type Lab, openLab, probeContracts, rate } from "./lib/lab.ts";
+import { computeRate, type Fixture, openFixture, probeContracts } from "./lib/lab.ts";
 import { RawPublisher } from "./lib/raw-publish.ts";
-import { foreignMessage, outboxRows } from "./lib/rows.ts";
-import { figure } from "./lib/summary.ts";
+import { createOutboxRows, foreignRowToMessage } from "./lib/rows.ts";
+import { getFigure } from "./lib/summary.ts";
 
-const ROWS = 50_000;
-const WINDOW = 1_000;
-const FOREIGN = { isForeign: true } as const;
+const ROW_COUNT = 50_000;
+const MAX_UNCONFIRMED = 1_000;
+const FOREIGN_ROWS = { isForeign: true } as const;
 
 const RELAY = "this library's relay";
-const BARE = "a hand-written change stream (a restart loses events)";
+const BY_HAND = "a hand-written change stream (a restart loses events)";
 const BY_DEBEZIUM = "Debezium Server";
-const BOUNDS = [
-  [BARE, 0.95],
+const MIN_RATIOS = [
+  [BY_HAND, 0.95],
   [BY_DEBEZIUM, 1.3],
 ] as const;
 
-export const b1: Bench = {
+export const relayBench: Bench = {
   id: "B1",
-  title: `The relay publishes ${ROWS.toLocaleString("en")} outbox rows while they are being inserted, and stores their receipts`,
+  title: `The relay publishes ${ROW_COUNT.toLocaleString("en")} outbox rows while they are being inserted, and stores their receipts`,
   headline: "Events that the relay publishes",
   units: { rate: "events/s" },
-  goals: BOUNDS.map(([peer, atLeast]) => ({
+  goals: MIN_RATIOS.map(([peer, atLeast]) => ({
     name: `The relay's rate, relative to ${peer}`,
-    value: (r) => figure(r, RELAY, "rate") / figure(r, peer, "rate"),
+    value: (round) => getFigure(round, RELAY, "rate") / getFigure(round, peer, "rate"),
     atLeast,
   })),
   limit:
     "MongoDB, RabbitMQ and Node.js together use both cores fully. MongoDB 8.0 needs about 65 µs of processor time to insert a row and deliver it through the change stream. The receipt adds 1 µs for each row in batches of 500, and 15 µs in batches of 20. Marking each row as published instead would cost 220 µs, because every update wakes the change stream.",
   async open(options) {
-    const lab = await openLab();
-    const broker = await lab.world.startBroker({
+    const fixture = await openFixture();
+    const broker = await fixture.world.startBroker({
       contracts: probeContracts,
       services: [producerService(), relayService],
     });
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();
-    await lab.bare();
-    const debezium = await debeziumPeer(options, lab);
+    await fixture.bare();
+    const debezium = await openDebezium(options, fixture);
     const variants: Variant[] = [
-      { name: RELAY, measure: () => drainByRelay(lab, relay) },
-      { name: BARE, measure: () => drainByHand(lab) },
+      { name: RELAY, measure: () => drainByRelay(fixture, relay) },
+      { name: BY_HAND, measure: () => drainByHand(fixture) },
       ...(debezium.runs
         ? [
             {
               name: BY_DEBEZIUM,
-              measure: () => debezium.awake(() => drainByDebezium(lab)),
+              measure: () => debezium.awake(() => drainByDebezium(fixture)),
             },
           ]
         : []),
     ];
     const close = async (): Promise<void> => {
       await debezium.close();
-      await lab.close();
+      await fixture.close();
     };
     return { variants, notes: debezium.notes, close };
   },
 };
 
-async function drainByRelay(lab: Lab, relay: Relay): Promise<Figures> {
+async function drainByRelay(fixture: Fixture, relay: Relay): Promise<Figures> {
   relay.start();
-  const outbox = lab.database("tickets").collection<OutboxRow>("outbox");
+  const outbox = fixture.database("tickets").collection<OutboxRow>("outbox");
   const isDone = async (rows: number): Promise<boolean> => {
     const { tenure } = await relay.status();
     return tenure !== null && tenure.published >= rows && tenure.pending === 0;
   };
-  // The relay first catches up with the oplog of the other variants, so that this is not timed.
-  await outbox.insertMany(outboxRows(1));
+  // One row is published before the timing starts, so that the relay has caught up with what the other variants have
+  // written to the oplog.
+  await outbox.insertMany(createOutboxRows(1));
   await waitFor(() => isDone(1), {
     deadlineMs: 60_000,
     message: "a relay that has caught up",
   });
   const { inserted } = await insertRows(
-    lab.world.env.MONGO_URL,
-    lab.database("tickets").databaseName,
-    ROWS,
+    fixture.world.env.MONGO_URL,
+    fixture.database("tickets").databaseName,
+    ROW_COUNT,
   );
-  const since = performance.now();
-  await waitFor(() => isDone(ROWS + 1), {
+  const startedAt = performance.now();
+  await waitFor(() => isDone(ROW_COUNT + 1), {
     deadlineMs: 120_000,
     message: "all rows published, with receipts",
   });
-  const result = rate(ROWS, since);
+  const result = computeRate(ROW_COUNT, startedAt);
   await inserted;
   await relay.stop();
-  const left = await unpublished(lab.database("tickets"));
-  if (left.length > 0) throw new Error(`${left.length} rows have no receipt.`);
-  await empty(lab, "tickets");
-  await lab.purge();
+  const unpublishedRows = await unpublished(fixture.database("tickets"));
+  if (unpublishedRows.length > 0)
+    throw new Error(`${unpublishedRows.length} rows have no receipt.`);
+  await resetOutbox(fixture, "tickets");
+  await fixture.purge();
   return { rate: result };
 }
 
-async function drainByHand(lab: Lab): Promise<Figures> {
-  const outbox = lab.database("bare").collection<OutboxRow>("outbox");
-  const publisher = new RawPublisher(lab.channel, WINDOW);
+async function drainByHand(fixture: Fixture): Promise<Figures> {
+  const outbox = fixture.database("bare").collection<OutboxRow>("outbox");
+  const publisher = new RawPublisher(fixture.channel, MAX_UNCONFIRMED);
   const stream = outbox.watch<OutboxRow, ChangeStreamInsertDocument<OutboxRow>>(
     [{ $match: { operationType: "insert" } }],
     { batchSize: 1_000, maxAwaitTimeMS: 1_000 },
   );
   await stream.tryNext();
   const { inserted } = await insertRows(
-    lab.world.env.MONGO_URL,
-    lab.database("bare").databaseName,
-    ROWS,
-    FOREIGN,
+    fixture.world.env.MONGO_URL,
+    fixture.database("bare").databaseName,
+    ROW_COUNT,
+    FOREIGN_ROWS,
   );
-  const since = performance.now();
-  for (let read = 0; read < ROWS; read++)
-    await publisher.publish(foreignMessage((await stream.next()).fullDocument));
+  const startedAt = performance.now();
+  for (let readCount = 0; readCount < ROW_COUNT; readCount++)
+    await publisher.publish(foreignRowToMessage((await stream.next()).fullDocument));
   await publisher.drained();
-  const result = rate(ROWS, since);
+  const result = computeRate(ROW_COUNT, startedAt);
   await Promise.all([inserted, stream.close()]);
-  await empty(lab, "bare");
-  await lab.purge();
+  await resetOutbox(fixture, "bare");
+  await fixture.purge();
   return { rate: result };
 }
 
-/** Debezium publishes the rows to its own queue and does not mark them as sent. */
-async function drainByDebezium(lab: Lab): Promise<Figures> {
-  const db = lab.database(DEBEZIUM);
+/**
+ * Measures how fast Debezium publishes the rows. Debezium publishes to a queue of its own and doesn't mark rows as
+ * sent, so the timing ends when that queue holds all messages.
+ */
+async function drainByDebezium(fixture: Fixture): Promise<Figures> {
+  const db = fixture.database(DEBEZIUM);
   const { inserted } = await insertRows(
-    lab.world.env.MONGO_URL,
+    fixture.world.env.MONGO_URL,
     db.databaseName,
-    ROWS,
-    FOREIGN,
+    ROW_COUNT,
+    FOREIGN_ROWS,
   );
-  const since = performance.now();
-  const arrived = async (): Promise<boolean> =>
-    (await lab.channel.checkQueue(DEBEZIUM_QUEUE)).messageCount >= ROWS;
-  await waitFor(arrived, { deadlineMs: 120_000, message: "all rows from Debezium" });
-  const result = rate(ROWS, since);
+  const startedAt = performance.now();
+  const hasAllMessages = async (): Promise<boolean> =>
+    (await fixture.channel.checkQueue(DEBEZIUM_QUEUE)).messageCount >= ROW_COUNT;
+  await waitFor(hasAllMessages, {
+    deadlineMs: 120_000,
+    message: "all rows from Debezium",
+  });
+  const result = computeRate(ROW_COUNT, startedAt);
   await inserted;
-  await empty(lab, DEBEZIUM);
-  await lab.channel.purgeQueue(DEBEZIUM_QUEUE);
+  await resetOutbox(fixture, DEBEZIUM);
+  await fixture.channel.purgeQueue(DEBEZIUM_QUEUE);
   return { rate: result };
 }
 
-/** Deleting the rows would take as long as the measurement, and leave an oplog that the next variant has to read. */
-async function empty(lab: Lab, name: string): Promise<void> {
-  await lab.database(name).dropCollection("outbox");
-  await lab.bare(name);
+/**
+ * Empties a database's outbox by dropping the collection and creating its indexes again. Deleting the rows would take
+ * as long as the measurement, and would leave oplog entries that the next variant has to read.
+ */
+async function resetOutbox(fixture: Fixture, name: string): Promise<void> {
+  await fixture.database(name).dropCollection("outbox");
+  await fixture.bare(name);
 }

@@ -1,6 +1,6 @@
 import { percentile } from "../world/figures.ts";
 import type { Bench } from "./lib/bench.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 import {
   BY_DEBEZIUM,
   BY_HAND,
@@ -10,23 +10,26 @@ import {
   POLLING,
 } from "./shop/shops.ts";
 
-/** With fewer orders, a single stall decides a round's p99. */
+/**
+ * The load of one round. It has 1,000 orders, because with fewer orders a single stall would decide the round's 99th
+ * percentile.
+ */
 const LOAD = { orders: 1_000, perSecond: 100 };
-const BOUNDS = [
+const MAX_RATIOS = [
   ["p50", BY_DEBEZIUM, 0.3],
   ["p50", POLLING, 0.5],
   ["p50", BY_HAND, 1.1],
   ["p99", POLLING, 1],
 ] as const;
 
-export const b2: Bench = {
+export const latencyBench: Bench = {
   id: "B2",
   title: `The shop gets ${LOAD.perSecond} orders a second. We measure the time from the call that places an order until its shipment is committed`,
   headline: "Median time from an order to its shipment in a small shop",
   units: { p50: "ms", p99: "ms" },
-  goals: BOUNDS.map(([metric, peer, atMost]) => ({
+  goals: MAX_RATIOS.map(([metric, peer, atMost]) => ({
     name: `The library's ${metric}, relative to ${peer}`,
-    value: (r) => figure(r, LIBRARY, metric) / figure(r, peer, metric),
+    value: (round) => getFigure(round, LIBRARY, metric) / getFigure(round, peer, metric),
     atMost,
   })),
   limit:

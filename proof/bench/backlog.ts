@@ -15,27 +15,36 @@ import { unpublished } from "../world/outbox.ts";
 import { ROOT } from "../world/root.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
-import { child } from "./lib/children.ts";
+import { registerCleanup } from "./lib/children.ts";
 import { insertRows } from "./lib/insert-worker.ts";
 import { openQueues } from "./lib/queues.ts";
-import { figure, type Round } from "./lib/summary.ts";
+import { getFigure, type Round } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
 const POLL_MS = 250;
 const HOUR_MS = 3_600_000;
-/** The compile cache is used as in the image. The first, unmeasured start fills it. */
+/**
+ * The folder of Node's compile cache, which the relay uses here as it does in the container image. The relay's first
+ * start fills the cache, and is not measured.
+ */
 const COMPILE_CACHE = compileCacheOf(ROOT);
-/** This event reaches one queue only, because only the event log consumes it. */
-const EVENT = "ticket.closed";
-/** These rows are drained before timing starts, because the JIT still compiles during a process's first seconds. */
-const WARM_UP = 30_000;
-/** Smaller backlogs are drained several times and the median counts, because one server pause can halve their rate. */
-const LEAST_ROWS = 50_000;
+/** The type of the inserted events. Only the event log consumes this type, so each event is routed to just one queue. */
+const EVENT_TYPE = "ticket.closed";
+/**
+ * The number of rows that the relay publishes before the timing starts, because the JIT compiler is still busy during a
+ * process's first seconds.
+ */
+const WARM_UP_ROWS = 30_000;
+/**
+ * A backlog with fewer rows is measured repeatedly until this many rows are published, and the median counts. One pause
+ * of a server could otherwise halve the measured rate.
+ */
+const MIN_TOTAL_ROWS = 50_000;
 
-const drains = (round: Round): string[] =>
+const listVariants = (round: Round): string[] =>
   Object.keys(round).filter((name) => name.startsWith("backlog"));
-const over = (round: Round, metric: string): number[] =>
-  drains(round).map((name) => figure(round, name, metric));
+const collectFigures = (round: Round, metric: string): number[] =>
+  listVariants(round).map((name) => getFigure(round, name, metric));
 
 export const backlog: Bench = {
   id: "backlog",
@@ -52,27 +61,30 @@ export const backlog: Bench = {
   goals: [
     {
       name: "slowest drain of the fastest one, whatever the backlog and what lies beside it",
-      value: (r) => Math.min(...over(r, "rate")) / Math.max(...over(r, "rate")),
+      value: (round) =>
+        Math.min(...collectFigures(round, "rate")) /
+        Math.max(...collectFigures(round, "rate")),
       atLeast: 0.9,
     },
     {
-      // Both quarters come from the same run and process, so only the size of the backlog differs.
+      // Compares the rate at the end of the largest backlog with the rate at its start. Both rates come from the same
+      // process and measurement, so only the number of waiting rows differs.
       name: "last quarter of the largest backlog, of its first quarter",
-      value: (r) =>
-        (over(r, "last quarter").at(-2) ?? Number.NaN) /
-        (over(r, "first quarter").at(-2) ?? Number.NaN),
+      value: (round) =>
+        (collectFigures(round, "last quarter").at(-2) ?? Number.NaN) /
+        (collectFigures(round, "first quarter").at(-2) ?? Number.NaN),
       atLeast: 0.9,
     },
     {
       name: "most RSS of the relay's process, MB",
-      value: (r) => Math.max(...over(r, "rss most")),
+      value: (round) => Math.max(...collectFigures(round, "rss most")),
       atMost: 150,
     },
     {
       name: "RSS at the largest backlog, of that at the smallest",
-      value: (r) =>
-        (over(r, "rss most").at(-2) ?? Number.NaN) /
-        (over(r, "rss most")[0] ?? Number.NaN),
+      value: (round) =>
+        (collectFigures(round, "rss most").at(-2) ?? Number.NaN) /
+        (collectFigures(round, "rss most")[0] ?? Number.NaN),
       atMost: 1.25,
     },
   ],
@@ -83,29 +95,30 @@ export const backlog: Bench = {
   async open({ backlog, published }) {
     const world = await openWorld();
     const sizes = [...backlog].sort((a, b) => a - b);
-    // The relay runs once to get a checkpoint. Later rows are then read as a backlog, not by a sweep.
+    // Runs the relay once, so that it saves its position in the change stream. It then reads the later rows from the
+    // change stream, instead of finding them by searching the outbox.
     await withRelay(world, async () => {});
-    const drain = (rows: number, beside: number) => () =>
-      drainBacklog(world, rows, beside);
-    const besides = sizes[Math.min(1, sizes.length - 1)] as number;
+    const drain = (rows: number, publishedRows: number) => () =>
+      drainBacklog(world, rows, publishedRows);
+    const mediumSize = sizes[Math.min(1, sizes.length - 1)] as number;
     const variants = [
       ...sizes.map((rows) => ({
         name: `backlog ${rows.toLocaleString("en")}`,
         measure: drain(rows, 0),
       })),
       {
-        name: `backlog ${besides.toLocaleString("en")} beside ${published.toLocaleString("en")} published`,
-        measure: drain(besides, published),
+        name: `backlog ${mediumSize.toLocaleString("en")} beside ${published.toLocaleString("en")} published`,
+        measure: drain(mediumSize, published),
       },
     ];
     return { variants, close: () => world.dispose() };
   },
 };
 
-/** A process that runs only the relay, and holds the lease or waits for it. */
+/** A process that runs only the relay. The relay publishes only while it holds the lease, a lock that expires. */
 interface RelayProcess {
   pid: number;
-  /** Takes the lease away, as another replica would. */
+  /** Stops the relay from publishing by taking its lease away, as another relay would. */
   standBy: () => Promise<void>;
   goOn: () => Promise<void>;
 }
@@ -120,17 +133,17 @@ async function withRelay<R>(
     NODE_COMPILE_CACHE: COMPILE_CACHE,
   };
   const node = await startNode(world, { ...settings, ...memoryOf("relay") });
-  const stop = child(node.stop);
+  const stop = registerCleanup(node.stop);
   try {
     const leases = world.client
       .db(`${world.env.DB_PREFIX}_relay`)
       .collection<LeaseDoc>("leases");
-    const held = () => leases.findOne({ expiresAt: { $gt: new Date() } });
-    await waitFor(held, {
+    const findActiveLease = () => leases.findOne({ expiresAt: { $gt: new Date() } });
+    await waitFor(findActiveLease, {
       deadlineMs: 90_000,
       message: `a relay that holds the lease\n${node.logs()}`,
     });
-    const grant = async (until: Date): Promise<void> =>
+    const takeLeaseUntil = async (until: Date): Promise<void> =>
       void (await leases.updateOne(
         { _id: LEASE_ID },
         { $set: { holder: "bench", expiresAt: until }, $inc: { epoch: 1 } },
@@ -138,18 +151,21 @@ async function withRelay<R>(
     return await work({
       pid: node.child.pid as number,
       standBy: async () => {
-        await grant(new Date(Date.now() + HOUR_MS));
-        // The relay notices the loss within one lease period.
+        await takeLeaseUntil(new Date(Date.now() + HOUR_MS));
+        // Waits for one lease period, because the relay needs at most that long to notice that it has lost the lease.
         await delay(world.env.RELAY_LEASE_MS);
       },
-      goOn: () => grant(new Date()),
+      goOn: () => takeLeaseUntil(new Date()),
     });
   } finally {
     await stop();
   }
 }
 
-/** Inserts a backlog while the relay stands by, then drains it. The rate comes from the dates of the receipts. */
+/**
+ * Inserts `rows` outbox rows while the relay is paused, and then measures how fast the relay publishes them.
+ * @param published the number of already published rows that are also in the outbox
+ */
 async function drainBacklog(
   world: World,
   rows: number,
@@ -157,49 +173,61 @@ async function drainBacklog(
 ): Promise<Figures> {
   const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
   const insert = async (count: number): Promise<void> =>
-    (await insertRows(world.env.MONGO_URL, db.databaseName, count, { eventType: EVENT }))
-      .inserted;
+    (
+      await insertRows(world.env.MONGO_URL, db.databaseName, count, {
+        eventType: EVENT_TYPE,
+      })
+    ).inserted;
   const queues = await openQueues(world);
   try {
     return await withRelay(world, async (relay) => {
-      await insert(WARM_UP);
+      await insert(WARM_UP_ROWS);
       await watchDrain(db, relay.pid, queues.purge);
-      const drains: (Figures & { rate: number })[] = [];
-      while (drains.length * rows < LEAST_ROWS) {
+      const measurements: (Figures & { rate: number })[] = [];
+      while (measurements.length * rows < MIN_TOTAL_ROWS) {
         await relay.standBy();
         await insert(published);
-        await receiveAll(db);
+        await markAllPublished(db);
         const since = new Date();
         await insert(rows);
         await relay.goOn();
         const rss = await watchDrain(db, relay.pid, queues.purge);
-        drains.push({ ...(await ratesOf(db, since)), ...rss });
+        measurements.push({ ...(await computeRates(db, since)), ...rss });
       }
-      return drains.sort((a, b) => a.rate - b.rate)[
-        Math.floor(drains.length / 2)
+      return measurements.sort((a, b) => a.rate - b.rate)[
+        Math.floor(measurements.length / 2)
       ] as Figures;
     });
   } finally {
     await queues.close();
-    // Dropping is faster than deleting a million rows, and does not load the relay's change stream.
+    // The collections are dropped, because deleting a million rows would be slower and would add load to the relay's
+    // change stream.
     await Promise.all([OUTBOX, RECEIPTS].map((name) => db.collection(name).drop()));
     await ensureBackboneIndexes(db, retentionOf(world.env));
   }
 }
 
-/** Writes receipts as if the relay had published every row. */
-async function receiveAll(db: Db): Promise<void> {
+/** Marks all outbox rows as published, by writing the receipts in which the relay would list them. */
+async function markAllPublished(db: Db): Promise<void> {
   const receipts = db.collection<Receipt>(RECEIPTS);
   const rows = await unpublished(db);
   const upTo = (await db.admin().command({ ping: 1 })).operationTime as Timestamp;
-  for (let at = 0; at < rows.length; at += 1_000) {
-    const batch = { rows: rows.slice(at, at + 1_000), upTo, epoch: 0, at: new Date() };
+  for (let offset = 0; offset < rows.length; offset += 1_000) {
+    const batch = {
+      rows: rows.slice(offset, offset + 1_000),
+      upTo,
+      epoch: 0,
+      at: new Date(),
+    };
     await receipts.insertOne({ _id: newId(), ...batch });
   }
 }
 
-/** Computes rates from the receipts after `since`. A batch has one date, so timing begins at the first batch. */
-async function ratesOf(db: Db, since: Date): Promise<Figures & { rate: number }> {
+/**
+ * Computes the events per second from the relay's receipts since `since`. A receipt lists a batch of published rows and
+ * has one date for all of them, so the timing begins at the first receipt.
+ */
+async function computeRates(db: Db, since: Date): Promise<Figures & { rate: number }> {
   const receipts = await db
     .collection<Receipt>(RECEIPTS)
     .find({ at: { $gte: since } })
@@ -210,43 +238,46 @@ async function ratesOf(db: Db, since: Date): Promise<Figures & { rate: number }>
     rows: rows.length,
   }));
   const total = batches.reduce((sum, { rows }) => sum + rows, 0);
-  const momentOf = (rank: number): number => {
-    let passed = 0;
+  const findPublishTime = (rank: number): number => {
+    let rowsSoFar = 0;
     for (const { at, rows } of batches) {
-      passed += rows;
-      if (passed > rank) return at;
+      rowsSoFar += rows;
+      if (rowsSoFar > rank) return at;
     }
     throw new Error("Nothing was published.");
   };
-  const between = (from: number, to: number): number => {
-    const [begin, end] = [momentOf(from), momentOf(to)];
-    const counted = batches
+  const computeRateBetween = (from: number, to: number): number => {
+    const [begin, end] = [findPublishTime(from), findPublishTime(to)];
+    const rowCount = batches
       .filter(({ at }) => at > begin && at <= end)
       .reduce((sum, { rows }) => sum + rows, 0);
-    return counted / ((end - begin) / 1000);
+    return rowCount / ((end - begin) / 1000);
   };
   const quarter = Math.floor(total / 4);
   return {
-    rate: between(0, total - 1),
-    "first quarter": between(0, quarter),
-    "last quarter": between(total - 1 - quarter, total - 1),
+    rate: computeRateBetween(0, total - 1),
+    "first quarter": computeRateBetween(0, quarter),
+    "last quarter": computeRateBetween(total - 1 - quarter, total - 1),
   };
 }
 
-/** Waits until the outbox is drained, and returns the relay's memory in megabytes. */
+/**
+ * Waits until the relay has published all outbox rows. Returns the highest and the initial memory use (RSS) of the
+ * relay's process, in megabytes.
+ */
 async function watchDrain(
   db: Db,
   pid: number,
   purge: () => Promise<void>,
 ): Promise<{ "rss most": number; "rss begin": number }> {
-  const begin = rssOf(pid);
-  let most = begin;
-  for (let turn = 1; ; turn++) {
-    most = Math.max(most, rssOf(pid));
+  const initialRss = rssOf(pid);
+  let maxRss = initialRss;
+  for (let pollCount = 1; ; pollCount++) {
+    maxRss = Math.max(maxRss, rssOf(pid));
     if ((await countWaiting(db, 1)) === 0) break;
-    // The queues are purged so that a full broker does not slow the relay down.
-    if (turn % 4 === 0) await purge();
+    // Purges the queues about once a second, so that full queues in RabbitMQ don't slow the relay down.
+    if (pollCount % 4 === 0) await purge();
     await delay(POLL_MS);
   }
-  return { "rss most": most, "rss begin": begin };
+  return { "rss most": maxRss, "rss begin": initialRss };
 }

@@ -1,11 +1,14 @@
-/** The second part of `npm run scale`; docs/operators/scaling.md explains the result. */
+/**
+ * Compares one gateway with two gateways behind a load balancer. `npm run scale` runs this benchmark, and
+ * docs/operators/scaling.md explains the result.
+ */
 import { allServices } from "../world/product.ts";
 import { TcpProxy } from "../world/proxy.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
-import { CostMeter, processorMs } from "./lib/cost.ts";
+import { CostMeter, readProcessorMs } from "./lib/cost.ts";
 import { startMeasuredNode } from "./lib/node.ts";
 import { readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
 export const gateways: Bench = {
@@ -25,8 +28,9 @@ export const gateways: Bench = {
   goals: [
     {
       name: "processor time of the gateways for a request, 2 gateways, of 1",
-      value: (r) =>
-        figure(r, "2 gateways", "gateway ms") / figure(r, "1 gateway", "gateway ms"),
+      value: (round) =>
+        getFigure(round, "2 gateways", "gateway ms") /
+        getFigure(round, "1 gateway", "gateway ms"),
       atMost: 1.5,
     },
   ],
@@ -38,12 +42,14 @@ export const gateways: Bench = {
       "services",
       allServices.filter((name) => name !== "gateway"),
     );
-    const first = await start("gateway-1", ["gateway"]);
-    const second = await start("gateway-2", ["gateway"]);
-    await Promise.all([first.ready(), second.ready()]);
-    const reading = await reportTickets(first.rest);
+    const firstGateway = await start("gateway-1", ["gateway"]);
+    const secondGateway = await start("gateway-2", ["gateway"]);
+    await Promise.all([firstGateway.ready(), secondGateway.ready()]);
+    const ticketRequests = await reportTickets(firstGateway.rest);
 
-    async function through(gateways: readonly (typeof first)[]): Promise<Figures> {
+    async function measureThrough(
+      gateways: readonly (typeof firstGateway)[],
+    ): Promise<Figures> {
       const balancer = await TcpProxy.to(
         gateways.map(({ rest }) => ({
           host: "127.0.0.1",
@@ -51,11 +57,11 @@ export const gateways: Bench = {
         })),
       );
       const gatewayMs = () =>
-        gateways.reduce((sum, { pid }) => sum + processorMs(pid), 0);
+        gateways.reduce((sum, { pid }) => sum + readProcessorMs(pid), 0);
       const before = gatewayMs();
       const { result, cost } = await new CostMeter(world.client, node.pid)
         .of(
-          () => readAtFullSpeed(balancer.through(first.rest.url), reading),
+          () => readAtFullSpeed(balancer.through(firstGateway.rest.url), ticketRequests),
           ({ requests }) => requests.total,
         )
         .finally(() => balancer.close());
@@ -72,11 +78,14 @@ export const gateways: Bench = {
 
     return {
       variants: [
-        { name: "1 gateway", measure: () => through([first]) },
-        { name: "2 gateways", measure: () => through([first, second]) },
+        { name: "1 gateway", measure: () => measureThrough([firstGateway]) },
+        {
+          name: "2 gateways",
+          measure: () => measureThrough([firstGateway, secondGateway]),
+        },
       ],
       close: async () => {
-        await Promise.all([first, second, node].map(({ stop }) => stop()));
+        await Promise.all([firstGateway, secondGateway, node].map(({ stop }) => stop()));
         await world.dispose();
       },
     };

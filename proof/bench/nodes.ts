@@ -1,13 +1,18 @@
-/** `npm run scale` runs this benchmark; docs/operators/scaling.md explains its results. */
+/**
+ * Measures one service on 1, 2 and 4 nodes. `npm run scale` runs this benchmark, and docs/operators/scaling.md explains
+ * its results.
+ */
 import type { Bench } from "./lib/bench.ts";
 import { openConsumers } from "./lib/consumers.ts";
-import { figure, type Round } from "./lib/summary.ts";
+import { getFigure, type Round } from "./lib/summary.ts";
 
-const NODES = [1, 2, 4];
-const nameOf = (nodes: number): string => `${nodes} ${nodes === 1 ? "node" : "nodes"}`;
+const NODE_COUNTS = [1, 2, 4];
+const formatVariantName = (nodes: number): string =>
+  `${nodes} ${nodes === 1 ? "node" : "nodes"}`;
 /** Returns the metric with `nodes` nodes, divided by the metric with one node. */
-const ofOne = (round: Round, nodes: number, metric: string): number =>
-  figure(round, nameOf(nodes), metric) / figure(round, nameOf(1), metric);
+const relativeToOneNode = (round: Round, nodes: number, metric: string): number =>
+  getFigure(round, formatVariantName(nodes), metric) /
+  getFigure(round, formatVariantName(1), metric);
 
 export const nodes: Bench = {
   id: "nodes",
@@ -25,24 +30,24 @@ export const nodes: Bench = {
   goals: [
     {
       name: "events a second of 2 nodes, of 1",
-      value: (r) => ofOne(r, 2, "rate"),
+      value: (round) => relativeToOneNode(round, 2, "rate"),
       atLeast: 1,
     },
     {
       name: "events a second of 4 nodes, of 1",
-      value: (r) => ofOne(r, 4, "rate"),
+      value: (round) => relativeToOneNode(round, 4, "rate"),
       atLeast: 1,
     },
     {
       name: "processor time of the nodes for an event, 4 nodes, of 1",
-      value: (r) => ofOne(r, 4, "node ms"),
+      value: (round) => relativeToOneNode(round, 4, "node ms"),
       atMost: 1.5,
     },
   ],
   async open() {
     const { drain, close } = await openConsumers();
-    const variants = NODES.map((nodes) => ({
-      name: nameOf(nodes),
+    const variants = NODE_COUNTS.map((nodes) => ({
+      name: formatVariantName(nodes),
       measure: () => drain(nodes),
     }));
     return { variants, close };

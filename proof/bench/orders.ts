@@ -1,17 +1,17 @@
 import type { Bench, Figures } from "./lib/bench.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 import {
-  AS_WRITTEN,
   BY_DEBEZIUM,
   CHANNELS,
   IN_BULK,
   IN_PLAIN_MODE,
   LIBRARY,
-  type Measured,
   OTHER_LIBRARY,
   openShops,
   POLLING,
   READING_BY_HAND,
+  type ShopMeasurement,
+  WITH_DEFAULTS,
   WITH_KEYS,
   WITH_OPTIONS,
 } from "./shop/shops.ts";
@@ -23,19 +23,19 @@ const PEERS = [
   [CHANNELS, 1.3],
 ] as const;
 
-const compare = (
+const createRateGoal = (
   label: string,
-  ours: string,
+  variant: string,
   peer: string,
   atLeast: number,
 ): Bench["goals"][number] => ({
   name: `${label} ${peer}`,
-  value: (r) => figure(r, ours, "rate") / figure(r, peer, "rate"),
+  value: (round) => getFigure(round, variant, "rate") / getFigure(round, peer, "rate"),
   atLeast,
 });
 
 const UNITS = { rate: "orders/s", node: "ms an order" };
-const toFigures = ({ milliseconds, nodeMs }: Measured): Figures => ({
+const toFigures = ({ milliseconds, nodeMs }: ShopMeasurement): Figures => ({
   rate: (LOAD.orders * 1_000) / milliseconds,
   node: nodeMs / LOAD.orders,
 });
@@ -47,14 +47,18 @@ export const orders: Bench = {
   units: UNITS,
   goals: [
     ...PEERS.map(([peer, atLeast]) =>
-      compare("The library's rate, relative to", LIBRARY, peer, atLeast),
+      createRateGoal("The library's rate, relative to", LIBRARY, peer, atLeast),
     ),
-    compare("Its rate with idempotency keys, relative to", WITH_KEYS, POLLING, 1),
+    createRateGoal("Its rate with idempotency keys, relative to", WITH_KEYS, POLLING, 1),
     {
       name: "Its processor time, relative to the other commit",
       value(round) {
-        const other = Object.keys(round).find((name) => name.startsWith(OTHER_LIBRARY));
-        return figure(round, LIBRARY, "node") / figure(round, other ?? "", "node");
+        const otherVariant = Object.keys(round).find((name) =>
+          name.startsWith(OTHER_LIBRARY),
+        );
+        return (
+          getFigure(round, LIBRARY, "node") / getFigure(round, otherVariant ?? "", "node")
+        );
       },
       atMost: 1.05,
     },
@@ -78,10 +82,20 @@ export const reading: Bench = {
   headline: "The same with database reads and three consumers",
   units: UNITS,
   goals: [
-    compare("The rate with default options, relative to", AS_WRITTEN, READING_BY_HAND, 1),
-    compare("The rate with default options, relative to", AS_WRITTEN, IN_PLAIN_MODE, 1),
-    compare("The tuned rate, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
-    compare("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.8),
+    createRateGoal(
+      "The rate with default options, relative to",
+      WITH_DEFAULTS,
+      READING_BY_HAND,
+      1,
+    ),
+    createRateGoal(
+      "The rate with default options, relative to",
+      WITH_DEFAULTS,
+      IN_PLAIN_MODE,
+      1,
+    ),
+    createRateGoal("The tuned rate, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
+    createRateGoal("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.8),
   ],
   limit:
     "The single thread of Node.js is fully used. With its default options, the library sends the same six commands as the hand-written shop, but it also checks and copies data and builds envelopes. No single function stands out in the profile, and about 15 % of the time is in the library's own code. When tuned, it sends as few commands as the hand-written bulk version. The remaining difference is its work for each call and each message.",
@@ -89,7 +103,7 @@ export const reading: Bench = {
   open: (options) =>
     openShops(
       options,
-      [AS_WRITTEN, IN_PLAIN_MODE, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
+      [WITH_DEFAULTS, IN_PLAIN_MODE, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
       LOAD,
       toFigures,
     ),

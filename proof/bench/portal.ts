@@ -1,16 +1,22 @@
-/** What the portal's first views cost as a building grows. */
+/** Measures the cost of the portal's main views for a building with 40 flats and for a building with 400 flats. */
 import { settled } from "#backbone/testing";
 import { seedFees } from "../world/fee-house.ts";
 import { startProduct } from "../world/product.ts";
-import { openUnlimited, ratio } from "./growth.ts";
+import { createRatioGoal, openWorldWithoutRateLimit } from "./growth.ts";
 import type { Bench } from "./lib/bench.ts";
-import { limit, prepareBrowser, type View, visitAll } from "./views.ts";
+import {
+  createLimitGoal,
+  createViewVariants,
+  prepareBrowser,
+  type View,
+} from "./views.ts";
 
 const MONTHS = 3;
-const SIZES = [40, 400] as const;
+const FLAT_COUNTS = [40, 400] as const;
 const VIEWS = { overview: "/app/overview", table: "/app/people" };
-const RESIDENT = "a resident's first view";
-const nameVariant = (view: string, flats: number): string => `${view}, ${flats} flats`;
+const RESIDENT_VIEW = "a resident's first view";
+const formatVariantName = (view: string, flats: number): string =>
+  `${view}, ${flats} flats`;
 
 export const portal: Bench = {
   id: "portal",
@@ -18,30 +24,36 @@ export const portal: Bench = {
   units: { time: "ms", calls: "", size: "KB" },
   goals: [
     ...Object.keys(VIEWS).flatMap((view) => [
-      ratio("time", nameVariant(view, SIZES[1]), nameVariant(view, SIZES[0]), 2),
-      limit(nameVariant(view, SIZES[1]), "calls", 6),
+      createRatioGoal(
+        "time",
+        formatVariantName(view, FLAT_COUNTS[1]),
+        formatVariantName(view, FLAT_COUNTS[0]),
+        2,
+      ),
+      createLimitGoal(formatVariantName(view, FLAT_COUNTS[1]), "calls", 6),
     ]),
-    limit(RESIDENT, "calls", 6),
-    limit(RESIDENT, "size", 120),
+    createLimitGoal(RESIDENT_VIEW, "calls", 6),
+    createLimitGoal(RESIDENT_VIEW, "size", 120),
   ],
   limit:
     "The overview sums up the unpaid invoices and those of six months; the table opens with 50 flats, but orders all names and goes through all unpaid invoices. Sorting or filtering it loads every flat. The time is that of all reads of a view, without the login's renewal and the stream.",
   async open() {
     const executablePath = await prepareBrowser();
-    const world = await openUnlimited();
+    const world = await openWorldWithoutRateLimit();
     const { broker, rest } = await startProduct(world);
     const admin = await rest.admin();
     const resident = await rest.newPerson(admin, "Rita");
-    const views: View[] = [[RESIDENT, resident, "/app/"]];
-    for (const flats of SIZES) {
+    const views: View[] = [[RESIDENT_VIEW, resident, "/app/"]];
+    for (const flats of FLAT_COUNTS) {
       const house = await rest.newBuilding(admin, `Of${flats}`);
-      if (flats === SIZES[0]) await rest.moveIn(resident, house.manager, house.unitId);
+      if (flats === FLAT_COUNTS[0])
+        await rest.moveIn(resident, house.manager, house.unitId);
       await seedFees(rest, house, { flats, months: MONTHS });
       await settled([broker], { deadlineMs: 600_000 });
       for (const [view, path] of Object.entries(VIEWS))
-        views.push([nameVariant(view, flats), house.manager, path]);
+        views.push([formatVariantName(view, flats), house.manager, path]);
     }
-    const variants = await visitAll(executablePath, world, rest, views);
+    const variants = await createViewVariants(executablePath, world, rest, views);
     return { variants, close: world.dispose };
   },
 };

@@ -1,59 +1,64 @@
 /**
- * `npm run bench`: the benchmarks of docs/contributors/performance.md, in three alternating rounds.
- *
- *   npm run bench -- ticket reads        only these; some run only when they are named
- *   npm run bench -- --against 304b9017  the product and the library beside another commit, or beside an installed folder
- *   npm run bench -- --quick             one short round
- *   npm run bench -- --rounds 9          more rounds
- *   npm run bench -- --minutes 3         a steady load of tickets lasts so long (default 0.1)
- *   npm run bench -- --no-debezium       without Debezium Server as a peer
- *   npm run bench -- --save              five rounds; writes docs/contributors/performance.md, its plots, and proof/bench/results.json
- *   npm run bench -- --page              measures nothing, and writes that page and its plots from results.json
- *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
+ * `npm run bench` runs the benchmarks of docs/contributors/performance.md, in three rounds by default. It takes these
+ * arguments after `--`:
+ * - `ticket reads` runs only the named benchmarks. Some benchmarks run only if they are named.
+ * - `--against 304b9017` compares the product and the library with another commit, or with an installed copy in a
+ *   folder.
+ * - `--quick` runs one short round, and `--rounds 9` runs nine rounds.
+ * - `--minutes 3` sets how long a steady load of tickets lasts (default 0.1).
+ * - `--no-debezium` leaves out the comparison with Debezium Server.
+ * - `--save` runs five rounds, and writes docs/contributors/performance.md, its charts and proof/bench/results.json.
+ * - `--page` measures nothing, and writes that page and its charts from results.json.
+ * - `backlog --backlog 10000,1000000 --published 10000000` sets the numbers of unpublished and published rows for the
+ *   benchmark `backlog`. The defaults are `10000,100000,1000000` and `1000000`.
  */
 
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run } from "../../cli/terminal/say.ts";
 import { commit, machine } from "../world/figures.ts";
 import { startOwnServers } from "../world/own-servers.ts";
-import { b1 } from "./b1-relay.ts";
-import { b2 } from "./b2-latency.ts";
+import { relayBench } from "./b1-relay.ts";
+import { latencyBench } from "./b2-latency.ts";
 import { backlog } from "./backlog.ts";
 import { buildings } from "./buildings.ts";
 import { gateways } from "./gateways.ts";
 import { desk, growth, growthAtFullSize } from "./growth.ts";
 import { imports } from "./imports.ts";
 import type { Bench } from "./lib/bench.ts";
-import { busyRemark, serverVersions } from "./lib/machine.ts";
-import { readArguments } from "./lib/options.ts";
+import { loadServerVersions, warnIfBusy } from "./lib/machine.ts";
+import { parseArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
 import { Session, writePage } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
 import { orders, reading } from "./orders.ts";
 import { portal } from "./portal.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
-import { codeOf } from "./product/checkout.ts";
+import { resolveCode } from "./product/checkout.ts";
 import { shards } from "./shards.ts";
 import { disk, statement } from "./sizes.ts";
 import { start } from "./start.ts";
 import { streams } from "./streams.ts";
 import { tracing } from "./tracing.ts";
 
-const LIBRARY: readonly Bench[] = [
-  { ...b1, id: "relay" },
-  { ...b2, id: "latency" },
+const LIBRARY_BENCHES: readonly Bench[] = [
+  { ...relayBench, id: "relay" },
+  { ...latencyBench, id: "latency" },
   orders,
   reading,
   imports,
   shards,
 ];
 /**
- * They share installations that run until the end, so nothing follows them. `idle` is the first, because the relay goes on
- * working through a load's receipts after it.
+ * The benchmarks of the whole product. They run last, because they share installations that keep running until the end.
+ * `idle` is the first of them, because after a load the relay stays busy for a while with its records of the published
+ * events.
  */
-const PRODUCT: readonly Bench[] = [idle, reads, ticket, commands, burst, memory];
-/** They answer the questions of the other pages in docs/. */
-const ON_REQUEST: readonly Bench[] = [
+const PRODUCT_BENCHES: readonly Bench[] = [idle, reads, ticket, commands, burst, memory];
+/**
+ * The benchmarks that run only if they are named. Their results are used on other pages of the manual than the
+ * performance page.
+ */
+const OPTIONAL_BENCHES: readonly Bench[] = [
   desk,
   portal,
   buildings,
@@ -67,8 +72,8 @@ const ON_REQUEST: readonly Bench[] = [
   statement,
 ];
 
-/** The names in earlier releases. */
-const FORMERLY = {
+/** Maps the names that benchmarks had in earlier releases to their current ids, so that the old names still work. */
+const IDS_BY_OLD_NAME = {
   B1: "relay",
   B2: "latency",
   B5: "tracing",
@@ -83,49 +88,62 @@ const FORMERLY = {
 
 run(async () => {
   const argv = process.argv.slice(2);
-  const all = [...LIBRARY, growth, start, ...ON_REQUEST, ...PRODUCT];
-  const asked = readArguments(
+  const allBenches = [
+    ...LIBRARY_BENCHES,
+    growth,
+    start,
+    ...OPTIONAL_BENCHES,
+    ...PRODUCT_BENCHES,
+  ];
+  const args = parseArguments(
     argv,
-    all.map(({ id }) => id),
-    FORMERLY,
+    allBenches.map(({ id }) => id),
+    IDS_BY_OLD_NAME,
   );
-  if (asked.page) return writePage();
-  const wanted = all.filter((bench) =>
-    asked.ids.length > 0 ? asked.ids.includes(bench.id) : !ON_REQUEST.includes(bench),
+  if (args.page) return writePage();
+  const selectedBenches = allBenches.filter((bench) =>
+    args.ids.length > 0 ? args.ids.includes(bench.id) : !OPTIONAL_BENCHES.includes(bench),
   );
-  // A folder's path means nothing to the readers of the page.
-  const { against = "" } = asked;
-  const other = against && codeOf(against).name;
-  const remark = busyRemark();
+  // The report shows the commit id or the folder's name instead of the value of `--against`, because a local path means
+  // nothing to its readers.
+  const { against = "" } = args;
+  const otherName = against && resolveCode(against).name;
+  const remark = warnIfBusy();
   const starting = startOwnServers();
-  const session = new Session(wanted, asked, all);
+  const session = new Session(selectedBenches, args, allBenches);
   onInterrupt(async () => {
     await session.interrupt();
     await (await starting)();
   });
   const stop = await starting;
-  let complete = false;
+  let isComplete = false;
   try {
     const report: Report = {
       at: new Date().toISOString(),
       commit: commit(),
-      machine: { ...machine(), ...(await serverVersions()) },
-      asked: ["npm run bench --", ...argv.map((one) => shown(one, against, other))].join(
-        " ",
-      ),
-      rounds: asked.rounds,
+      machine: { ...machine(), ...(await loadServerVersions()) },
+      asked: [
+        "npm run bench --",
+        ...argv.map((argument) => replaceAgainstValue(argument, against, otherName)),
+      ].join(" "),
+      rounds: args.rounds,
       remarks: remark ? [remark] : [],
       results: [],
     };
     await session.measure(report);
-    complete = report.results.length > 0 && report.remarks.every((one) => one === remark);
+    isComplete =
+      report.results.length > 0 && report.remarks.every((text) => text === remark);
   } finally {
     await session.unlessInterrupted(stop);
   }
-  process.exit(complete ? 0 : 1);
+  process.exit(isComplete ? 0 : 1);
 });
 
-const shown = (argument: string, against: string, other: string): string =>
+const replaceAgainstValue = (
+  argument: string,
+  against: string,
+  otherName: string,
+): string =>
   [against, `--against=${against}`].includes(argument)
-    ? argument.slice(0, argument.length - against.length) + other
+    ? argument.slice(0, argument.length - against.length) + otherName
     : argument;

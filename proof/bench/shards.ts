@@ -1,4 +1,8 @@
-/** What a sharded cluster adds to the way of an event. Publisher and relay are different nodes, so hints cross the transporter. */
+/**
+ * Measures how much longer an event takes to reach its handler on a sharded MongoDB. There, the publishing node
+ * notifies the relay of each new outbox row. The two run on different nodes, so that this message has to cross
+ * Moleculer's transporter.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,24 +15,27 @@ import { createVhost, testServers } from "../world/servers.ts";
 import { startShardedMongo } from "../world/sharded-mongo.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Variant } from "./lib/bench.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 
-const EVENTS = 100;
+const EVENT_COUNT = 100;
 const PAUSE_MS = 20;
 const REPLICA_SET = "a replica set";
-/** The shard of the consumer's database. The publisher's and the relay's are on shard 0. */
-const SHARDED = { "two shards": 1, "two shards, one idle": 0 };
+/**
+ * For each sharded variant, the shard that holds the consumer's database. The databases of the publisher and the relay
+ * are always on shard 0.
+ */
+const CONSUMER_SHARD_BY_VARIANT = { "two shards": 1, "two shards, one idle": 0 };
 
-type Closers = (() => unknown)[];
+type Cleanups = (() => unknown)[];
 
 async function openShop(
   name: string,
   mongoUrl: string,
-  closers: Closers,
+  cleanups: Cleanups,
   prepare?: (database: string, service: string) => Promise<unknown>,
 ): Promise<Variant> {
   const { name: prefix, amqpUrl, dispose } = await createVhost();
-  closers.push(dispose);
+  cleanups.push(dispose);
   const database = (service: string): string => `${prefix}_${service}`;
   for (const service of ["relay", "orders", "shipping"])
     await prepare?.(database(service), service);
@@ -53,7 +60,7 @@ async function openShop(
       middlewares: [backbone({ mongoUrl, amqpUrl, database, relay })],
     });
     broker.createService(serviceOf(service, schema));
-    closers.push(() => broker.stop());
+    cleanups.push(() => broker.stop());
     await broker.start();
     return broker;
   };
@@ -70,16 +77,16 @@ async function openShop(
     async measure() {
       const committedAt = new Map<string, number>();
       handledAt.clear();
-      while (committedAt.size < EVENTS) {
+      while (committedAt.size < EVENT_COUNT) {
         const eventId = await orders.transaction(null, async (tx) =>
           tx.publish("order.placed" as never, {} as never),
         );
         committedAt.set(eventId, performance.now());
         await delay(PAUSE_MS);
       }
-      await waitFor(() => handledAt.size === EVENTS, { message: "all events" });
+      await waitFor(() => handledAt.size === EVENT_COUNT, { message: "all events" });
       const latencies = [...committedAt].map(
-        ([id, at]) => Number(handledAt.get(id)) - at,
+        ([id, commitTime]) => Number(handledAt.get(id)) - commitTime,
       );
       return { p50: percentile(latencies, 0.5), p99: percentile(latencies, 0.99) };
     },
@@ -88,26 +95,27 @@ async function openShop(
 
 export const shards: Bench = {
   id: "shards",
-  title: `${EVENTS} events are published, ${PAUSE_MS} ms apart, on a replica set and on a sharded MongoDB. We measure the time from each commit until the handler runs on another node`,
+  title: `${EVENT_COUNT} events are published, ${PAUSE_MS} ms apart, on a replica set and on a sharded MongoDB. We measure the time from each commit until the handler runs on another node`,
   units: { p50: "ms", p99: "ms" },
-  goals: Object.keys(SHARDED).map((name) => ({
+  goals: Object.keys(CONSUMER_SHARD_BY_VARIANT).map((name) => ({
     name: `p50 on ${name}, relative to ${REPLICA_SET}`,
-    value: (round) => figure(round, name, "p50") / figure(round, REPLICA_SET, "p50"),
+    value: (round) =>
+      getFigure(round, name, "p50") / getFigure(round, REPLICA_SET, "p50"),
     atMost: 5,
   })),
   async open() {
     const folder = mkdtempSync(join(tmpdir(), "residents-shards-"));
-    const closers: Closers = [() => rmSync(folder, { recursive: true, force: true })];
+    const cleanups: Cleanups = [() => rmSync(folder, { recursive: true, force: true })];
     const close = async (): Promise<void> => {
-      for (const one of closers.toReversed()) await one();
+      for (const cleanup of cleanups.toReversed()) await cleanup();
     };
     try {
       const cluster = await startShardedMongo(folder);
-      closers.push(cluster.stop);
-      const variants = [await openShop(REPLICA_SET, testServers().mongoUrl, closers)];
-      for (const [name, shard] of Object.entries(SHARDED))
+      cleanups.push(cluster.stop);
+      const variants = [await openShop(REPLICA_SET, testServers().mongoUrl, cleanups)];
+      for (const [name, shard] of Object.entries(CONSUMER_SHARD_BY_VARIANT))
         variants.push(
-          await openShop(name, cluster.url, closers, (database, service) =>
+          await openShop(name, cluster.url, cleanups, (database, service) =>
             cluster.place(database, service === "shipping" ? shard : 0),
           ),
         );

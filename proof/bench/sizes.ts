@@ -1,17 +1,20 @@
-/** What a ticket takes on the disk, and how long the largest bank statement takes to import. */
+/** Measures how much disk space a ticket takes, and how long the import of the largest allowed bank statement takes. */
 import { IBAN, statements } from "../world/big-files.ts";
 import type { World } from "../world/cluster.ts";
 import { databasesOf } from "../world/databases.ts";
 import { type Person, type Rest, startProduct } from "../world/product.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { openWorld } from "./lib/world.ts";
-import { onEachSide } from "./product/sides.ts";
+import { createTargetVariants } from "./product/sides.ts";
 
-const TICKETS = 300;
-const AT_ONCE = 10;
+const TICKET_COUNT = 300;
+const CONCURRENCY = 10;
 const STATEMENT_MIB = 20;
-/** The first pattern that matches `service.collection` names its part. */
-const PARTS = {
+/**
+ * The categories in which disk space is reported. A collection belongs to the first category whose pattern matches its
+ * name, such as `tickets.outbox`.
+ */
+const STORAGE_CATEGORIES = {
   "published events": /\.outbox/,
   "ids of handled events": /\.inbox$/,
   "stream and timers": /^stream\.|\.jobs$/,
@@ -20,14 +23,19 @@ const PARTS = {
   ticket: /./,
 };
 
-/** Kilobytes of each part, with its indexes, and without the free space in its files. */
-async function measureParts({ client, env }: World): Promise<Figures> {
+/**
+ * Returns the kilobytes on disk for each category of collections. Indexes are included, and the free space within
+ * MongoDB's files is not.
+ */
+async function measureStorage({ client, env }: World): Promise<Figures> {
   await client.db("admin").command({ fsync: 1 });
   const sizes: Record<string, number> = {};
   for (const db of await databasesOf(client, env.DB_PREFIX))
     for (const collection of await db.collections()) {
       const name = collection.namespace.slice(env.DB_PREFIX.length + 1);
-      const [part = ""] = Object.entries(PARTS).find(([, one]) => one.test(name)) ?? [];
+      const [category = ""] =
+        Object.entries(STORAGE_CATEGORIES).find(([, pattern]) => pattern.test(name)) ??
+        [];
       const stats = await collection
         .aggregate([{ $collStats: { storageStats: {} } }])
         .next();
@@ -37,25 +45,25 @@ async function measureParts({ client, env }: World): Promise<Figures> {
         ...Object.values(indexDetails),
       ]) {
         const bytes = file["file size in bytes"] - file["file bytes available for reuse"];
-        sizes[part] = (sizes[part] ?? 0) + bytes / 1_000;
+        sizes[category] = (sizes[category] ?? 0) + bytes / 1_000;
       }
     }
   return sizes;
 }
 
-async function playTicket(
+async function runTicketLifecycle(
   rest: Rest,
   resident: Person,
   { unitId, manager }: { unitId: string; manager: Person },
 ): Promise<void> {
-  const fault = {
+  const ticket = {
     unitId,
     category: "plumbing",
     title: "The kitchen tap drips",
     description:
       "Water has been dripping under the sink since Monday. Somebody is at home after four.",
   };
-  const { id } = (await rest.ok(201, rest.as(resident).post("/tickets", fault))).body;
+  const { id } = (await rest.ok(201, rest.as(resident).post("/tickets", ticket))).body;
   const send = (person: Person, step: string, body: object, status = 200) =>
     rest.ok(status, rest.as(person).post(`/tickets/${id}/${step}`, body));
   await send(manager, "assign", { assigneeId: manager.id });
@@ -67,8 +75,10 @@ async function playTicket(
 
 export const disk: Bench = {
   id: "disk",
-  title: `Disk space of a closed ticket with a comment and no photo, as the mean of ${TICKETS}`,
-  units: Object.fromEntries(["all", ...Object.keys(PARTS)].map((part) => [part, "KB"])),
+  title: `Disk space of a closed ticket with a comment and no photo, as the mean of ${TICKET_COUNT}`,
+  units: Object.fromEntries(
+    ["all", ...Object.keys(STORAGE_CATEGORIES)].map((category) => [category, "KB"]),
+  ),
   goals: [],
   maxRounds: 1,
   warmUp: false,
@@ -80,18 +90,19 @@ export const disk: Bench = {
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, house.manager, house.unitId);
     async function measure(): Promise<Figures> {
-      const before = await measureParts(world);
-      for (let done = 0; done < TICKETS; done += AT_ONCE) {
+      const before = await measureStorage(world);
+      for (let ticketCount = 0; ticketCount < TICKET_COUNT; ticketCount += CONCURRENCY) {
         await Promise.all(
-          Array.from(Array(AT_ONCE), () => playTicket(rest, resident, house)),
+          Array.from(Array(CONCURRENCY), () => runTicketLifecycle(rest, resident, house)),
         );
         await world.settled();
       }
-      const grown = Object.entries(await measureParts(world)).map(
-        ([part, size]) => [part, (size - (before[part] ?? 0)) / TICKETS] as const,
+      const growthPerTicket = Object.entries(await measureStorage(world)).map(
+        ([category, size]) =>
+          [category, (size - (before[category] ?? 0)) / TICKET_COUNT] as const,
       );
-      const all = grown.reduce((sum, [, size]) => sum + size, 0);
-      return { all, ...Object.fromEntries(grown) };
+      const total = growthPerTicket.reduce((sum, [, size]) => sum + size, 0);
+      return { all: total, ...Object.fromEntries(growthPerTicket) };
     }
     return { variants: [{ name: "a ticket", measure }], close: world.dispose };
   },
@@ -105,18 +116,21 @@ export const statement: Bench = {
   maxRounds: 1,
   warmUp: false,
   open: (options) =>
-    onEachSide(options, async ({ installation: { rest } }) => {
+    createTargetVariants(options, async ({ installation: { rest } }) => {
       const { buildingId, manager } = await rest.newBuilding(await rest.admin(), "Bank");
-      const office = rest.as(manager);
+      const asManager = rest.as(manager);
       const building = `/buildings/${buildingId}`;
-      await rest.ok(200, office.patch(`${building}/billing`, { iban: IBAN }));
+      await rest.ok(200, asManager.patch(`${building}/billing`, { iban: IBAN }));
       const file = await statements(STATEMENT_MIB * 2 ** 20)[
         "a statement full of payments"
       ]?.();
-      const type = { "content-type": "application/octet-stream" };
-      const since = performance.now();
-      await rest.ok(201, office.post(`${building}/statements?name=s.xml`, file, type));
+      const headers = { "content-type": "application/octet-stream" };
+      const startedAt = performance.now();
+      await rest.ok(
+        201,
+        asManager.post(`${building}/statements?name=s.xml`, file, headers),
+      );
       const payments = String(file).split("<Ntry>").length - 1;
-      return { import: (performance.now() - since) / 1_000, payments };
+      return { import: (performance.now() - startedAt) / 1_000, payments };
     }),
 };

@@ -1,4 +1,7 @@
-/** What it costs to get a killed node back. Each variant is a new copy of its code, so it has never stopped cleanly. */
+/**
+ * Measures the processor time that the replacement of a killed node needs to start. Each variant runs from a fresh copy
+ * of the code, so that it can't benefit from an earlier clean shutdown.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,39 +13,46 @@ import { follow } from "../world/npm-start.ts";
 import { ADMIN, Rest } from "../world/product.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Goal, Variant } from "./lib/bench.ts";
-import { child, stopChildren } from "./lib/children.ts";
-import { processorMs } from "./lib/cost.ts";
-import { figure } from "./lib/summary.ts";
-import { type Code, codeOf, THIS_CODE } from "./product/checkout.ts";
+import { registerCleanup, runCleanups } from "./lib/children.ts";
+import { readProcessorMs } from "./lib/cost.ts";
+import { getFigure } from "./lib/summary.ts";
+import { type CodeVersion, CURRENT_CODE, resolveCode } from "./product/checkout.ts";
 
-/** The command of each form, in a copy of the code. */
-const FORMS = {
+/**
+ * The command that starts the product, from a git checkout and from the built npm package. The paths are relative to
+ * the copy of the code.
+ */
+const START_COMMANDS = {
   checkout: ["scripts/start.ts"],
   package: ["dist/scripts/residents.mjs", "start"],
 };
-type Form = keyof typeof FORMS;
+type Distribution = keyof typeof START_COMMANDS;
 
-const BUILD = '(await import("./scripts/build/product.ts")).build(".", "dist")';
-/** Each variant takes the next free ones. */
-const PORTS = 21_000;
-const QUIET = "--disable-warning=ExperimentalWarning";
+const BUILD_SCRIPT = '(await import("./scripts/build/product.ts")).build(".", "dist")';
+/** The port from which each variant searches for a free port. */
+const FIRST_PORT = 21_000;
+const NO_WARNING_FLAG = "--disable-warning=ExperimentalWarning";
 
-function copy(from: string, form: Form): string {
+function copyCode(from: string, distribution: Distribution): string {
   const root = mkdtempSync(join(tmpdir(), "residents-start-"));
-  child(async () => rmSync(root, { recursive: true, force: true }));
+  registerCleanup(async () => rmSync(root, { recursive: true, force: true }));
   const filter = (path: string): boolean =>
     !/^(\.|node_modules|dist|release|test)/.test(relative(from, path));
   cpSync(from, root, { recursive: true, filter });
   symlinkSync(join(from, "node_modules"), join(root, "node_modules"));
   mkdirSync(join(root, ".data"));
-  if (form === "package")
-    execFileSync(process.execPath, [QUIET, "-e", BUILD], { cwd: root });
+  if (distribution === "package")
+    execFileSync(process.execPath, [NO_WARNING_FLAG, "-e", BUILD_SCRIPT], { cwd: root });
   return root;
 }
 
-async function open(name: string, root: string, form: Form): Promise<Variant> {
+async function openVariant(
+  name: string,
+  root: string,
+  distribution: Distribution,
+): Promise<Variant> {
   const world = await createWorld();
-  child(world.dispose);
+  registerCleanup(world.dispose);
   const { MONGO_URL, AMQP_URL, DB_PREFIX } = world.env;
   const env = {
     PATH: process.env.PATH,
@@ -52,39 +62,51 @@ async function open(name: string, root: string, form: Form): Promise<Variant> {
     TRANSPORTER_URL: AMQP_URL,
     ADMIN_PASSWORD: ADMIN.password,
     SEED_DEMO: "false",
-    PORT: String(await freePort(PORTS)),
-    METRICS_PORT: String(PORTS + 100),
-    SANDBOX_PAYMENTS_PORT: String(PORTS + 200),
+    PORT: String(await freePort(FIRST_PORT)),
+    METRICS_PORT: String(FIRST_PORT + 100),
+    SANDBOX_PAYMENTS_PORT: String(FIRST_PORT + 200),
   };
-  const supervisor = spawn(process.execPath, [QUIET, ...FORMS[form]], { cwd: root, env });
+  const supervisor = spawn(
+    process.execPath,
+    [NO_WARNING_FLAG, ...START_COMMANDS[distribution]],
+    { cwd: root, env },
+  );
   const started = follow(supervisor, join(root, ".data"));
-  child(started.dispose);
+  registerCleanup(started.dispose);
   await started.said("ready http", READY_MS);
   const rest = new Rest(`http://127.0.0.1:${env.PORT}`);
   const { accessToken } = (await rest.post("/auth/login", ADMIN)).body;
   const readiness = new URL("/health/ready", started.run()?.metricsUrl);
-  const findNode = (): number | undefined => started.run()?.pids.nodes[0];
-  const answers = async (): Promise<boolean> =>
+  const findNodePid = (): number | undefined => started.run()?.pids.nodes[0];
+  const isResponding = async (): Promise<boolean> =>
     (await fetch(readiness)).ok &&
     (await rest.as({ token: accessToken }).get("/buildings")).status === 200;
   const measure = async (): Promise<Figures> => {
-    const killed = Number(findNode());
-    process.kill(killed, "SIGKILL");
-    await waitFor(() => findNode() !== killed && answers().catch(() => false), {
-      deadlineMs: READY_MS,
-      message: () => `an answer of the new node\n${started.output()}`,
-    });
-    return { node: processorMs(Number(findNode())) / 1_000 };
+    const killedPid = Number(findNodePid());
+    process.kill(killedPid, "SIGKILL");
+    await waitFor(
+      () => findNodePid() !== killedPid && isResponding().catch(() => false),
+      {
+        deadlineMs: READY_MS,
+        message: () => `an answer of the new node\n${started.output()}`,
+      },
+    );
+    return { node: readProcessorMs(Number(findNodePid())) / 1_000 };
   };
-  return { name: `${form}, ${name}`, measure };
+  return { name: `${distribution}, ${name}`, measure };
 }
 
-const relativeGoal = (form: Form, atMost: number): Goal => ({
-  name: `Processor time in a ${form}, relative to the other commit`,
+const relativeGoal = (distribution: Distribution, atMost: number): Goal => ({
+  name: `Processor time in a ${distribution}, relative to the other commit`,
   value(round) {
-    const own = `${form}, ${THIS_CODE.name}`;
-    const other = Object.keys(round).find((one) => one !== own && one.startsWith(form));
-    return figure(round, own, "node") / figure(round, other ?? "", "node");
+    const currentVariant = `${distribution}, ${CURRENT_CODE.name}`;
+    const otherVariant = Object.keys(round).find(
+      (name) => name !== currentVariant && name.startsWith(distribution),
+    );
+    return (
+      getFigure(round, currentVariant, "node") /
+      getFigure(round, otherVariant ?? "", "node")
+    );
   },
   atMost,
 });
@@ -100,12 +122,17 @@ export const start: Bench = {
   limit:
     "The node loads about 2,900 modules from the compile cache, and checks that every index and queue exists.",
   async open({ against }) {
-    const codes: Code[] = [THIS_CODE, ...(against ? [codeOf(against)] : [])];
-    const folders = codes.map(({ name, folder }) => ({ name, from: folder() }));
+    const versions: CodeVersion[] = [
+      CURRENT_CODE,
+      ...(against ? [resolveCode(against)] : []),
+    ];
+    const folders = versions.map(({ name, folder }) => ({ name, from: folder() }));
     const variants: Variant[] = [];
-    for (const form of ["checkout", "package"] as const)
+    for (const distribution of ["checkout", "package"] as const)
       for (const { name, from } of folders)
-        variants.push(await open(name, copy(from, form), form));
-    return { variants, close: stopChildren };
+        variants.push(
+          await openVariant(name, copyCode(from, distribution), distribution),
+        );
+    return { variants, close: runCleanups };
   },
 };

@@ -6,36 +6,36 @@ import { rssOf } from "../world/figures.ts";
 import { Listener } from "../world/listener.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { startMeasuredNode } from "./lib/node.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
-const STREAMS = 5_000;
-const OPEN_MS = 15_000;
+const STREAM_COUNT = 5_000;
+const KEEP_OPEN_MS = 15_000;
 
 export const streams: Bench = {
   id: "streams",
-  title: `${STREAMS.toLocaleString("en")} open event streams on one node with every service`,
+  title: `${STREAM_COUNT.toLocaleString("en")} open event streams on one node with every service`,
   units: { rss: "MB", "rss before": "MB" },
   maxRounds: 3,
   warmUp: false,
   goals: [
     {
       name: "RSS of the node, MB",
-      value: (r) => figure(r, "streams", "rss"),
+      value: (round) => getFigure(round, "streams", "rss"),
       atMost: 300,
     },
   ],
   async open() {
     const world = await openWorld();
-    const tokens = await signUp(world, STREAMS / MOST_PER_PERSON);
+    const tokens = await signUp(world, STREAM_COUNT / MOST_PER_PERSON);
     return {
-      variants: [{ name: "streams", measure: () => listen(world, tokens) }],
+      variants: [{ name: "streams", measure: () => measureOpenStreams(world, tokens) }],
       close: world.dispose,
     };
   },
 };
 
-/** @returns the access tokens of new people */
+/** Creates `count` users, and returns their access tokens. */
 async function signUp(world: World, count: number): Promise<string[]> {
   const { rest, ready, stop } = await startMeasuredNode(world);
   await ready();
@@ -47,17 +47,25 @@ async function signUp(world: World, count: number): Promise<string[]> {
   return people.map(({ token }) => token);
 }
 
-/** Each round has a new node, because a process keeps the memory of earlier rounds. */
-async function listen(world: World, tokens: readonly string[]): Promise<Figures> {
+/**
+ * Opens the event streams, and returns the node's memory use before and after that. Each round starts a new node,
+ * because a process doesn't give back the memory of earlier rounds.
+ */
+async function measureOpenStreams(
+  world: World,
+  tokens: readonly string[],
+): Promise<Figures> {
   const { rest, ready, stop, pid } = await startMeasuredNode(world);
   await ready();
   const before = rssOf(pid);
   const listeners: Listener[] = [];
   for (const token of tokens) {
-    const own = Array.from({ length: MOST_PER_PERSON }, () => Listener.open(rest, token));
-    listeners.push(...(await Promise.all(own)));
+    const userListeners = Array.from({ length: MOST_PER_PERSON }, () =>
+      Listener.open(rest, token),
+    );
+    listeners.push(...(await Promise.all(userListeners)));
   }
-  await delay(OPEN_MS);
+  await delay(KEEP_OPEN_MS);
   const rss = rssOf(pid);
   if (listeners.some(({ isEnded }) => isEnded)) throw new Error("A stream has ended.");
   for (const listener of listeners) listener.close();

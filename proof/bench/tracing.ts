@@ -5,8 +5,12 @@ import ApiGateway from "moleculer-web";
 import type { Env } from "#shared/settings/env";
 import { startProduct } from "../world/product.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
-import { type Reading, readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";
-import { figure } from "./lib/summary.ts";
+import {
+  readAtFullSpeed,
+  reportTickets,
+  type TicketRequests,
+} from "./lib/read-ticket.ts";
+import { getFigure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
 export const tracing: Bench = {
@@ -16,14 +20,16 @@ export const tracing: Bench = {
   goals: [
     {
       name: "of a bare moleculer-web with the same read and no authentication",
-      value: (r) =>
-        figure(r, "product", "rate") / figure(r, "bare moleculer-web", "rate"),
+      value: (round) =>
+        getFigure(round, "product", "rate") /
+        getFigure(round, "bare moleculer-web", "rate"),
       atLeast: 0.8,
     },
     {
       name: "processor time with every request traced, of the same without tracing",
-      value: (r) =>
-        figure(r, "product, traced", "processor") / figure(r, "product", "processor"),
+      value: (round) =>
+        getFigure(round, "product, traced", "processor") /
+        getFigure(round, "product", "processor"),
       atMost: 1.25,
     },
   ],
@@ -31,28 +37,31 @@ export const tracing: Bench = {
     "The product reads twice, the ticket and its names, but simultaneous requests share their queries. The bare server " +
     "makes one query for each request. A request that comes alone pays for both round trips.",
   async open() {
-    const sink = await startSink();
-    const plain = await startWithTicket({});
-    const traced = await startWithTicket({ OTEL_EXPORTER_OTLP_ENDPOINT: sink.url });
-    const bare = await startBare(plain.tickets);
+    const collector = await startTraceCollector();
+    const untraced = await startWithTicket({});
+    const traced = await startWithTicket({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.url });
+    const bareServer = await startBareServer(untraced.tickets);
     const variants: Variant[] = [
-      { name: "product", measure: () => load(plain.url, plain.reading) },
-      { name: "product, traced", measure: () => load(traced.url, traced.reading) },
+      { name: "product", measure: () => measureReads(untraced.url, untraced.reading) },
+      {
+        name: "product, traced",
+        measure: () => measureReads(traced.url, traced.reading),
+      },
       {
         name: "bare moleculer-web",
-        measure: () => load(bare.url, { ...plain.reading, headers: {} }),
+        measure: () => measureReads(bareServer.url, { ...untraced.reading, headers: {} }),
       },
     ];
     const close = async (): Promise<void> => {
-      await bare.broker.stop();
-      await Promise.all([plain.dispose(), traced.dispose()]);
-      await sink.stop();
+      await bareServer.broker.stop();
+      await Promise.all([untraced.dispose(), traced.dispose()]);
+      await collector.stop();
     };
     return { variants, close };
   },
 };
 
-/** The whole product, and somebody who reads their ticket. */
+/** Starts the whole product, and creates a resident with tickets for the benchmark to read. */
 async function startWithTicket(settings: Partial<Env>) {
   const world = await openWorld(settings);
   const { rest } = await startProduct(world);
@@ -64,8 +73,14 @@ async function startWithTicket(settings: Partial<Env>) {
   };
 }
 
-/** A collector that looks at nothing: what is measured is the product. */
-async function startSink(): Promise<{ url: string; stop: () => Promise<void> }> {
+/**
+ * Starts a fake OpenTelemetry collector. It discards all requests, so that only the product's cost of tracing is
+ * measured.
+ */
+async function startTraceCollector(): Promise<{
+  url: string;
+  stop: () => Promise<void>;
+}> {
   const server = createServer((req, res) => {
     req.resume().on("end", () => res.end());
   });
@@ -78,21 +93,24 @@ async function startSink(): Promise<{ url: string; stop: () => Promise<void> }> 
   return { url: `http://127.0.0.1:${port}`, stop };
 }
 
-async function load(url: string, reading: Reading): Promise<Figures> {
+async function measureReads(url: string, reading: TicketRequests): Promise<Figures> {
   const before = process.cpuUsage();
   const { requests, latency } = await readAtFullSpeed(url, reading);
   const { user, system } = process.cpuUsage(before);
-  /** Processor time of this process for a request, sending it included. */
+  /**
+   * The processor time of this process for one request, in milliseconds. It includes sending the request, because the
+   * load generator runs in this process too.
+   */
   const processor = (user + system) / 1000 / requests.total;
   return { rate: requests.average, p99: latency.p99, processor };
 }
 
-interface Readable {
+interface TicketCollection {
   findOne(filter: object): Promise<object | null>;
 }
 
-async function startBare(
-  tickets: Readable,
+async function startBareServer(
+  tickets: TicketCollection,
 ): Promise<{ broker: ServiceBroker; url: string }> {
   const broker = new ServiceBroker({ logger: false, transporter: null });
   broker.createService({

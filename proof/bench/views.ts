@@ -1,18 +1,24 @@
-/** What a view of the portal costs. Chromium opens it, and its requests are then repeated and timed. */
+/**
+ * Measures the cost of a view of the portal. Chromium opens the view once, and the API requests that it has made are
+ * then repeated and timed.
+ */
 import { type Browser, chromium, type Request } from "playwright-core";
 import { buildPortal } from "../../scripts/build/portal.ts";
 import { chromiumPath } from "../../scripts/testing/chromium.ts";
 import type { World } from "../world/cluster.ts";
 import type { Person, Rest } from "../world/product.ts";
-import { msOfOne } from "./growth.ts";
+import { measureCpuMsPerRequest } from "./growth.ts";
 import type { Goal, Variant } from "./lib/bench.ts";
-import { figure } from "./lib/summary.ts";
+import { getFigure } from "./lib/summary.ts";
 
 const API = "/api/v1";
 
 export type View = [name: string, Person, path: string];
 
-/** Builds the portal. @returns the path of Chromium @throws Error if there is none */
+/**
+ * Builds the portal, and returns the path of Chromium.
+ * @throws Error if Chromium is not installed
+ */
 export async function prepareBrowser(): Promise<string> {
   const executablePath = chromiumPath();
   if (!executablePath) throw new Error("This benchmark needs Chromium.");
@@ -20,48 +26,55 @@ export async function prepareBrowser(): Promise<string> {
   return executablePath;
 }
 
-/** Opens a view with a login and an empty cache. @returns its calls of the API, and the size of all that it loads */
+/**
+ * Logs in, and then opens a view with an empty cache.
+ * @returns the paths of the API calls that the view has made, and the total size of the responses that it has loaded
+ */
 async function visit(
   browser: Browser,
   rest: Rest,
   person: Person,
   path: string,
 ): Promise<{ calls: string[]; bytes: number }> {
-  const login = await browser.newPage({ serviceWorkers: "block" });
-  await login.goto(`${rest.url}/app/menu`);
-  await login.locator("[name=email]").fill(person.email);
-  await login.locator("[name=password]").fill(person.password);
-  await login.keyboard.press("Enter");
-  await login.locator("#content h1").waitFor();
-  const storageState = await login.context().storageState();
-  await login.close();
+  const loginPage = await browser.newPage({ serviceWorkers: "block" });
+  await loginPage.goto(`${rest.url}/app/menu`);
+  await loginPage.locator("[name=email]").fill(person.email);
+  await loginPage.locator("[name=password]").fill(person.password);
+  await loginPage.keyboard.press("Enter");
+  await loginPage.locator("#content h1").waitFor();
+  const storageState = await loginPage.context().storageState();
+  await loginPage.close();
   const page = await browser.newPage({ serviceWorkers: "block", storageState });
   const requests: Request[] = [];
   page.on("request", (request) => requests.push(request));
-  const streaming = page.waitForRequest(`**${API}/stream`);
+  const streamRequested = page.waitForRequest(`**${API}/stream`);
   await page.goto(rest.url + path);
   await page.locator("#content:has(h1):not(:has([aria-busy=true]))").waitFor();
-  const stream = await streaming;
+  const stream = await streamRequested;
   const sizes = await Promise.all(
-    requests.filter((one) => one !== stream).map((one) => one.sizes()),
+    requests.filter((request) => request !== stream).map((request) => request.sizes()),
   );
   await page.close();
   return {
-    calls: requests.flatMap((one) => one.url().split(API).slice(1)),
+    calls: requests.flatMap((request) => request.url().split(API).slice(1)),
     bytes: sizes.reduce(
-      (sum, one) => sum + one.responseHeadersSize + one.responseBodySize,
+      (sum, size) => sum + size.responseHeadersSize + size.responseBodySize,
       0,
     ),
   };
 }
 
-export const limit = (variant: string, metric: string, atMost: number): Goal => ({
+export const createLimitGoal = (
+  variant: string,
+  metric: string,
+  atMost: number,
+): Goal => ({
   name: `${metric}: ${variant}`,
-  value: (round) => figure(round, variant, metric),
+  value: (round) => getFigure(round, variant, metric),
   atMost,
 });
 
-export async function visitAll(
+export async function createViewVariants(
   executablePath: string,
   world: World,
   rest: Rest,
@@ -77,7 +90,7 @@ export async function visitAll(
         .filter((call) => call !== "/stream" && call !== "/auth/refresh")
         .map((call) => () => rest.as(person).get(call));
       const measure = async () => ({
-        time: reads.length * (await msOfOne(world, reads)),
+        time: reads.length * (await measureCpuMsPerRequest(world, reads)),
         calls: calls.length,
         size: bytes / 1_000,
       });

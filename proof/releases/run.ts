@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { execute, withCleanUp, withReport } from "../../scripts/testing/programs.ts";
 import { withTestServers } from "../../scripts/testing/servers.ts";
-import { printSum } from "../../scripts/testing/tally.ts";
+import { printSummary } from "../../scripts/testing/tally.ts";
 import { COMMITS } from "../world/releases.ts";
 import { assembleCheckout } from "./checkout.ts";
 import { findDifference } from "./differences.ts";
@@ -91,7 +91,7 @@ async function check(release: string, folder: string, args: string[]): Promise<b
     if (reason) say(`listed: ${file}: ${test}: ${reason}`);
     else failures.push(`${file}: ${test}: ${firstLine}`);
   }
-  return printSum([{ passed: report.numPassedTests, failures }]);
+  return printSummary([{ passed: report.numPassedTests, failures }]);
 }
 
 run(async () => {

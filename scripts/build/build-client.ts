@@ -1,6 +1,7 @@
 /**
- * `npm run client`: builds the TypeScript client in clients/typescript with types generated from the OpenAPI document.
- * The generated types are not committed, because they repeat the contracts. `--types` generates only them, for the portal.
+ * `npm run client` builds the TypeScript client in clients/typescript. Its types are generated from the OpenAPI
+ * document, and are not committed because they only repeat the services' contracts. With `--types`, only the types are
+ * generated, which the portal needs.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, renameSync, writeFileSync } from "node:fs";
@@ -11,11 +12,11 @@ import { withLock } from "../../cli/system/lock.mjs";
 import { contracts } from "../../services/contracts.ts";
 import { openApi } from "../../services/gateway/reference/openapi.ts";
 
-const CLIENT = new URL("../../clients/typescript/", import.meta.url);
+const CLIENT_DIR = new URL("../../clients/typescript/", import.meta.url);
 
 function npm(...args: string[]): void {
   const { status, stdout, stderr } = spawnSync("npm", args, {
-    cwd: fileURLToPath(CLIENT),
+    cwd: fileURLToPath(CLIENT_DIR),
     encoding: "utf8",
   });
   if (status === 0) return;
@@ -26,16 +27,19 @@ function npm(...args: string[]): void {
 }
 
 const onlyTypes = process.argv.includes("--types");
-// The type check and a test generate at the same time.
+// The lock is needed because the type check and a test may run this script at the same time.
 await withLock(
   join(ROOT, ".data", "client.lock"),
   () => {
-    writeFileSync(new URL("openapi.json", CLIENT), JSON.stringify(openApi(contracts)));
-    if (!existsSync(new URL("node_modules/", CLIENT)))
+    writeFileSync(
+      new URL("openapi.json", CLIENT_DIR),
+      JSON.stringify(openApi(contracts)),
+    );
+    if (!existsSync(new URL("node_modules/", CLIENT_DIR)))
       npm("ci", "--no-audit", "--no-fund");
     npm("run", "types");
-    // In one step, because a compiler may be reading the file.
-    renameSync(new URL("schema.new", CLIENT), new URL("src/schema.ts", CLIENT));
+    // The generated file replaces the old one with an atomic rename, because a compiler may be reading it.
+    renameSync(new URL("schema.new", CLIENT_DIR), new URL("src/schema.ts", CLIENT_DIR));
     if (!onlyTypes) npm("exec", "tsc");
   },
   () => {},

@@ -1,4 +1,4 @@
-/** Writes `mixins/dist/`, for `npm pack` of the library. */
+/** Builds the library into `mixins/dist/`. npm runs this script before it packs the library. */
 import { fileURLToPath } from "node:url";
 import { buildLibrary } from "./library.ts";
 

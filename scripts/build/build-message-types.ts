@@ -1,12 +1,15 @@
-/** `npm run messages [-- portal]`, also a step of `npm run check`: writes `messages.d.ts` into the `locales/` folders. */
+/**
+ * `npm run messages` generates the types of the translated texts, as a `messages.d.ts` in each `locales/` folder. With
+ * the argument `portal`, it does so only for the portal. `npm run check` also runs this script.
+ */
 import { globSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { declareMessages } from "./message-types.ts";
 
-const [owners = "{portal,services/*}"] = process.argv.slice(2);
+const [folderPattern = "{portal,services/*}"] = process.argv.slice(2);
 
-for (const name of globSync(`${owners}/locales`, { cwd: ROOT })) {
+for (const name of globSync(`${folderPattern}/locales`, { cwd: ROOT })) {
   const folder = join(ROOT, name);
   writeFileSync(join(folder, "messages.d.ts"), declareMessages(folder));
 }

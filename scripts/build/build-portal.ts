@@ -1,10 +1,13 @@
-/** `npm run portal`, also a step of `npm start`. A running gateway serves the new build at once. */
+/**
+ * `npm run portal` builds the portal, and `npm start` also runs this script. A running gateway serves the new build
+ * without a restart.
+ */
 
 import { run, say, seconds } from "../../cli/terminal/say.ts";
 import { buildPortal } from "./portal.ts";
 
 run(async () => {
-  const since = performance.now();
+  const startedAt = performance.now();
   await buildPortal();
-  say(`portal: built, ${seconds(since)}`);
+  say(`portal: built, ${seconds(startedAt)}`);
 });

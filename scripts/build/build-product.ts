@@ -1,4 +1,4 @@
-/** Writes `dist/`, which the package and the image run. */
+/** Builds the product into `dist/`, which is the code that the npm package and the container image run. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";

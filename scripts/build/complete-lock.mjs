@@ -1,7 +1,8 @@
 /**
- * `node scripts/build/complete-lock.mjs`, after each change of dependencies: adds optional packages for other platforms that
- * a registry mirror lacks. npm omits them from package-lock.json and then refuses the file (`npm ci`: "Missing ... from
- * lock file"). The entries have no integrity, and are only installed on their own platform.
+ * Run `node scripts/build/complete-lock.mjs` after each change of dependencies. It adds the optional packages for other
+ * platforms to package-lock.json. npm leaves them out if the registry mirror lacks them, and `npm ci` then rejects the
+ * file ("Missing ... from lock file"). The added entries have no integrity hash, and are installed only on their own
+ * platform.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 
@@ -19,7 +20,7 @@ const processors = [
   "x64",
 ];
 
-let added = 0;
+let addedCount = 0;
 for (const entry of Object.values(lock.packages)) {
   for (const [name, version] of Object.entries(entry.optionalDependencies ?? {})) {
     const path = `node_modules/${name}`;
@@ -37,12 +38,12 @@ for (const entry of Object.values(lock.packages)) {
       ...(cpu && { cpu: [cpu] }),
       ...libc,
     };
-    added++;
+    addedCount++;
   }
 }
-const sorted = Object.entries(lock.packages).sort(([a], [b]) =>
+const sortedEntries = Object.entries(lock.packages).sort(([a], [b]) =>
   a < b ? -1 : a > b ? 1 : 0,
 );
-lock.packages = Object.fromEntries(sorted);
+lock.packages = Object.fromEntries(sortedEntries);
 writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`);
-console.log(`package-lock.json: ${added} packages of other platforms added.`);
+console.log(`package-lock.json: ${addedCount} packages of other platforms added.`);

@@ -1,6 +1,7 @@
 /**
- * Builds `@residents/backbone` from the entries in its package.json. It is CommonJS, which ES modules can import too, so a
- * process never has two copies. TypeBox and uuid are bundled, because they are ES modules only, which jest can't require.
+ * Builds `@residents/backbone` from the entry points in its package.json. The build is CommonJS only. ES modules can
+ * import that too, so a process never loads two copies of the library. TypeBox and uuid are bundled, because they exist
+ * only as ES modules, which Jest can't `require`.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,43 +15,46 @@ interface Manifest {
   peerDependencies: Record<string, string>;
 }
 
-/** Replaces the folder `to` with the build of the library in the checkout `root`. */
-export async function buildLibrary(root: string, to: string): Promise<void> {
-  const from = join(root, "mixins");
+/** Builds the library of the checkout `root` into `outDir`. Whatever that folder held before is deleted. */
+export async function buildLibrary(root: string, outDir: string): Promise<void> {
+  const sourceDir = join(root, "mixins");
   const { exports, peerDependencies } = JSON.parse(
-    readFileSync(join(from, "package.json"), "utf8"),
+    readFileSync(join(sourceDir, "package.json"), "utf8"),
   ) as Manifest;
   const entries = Object.keys(exports).filter((path) => !path.endsWith(".json"));
-  rmSync(to, { recursive: true, force: true });
+  rmSync(outDir, { recursive: true, force: true });
   const bundle = await rolldown({
     input: Object.fromEntries(
-      entries.map((path) => [path.slice(2) || "index", join(from, toEntryFile(path))]),
+      entries.map((path) => [
+        path.slice(2) || "index",
+        join(sourceDir, toEntryFile(path)),
+      ]),
     ),
     external: Object.keys(peerDependencies),
     platform: "node",
     cwd: root,
   });
   const { output } = await bundle.write({
-    dir: to,
+    dir: outDir,
     format: "cjs",
     strict: true,
     chunkFileNames: "parts/[name]-[hash].js",
     keepNames: true,
   });
   await bundle.close();
-  writeFileSync(join(to, "package.json"), '{ "type": "commonjs" }\n');
-  cpSync(join(from, "operations/console/pages"), join(to, "pages"), {
+  writeFileSync(join(outDir, "package.json"), '{ "type": "commonjs" }\n');
+  cpSync(join(sourceDir, "operations/console/pages"), join(outDir, "pages"), {
     recursive: true,
     filter: (file) => !file.endsWith(".ts"),
   });
   const litHtml = join(root, "node_modules/lit-html/lit-html.js");
-  cpSync(litHtml, join(to, "pages/lit-html.js"));
-  const modules = output.flatMap((one) => (one.type === "chunk" ? one.moduleIds : []));
-  const own = `@residents/backbone\n\n${readFileSync(join(root, "LICENSE"), "utf8")}`;
+  cpSync(litHtml, join(outDir, "pages/lit-html.js"));
+  const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
+  const ownLicence = `@residents/backbone\n\n${readFileSync(join(root, "LICENSE"), "utf8")}`;
   writeFileSync(
-    join(to, "LICENSES.txt"),
-    renderLicences(own, findBundledPackages([...modules, litHtml])),
+    join(outDir, "LICENSES.txt"),
+    renderLicences(ownLicence, findBundledPackages([...modules, litHtml])),
   );
-  const types = ["-p", from, "--outDir", join(to, "types")];
-  execFileSync(join(root, "node_modules/.bin/tsc"), types, { stdio: ["ignore", 2, 2] });
+  const tscArgs = ["-p", sourceDir, "--outDir", join(outDir, "types")];
+  execFileSync(join(root, "node_modules/.bin/tsc"), tscArgs, { stdio: ["ignore", 2, 2] });
 }

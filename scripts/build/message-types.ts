@@ -1,4 +1,7 @@
-/** The types of a catalogue's keys and placeholders, from its English file. */
+/**
+ * Generates the TypeScript types for the keys and placeholders of the translated texts, from the English file
+ * `en.json`.
+ */
 import { findPlaceholders, type Message, parseCatalog } from "#shared/catalog-files";
 
 function toType(message: Message): string {

@@ -13,10 +13,10 @@ import { dropUnusedRules } from "./unused-css.ts";
 
 type Files = Map<string, string | Buffer>;
 
-const SOURCE = join(ROOT, "portal");
-const BUILT = join(SOURCE, "built");
-const PARSER = "@formatjs/icu-messageformat-parser";
-const BOOTSTRAP = fileURLToPath(
+const SOURCE_DIR = join(ROOT, "portal");
+const OUTPUT_DIR = join(SOURCE_DIR, "built");
+const MESSAGE_PARSER = "@formatjs/icu-messageformat-parser";
+const BOOTSTRAP_CSS = fileURLToPath(
   import.meta.resolve("bootstrap/dist/css/bootstrap.min.css"),
 );
 const ICON_SIZES = [192, 512];
@@ -27,13 +27,15 @@ export async function buildPortal(): Promise<void> {
   const [chunks, [worker], page] = await Promise.all([
     bundle("main.tsx", "[name].[hash].js", { CATALOG_HASH: `"${textsHash}"` }),
     bundle("worker/service-worker.ts", "[name].js"),
-    readFile(join(SOURCE, "index.html"), "utf8"),
+    readFile(join(SOURCE_DIR, "index.html"), "utf8"),
   ]);
-  const style = await styleSheet([page, ...chunks.map(({ code }) => code)].join("\n"));
+  const style = await buildStyleSheet(
+    [page, ...chunks.map(({ code }) => code)].join("\n"),
+  );
   const files: Files = new Map();
   const scripts = [...chunks, worker as OutputChunk];
   for (const { fileName, code } of scripts) files.set(fileName, code);
-  const modules = [BOOTSTRAP, ...scripts.flatMap(({ moduleIds }) => moduleIds)];
+  const modules = [BOOTSTRAP_CSS, ...scripts.flatMap(({ moduleIds }) => moduleIds)];
   files.set(
     "LICENSES.txt",
     renderLicences("The portal contains this software.", findBundledPackages(modules)),
@@ -41,8 +43,8 @@ export async function buildPortal(): Promise<void> {
   for (const [name, json] of texts) files.set(`texts.${name}.${textsHash}.json`, json);
   const hash = shortHash(style);
   files.set(`style.${hash}.css`, style);
-  for (const name of await readdir(join(SOURCE, "static")))
-    files.set(name, await readFile(join(SOURCE, "static", name)));
+  for (const name of await readdir(join(SOURCE_DIR, "static")))
+    files.set(name, await readFile(join(SOURCE_DIR, "static", name)));
   for (const size of ICON_SIZES)
     files.set(
       `icon-${size}.png`,
@@ -52,9 +54,12 @@ export async function buildPortal(): Promise<void> {
   const tags = [
     `<link rel="stylesheet" href="/app/assets/style.${hash}.css">`,
     `<script type="module" src="/app/assets/${entry.fileName}"></script>`,
-    ...entry.imports.map((one) => `<link rel="modulepreload" href="/app/assets/${one}">`),
+    ...entry.imports.map(
+      (chunkName) => `<link rel="modulepreload" href="/app/assets/${chunkName}">`,
+    ),
   ];
-  // Last, so that a running gateway never serves a page whose files are missing.
+  // `index.html` is written last, so that a running gateway never serves a page whose scripts and styles don't exist
+  // yet.
   files.set("index.html", page.replace("</head>", `${tags.join("\n")}</head>`));
   await replaceFolder(files);
 }
@@ -62,69 +67,86 @@ export async function buildPortal(): Promise<void> {
 const shortHash = (text: string): string =>
   createHash("sha256").update(text).digest("hex").slice(0, 8);
 
-/** `de.money` holds the German sections `money`, `money/fees` and so on. */
+/**
+ * Splits the translations into one JSON text for each language and part of the portal. For example, `de.money` has the
+ * German sections `money`, `money/fees` and so on.
+ */
 const splitCatalogs = (): [name: string, json: string][] =>
   LANGUAGE_CODES.flatMap((language) => {
-    const sections = Object.entries(parseCatalog(join(SOURCE, "locales"), language));
+    const sections = Object.entries(parseCatalog(join(SOURCE_DIR, "locales"), language));
     return [...Map.groupBy(sections, ([name]) => name.split("/")[0])].map(
-      ([part, own]): [string, string] => [
+      ([part, partSections]): [string, string] => [
         `${language}.${part}`,
-        JSON.stringify(Object.fromEntries(own)),
+        JSON.stringify(Object.fromEntries(partSections)),
       ],
     );
   });
 
 async function bundle(
   entry: string,
-  names: string,
+  fileNamePattern: string,
   constants: Record<string, string> = {},
 ): Promise<OutputChunk[]> {
-  const made = await rolldown({
-    input: join(SOURCE, entry),
-    cwd: SOURCE,
+  const build = await rolldown({
+    input: join(SOURCE_DIR, entry),
+    cwd: SOURCE_DIR,
     platform: "browser",
-    tsconfig: join(SOURCE, "tsconfig.json"),
+    tsconfig: join(SOURCE_DIR, "tsconfig.json"),
     transform: { define: { "process.env.NODE_ENV": '"production"', ...constants } },
-    // Messages are parsed here, so browsers need no parser.
+    // The parser for ICU messages is left out of the bundle, because the translations are already parsed during the
+    // build.
     resolve: {
-      alias: { [PARSER]: fileURLToPath(import.meta.resolve(`${PARSER}/no-parser.js`)) },
+      alias: {
+        [MESSAGE_PARSER]: fileURLToPath(
+          import.meta.resolve(`${MESSAGE_PARSER}/no-parser.js`),
+        ),
+      },
     },
-    // TanStack Query marks its files for React's servers.
+    // Turns off the warning about module-level directives, because TanStack Query's files begin with "use client".
     checks: { moduleLevelDirective: false, pluginTimings: false },
   });
-  const { output } = await made.generate({
+  const { output } = await build.generate({
     minify: true,
-    entryFileNames: names,
-    chunkFileNames: names,
+    entryFileNames: fileNamePattern,
+    chunkFileNames: fileNamePattern,
     hashCharacters: "hex",
   });
-  await made.close();
-  return output.filter((one) => one.type === "chunk");
+  await build.close();
+  return output.filter((file) => file.type === "chunk");
 }
 
-/** What `code` uses of Bootstrap, our theme, and each feature's `style.css`. */
-async function styleSheet(code: string): Promise<string> {
-  const own = (await readdir(SOURCE, { recursive: true }))
+/**
+ * Returns the portal's CSS: the rules of Bootstrap that `code` uses, followed by our theme and each feature's
+ * `style.css`.
+ */
+async function buildStyleSheet(code: string): Promise<string> {
+  const featureSheets = (await readdir(SOURCE_DIR, { recursive: true }))
     .filter((name) => name.endsWith("/style.css"))
     .sort();
-  const sheets = [BOOTSTRAP, ...["theme.css", ...own].map((name) => join(SOURCE, name))];
-  const [bootstrap = "", ...ours] = await Promise.all(
+  const sheets = [
+    BOOTSTRAP_CSS,
+    ...["theme.css", ...featureSheets].map((name) => join(SOURCE_DIR, name)),
+  ];
+  const [bootstrap = "", ...customSheets] = await Promise.all(
     sheets.map((file) => readFile(file, "utf8")),
   );
-  return [dropUnusedRules(bootstrap, code), ...ours]
+  return [dropUnusedRules(bootstrap, code), ...customSheets]
     .join("\n")
     .replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
 }
 
-/** File by file, because a gateway or another build may use the folder meanwhile. */
+/**
+ * Writes the files to the output folder, and deletes those of earlier builds. Each file is replaced atomically instead
+ * of recreating the folder, because a gateway or another build may be using it.
+ */
 async function replaceFolder(files: Files): Promise<void> {
-  await mkdir(BUILT, { recursive: true });
+  await mkdir(OUTPUT_DIR, { recursive: true });
   for (const [name, content] of files) {
-    const draft = join(BUILT, `.${randomUUID()}`);
-    await writeFile(draft, content);
-    await rename(draft, join(BUILT, name));
+    const tempFile = join(OUTPUT_DIR, `.${randomUUID()}`);
+    await writeFile(tempFile, content);
+    await rename(tempFile, join(OUTPUT_DIR, name));
   }
-  for (const name of await readdir(BUILT))
+  for (const name of await readdir(OUTPUT_DIR))
     if (!files.has(name) && !name.startsWith("."))
-      await rm(join(BUILT, name), { force: true });
+      await rm(join(OUTPUT_DIR, name), { force: true });
 }

@@ -1,6 +1,7 @@
 /**
- * npm's `prepare`, for the system's Node: builds `dist/` for `npm pack` and for an install from git. npm also runs it
- * after it has installed a checkout's own dependencies, and a checkout needs no build.
+ * npm's `prepare` script, which must work on the system's Node. It builds `dist/` for `npm pack` and for an
+ * installation from git. npm also runs it after `npm ci` or `npm install` in a checkout. It then does nothing, because
+ * a checkout runs without a build.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
@@ -12,7 +13,7 @@ const node24 = join(root, "node_modules", ".bin", "node");
 const { npm_command: command, npm_config_local_prefix: project } = process.env;
 
 function run(program, ...args) {
-  // The output of `npm pack` is the tarball's name.
+  // The program's stdout is sent to stderr, because the stdout of `npm pack` must contain only the tarball's name.
   const { status } = spawnSync(program, args, { cwd: root, stdio: ["ignore", 2, 2] });
   if (status !== 0) process.exit(1);
 }

@@ -1,6 +1,6 @@
 /**
- * The product as JavaScript, because Node does not strip types under node_modules. The tree stays as it is, and so do
- * lines and columns: a stack trace of the build points into the source.
+ * Builds the product as JavaScript, because Node doesn't strip types from files under node_modules. The build keeps the
+ * folder structure and all line and column numbers, so its stack traces match the source.
  */
 import {
   globSync,
@@ -13,72 +13,89 @@ import {
 import { stripTypeScriptTypes } from "node:module";
 import { basename, dirname, join } from "node:path";
 
-/** Any other file is built only if one of these names it by a relative path, directly or through others. */
-const PRODUCT = [
+/** The files that are always built. Any other file is built only if a built file refers to it by a relative path. */
+const INCLUDED_FILES = [
   "{mixins,services,repl,sandbox}/**",
   "portal/built/*",
   "deploy/*.mjs",
   "cli/residents.mjs",
-  // The paths by which units and jobs name the commands.
+  // Systemd units and Kubernetes jobs start the product's commands through these paths.
   "scripts/{residents.mjs,*.ts}",
   "moleculer.config.ts",
   "package.json",
 ];
-const LEFT_OUT = [
+const EXCLUDED_FILES = [
   "**/{node_modules,dist}",
   "**/*.{d,test}.ts",
   "**/tsconfig*.json",
-  // Import paths of earlier releases, for domains in a checkout.
+  // These folders only keep the import paths of earlier releases working for custom services in a checkout, so the
+  // package doesn't need them.
   "mixins/{kit,domain}",
   "scripts/build-portal.ts",
 ];
 
-/** What Node and our code read in a package.json. */
-const MANIFEST = ["name", "version", "type", "imports", "overrides"];
+/** The fields of a package.json that the build keeps, because Node or our code reads them. */
+const MANIFEST_FIELDS = ["name", "version", "type", "imports", "overrides"];
 
-/** The `.ts` that ends a string with a path, a service file or the configuration; not that of a field, as in "$a.ts". */
-const EXTENSION = /(?<=\/[^\s"'`]*|\.service|\.config)\.ts(?=["'`])/g;
-const RELATIVE = /(?<=")\.{1,2}\/[^"\s]+(?=")/g;
+/**
+ * Matches `.ts` at the end of a string literal that names a file: a path with a slash, a `.service.ts` or a
+ * `.config.ts`. It doesn't match a MongoDB field such as "$a.ts".
+ */
+const TS_EXTENSION = /(?<=\/[^\s"'`]*|\.service|\.config)\.ts(?=["'`])/g;
+const RELATIVE_PATH = /(?<=")\.{1,2}\/[^"\s]+(?=")/g;
 
-const withBuiltPaths = (text: string): string => text.replace(EXTENSION, ".js");
+const replaceTsExtensions = (text: string): string => text.replace(TS_EXTENSION, ".js");
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 
-/** Replaces the folder `to` with the build of the checkout `from`. */
-export function build(from: string, to: string): void {
-  rmSync(to, { recursive: true, force: true });
-  const files = new Set(globSync(PRODUCT, { cwd: from, exclude: LEFT_OUT }));
-  // The loop also visits the files that it adds.
+/** Builds the checkout `sourceDir` into `outDir`. Whatever that folder held before is deleted. */
+export function build(sourceDir: string, outDir: string): void {
+  rmSync(outDir, { recursive: true, force: true });
+  const files = new Set(
+    globSync(INCLUDED_FILES, { cwd: sourceDir, exclude: EXCLUDED_FILES }),
+  );
+  // The loop also visits the files that it adds to the set, so references are followed to any depth.
   for (const file of files) {
-    if (!isFile(join(from, file))) continue;
-    const { content, named = [] } = built(file, readFileSync(join(from, file)));
-    for (const other of named) files.add(other);
-    const target = join(to, file.replace(/\.ts$/, ".js"));
+    if (!isFile(join(sourceDir, file))) continue;
+    const { content, named: referencedFiles = [] } = buildFile(
+      file,
+      readFileSync(join(sourceDir, file)),
+    );
+    for (const referencedFile of referencedFiles) files.add(referencedFile);
+    const target = join(outDir, file.replace(/\.ts$/, ".js"));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, content, { mode: statSync(join(from, file)).mode });
+    writeFileSync(target, content, { mode: statSync(join(sourceDir, file)).mode });
   }
 }
 
-/** `named`: the paths that the file names, from the root. */
-function built(
+/**
+ * Returns the built content of one file. `referencedFiles` lists the files to which it refers by a relative path, as
+ * paths from the checkout's root.
+ */
+function buildFile(
   file: string,
   source: Buffer,
 ): { content: string | Buffer; named?: string[] } {
-  if (basename(file) === "package.json") return { content: manifestOf(String(source)) };
-  // Files ending in .js are for the browser.
+  if (basename(file) === "package.json")
+    return { content: buildManifest(String(source)) };
+  // All other files are copied unchanged. This includes `.js` files, which are scripts for the browser.
   if (!/\.(ts|mjs)$/.test(file)) return { content: source };
-  const code = file.endsWith(".ts") ? withoutTypes(file, String(source)) : String(source);
-  const named = (code.match(RELATIVE) ?? []).map((path) => join(dirname(file), path));
-  const foreign = named.find((path) => /^(test|proof|scripts)\//.test(path));
-  if (foreign)
-    throw new Error(`${file} needs ${foreign}, which is no part of the product.`);
+  const code = file.endsWith(".ts") ? stripTypes(file, String(source)) : String(source);
+  const referencedFiles = (code.match(RELATIVE_PATH) ?? []).map((path) =>
+    join(dirname(file), path),
+  );
+  const forbiddenFile = referencedFiles.find((path) =>
+    /^(test|proof|scripts)\//.test(path),
+  );
+  if (forbiddenFile)
+    throw new Error(`${file} needs ${forbiddenFile}, which is no part of the product.`);
   return {
-    content: withBuiltPaths(code),
-    named: named.filter((path) => !path.startsWith("..")),
+    content: replaceTsExtensions(code),
+    named: referencedFiles.filter((path) => !path.startsWith("..")),
   };
 }
 
-function withoutTypes(file: string, source: string): string {
+function stripTypes(file: string, source: string): string {
   try {
     return stripTypeScriptTypes(source);
   } catch (cause) {
@@ -86,8 +103,10 @@ function withoutTypes(file: string, source: string): string {
   }
 }
 
-function manifestOf(source: string): string {
-  const all = JSON.parse(source) as Record<string, unknown>;
-  const kept = Object.fromEntries(MANIFEST.map((field) => [field, all[field]]));
-  return `${withBuiltPaths(JSON.stringify(kept, null, 2))}\n`;
+function buildManifest(source: string): string {
+  const manifest = JSON.parse(source) as Record<string, unknown>;
+  const keptFields = Object.fromEntries(
+    MANIFEST_FIELDS.map((field) => [field, manifest[field]]),
+  );
+  return `${replaceTsExtensions(JSON.stringify(keptFields, null, 2))}\n`;
 }

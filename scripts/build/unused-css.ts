@@ -1,17 +1,24 @@
-/** The portal uses a small part of Bootstrap, and every first view would load the rest. */
+/**
+ * Removes unused CSS rules. The portal uses only a small part of Bootstrap, and browsers should not have to load the
+ * rest.
+ */
 
-/** A rule without rules inside it, in minified CSS. */
+/** Matches a rule in minified CSS that has no nested rules, and captures its selectors. */
 const RULE = /(?<=[{}])([^{}@]+)\{[^{}]*\}/g;
 
-/** Drops the rules that need a class which `code` never names. `btn-${kind}` names all classes that begin with `btn-`. */
+/**
+ * Removes the rules that need a class which never appears in `code`. A computed name such as `btn-${kind}` counts as a
+ * use of all classes that begin with `btn-`.
+ */
 export function dropUnusedRules(css: string, code: string): string {
   const words = new Set(code.match(/[\w-]+/g));
   const prefixes = [...words].filter((word) => word.endsWith("-"));
-  const isNamed = (name: string): boolean =>
+  const isUsed = (name: string): boolean =>
     words.has(name) || prefixes.some((prefix) => name.startsWith(prefix));
-  // A class in brackets, as in `:not(.active)`, need not exist.
+  // A selector is checked only up to its first bracket, because a class in brackets, as in `:not(.active)`, doesn't
+  // have to be used for the selector to match.
   const canMatch = (selector: string): boolean =>
-    (selector.split(/[([]/)[0]?.match(/(?<=\.)[a-z][\w-]*/g) ?? []).every(isNamed);
+    (selector.split(/[([]/)[0]?.match(/(?<=\.)[a-z][\w-]*/g) ?? []).every(isUsed);
   return css.replace(RULE, (rule, selectors: string) =>
     selectors.split(",").some(canMatch) ? rule : "",
   );

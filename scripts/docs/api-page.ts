@@ -1,9 +1,12 @@
-/** Generates `docs/developers/api.md`. One line per route makes changes visible in a review. */
+/**
+ * Generates `docs/developers/api.md`. The page has one line for each route, so that a changed route is easy to see in a
+ * diff.
+ */
 import type { Access, Contract } from "#shared/contract";
 import { API_PREFIX, honoursIfMatch, routesOf } from "../../services/gateway/routes.ts";
-import { code, MADE, table } from "./domain-page.ts";
+import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
 
-const WHO: Readonly<Record<Access, string>> = {
+const ACCESS_LABELS: Readonly<Record<Access, string>> = {
   public: "anybody",
   user: "signed in",
   staff: "staff",
@@ -13,24 +16,24 @@ const WHO: Readonly<Record<Access, string>> = {
   internal: "services",
 };
 
-export function apiPage(contracts: readonly Contract[]): string {
+export function renderApiPage(contracts: readonly Contract[]): string {
   const sections = contracts.flatMap((contract) => {
     const routes = routesOf([contract]).map((route) => [
-      code(`${route.method} ${route.path}`),
-      WHO[route.def.access],
+      inlineCode(`${route.method} ${route.path}`),
+      ACCESS_LABELS[route.def.access],
       honoursIfMatch(route) ? "yes" : "",
       route.def.summary,
-      code(route.action),
+      inlineCode(route.action),
     ]);
     return routes.length === 0
       ? []
       : [
           `## ${contract.service}`,
-          table(["Route", "Who", "`If-Match`", "What it does", "Action"], routes),
+          renderTable(["Route", "Who", "`If-Match`", "What it does", "Action"], routes),
         ];
   });
   return [
-    MADE,
+    GENERATED_NOTICE,
     "# REST API",
     `All routes are below \`${API_PREFIX}\`. A running gateway documents parameters, responses and examples at \`/docs\`, generated from its OpenAPI 3.1 document ` +
       `(\`${API_PREFIX}/openapi.json\`). \`npm run contracts:release\` writes the document of a release to a file.`,

@@ -14,7 +14,10 @@ import {
 import { dirname, join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 
-/** The contributors' pages are left out, because their examples are fragments of the product's code. */
+/**
+ * The pages whose examples are compiled. The contributors' pages are left out, because their examples are only
+ * fragments of the product's code.
+ */
 const PAGES = [
   "README.md",
   "docs/{developers,operators}/*.md",
@@ -22,7 +25,7 @@ const PAGES = [
 ];
 
 /** The values that examples use without declaring them, because they come from the reader's own code. */
-const GIVEN_VALUES = `
+const PREDECLARED_VALUES = `
   declare const url: string, id: string, secret: string, body: string;
   declare const token: () => string;
   declare const session: { accessToken: string };
@@ -40,13 +43,17 @@ const COMPILER_OPTIONS = {
 
 interface Example {
   page: string;
-  /** The code, below enough empty lines to have the line numbers of its page. */
+  /**
+   * The example's code. Empty lines are put in front of it, so that the compiler reports the line numbers of the
+   * Markdown page.
+   */
   code: string;
 }
 
 /**
- * A block without an import is a fragment, which can't be compiled. A block whose fence names a file belongs to the
- * library's tutorial, which its own test compiles.
+ * Returns the `ts` code blocks of a page that can be compiled. Blocks without an import are skipped, because they are
+ * fragments. Blocks with a file name after `ts` are skipped too, because they belong to the library's tutorial, which
+ * has its own test.
  */
 function readExamples(page: string): Example[] {
   const text = readFileSync(join(ROOT, page), "utf8");
@@ -58,26 +65,29 @@ function readExamples(page: string): Example[] {
     }));
 }
 
-// The folder is inside the repository, so that the compiler finds the packages.
+// The scratch folder is inside the repository, so that the compiler finds the packages in `node_modules`.
 mkdirSync(join(ROOT, ".data"), { recursive: true });
-const scratch = mkdtempSync(join(ROOT, ".data/examples-"));
+const scratchDir = mkdtempSync(join(ROOT, ".data/examples-"));
 
 function runCompiler(include: readonly string[], options: object): void {
   const compilerOptions = { ...COMPILER_OPTIONS, ...options };
   writeFileSync(
-    join(scratch, "tsconfig.json"),
+    join(scratchDir, "tsconfig.json"),
     JSON.stringify({ compilerOptions, include }),
   );
   const { status, stdout, stderr } = spawnSync(
     join(ROOT, "node_modules/.bin/tsc"),
     ["--pretty", "false"],
-    { cwd: scratch, encoding: "utf8" },
+    { cwd: scratchDir, encoding: "utf8" },
   );
   process.stdout.write(stdout.replace(/\.md\.\d+\.ts/g, ".md") + stderr);
   if (status !== 0) process.exitCode = 1;
 }
 
-/** Examples are compiled against declarations, as a user's code is. That is also much faster than checking the sources again. */
+/**
+ * Generates the `.d.ts` files of the library and the client. The examples are compiled against these files, as a user's
+ * code is, which is also much faster than checking the sources again.
+ */
 function emitDeclarations(): void {
   const entries = ["mixins/index.ts", "mixins/entries", "clients/typescript/src"];
   runCompiler(
@@ -96,8 +106,8 @@ function emitDeclarations(): void {
 function compileExamples(examples: readonly Example[]): void {
   const files = examples.map(({ page, code }, index) => {
     const file = `${page}.${index}.ts`;
-    mkdirSync(dirname(join(scratch, file)), { recursive: true });
-    writeFileSync(join(scratch, file), code);
+    mkdirSync(dirname(join(scratchDir, file)), { recursive: true });
+    writeFileSync(join(scratchDir, file), code);
     return file;
   });
   runCompiler(["given.d.ts", ...files], {
@@ -116,9 +126,9 @@ const projects = Map.groupBy(
   ({ page, code }) => (/^ *(declare module|import ")/m.test(code) ? page : "all others"),
 );
 try {
-  writeFileSync(join(scratch, "given.d.ts"), GIVEN_VALUES);
+  writeFileSync(join(scratchDir, "given.d.ts"), PREDECLARED_VALUES);
   emitDeclarations();
   for (const examples of projects.values()) compileExamples(examples);
 } finally {
-  rmSync(scratch, { recursive: true });
+  rmSync(scratchDir, { recursive: true });
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps the tables of docs/developers/errors.md up to date with the declared errors. Existing descriptions are kept; a new error
- * starts with its own message, to be improved by hand.
+ * Updates the tables in docs/developers/errors.md from the errors that the code declares. Existing descriptions are
+ * kept. A new error gets its message as its description, which you should then improve by hand.
  */
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -8,14 +8,17 @@ import { ROOT } from "../../cli/installation/folders.ts";
 
 export interface DeclaredError {
   code: string;
-  /** Absent for errors that are never returned to a client. */
+  /** The HTTP status. It is missing for errors that are never returned to a client. */
   status?: number | undefined;
   sentence?: unknown;
-  /** Folder that declares it, such as `booking`. */
+  /** The name of the folder whose errors.ts declares the error, such as `booking`. */
   owner: string;
 }
 
-/** What the gateway returns for undeclared errors. */
+/**
+ * The error that the gateway returns in place of any unexpected error. No errors.ts exports it, so it is added to the
+ * list here.
+ */
 const INTERNAL_ERROR: DeclaredError = {
   code: "INTERNAL_ERROR",
   status: 500,
@@ -25,17 +28,20 @@ const INTERNAL_ERROR: DeclaredError = {
 const isDeclared = (value: unknown): value is DeclaredError =>
   typeof value === "function" && "code" in value;
 
-/** Collects the exports of all files named errors.ts. That of `mixins/kit` only re-exports. */
-export async function declaredErrors(): Promise<DeclaredError[]> {
+/**
+ * Imports every file named errors.ts in `mixins/` and `services/`, and returns the errors that they export. The file in
+ * `mixins/kit` is skipped, because it only re-exports errors.
+ */
+export async function loadDeclaredErrors(): Promise<DeclaredError[]> {
   const files = ["mixins", "services"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
       .filter((name) => basename(name) === "errors.ts")
       .filter((name) => !name.startsWith("kit/"))
       .map((name) => join(ROOT, folder, name)),
   );
-  // An error that another file exports again is still one error.
+  // An error is listed only once, even if a second file re-exports it.
   const seen = new Set<DeclaredError>();
-  const found = files.map(async (file) => {
+  const errorsByFile = files.map(async (file) => {
     const exported: unknown[] = Object.values(await import(file));
     const owner = basename(dirname(file));
     return exported
@@ -43,51 +49,55 @@ export async function declaredErrors(): Promise<DeclaredError[]> {
       .filter((error) => !seen.has(error) && seen.add(error))
       .map(({ code, status, sentence }) => ({ code, status, sentence, owner }));
   });
-  return [...(await Promise.all(found)).flat(), INTERNAL_ERROR];
+  return [...(await Promise.all(errorsByFile)).flat(), INTERNAL_ERROR];
 }
 
-const ROW = /^\| ([A-Z][A-Z_\d]+) \| (\d*) ?\|(.*)$/;
-const HEAD = ["| Code | Status | When | What to do |", "|---|---|---|---|"];
+const TABLE_ROW = /^\| ([A-Z][A-Z_\d]+) \| (\d*) ?\|(.*)$/;
+const TABLE_HEADER = ["| Code | Status | When | What to do |", "|---|---|---|---|"];
 
-/** Returns the page with every code exactly once, and its current status. */
-export function errorsPage(page: string, errors: readonly DeclaredError[]): string {
+/**
+ * Returns the updated text of the page. New errors get a row, the rows of removed errors are deleted, and each row gets
+ * the error's current HTTP status.
+ */
+export function updateErrorsPage(page: string, errors: readonly DeclaredError[]): string {
   const byCode = new Map(errors.map((error) => [error.code, error]));
   const lines = page.split("\n").flatMap((line) => {
-    const [, code = "", , rest] = ROW.exec(line) ?? [];
+    const [, code = "", , rest] = TABLE_ROW.exec(line) ?? [];
     if (code === "") return [line];
     const error = byCode.get(code);
-    return error ? [`| ${code} | ${statusOf(error)}|${rest}`] : [];
+    return error ? [`| ${code} | ${formatStatus(error)}|${rest}`] : [];
   });
-  const codeOf = (line: string): string | undefined => ROW.exec(line)?.[1];
-  const shown = new Set(lines.map(codeOf));
+  const parseCode = (line: string): string | undefined => TABLE_ROW.exec(line)?.[1];
+  const listedCodes = new Set(lines.map(parseCode));
   for (const error of errors) {
-    if (shown.has(error.code)) continue;
-    const last = lines.findLastIndex(
-      (line) => byCode.get(codeOf(line) ?? "")?.owner === error.owner,
+    if (listedCodes.has(error.code)) continue;
+    const lastOwnerRow = lines.findLastIndex(
+      (line) => byCode.get(parseCode(line) ?? "")?.owner === error.owner,
     );
-    if (last >= 0) lines.splice(last + 1, 0, newRow(error));
+    if (lastOwnerRow >= 0) lines.splice(lastOwnerRow + 1, 0, renderRow(error));
     else
       lines.splice(
         lines.length - 1,
         0,
         "",
-        `## ${titleOf(error.owner)}`,
+        `## ${capitalize(error.owner)}`,
         "",
-        ...HEAD,
-        newRow(error),
+        ...TABLE_HEADER,
+        renderRow(error),
       );
   }
   return lines.join("\n");
 }
 
-const titleOf = (owner: string): string => owner.charAt(0).toUpperCase() + owner.slice(1);
-const statusOf = ({ status }: DeclaredError): string =>
+const capitalize = (owner: string): string =>
+  owner.charAt(0).toUpperCase() + owner.slice(1);
+const formatStatus = ({ status }: DeclaredError): string =>
   status === undefined ? "" : `${status} `;
-const newRow = (error: DeclaredError): string =>
-  `| ${error.code} | ${statusOf(error)}| ${sentenceOf(error)} | |`;
+const renderRow = (error: DeclaredError): string =>
+  `| ${error.code} | ${formatStatus(error)}| ${formatMessage(error)} | |`;
 
-/** The message, with … in place of its arguments: "A ticket has at most … attachments." */
-function sentenceOf({ code, sentence }: DeclaredError): string {
+/** Returns the error's message with "…" in place of its arguments, such as "A ticket has at most … attachments." */
+function formatMessage({ code, sentence }: DeclaredError): string {
   const words = code.toLowerCase().replaceAll("_", " ");
   if (typeof sentence !== "function") return String(sentence ?? words);
   try {

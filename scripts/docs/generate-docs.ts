@@ -1,10 +1,12 @@
 /**
- * Generates documentation from the code. `npm run docs` writes docs/developers/api.md, docs/operators/metrics.md, docs/operators/privacy.md,
- * docs/developers/limits.md, docs/contributors/domains/, .env.example, the codes in docs/developers/errors.md, and the snapshots of the notifications
- * in test/unit/snapshots. `npm run contracts:release`
- * (--contracts) writes test/released/events/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
- * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
- * that programs rely on, in test/released/programs/<release>.
+ * Generates documentation from the code.
+ * - `npm run docs` writes the generated pages in docs/ (API, limits, metrics, privacy, domains and error codes),
+ *   .env.example, and the snapshots of the notifications in test/unit/snapshots.
+ * - `npm run contracts:release` passes `--contracts`. It records each event's schemas in test/released/events, unless
+ *   a change breaks compatibility. It also writes the OpenAPI and AsyncAPI documents to release/, which is not
+ *   committed.
+ * - `npm run contracts:release -- <release>` also records all other public interfaces in
+ *   test/released/programs/<release>, so that tests can compare later code with them.
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -18,49 +20,62 @@ import {
   PREVIEW_LOCALES,
   previewPage,
 } from "../../services/notifications/templates/preview.ts";
-import { breaksOf, type ReleasedEvent, releaseOf } from "../released/compatibility.ts";
-import { apiPage } from "./api-page.ts";
-import { domainPages } from "./domain-page.ts";
-import { envExample } from "./env-example.ts";
-import { declaredErrors, errorsPage } from "./errors-page.ts";
-import { limitsPage } from "./limits-page.ts";
-import { privacyPage } from "./privacy-page.ts";
+import {
+  findEventBreaks,
+  type ReleasedEvent,
+  toReleasedEvents,
+} from "../released/compatibility.ts";
+import { renderApiPage } from "./api-page.ts";
+import { renderDomainPages } from "./domain-page.ts";
+import { renderEnvExample } from "./env-example.ts";
+import { loadDeclaredErrors, updateErrorsPage } from "./errors-page.ts";
+import { renderLimitsPage } from "./limits-page.ts";
+import { renderPrivacyPage } from "./privacy-page.ts";
 
-const DOCS = new URL("../../docs/", import.meta.url);
-const DOMAINS = new URL("contributors/domains/", DOCS);
-const SNAPSHOTS = new URL("../../test/unit/snapshots/notifications/", import.meta.url);
-const CONTRACTS = new URL("../../test/released/events/", import.meta.url);
-const RELEASE = new URL("../../release/", import.meta.url);
+const DOCS_DIR = new URL("../../docs/", import.meta.url);
+const DOMAINS_DIR = new URL("contributors/domains/", DOCS_DIR);
+const SNAPSHOTS_DIR = new URL(
+  "../../test/unit/snapshots/notifications/",
+  import.meta.url,
+);
+const RELEASED_EVENTS_DIR = new URL("../../test/released/events/", import.meta.url);
+const RELEASE_DIR = new URL("../../release/", import.meta.url);
 
-const write = (url: URL, value: unknown): void =>
+const writeJson = (url: URL, value: unknown): void =>
   writeFileSync(url, `${JSON.stringify(value, null, 2)}\n`);
 
 async function writeDocs(): Promise<void> {
-  mkdirSync(DOCS, { recursive: true });
-  writeFileSync(new URL("developers/api.md", DOCS), apiPage(contracts));
-  writeFileSync(new URL("developers/limits.md", DOCS), limitsPage(contracts));
+  mkdirSync(DOCS_DIR, { recursive: true });
+  writeFileSync(new URL("developers/api.md", DOCS_DIR), renderApiPage(contracts));
+  writeFileSync(new URL("developers/limits.md", DOCS_DIR), renderLimitsPage(contracts));
   writeFileSync(
-    new URL("operators/metrics.md", DOCS),
+    new URL("operators/metrics.md", DOCS_DIR),
     metricsPage(metricOptionsOf(contracts)),
   );
-  writeFileSync(new URL("operators/privacy.md", DOCS), privacyPage(contracts));
-  writeFileSync(new URL("../.env.example", DOCS), envExample());
-  const errors = new URL("developers/errors.md", DOCS);
-  writeFileSync(errors, errorsPage(readFileSync(errors, "utf8"), await declaredErrors()));
-  rmSync(DOMAINS, { recursive: true, force: true });
-  mkdirSync(DOMAINS);
-  for (const [name, text] of domainPages(contracts))
-    writeFileSync(new URL(name, DOMAINS), text);
-  mkdirSync(SNAPSHOTS, { recursive: true });
+  writeFileSync(new URL("operators/privacy.md", DOCS_DIR), renderPrivacyPage(contracts));
+  writeFileSync(new URL("../.env.example", DOCS_DIR), renderEnvExample());
+  const errors = new URL("developers/errors.md", DOCS_DIR);
+  writeFileSync(
+    errors,
+    updateErrorsPage(readFileSync(errors, "utf8"), await loadDeclaredErrors()),
+  );
+  rmSync(DOMAINS_DIR, { recursive: true, force: true });
+  mkdirSync(DOMAINS_DIR);
+  for (const [name, text] of renderDomainPages(contracts))
+    writeFileSync(new URL(name, DOMAINS_DIR), text);
+  mkdirSync(SNAPSHOTS_DIR, { recursive: true });
   for (const locale of PREVIEW_LOCALES)
-    writeFileSync(new URL(`${locale}.md`, SNAPSHOTS), previewPage(locale));
+    writeFileSync(new URL(`${locale}.md`, SNAPSHOTS_DIR), previewPage(locale));
   console.log(
     "Written: .env.example, docs/developers/api.md, docs/developers/limits.md, docs/operators/metrics.md, docs/operators/privacy.md, docs/developers/errors.md, docs/contributors/domains, test/unit/snapshots",
   );
 }
 
-/** Imported only here, because it loads every service. */
-async function freezePrograms(release: string): Promise<void> {
+/**
+ * Records the current public interfaces as those of the given release. The modules are imported only here, because they
+ * load every service.
+ */
+async function freezeInterfaces(release: string): Promise<void> {
   const { freeze } = await import("../released/releases.ts");
   const { recipeDomain } = await import("../released/recipe-domain.ts");
   const { todaysSurface } = await import("../released/today.ts");
@@ -73,13 +88,16 @@ async function freezePrograms(release: string): Promise<void> {
 }
 
 async function releaseContracts(release: string | undefined): Promise<void> {
-  mkdirSync(CONTRACTS, { recursive: true });
-  const files = readdirSync(CONTRACTS).filter((name) => name.endsWith(".json"));
+  mkdirSync(RELEASED_EVENTS_DIR, { recursive: true });
+  const files = readdirSync(RELEASED_EVENTS_DIR).filter((name) => name.endsWith(".json"));
   const released = files.map(
-    (name) => JSON.parse(readFileSync(new URL(name, CONTRACTS), "utf8")) as ReleasedEvent,
+    (name) =>
+      JSON.parse(
+        readFileSync(new URL(name, RELEASED_EVENTS_DIR), "utf8"),
+      ) as ReleasedEvent,
   );
-  const current = releaseOf(contracts);
-  const breaks = breaksOf(released, current);
+  const current = toReleasedEvents(contracts);
+  const breaks = findEventBreaks(released, current);
   for (const { eventType, version, path, reason } of breaks)
     console.error(`${eventType} ${version} ${path}: ${reason}`);
   if (breaks.length > 0) {
@@ -89,18 +107,18 @@ async function releaseContracts(release: string | undefined): Promise<void> {
     process.exitCode = 1;
     return;
   }
-  if (release !== undefined) await freezePrograms(release);
-  for (const name of files) rmSync(new URL(name, CONTRACTS));
+  if (release !== undefined) await freezeInterfaces(release);
+  for (const name of files) rmSync(new URL(name, RELEASED_EVENTS_DIR));
   for (const event of current)
-    write(new URL(`${event.eventType}.json`, CONTRACTS), event);
-  mkdirSync(RELEASE, { recursive: true });
-  write(new URL("openapi.json", RELEASE), openApi(contracts));
-  write(new URL("asyncapi.json", RELEASE), asyncApi(contracts));
+    writeJson(new URL(`${event.eventType}.json`, RELEASED_EVENTS_DIR), event);
+  mkdirSync(RELEASE_DIR, { recursive: true });
+  writeJson(new URL("openapi.json", RELEASE_DIR), openApi(contracts));
+  writeJson(new URL("asyncapi.json", RELEASE_DIR), asyncApi(contracts));
   console.log(
     `Written: ${current.length} contracts in test/released/events, and release/openapi.json and asyncapi.json`,
   );
 }
 
-const release = process.argv.slice(2).find((word) => word !== "--contracts");
+const release = process.argv.slice(2).find((argument) => argument !== "--contracts");
 if (process.argv.includes("--contracts")) run(() => releaseContracts(release));
 else await writeDocs();

@@ -29,31 +29,35 @@ import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
 import { MAX_TEXT_LENGTH } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
 import * as tickets from "../../services/tickets/desk/page.ts";
-import { code, table } from "./domain-page.ts";
+import { inlineCode, renderTable } from "./domain-page.ts";
 
-const count = (n: number): string => n.toLocaleString("en");
-function size(bytes: number): string {
+const formatCount = (n: number): string => n.toLocaleString("en");
+function formatSize(bytes: number): string {
   if (bytes % 2 ** 20 === 0) return `${bytes / 2 ** 20} MiB`;
-  return bytes % 2 ** 10 === 0 ? `${bytes / 2 ** 10} KiB` : `${count(bytes)} bytes`;
+  return bytes % 2 ** 10 === 0 ? `${bytes / 2 ** 10} KiB` : `${formatCount(bytes)} bytes`;
 }
 
-const TOO_LARGE = "413 `BODY_TOO_LARGE`";
-const INVALID = "422 `INVALID_INPUT`";
-const STATEMENT = "413 `STATEMENT_TOO_LARGE`";
+const BODY_TOO_LARGE = "413 `BODY_TOO_LARGE`";
+const INVALID_INPUT = "422 `INVALID_INPUT`";
+const STATEMENT_TOO_LARGE = "413 `STATEMENT_TOO_LARGE`";
 
-function ofRoutes(contracts: readonly Contract[]): string[][] {
+function listRouteLimits(contracts: readonly Contract[]): string[][] {
   return routesOf(contracts).flatMap(({ method, path, upload, textBody }) => {
     const bytes = (upload ?? textBody)?.maxBytes;
-    const what = `${upload || textBody?.otherBytes ? "File" : "Body"} for ${code(`${method} ${path}`)}`;
-    return bytes === undefined ? [] : [[what, size(bytes), TOO_LARGE]];
+    const label = `${upload || textBody?.otherBytes ? "File" : "Body"} for ${inlineCode(`${method} ${path}`)}`;
+    return bytes === undefined ? [] : [[label, formatSize(bytes), BODY_TOO_LARGE]];
   });
 }
 
-export function limitsPage(contracts: readonly Contract[]): string {
+export function renderLimitsPage(contracts: readonly Contract[]): string {
   const { threads, maxWaiting, maxMs, maxMb } = POOL_LIMITS;
   const rows = [
-    ["Request line and headers", size(maxHeaderSize), "431, sent by Node.js"],
-    ["JSON body", `${size(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`, TOO_LARGE],
+    ["Request line and headers", formatSize(maxHeaderSize), "431, sent by Node.js"],
+    [
+      "JSON body",
+      `${formatSize(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`,
+      BODY_TOO_LARGE,
+    ],
     ["Time for sending a request", `${RECEIVE_MS / 1_000} s`, "408"],
     [
       "Time for processing a request",
@@ -65,14 +69,14 @@ export function limitsPage(contracts: readonly Contract[]): string {
       `${FILE_REQUEST_MS / 1_000} s`,
       "503 `UNAVAILABLE`",
     ],
-    ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID],
+    ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID_INPUT],
     [
       "A string or array in a body or query",
       "its `maxLength` or `maxItems` in the OpenAPI document",
-      INVALID,
+      INVALID_INPUT,
     ],
-    ["Page of a list", `${MAX_LIMIT} items`, INVALID],
-    ...ofRoutes(contracts),
+    ["Page of a list", `${MAX_LIMIT} items`, INVALID_INPUT],
+    ...listRouteLimits(contracts),
     [
       "Picture",
       `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_SECONDS} s`,
@@ -80,64 +84,64 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Text of an uploaded PDF",
-      `${count(MAX_TEXT_LENGTH)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
+      `${formatCount(MAX_TEXT_LENGTH)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
       "The whole file is stored, but the search does not find the rest of its text.",
     ],
     [
       "Spreadsheet",
-      `${TABLE_LIMITS.maxColumns} columns, and ${count(TABLE_LIMITS.maxLines)} rows that are not empty (${count(MAX_EXPORT_LINES)} in a bank statement)`,
+      `${TABLE_LIMITS.maxColumns} columns, and ${formatCount(TABLE_LIMITS.maxLines)} rows that are not empty (${formatCount(MAX_EXPORT_LINES)} in a bank statement)`,
       "422 `TOO_MUCH_WORK`",
     ],
     [
       "Spreadsheet as .xlsx",
-      `${count(TABLE_LIMITS.maxCells)} cells, and ${size(TABLE_LIMITS.maxUnpacked)} when unpacked`,
+      `${formatCount(TABLE_LIMITS.maxCells)} cells, and ${formatSize(TABLE_LIMITS.maxUnpacked)} when unpacked`,
       "422 `TOO_MUCH_WORK`",
     ],
     [
       "Spreadsheet of opening balances or of fee amounts for single units",
-      `${count(MAX_SHEET_ROWS)} rows`,
+      `${formatCount(MAX_SHEET_ROWS)} rows`,
       "422 `TOO_MUCH_WORK`",
     ],
-    ["Spreadsheet of charges", `${count(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],
+    ["Spreadsheet of charges", `${formatCount(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],
     [
       "Bank statement",
-      `${count(MAX_TRANSFERS)} incoming payments, and as many outgoing`,
-      STATEMENT,
+      `${formatCount(MAX_TRANSFERS)} incoming payments, and as many outgoing`,
+      STATEMENT_TOO_LARGE,
     ],
     [
       "Statement of a payer account",
-      `${count(MAX_ACCOUNT_LINES)} lines`,
+      `${formatCount(MAX_ACCOUNT_LINES)} lines`,
       "422 `ACCOUNT_STATEMENT_TOO_LONG`",
     ],
     [
       "ZIP archive of bank statements",
-      `${count(MAX_ARCHIVE_FILES)} files, ${MAX_UNPACKED_MB} MB unpacked`,
-      STATEMENT,
+      `${formatCount(MAX_ARCHIVE_FILES)} files, ${MAX_UNPACKED_MB} MB unpacked`,
+      STATEMENT_TOO_LARGE,
     ],
     [
       "A payment in a bank statement",
-      `${count(MAX_PURPOSE)} characters for its text, and ${MAX_PAYER} for the payer's name or IBAN`,
-      STATEMENT,
+      `${formatCount(MAX_PURPOSE)} characters for its text, and ${MAX_PAYER} for the payer's name or IBAN`,
+      STATEMENT_TOO_LARGE,
     ],
     [
       "PDF with the units' move-in codes (`code-sheet`)",
       `${MAX_SHEET_PAGES} units`,
       "The sheet has the first units. The header `Omitted-Count` says how many are missing.",
     ],
-    ["Journal as CSV", `${count(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],
+    ["Journal as CSV", `${formatCount(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],
     [
       "Tickets as CSV",
-      `${count(tickets.MAX_ROWS)} tickets`,
+      `${formatCount(tickets.MAX_ROWS)} tickets`,
       "The file has the first tickets. `Omitted-Count` says how many are missing.",
     ],
     [
       "Export of a provider's earnings",
-      `${count(earnings.MAX_ROWS)} jobs as CSV, ${count(earnings.MAX_PRINTED)} as PDF`,
+      `${formatCount(earnings.MAX_ROWS)} jobs as CSV, ${formatCount(earnings.MAX_PRINTED)} as PDF`,
       "The file has the newest jobs. `Omitted-Count` says how many are missing.",
     ],
     [
       "Payload of an event",
-      size(MAX_PAYLOAD_BYTES),
+      formatSize(MAX_PAYLOAD_BYTES),
       "Publishing it throws an error. If a consumer receives such an event, it becomes a dead letter.",
     ],
     [
@@ -158,7 +162,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
 This page lists how large requests, files and exports may be. A request that exceeds a limit is rejected quickly, with an error that names the limit. For example,
 a JSON body of 200 KiB gets the status 413 with the [error code](errors.md) \`BODY_TOO_LARGE\`. Where a setting is named in brackets, the operator can change the limit.
 
-${table(["What", "Limit", "If it is exceeded"], rows)}
+${renderTable(["What", "Limit", "If it is exceeded"], rows)}
 
 ## Heavy tasks
 

@@ -7,36 +7,36 @@ import type { Contract, Expiring, Processing } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { readEnv } from "../../services/settings.ts";
-import { code, MADE, table } from "./domain-page.ts";
+import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
 
-type Keeping = Contract & { processing: Processing };
+type PersonalDataContract = Contract & { processing: Processing };
 type Sources = readonly { service: string; text: string }[];
 
-const keeps = (contract: Contract): contract is Keeping =>
+const storesPersonalData = (contract: Contract): contract is PersonalDataContract =>
   contract.processing !== undefined;
 
-export function privacyPage(contracts: readonly Contract[]): string {
+export function renderPrivacyPage(contracts: readonly Contract[]): string {
   const sources = readSources(contracts);
-  const keeping = contracts.filter(keeps);
+  const dataContracts = contracts.filter(storesPersonalData);
   return [
-    MADE,
+    GENERATED_NOTICE,
     "# Personal data",
     "This page lists which personal data Residents stores, why, who receives them, and for how long. It is the part of the record of processing activities " +
       "(article 30 of the GDPR) that the software can provide. As the operator, you must add your name and contact details, and your contracts with the recipients.",
     "## Exporting and deleting a person's data",
-    table(
+    renderTable(
       ["Who", "Wants to", "Request"],
       [
         [
           "a user",
           "download everything that is stored about them",
-          code("GET /api/v1/users/me/export"),
+          inlineCode("GET /api/v1/users/me/export"),
         ],
-        ["a user", "delete their account", code("DELETE /api/v1/users/me")],
+        ["a user", "delete their account", inlineCode("DELETE /api/v1/users/me")],
         [
           "an administrator",
           "delete the account of somebody who can't log in or has died",
-          code("DELETE /api/v1/users/{id}"),
+          inlineCode("DELETE /api/v1/users/{id}"),
         ],
       ],
     ),
@@ -49,13 +49,15 @@ export function privacyPage(contracts: readonly Contract[]): string {
       "to calls. For example, `notifications` calls `billing` to get an invoice and its recipient. Each section names the services that receive data in these ways.",
     "Three more flows apply to all services, and are not repeated below. Every service may look up a user's name, roles and flat. A person's export collects their data " +
       "from all services. And operators can read events and dead letters.",
-    ...keeping.map((contract) => section(contract, contracts, sources)),
+    ...dataContracts.map((contract) =>
+      renderServiceSection(contract, contracts, sources),
+    ),
     "## External recipients",
     "Residents sends data to these recipients only if you have configured them with the setting in the last column.",
-    recipients(keeping),
+    renderRecipients(dataContracts),
     "## Retention",
     "The data in this table are deleted automatically. Where it names a setting, you can change the period, and the default is in brackets.",
-    expiring(keeping),
+    renderRetention(dataContracts),
     "To see what will be deleted, use the command `retention` in the REPL, or `GET /api/v1/ops/retention`. Before you change a setting, give the command the option `--days` " +
       "to preview the effect of another period.",
     "Everything else is kept until the person or a manager deletes it. Invoices, payments, the ledger and audit logs are never deleted " +
@@ -64,8 +66,8 @@ export function privacyPage(contracts: readonly Contract[]): string {
   ].join("\n\n");
 }
 
-function section(
-  contract: Keeping,
+function renderServiceSection(
+  contract: PersonalDataContract,
   contracts: readonly Contract[],
   sources: Sources,
 ): string {
@@ -75,7 +77,7 @@ function section(
     `### ${service}`,
     [
       `Purpose: ${purpose}\n`,
-      `- Personal data: ${dataOf(contract).join(", ")}`,
+      `- Personal data: ${listPersonalData(contract).join(", ")}`,
       `- Services that receive its events: ${listConsumers(contract, contracts).join(", ") || "none"}`,
       `- Services that call it: ${listCallers(contract, sources).join(", ") || "none"}`,
       `- What remains after an account is deleted: ${afterDeletion}`,
@@ -83,24 +85,36 @@ function section(
   ].join("\n\n");
 }
 
-/** The fields of the person's export, and data that are not part of it. */
-function dataOf({ processing, actions }: Keeping): readonly string[] {
+/**
+ * Lists the personal data that a service stores: the fields that it contributes to a user's data export, and any
+ * further data that its contract declares.
+ */
+function listPersonalData({
+  processing,
+  actions,
+}: PersonalDataContract): readonly string[] {
   const exported: TSchema | undefined = actions.exportPerson?.result;
   const properties =
     exported && "properties" in exported ? Object.keys(Object(exported.properties)) : [];
-  const inWords = (name: string): string =>
+  const splitCamelCase = (name: string): string =>
     name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  return [...properties.map(inWords), ...(processing.data ?? [])];
+  return [...properties.map(splitCamelCase), ...(processing.data ?? [])];
 }
 
-/** Every event counts, because an id with an amount or a time is personal too. */
+/**
+ * Lists the other services that consume any of this service's events. All events count as personal data, because even
+ * an id with an amount or a time relates to a person.
+ */
 function listConsumers({ service }: Contract, contracts: readonly Contract[]): string[] {
-  const own = catalogue(contracts).filter(({ owner }) => owner === service);
-  const readers = own.flatMap(({ consumers }) => consumers);
+  const ownEvents = catalogue(contracts).filter(({ owner }) => owner === service);
+  const readers = ownEvents.flatMap(({ consumers }) => consumers);
   return [...new Set(readers)].filter((name) => name !== service).sort();
 }
 
-/** Contracts do not declare their calls, so the names of actions are looked for in each domain's source. */
+/**
+ * Reads the source code of each service. A contract doesn't declare which actions its service calls, so callers are
+ * found by searching the source for the actions' names.
+ */
 const readSources = (contracts: readonly Contract[]): Sources =>
   contracts.map(({ service }) => ({
     service,
@@ -117,37 +131,37 @@ const listCallers = ({ service, actions }: Contract, sources: Sources): string[]
     .flatMap((caller) => (caller.service === service ? [] : caller.service))
     .sort();
 
-const lifeIn = (days: number): string =>
+const formatRetention = (days: number): string =>
   days === 0 ? "for ever by default" : `${days} days`;
 
-const recipients = (keeping: readonly Keeping[]): string =>
-  table(
+const renderRecipients = (dataContracts: readonly PersonalDataContract[]): string =>
+  renderTable(
     ["Recipient", "Data that it gets", "Setting"],
-    keeping.flatMap(({ processing }) =>
+    dataContracts.flatMap(({ processing }) =>
       (processing.sentTo ?? []).map(({ who, what, setting }) => [
         who,
         what,
-        setting ? code(setting) : "none, because a manager sets this up",
+        setting ? inlineCode(setting) : "none, because a manager sets this up",
       ]),
     ),
   );
 
-function expiring(keeping: readonly Keeping[]): string {
+function renderRetention(dataContracts: readonly PersonalDataContract[]): string {
   const defaults = readEnv({});
   const row = (
-    where: string,
+    serviceName: string,
     { what, setting, period = "not stated" }: Expiring,
   ): string[] => [
     what,
-    where,
-    setting ? `${code(setting)} (${lifeIn(defaults[setting])})` : period,
+    serviceName,
+    setting ? `${inlineCode(setting)} (${formatRetention(defaults[setting])})` : period,
   ];
-  return table(
+  return renderTable(
     ["Data", "Service", "Kept for"],
     [
-      ...Object.values(BACKBONE_EXPIRES).map((one) => row("all", one)),
-      ...keeping.flatMap(({ service, processing }) =>
-        Object.values(processing.expires ?? {}).map((one) => row(service, one)),
+      ...Object.values(BACKBONE_EXPIRES).map((expiry) => row("all", expiry)),
+      ...dataContracts.flatMap(({ service, processing }) =>
+        Object.values(processing.expires ?? {}).map((expiry) => row(service, expiry)),
       ),
     ],
   );

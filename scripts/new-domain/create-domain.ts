@@ -1,4 +1,4 @@
-/** Creates a domain from the template. */
+/** Creates a new domain, which is a service with its own folder and database, by copying the folder `template`. */
 import {
   cpSync,
   existsSync,
@@ -12,26 +12,31 @@ import { join } from "node:path";
 import { StartError } from "../../cli/terminal/say.ts";
 
 export interface DomainNames {
-  /** Name of the folder, service, queue, database and path: `parcels`. */
+  /** The name of the folder, the service, its queue, its database and its URL path, such as `parcels`. */
   plural: string;
-  /** Singular, used in event names: `parcel`. */
+  /** The singular form, such as `parcel`. It is used in the names of events and types. */
   singular: string;
 }
 
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** Replaces the template's names. */
-export const renamed = (text: string, { plural, singular }: DomainNames): string =>
+/**
+ * Replaces the template's placeholders "things" and "thing", in all their capitalizations, with the new domain's names.
+ */
+export const replaceTemplateNames = (
+  text: string,
+  { plural, singular }: DomainNames,
+): string =>
   text
     .replaceAll("things", plural)
     .replaceAll("THING_", `${singular.toUpperCase()}_`)
-    .replaceAll("Things", capital(plural))
+    .replaceAll("Things", capitalize(plural))
     .replaceAll("THINGS", plural.toUpperCase())
     .replaceAll("thing", singular)
-    .replaceAll("Thing", capital(singular));
+    .replaceAll("Thing", capitalize(singular));
 
-/** Adds the domain to `services/contracts.ts`. */
-export function withContract(source: string, { plural }: DomainNames): string {
+/** Returns the text of `services/contracts.ts` with the new domain's contract imported and added to the list. */
+export function addToContracts(source: string, { plural }: DomainNames): string {
   const list = "export const contracts: readonly Contract[] = [\n";
   const line = `import { ${plural} } from "./${plural}/contract.ts";\n`;
   return source
@@ -39,25 +44,32 @@ export function withContract(source: string, { plural }: DomainNames): string {
     .replace(list, `${list}  ${plural},\n`);
 }
 
-/** Adds the domain to the node that runs `iam`. */
-export const withContainer = (source: string, { plural }: DomainNames): string =>
+/** Returns the text of a deployment file in which the container that runs the service `iam` also runs the new domain. */
+export const addToContainer = (source: string, { plural }: DomainNames): string =>
   source.replace(/("iam,[a-z,]+)"/, `$1,${plural}"`);
 
-/** Lets the autoscaler watch the domain's queue as it watches that of `iam`. */
-const withTrigger = (source: string, { plural }: DomainNames): string =>
+/** Adds an autoscaling trigger for the new domain's queue, by copying the trigger for the queue of the service `iam`. */
+const addScalingTrigger = (source: string, { plural }: DomainNames): string =>
   source.replace(
     /^ +- type: rabbitmq\n.+\n.+ iam\.q,.+\n/m,
     (trigger) => trigger + trigger.replace("iam.q", `${plural}.q`),
   );
 
-/** The files that say which service runs where. `test/arch/deployment.test.ts` compares them. */
-export const DEPLOYMENTS = {
-  "docker-compose.yml": withContainer,
-  "deploy/kubernetes/base/domains.yaml": withContainer,
-  "deploy/kubernetes/production/scaling.yaml": withTrigger,
+/**
+ * The deployment files that must list every service, each with the function that adds a new domain to it.
+ * `test/arch/deployment.test.ts` checks that they agree.
+ */
+export const DEPLOYMENT_EDITS = {
+  "docker-compose.yml": addToContainer,
+  "deploy/kubernetes/base/domains.yaml": addToContainer,
+  "deploy/kubernetes/production/scaling.yaml": addScalingTrigger,
 };
 
-/** @throws StartError if the name is invalid or taken */
+/**
+ * Copies the template to `services/<plural>`, and registers the new domain in the list of contracts and in the
+ * deployment files.
+ * @throws StartError if the name is invalid or already taken
+ */
 export function addDomain(root: string, domain: DomainNames): void {
   const { plural, singular } = domain;
   for (const name of [plural, singular])
@@ -81,20 +93,21 @@ export function addDomain(root: string, domain: DomainNames): void {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
     (name) => name.endsWith(".ts"),
   );
-  for (const name of files) change(join(folder, name), (text) => renamed(text, domain));
+  for (const name of files)
+    editFile(join(folder, name), (text) => replaceTemplateNames(text, domain));
   mkdirSync(join(root, "test/services"), { recursive: true });
   renameSync(join(folder, "service-test.ts"), join(root, test));
-  change(join(root, "services/contracts.ts"), (text) => withContract(text, domain));
-  for (const [file, edit] of Object.entries(DEPLOYMENTS))
+  editFile(join(root, "services/contracts.ts"), (text) => addToContracts(text, domain));
+  for (const [file, edit] of Object.entries(DEPLOYMENT_EDITS))
     if (existsSync(join(root, file)))
-      change(join(root, file), (text) => edit(text, domain));
+      editFile(join(root, file), (text) => edit(text, domain));
 }
 
-function change(file: string, edit: (text: string) => string): void {
+function editFile(file: string, edit: (text: string) => string): void {
   writeFileSync(file, edit(readFileSync(file, "utf8")));
 }
 
-export const nextSteps = ({
+export const describeNextSteps = ({
   plural,
   singular,
 }: DomainNames): string => `services/${plural} works. Now:

@@ -5,19 +5,19 @@
 import { execFileSync } from "node:child_process";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { run } from "../../cli/terminal/say.ts";
-import { addDomain, nextSteps } from "./create-domain.ts";
+import { addDomain, describeNextSteps } from "./create-domain.ts";
 
 run(async () => {
   const [plural = "", singular = plural.replace(/s$/, "")] = process.argv.slice(2);
   addDomain(ROOT, { plural, singular });
-  const touched = [
+  const changedPaths = [
     `services/${plural}`,
     `test/services/${plural}.test.ts`,
     "services/contracts.ts",
   ];
-  execFileSync("node_modules/.bin/biome", ["check", "--write", ...touched], {
+  execFileSync("node_modules/.bin/biome", ["check", "--write", ...changedPaths], {
     cwd: ROOT,
     stdio: "pipe",
   });
-  console.log(nextSteps({ plural, singular }));
+  console.log(describeNextSteps({ plural, singular }));
 });

@@ -1,42 +1,62 @@
-/** Finds what a program of an earlier release would miss. Additions are no breaks. */
-import { compare, type Difference, shown } from "./compatibility.ts";
+/**
+ * Finds the changes to public interfaces that would break an application written for an earlier release. Additions
+ * don't count as breaking changes.
+ */
+import { compareEventSchemas, type Difference, formatValue } from "./compatibility.ts";
 import { HARMLESS } from "./harmless.ts";
-import type { Offer, Surface } from "./offer.ts";
-import { schemaBreaks } from "./schema-breaks.ts";
+import type { Surface, SurfaceEntry } from "./offer.ts";
+import { findSchemaBreaks } from "./schema-breaks.ts";
 
-/** @returns one line for each break, which begins with the offer's name */
-export const surfaceBreaks = (
+/**
+ * Compares the public interfaces of a release with the current ones. Changes that are listed in `harmless` are left
+ * out.
+ * @returns one line for each breaking change, such as "route GET /api/v1/tickets: it was removed"
+ */
+export const findSurfaceBreaks = (
   released: Surface,
-  today: Surface,
+  current: Surface,
   harmless = HARMLESS,
 ): string[] =>
   Object.entries(released)
-    .flatMap(([name, old]) => {
-      const now = today[name];
-      const reasons = now ? offerBreaks(old, now) : ["it was removed"];
+    .flatMap(([name, releasedEntry]) => {
+      const currentEntry = current[name];
+      const reasons = currentEntry
+        ? findEntryBreaks(releasedEntry, currentEntry)
+        : ["it was removed"];
       return reasons.map((reason) => `${name}: ${reason}`);
     })
     .filter((line) => !Object.hasOwn(harmless, line));
 
-function offerBreaks(old: Offer, now: Offer): string[] {
-  const told = (part: string, differences: Difference[] = []): string[] =>
+function findEntryBreaks(released: SurfaceEntry, current: SurfaceEntry): string[] {
+  const formatDifferences = (part: string, differences: Difference[] = []): string[] =>
     differences.map(({ path, reason }) => `${part} ${path || "/"}: ${reason}`);
-  const { takes, gives, exchanges, fixed = {}, has = {}, columns = [] } = old;
+  const { takes, gives, exchanges, fixed = {}, has = {}, columns = [] } = released;
   return [
-    ...told("takes", takes && schemaBreaks("takes", takes, now.takes ?? {})),
-    ...told("gives", gives && schemaBreaks("gives", gives, now.gives ?? {})),
-    ...told("body", exchanges && compare(exchanges, now.exchanges ?? {}, "")),
+    ...formatDifferences(
+      "takes",
+      takes && findSchemaBreaks("takes", takes, current.takes ?? {}),
+    ),
+    ...formatDifferences(
+      "gives",
+      gives && findSchemaBreaks("gives", gives, current.gives ?? {}),
+    ),
+    ...formatDifferences(
+      "body",
+      exchanges && compareEventSchemas(exchanges, current.exchanges ?? {}, ""),
+    ),
     ...Object.entries(fixed).flatMap(([name, value]) => {
-      const [before, after] = [shown(value), shown(now.fixed?.[name])];
+      const [before, after] = [formatValue(value), formatValue(current.fixed?.[name])];
       return before === after ? [] : `${name} changed from ${before} to ${after}`;
     }),
     ...Object.entries(has).flatMap(([name, members]) =>
       members
-        .filter((member) => !now.has?.[name]?.includes(member))
+        .filter((member) => !current.has?.[name]?.includes(member))
         .map((member) => `${member} is no longer among its ${name}`),
     ),
     ...columns.flatMap((column, index) =>
-      now.columns?.[index] === column ? [] : `column ${index + 1} is no longer ${column}`,
+      current.columns?.[index] === column
+        ? []
+        : `column ${index + 1} is no longer ${column}`,
     ),
   ];
 }

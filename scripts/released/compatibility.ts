@@ -1,31 +1,34 @@
 /**
- * Checks whether a contract is compatible with the released one. During an upgrade, old and new nodes run side by side,
- * and queues contain old messages. Within one version, a new node must accept every old message, and an old node every
- * new one. So the only permitted change is a new optional field; everything else requires a new version with an
- * upcaster.
+ * Checks that the schemas of events are compatible with the released schemas. During an upgrade, old and new nodes run
+ * side by side, and queues contain old messages. So within one version of an event, a new node must accept every old
+ * message, and an old node every new message. The only allowed change is therefore a new optional field. Any other
+ * change needs a new version, with an upcaster that converts the old payload.
  */
 import { canonicalJson } from "#backbone/basics";
 import type { Contract, Version } from "#shared/contract";
 
-/** Content of `test/released/events/<event>.json`. */
+/** The released schemas of one event type, as they are stored in `test/released/events/<event>.json`. */
 export interface ReleasedEvent {
   eventType: string;
   owner: string;
   versions: Record<Version, Schema>;
 }
 
-export interface Break {
+export interface BreakingChange {
   eventType: string;
   version: string;
-  /** Path of a payload field, such as `/subject/id`. Empty: the payload itself. */
+  /**
+   * The path of the changed payload field, such as `/subject/id`. It is empty if the change concerns the whole payload
+   * or event.
+   */
   path: string;
   reason: string;
 }
 
 export type Schema = { [keyword: string]: unknown };
 
-/** The contracts in the form in which they are released. */
-export function releaseOf(contracts: readonly Contract[]): ReleasedEvent[] {
+/** Returns the events of all contracts in the form in which their released schemas are stored. */
+export function toReleasedEvents(contracts: readonly Contract[]): ReleasedEvent[] {
   return contracts.flatMap(({ service, events }) =>
     Object.entries(events).map(([eventType, def]) => {
       const versions = Object.entries(def.versions).map(
@@ -40,31 +43,47 @@ export function releaseOf(contracts: readonly Contract[]): ReleasedEvent[] {
   );
 }
 
-/** Finds breaking changes without a new version. */
-export function breaksOf(
+/**
+ * Returns the breaking changes to released events, such as a removed event, a removed version, or an incompatible
+ * change within a version.
+ */
+export function findEventBreaks(
   released: readonly ReleasedEvent[],
   current: readonly ReleasedEvent[],
-): Break[] {
-  return released.flatMap((old) => {
-    const now = current.find(({ eventType }) => eventType === old.eventType);
-    const told = (version: string, path: string, reason: string): Break => ({
-      eventType: old.eventType,
+): BreakingChange[] {
+  return released.flatMap((releasedEvent) => {
+    const currentEvent = current.find(
+      ({ eventType }) => eventType === releasedEvent.eventType,
+    );
+    const createBreak = (
+      version: string,
+      path: string,
+      reason: string,
+    ): BreakingChange => ({
+      eventType: releasedEvent.eventType,
       version,
       path,
       reason,
     });
-    if (!now) return [told("", "", "the event was removed")];
+    if (!currentEvent) return [createBreak("", "", "the event was removed")];
     const breaks =
-      now.owner === old.owner
+      currentEvent.owner === releasedEvent.owner
         ? []
-        : [told("", "", `its owner changed from ${old.owner} to ${now.owner}`)];
-    for (const [version, schema] of Object.entries(old.versions)) {
-      const next = now.versions[version as Version];
-      if (!next) breaks.push(told(version, "", "the version was removed"));
+        : [
+            createBreak(
+              "",
+              "",
+              `its owner changed from ${releasedEvent.owner} to ${currentEvent.owner}`,
+            ),
+          ];
+    for (const [version, schema] of Object.entries(releasedEvent.versions)) {
+      const currentSchema = currentEvent.versions[version as Version];
+      if (!currentSchema)
+        breaks.push(createBreak(version, "", "the version was removed"));
       else
         breaks.push(
-          ...compare(schema, next, "").map(({ path, reason }) =>
-            told(version, path, reason),
+          ...compareEventSchemas(schema, currentSchema, "").map(({ path, reason }) =>
+            createBreak(version, path, reason),
           ),
         );
     }
@@ -72,15 +91,16 @@ export function breaksOf(
   });
 }
 
-/** Versions that have not been released yet. */
-export function unreleasedOf(
+/** Returns the versions of events that exist in the code but have not been released yet, such as "ticket.created v3". */
+export function findUnreleasedVersions(
   released: readonly ReleasedEvent[],
   current: readonly ReleasedEvent[],
 ): string[] {
   return current.flatMap(({ eventType, versions }) => {
-    const known = released.find((event) => event.eventType === eventType)?.versions ?? {};
+    const releasedVersions =
+      released.find((event) => event.eventType === eventType)?.versions ?? {};
     return Object.keys(versions)
-      .filter((version) => !(version in known))
+      .filter((version) => !(version in releasedVersions))
       .map((version) => `${eventType} ${version}`);
   });
 }
@@ -90,7 +110,7 @@ export interface Difference {
   reason: string;
 }
 
-/** Keywords that describe a field, but do not validate it. */
+/** The JSON Schema keywords that describe a field without validating it. */
 export const ANNOTATIONS = new Set([
   "description",
   "title",
@@ -99,33 +119,57 @@ export const ANNOTATIONS = new Set([
   "deprecated",
   "$comment",
 ]);
-const STRUCTURE = new Set(["properties", "required", "items", "anyOf", "enum", "const"]);
+const STRUCTURAL_KEYWORDS = new Set([
+  "properties",
+  "required",
+  "items",
+  "anyOf",
+  "enum",
+  "const",
+]);
 
-export function compare(old: Schema, now: Schema, path: string): Difference[] {
+export function compareEventSchemas(
+  released: Schema,
+  current: Schema,
+  path: string,
+): Difference[] {
   return [
-    ...comparePlain(old, now, path),
-    ...compareChoices(old, now, path),
-    ...compareFields(old, now, path),
-    ...compareItems(old, now, path),
+    ...compareConstraints(released, current, path),
+    ...compareChoices(released, current, path),
+    ...compareFields(released, current, path),
+    ...compareItems(released, current, path),
   ];
 }
 
-/** type, format, limits and patterns must be identical. */
-function comparePlain(old: Schema, now: Schema, path: string): Difference[] {
-  const keywords = [...new Set([...Object.keys(old), ...Object.keys(now)])].filter(
-    (keyword) => !ANNOTATIONS.has(keyword) && !STRUCTURE.has(keyword),
-  );
+/**
+ * Reports each changed constraint, such as `type`, `format`, a limit or a pattern. Even a looser constraint is a
+ * breaking change, because an old node would reject the new values.
+ */
+function compareConstraints(
+  released: Schema,
+  current: Schema,
+  path: string,
+): Difference[] {
+  const keywords = [
+    ...new Set([...Object.keys(released), ...Object.keys(current)]),
+  ].filter((keyword) => !ANNOTATIONS.has(keyword) && !STRUCTURAL_KEYWORDS.has(keyword));
   return keywords
-    .filter((keyword) => canonical(old[keyword]) !== canonical(now[keyword]))
+    .filter(
+      (keyword) =>
+        toCanonicalJson(released[keyword]) !== toCanonicalJson(current[keyword]),
+    )
     .map((keyword) => ({
       path,
-      reason: `${keyword} changed from ${shown(old[keyword])} to ${shown(now[keyword])}`,
+      reason: `${keyword} changed from ${formatValue(released[keyword])} to ${formatValue(current[keyword])}`,
     }));
 }
 
-/** Values of `enum`, `const` and `anyOf`. */
-function compareChoices(old: Schema, now: Schema, path: string): Difference[] {
-  const [before, after] = [choicesOf(old), choicesOf(now)];
+/**
+ * Compares the allowed values that `enum`, `const` or `anyOf` list. Removing a value and adding a value are both
+ * breaking changes.
+ */
+function compareChoices(released: Schema, current: Schema, path: string): Difference[] {
+  const [before, after] = [listChoices(released), listChoices(current)];
   if (!before && !after) return [];
   if (!before || !after)
     return [
@@ -136,10 +180,10 @@ function compareChoices(old: Schema, now: Schema, path: string): Difference[] {
           : "it was narrowed to a list of choices",
       },
     ];
-  const gone = before.filter((choice) => !after.includes(choice));
+  const removed = before.filter((choice) => !after.includes(choice));
   const added = after.filter((choice) => !before.includes(choice));
   return [
-    ...gone.map((choice) => ({
+    ...removed.map((choice) => ({
       path,
       reason: `narrowed: ${choice} is no longer allowed`,
     })),
@@ -150,56 +194,74 @@ function compareChoices(old: Schema, now: Schema, path: string): Difference[] {
   ];
 }
 
-function choicesOf({ anyOf, enum: values, const: only }: Schema): string[] | undefined {
+function listChoices({
+  anyOf,
+  enum: values,
+  const: constant,
+}: Schema): string[] | undefined {
   if (Array.isArray(anyOf))
-    return anyOf.flatMap((one: Schema) => choicesOf(one) ?? [canonical(one)]);
+    return anyOf.flatMap(
+      (branch: Schema) => listChoices(branch) ?? [toCanonicalJson(branch)],
+    );
   if (Array.isArray(values)) return values.map((value) => JSON.stringify(value));
-  return only === undefined ? undefined : [JSON.stringify(only)];
+  return constant === undefined ? undefined : [JSON.stringify(constant)];
 }
 
-function compareFields(old: Schema, now: Schema, path: string): Difference[] {
-  const [before, after] = [fieldsOf(old), fieldsOf(now)];
-  const [needed, needs] = [requiredOf(old), requiredOf(now)];
-  const kept = Object.keys(before).filter((name) => name in after);
+function compareFields(released: Schema, current: Schema, path: string): Difference[] {
+  const [before, after] = [getFields(released), getFields(current)];
+  const [requiredBefore, requiredAfter] = [
+    getRequiredFields(released),
+    getRequiredFields(current),
+  ];
+  const commonFields = Object.keys(before).filter((name) => name in after);
   return [
     ...Object.keys(before)
       .filter((name) => !(name in after))
       .map((name) => ({ path: `${path}/${name}`, reason: "the field was removed" })),
-    ...needs
-      .filter((name) => !needed.includes(name))
+    ...requiredAfter
+      .filter((name) => !requiredBefore.includes(name))
       .map((name) => ({
         path: `${path}/${name}`,
         reason:
           name in before ? "the field became required" : "a required field was added",
       })),
-    ...needed
-      .filter((name) => name in after && !needs.includes(name))
+    ...requiredBefore
+      .filter((name) => name in after && !requiredAfter.includes(name))
       .map((name) => ({
         path: `${path}/${name}`,
         reason: "the field is no longer required",
       })),
-    ...kept.flatMap((name) =>
-      compare(before[name] as Schema, after[name] as Schema, `${path}/${name}`),
+    ...commonFields.flatMap((name) =>
+      compareEventSchemas(
+        before[name] as Schema,
+        after[name] as Schema,
+        `${path}/${name}`,
+      ),
     ),
   ];
 }
 
-export const fieldsOf = ({ properties }: Schema): Record<string, Schema> =>
+export const getFields = ({ properties }: Schema): Record<string, Schema> =>
   (properties ?? {}) as Record<string, Schema>;
-export const requiredOf = ({ required }: Schema): string[] =>
+export const getRequiredFields = ({ required }: Schema): string[] =>
   (required ?? []) as string[];
 
 function compareItems(
-  { items: old }: Schema,
-  { items: now }: Schema,
+  { items: releasedItems }: Schema,
+  { items: currentItems }: Schema,
   path: string,
 ): Difference[] {
-  if (old && now) return compare(old as Schema, now as Schema, `${path}/*`);
-  return old || now
+  if (releasedItems && currentItems)
+    return compareEventSchemas(
+      releasedItems as Schema,
+      currentItems as Schema,
+      `${path}/*`,
+    );
+  return releasedItems || currentItems
     ? [
         {
           path: `${path}/*`,
-          reason: old
+          reason: releasedItems
             ? "the type of the items was removed"
             : "the items were narrowed to a type",
         },
@@ -207,8 +269,11 @@ function compareItems(
     : [];
 }
 
-/** Equal for schemas that validate the same: sorted keys, no annotations. */
-const canonical = (value: unknown): string =>
+/**
+ * Serializes a schema with sorted keys and without annotations such as `description`, so that schemas which validate
+ * alike have the same text.
+ */
+const toCanonicalJson = (value: unknown): string =>
   canonicalJson(value, (key) => ANNOTATIONS.has(key));
-export const shown = (value: unknown): string =>
-  value === undefined ? "none" : canonical(value);
+export const formatValue = (value: unknown): string =>
+  value === undefined ? "none" : toCanonicalJson(value);

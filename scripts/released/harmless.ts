@@ -1,6 +1,6 @@
 /**
- * Reported changes that no program can notice, such as a pattern that accepts more: the line as the test prints it,
- * and why it is harmless.
+ * The changes that the compatibility test reports although they can't break an application, such as a pattern that
+ * accepts more. Each key is a line that the test prints, and its value says why the change is harmless.
  */
 export const HARMLESS: Readonly<Record<string, string>> = {
   'setting PUSH_HOSTS: default changed from ["fcm.googleapis.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"] to ["fcm.googleapis.com","jmt17.google.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"]':
@@ -12,8 +12,8 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   'type Problem: Type \'"schedule_overdue"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... 15 more ... | "writes_unconfirmed"\'.':
     "The type has always said that later releases may add codes.",
   ...Object.fromEntries(
-    [15, 16].map((more) => [
-      `type Problem: Type '"mongodb_member_down"' is not assignable to type '"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... ${more} more ... | "writes_unconfirmed"'.`,
+    [15, 16].map((hiddenCount) => [
+      `type Problem: Type '"mongodb_member_down"' is not assignable to type '"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... ${hiddenCount} more ... | "writes_unconfirmed"'.`,
       "The type has always said that later releases may add codes.",
     ]),
   ),

@@ -1,4 +1,7 @@
-/** Freezes the library, and finds what a program written against a frozen one would miss. */
+/**
+ * Takes a snapshot of the library's public interface for a release ("freezes" it). Also finds the changes that would
+ * break an application written for such a snapshot.
+ */
 import { spawnSync } from "node:child_process";
 import {
   globSync,
@@ -10,26 +13,29 @@ import {
 import { dirname, join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { toEntryFile } from "../build/library-entries.ts";
-import { surfaceBreaks } from "./breaks.ts";
+import { findSurfaceBreaks } from "./breaks.ts";
 import { HARMLESS } from "./harmless.ts";
-import { librarySurface, readEntries, toSpecifier } from "./of-library.ts";
+import { loadLibrarySurface, readEntries, toSpecifier } from "./of-library.ts";
 import type { Files, Surface } from "./offer.ts";
 import { findExample, joinExamples, readManual } from "./readme-programs.ts";
-import { LABEL, toTypeChecks } from "./type-checks.ts";
+import { CHECK_LABEL, toTypeChecks } from "./type-checks.ts";
 
 export interface FrozenLibrary {
   entries: string[];
   surface: Surface;
-  /** By the path of their source. */
+  /** The text of each `.d.ts` file, by the path of its source file. */
   declarations: Files;
-  /** Those of the README, and the shop. */
+  /**
+   * Example programs that must keep working with later releases, by file name. They come from the library's manual and
+   * from examples/shop.
+   */
   programs: Files;
 }
 
-const LIBRARY = join(ROOT, "mixins");
+const LIBRARY_DIR = join(ROOT, "mixins");
 
-/** Inside the repository, so that packages are found. */
-function openScratch(): ReturnType<typeof mkdtempDisposableSync> {
+/** Creates a temporary folder. It is inside the repository, so that the compiler finds the packages in `node_modules`. */
+function createScratchDir(): ReturnType<typeof mkdtempDisposableSync> {
   mkdirSync(join(ROOT, ".data"), { recursive: true });
   return mkdtempDisposableSync(join(ROOT, ".data/library-"));
 }
@@ -41,7 +47,7 @@ export function writeFiles(folder: string, files: Files): void {
   }
 }
 
-/** @returns the compiler's errors */
+/** Runs the TypeScript compiler, and returns its error messages. */
 function compile(cwd: string, ...args: string[]): string[] {
   const tsc = join(ROOT, "node_modules/.bin/tsc");
   const { status, stdout, stderr } = spawnSync(tsc, ["--pretty", "false", ...args], {
@@ -52,9 +58,9 @@ function compile(cwd: string, ...args: string[]): string[] {
   return stdout.split(/\n(?! )/).filter(Boolean);
 }
 
-export async function readLibrary(folder = LIBRARY): Promise<FrozenLibrary> {
+export async function readLibrary(folder = LIBRARY_DIR): Promise<FrozenLibrary> {
   const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
-  using scratch = openScratch();
+  using scratch = createScratchDir();
   const errors = compile(folder, "--removeComments", "--outDir", scratch.path);
   if (errors.length > 0) throw new Error(errors.join("\n"));
   const declarations = globSync("**/*.d.ts", { cwd: scratch.path })
@@ -63,7 +69,7 @@ export async function readLibrary(folder = LIBRARY): Promise<FrozenLibrary> {
   const readme = readManual(folder);
   return {
     entries: readEntries(folder),
-    surface: await librarySurface(folder),
+    surface: await loadLibrarySurface(folder),
     declarations: Object.fromEntries(declarations),
     programs: {
       "first.mts": findExample(readme, "await broker.start()"),
@@ -75,23 +81,31 @@ export async function readLibrary(folder = LIBRARY): Promise<FrozenLibrary> {
   };
 }
 
-/** @param folder the source of today's library. @returns one line for each break, which begins with its release */
+/**
+ * Compares the current library with the snapshots of earlier releases.
+ * @param folder the source folder of the current library
+ * @returns one line for each breaking change, beginning with the release that it breaks
+ */
 export async function libraryBreaks(
   releases: readonly [string, FrozenLibrary][],
-  folder = LIBRARY,
+  folder = LIBRARY_DIR,
 ): Promise<string[]> {
   if (releases.length === 0) return [];
-  const today = await librarySurface(folder);
+  const currentSurface = await loadLibrarySurface(folder);
   return [
     ...releases.flatMap(([release, { surface }]) =>
-      surfaceBreaks(surface, today).map((line) => `${release} ${line}`),
+      findSurfaceBreaks(surface, currentSurface).map((line) => `${release} ${line}`),
     ),
-    ...typeBreaks(releases, folder),
+    ...findTypeBreaks(releases, folder),
   ];
 }
 
-/** One program with a folder for each release, because most of the compiler's time goes to today's library. */
-function typeBreaks(
+/**
+ * Finds breaking changes in the library's types, by compiling checks that are generated from each release's
+ * declarations. All releases are checked in one run of the compiler, because most of its time goes to compiling the
+ * current library.
+ */
+function findTypeBreaks(
   releases: readonly [string, FrozenLibrary][],
   folder: string,
 ): string[] {
@@ -114,21 +128,24 @@ function typeBreaks(
     include: ["**/*.ts"],
     exclude: [],
   };
-  using scratch = openScratch();
+  using scratch = createScratchDir();
   writeFiles(scratch.path, { ...checks, "tsconfig.json": JSON.stringify(config) });
-  // TS2842 objects to a renamed parameter, as the compiler itself writes it into declarations.
+  // Error TS2842 (an unused renaming in a destructured parameter) is ignored, because the compiler itself writes such
+  // parameters into declaration files.
   const errors = compile(scratch.path).filter((error) => !error.includes("TS2842"));
   const breaks = errors.flatMap((error) => {
     const [, file = "", line] = /^([^(]+)\((\d+),/.exec(error) ?? [];
-    const name = checks[file]?.split("\n")[Number(line) - 1]?.split(LABEL)[1];
-    // The last line of an error is its innermost cause.
+    const name = checks[file]?.split("\n")[Number(line) - 1]?.split(CHECK_LABEL)[1];
+    // Only the last line of the error message is reported, because it names the innermost cause.
     const cause = error
       .split(/\n|error TS\d+:/)
       .at(-1)
       ?.trim();
     if (!name) return error;
-    const found = `type ${name}: ${cause}`;
-    return Object.hasOwn(HARMLESS, found) ? [] : `${file.split("/")[0]} ${found}`;
+    const description = `type ${name}: ${cause}`;
+    return Object.hasOwn(HARMLESS, description)
+      ? []
+      : `${file.split("/")[0]} ${description}`;
   });
   return [...new Set(breaks)];
 }

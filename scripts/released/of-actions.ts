@@ -1,10 +1,18 @@
-/** What other Moleculer services can call: the actions of the contracts, and those that services add to them. */
+/**
+ * Describes the actions that other Moleculer services can call, for the comparison with earlier releases. These are the
+ * actions in the services' contracts, and further public actions that a service or its mixins define.
+ */
 
 import { checkAccess } from "#shared/access/access";
 import type { Actor, Role } from "#shared/actor";
 import type { Access, Contract } from "#shared/contract";
 import { questions } from "#shared/operations/dead-letters";
-import { bare, type Offer, objectOf, type Surface } from "./offer.ts";
+import {
+  objectSchema,
+  type Surface,
+  type SurfaceEntry,
+  stripDocumentation,
+} from "./offer.ts";
 
 type Action =
   | false
@@ -14,14 +22,14 @@ type Action =
       visibility?: string;
     };
 
-/** The part of a service's schema that declares actions. */
+/** The part of a Moleculer service's schema that declares its actions. */
 export interface ServiceLike {
   name?: string;
   mixins?: readonly ServiceLike[];
   actions?: Record<string, Action>;
 }
 
-const actorOf = (...roles: Role[]): Actor => ({
+const createActor = (...roles: Role[]): Actor => ({
   userId: "user",
   sessionId: "session",
   roles: roles.map((role) => ({ role, buildingId: null })),
@@ -30,14 +38,14 @@ const actorOf = (...roles: Role[]): Actor => ({
 
 const CALLERS: Record<string, Actor | undefined> = {
   anonymous: undefined,
-  user: actorOf(),
-  staff: actorOf("staff"),
-  manager: actorOf("manager"),
-  observer: actorOf("observer"),
-  admin: actorOf("admin"),
+  user: createActor(),
+  staff: createActor("staff"),
+  manager: createActor("manager"),
+  observer: createActor("observer"),
+  admin: createActor("admin"),
 };
 
-const callersOf = (access: Access): string[] =>
+const listAllowedCallers = (access: Access): string[] =>
   Object.keys(CALLERS).filter((caller) => {
     try {
       checkAccess(access, CALLERS[caller]);
@@ -47,40 +55,53 @@ const callersOf = (access: Access): string[] =>
     }
   });
 
-/** As Moleculer merges them: the service wins, then the first mixin. */
-const actionsOf = ({ mixins = [], actions }: ServiceLike): Record<string, Action> =>
-  Object.assign({}, ...mixins.map(actionsOf).reverse(), actions);
+/**
+ * Returns the actions of a service and of its mixins. As in Moleculer, the service overrides its mixins, and an earlier
+ * mixin overrides a later mixin.
+ */
+const collectActions = ({ mixins = [], actions }: ServiceLike): Record<string, Action> =>
+  Object.assign({}, ...mixins.map(collectActions).reverse(), actions);
 
-/** Parameters are a JSON schema, or Moleculer's short form `{ eventId: "string" }`. */
-function takesOf(params: Record<string, unknown> = {}): Offer["takes"] & object {
-  if (params.type === "object") return bare(params);
+/**
+ * Returns an action's parameters as a JSON schema. They may be declared as a JSON schema already, or in Moleculer's
+ * short form, such as `{ eventId: "string" }`.
+ */
+function toParamsSchema(
+  params: Record<string, unknown> = {},
+): SurfaceEntry["takes"] & object {
+  if (params.type === "object") return stripDocumentation(params);
   const fields = Object.entries(params).map(([name, type]) => [name, { type }]);
-  return objectOf(Object.fromEntries(fields), Object.keys(params));
+  return objectSchema(Object.fromEntries(fields), Object.keys(params));
 }
 
-/** Of the actions outside the contracts, only these declare their results. */
-const RESULTS = new Map<string, object>(
+/**
+ * The result schemas of the `deadLetters.*` actions, by action name. They are the only actions that declare their
+ * results without being in a service's contract.
+ */
+const EXTRA_RESULT_SCHEMAS = new Map<string, object>(
   Object.entries(questions).map(([name, { result }]) => [`deadLetters.${name}`, result]),
 );
 
-export function actionSurface(
+export function buildActionSurface(
   services: readonly ServiceLike[],
   contracts: readonly Contract[],
 ): Surface {
-  const offers = services.flatMap((service) => {
-    const contract = contracts.find((one) => one.service === service.name);
-    return Object.entries(actionsOf(service)).flatMap(([name, action]) => {
+  const entries = services.flatMap((service) => {
+    const contract = contracts.find((candidate) => candidate.service === service.name);
+    return Object.entries(collectActions(service)).flatMap(([name, action]) => {
       if (!action || ["private", "protected"].includes(action.visibility ?? ""))
         return [];
       const def = contract?.actions[name];
-      const result = def?.result ?? RESULTS.get(name);
-      const offer: Offer = {
-        takes: def ? bare(def.params) : takesOf(action.jsonParams ?? action.params),
-        ...(result && { gives: bare(result) }),
-        ...(def && { has: { callers: callersOf(def.access) } }),
+      const result = def?.result ?? EXTRA_RESULT_SCHEMAS.get(name);
+      const entry: SurfaceEntry = {
+        takes: def
+          ? stripDocumentation(def.params)
+          : toParamsSchema(action.jsonParams ?? action.params),
+        ...(result && { gives: stripDocumentation(result) }),
+        ...(def && { has: { callers: listAllowedCallers(def.access) } }),
       };
-      return [[`action ${service.name}.${name}`, offer]];
+      return [[`action ${service.name}.${name}`, entry]];
     });
   });
-  return Object.fromEntries(offers);
+  return Object.fromEntries(entries);
 }

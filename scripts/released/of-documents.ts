@@ -1,8 +1,17 @@
-/** What the OpenAPI and AsyncAPI documents offer. */
+/**
+ * Describes the routes in the OpenAPI document and the events in the AsyncAPI document, for the comparison with earlier
+ * releases.
+ */
 
 import type { JsonObject } from "../../services/gateway/reference/json-schema.ts";
 import type { Schema } from "./compatibility.ts";
-import { bare, mapValues, type Offer, objectOf, type Surface } from "./offer.ts";
+import {
+  mapValues,
+  objectSchema,
+  type Surface,
+  type SurfaceEntry,
+  stripDocumentation,
+} from "./offer.ts";
 
 type Schemas = Record<string, { schema: Schema }>;
 
@@ -25,15 +34,18 @@ interface Channel {
   bindings: { amqp: { exchange: { name: string } } };
 }
 
-/** Replaces references by their targets, so that giving a schema a name changes nothing. */
-function resolved<T>(document: JsonObject): T {
+/**
+ * Returns the document with each `$ref` replaced by its target, so that moving a schema into a named component doesn't
+ * count as a change.
+ */
+function resolveReferences<T>(document: JsonObject): T {
   const targets = new Map<string, unknown>();
   const follow = (reference: string): unknown => {
     const steps = reference.split("/").slice(1);
     if (!targets.has(reference))
       targets.set(
         reference,
-        walk(steps.reduce((at, step) => at[step] as JsonObject, document)),
+        walk(steps.reduce((node, step) => node[step] as JsonObject, document)),
       );
     return targets.get(reference);
   };
@@ -47,58 +59,69 @@ function resolved<T>(document: JsonObject): T {
   return walk(document) as T;
 }
 
-const schemasOf = (parts: Schemas = {}): Record<string, Schema> =>
-  mapValues(parts, ({ schema }) => bare(schema));
+const extractSchemas = (parts: Schemas = {}): Record<string, Schema> =>
+  mapValues(parts, ({ schema }) => stripDocumentation(schema));
 
-function routeOffer(operation: Operation): Offer {
+function describeRoute(operation: Operation): SurfaceEntry {
   const { operationId, security, parameters = [], requestBody, responses } = operation;
-  const parts = parameters.map((one) => ({ ...one, name: `${one.in} ${one.name}` }));
+  const parts = parameters.map((parameter) => ({
+    ...parameter,
+    name: `${parameter.in} ${parameter.name}`,
+  }));
   if (requestBody) {
     const { required, content } = requestBody;
-    parts.push({ name: "body", in: "", required, schema: objectOf(schemasOf(content)) });
+    parts.push({
+      name: "body",
+      in: "",
+      required,
+      schema: objectSchema(extractSchemas(content)),
+    });
   }
-  // An error that no longer occurs breaks nothing. All errors have the one form of `answer Problem`.
+  // Only successful responses are recorded, because removing an error response can't break an application. The body
+  // that all errors share is recorded once, as the entry `answer Problem`.
   const successes = Object.entries(responses).filter(([status]) => Number(status) < 400);
   return {
     fixed: { operationId, ...(security.length === 0 && { public: true }) },
-    takes: objectOf(
-      Object.fromEntries(parts.map(({ name, schema }) => [name, bare(schema)])),
+    takes: objectSchema(
+      Object.fromEntries(
+        parts.map(({ name, schema }) => [name, stripDocumentation(schema)]),
+      ),
       parts.filter(({ required }) => required).map(({ name }) => name),
     ),
-    gives: objectOf(
+    gives: objectSchema(
       mapValues(Object.fromEntries(successes), ({ headers, content }) =>
-        objectOf({ ...schemasOf(headers), ...schemasOf(content) }),
+        objectSchema({ ...extractSchemas(headers), ...extractSchemas(content) }),
       ),
     ),
   };
 }
 
-export function openApiSurface(document: JsonObject): Surface {
-  const { paths, components } = resolved<OpenApi>(document);
+export function buildOpenApiSurface(document: JsonObject): Surface {
+  const { paths, components } = resolveReferences<OpenApi>(document);
   const routes = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).map(([method, operation]) => [
       `route ${method.toUpperCase()} ${path}`,
-      routeOffer(operation),
+      describeRoute(operation),
     ]),
   );
   return {
     ...Object.fromEntries(routes),
-    "answer Problem": { gives: bare(components.schemas.Problem ?? {}) },
-    // Generated clients name their types after them.
+    "answer Problem": { gives: stripDocumentation(components.schemas.Problem ?? {}) },
+    // The names of the schemas are recorded too, because generated clients use them as the names of their types.
     "document OpenAPI": { has: { schemas: Object.keys(components.schemas) } },
   };
 }
 
-export function asyncApiSurface(document: JsonObject): Surface {
-  const { channels } = resolved<{ channels: Record<string, Channel> }>(document);
+export function buildAsyncApiSurface(document: JsonObject): Surface {
+  const { channels } = resolveReferences<{ channels: Record<string, Channel> }>(document);
   return Object.fromEntries(
     Object.entries(channels).flatMap(([type, { address, messages, bindings }]) =>
       Object.entries(messages).map(([version, { contentType, headers, payload }]) => [
         `event ${type} ${version}`,
         {
           fixed: { address, exchange: bindings.amqp.exchange.name, contentType },
-          gives: bare(headers),
-          exchanges: bare(payload),
+          gives: stripDocumentation(headers),
+          exchanges: stripDocumentation(payload),
         },
       ]),
     ),

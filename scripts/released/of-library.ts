@@ -1,4 +1,7 @@
-/** What the library offers at run time: its entries with their exports, the versions it runs with, and its options. */
+/**
+ * Describes the library's run-time interface, for the comparison with earlier releases: the exports of each entry
+ * point, the supported versions of Node and of the peer dependencies, and the options.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -13,13 +16,16 @@ interface Manifest {
   peerDependencies: Record<string, string>;
 }
 
-const REQUIRED = {
+const REQUIRED_OPTIONS = {
   mongoUrl: "mongodb://localhost/?replicaSet=rs0",
   amqpUrl: "amqp://localhost",
 };
 
-/** Values at the edges of each option's range. Those that a release accepts are frozen with it. */
-const SAMPLES: Partial<Record<keyof Library.BackboneOptions, unknown[]>> = {
+/**
+ * Sample values at the limits of each option's range. A release records which of them it accepts, and later releases
+ * must accept those too.
+ */
+const OPTION_SAMPLES: Partial<Record<keyof Library.BackboneOptions, unknown[]>> = {
   mongoUrl: ["mongodb://user:secret@one:27017,two:27017/shop?replicaSet=rs0"],
   amqpUrl: [false, "amqps://user:secret@one:5671,two:5671/shop"],
   managementUrl: ["", "https://localhost:15671"],
@@ -44,18 +50,21 @@ const SAMPLES: Partial<Record<keyof Library.BackboneOptions, unknown[]>> = {
 const readManifest = (folder: string): Manifest =>
   JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 
-/** @returns the paths of the package's `exports` that are code: `.`, `./testing` */
+/** Returns the entry points in the package's `exports`, such as `.` and `./testing`, without the JSON files. */
 export const readEntries = (folder: string): string[] =>
   Object.keys(readManifest(folder).exports).filter((path) => !path.endsWith(".json"));
 
 export const toSpecifier = (entry: string): string => join("@residents/backbone", entry);
 
-/** @param folder the library's source */
-export async function librarySurface(folder: string): Promise<Surface> {
+/**
+ * Imports the library, and returns the description of its options, its exports and the versions that it supports.
+ * @param folder the library's source folder
+ */
+export async function loadLibrarySurface(folder: string): Promise<Surface> {
   const load = (entry: string) =>
     import(pathToFileURL(join(folder, toEntryFile(entry))).href);
   const { engines, peerDependencies } = readManifest(folder);
-  const surface = optionSurface(await load("."));
+  const surface = buildOptionSurface(await load("."));
   for (const entry of readEntries(folder))
     surface[`entry ${toSpecifier(entry)}`] = {
       has: { exports: Object.keys(await load(entry)) },
@@ -65,21 +74,21 @@ export async function librarySurface(folder: string): Promise<Surface> {
   return surface;
 }
 
-function optionSurface({ backbone, SetupError }: typeof Library): Surface {
+function buildOptionSurface({ backbone, SetupError }: typeof Library): Surface {
   const accepts = (name: string, value: unknown): boolean => {
     try {
-      backbone({ ...REQUIRED, [name]: value });
+      backbone({ ...REQUIRED_OPTIONS, [name]: value });
       return true;
     } catch (error) {
       if (error instanceof SetupError) return false;
       throw error;
     }
   };
-  // It connects to nothing before it is started.
+  // This broker is only used to read the default settings. It is never started, so it opens no connections.
   const broker = new ServiceBroker({
     logger: false,
     skipProcessEventRegistration: true,
-    middlewares: [backbone(REQUIRED)],
+    middlewares: [backbone(REQUIRED_OPTIONS)],
   });
   const { exchange, retryDelaysSeconds, prefetch, ordered, retention, relay } =
     broker.backbone.settings;
@@ -97,7 +106,7 @@ function optionSurface({ backbone, SetupError }: typeof Library): Surface {
       },
     },
   };
-  for (const [name, samples] of Object.entries(SAMPLES)) {
+  for (const [name, samples] of Object.entries(OPTION_SAMPLES)) {
     const values = samples
       .filter((value) => accepts(name, value))
       .map((value) => JSON.stringify(value));

@@ -1,16 +1,18 @@
 /**
- * What only the source says: the options of npm commands, whose scripts run when they are imported, and the columns of
- * tables, which their actions do not export. What can't be found here counts as removed or throws; it never passes.
+ * Describes the public interfaces that can only be found by searching the source text. These are the options of npm
+ * commands, whose scripts would run if they were imported, and the columns of CSV exports, which are not exported. If
+ * the search misses something, that counts as a removal or throws an error, so the compatibility test can't pass by
+ * mistake.
  */
 import { dirname, join } from "node:path";
 import type { Contract } from "#shared/contract";
 import type { Surface } from "./offer.ts";
 
-/** Texts by their path in the repository. */
+/** The text of each source file, by its path in the repository. */
 export type Sources = ReadonlyMap<string, string>;
 
-/** The text of a file, and those of the files that it imports. */
-function withImports(sources: Sources, file: string): string[] {
+/** Returns the text of a file, followed by the texts of the files that it imports directly. */
+function readWithImports(sources: Sources, file: string): string[] {
   const text = sources.get(file) ?? "";
   const imported = [...text.matchAll(/from "(\.[^"]+)"/g)].map(
     ([, path = ""]) => sources.get(join(dirname(file), path)) ?? "",
@@ -18,23 +20,32 @@ function withImports(sources: Sources, file: string): string[] {
   return [text, ...imported];
 }
 
-/** An option of `parseArgs`, or a flag that is looked up in the arguments. */
-const OPTION =
+/**
+ * Matches a command-line option in source code: either its declaration for `parseArgs`, or a flag that is looked up
+ * with `argv.includes`.
+ */
+const OPTION_PATTERN =
   /([\w-]+)"?: \{\s*type: "(?:string|boolean)"|argv\.includes\("--([\w-]+)"\)/g;
 
-export function npmSurface(scripts: Record<string, string>, sources: Sources): Surface {
-  const offers = Object.entries(scripts).map(([name, line]) => {
-    const options = withImports(sources, /\S+\.ts\b/.exec(line)?.[0] ?? "")
+export function buildNpmSurface(
+  scripts: Record<string, string>,
+  sources: Sources,
+): Surface {
+  const entries = Object.entries(scripts).map(([name, line]) => {
+    const options = readWithImports(sources, /\S+\.ts\b/.exec(line)?.[0] ?? "")
       .filter((text) => /parseArgs\(|process\.argv/.test(text))
-      .flatMap((text) => [...text.matchAll(OPTION)])
+      .flatMap((text) => [...text.matchAll(OPTION_PATTERN)])
       .map(([, parsed, flag]) => `--${parsed ?? flag}`);
     return [`npm ${name}`, { has: { options: [...new Set(options)] } }];
   });
-  return Object.fromEntries(offers);
+  return Object.fromEntries(entries);
 }
 
-/** Follows the action to its call of `sheetOf` or `longSheetOf`, and that to its list of columns. */
-function columnsOf(action: string, sources: Sources): string[] {
+/**
+ * Returns the columns of an action's CSV export. It searches the action's source for the call that builds the
+ * spreadsheet, and reads the constant that is passed as the list of columns.
+ */
+function findColumns(action: string, sources: Sources): string[] {
   const call = new RegExp(
     `implement\\(\\s*"${action}"[^]*?(?:sheetOf|longSheetOf)\\(\\s*\\w+,\\s*(\\w+)`,
   );
@@ -42,13 +53,16 @@ function columnsOf(action: string, sources: Sources): string[] {
     const name = call.exec(text)?.[1];
     if (!name) continue;
     const list = new RegExp(`const ${name}\\b[^=]*= \\[((?:\\s*"[^"]+",?)+)\\s*\\]`);
-    const found = list.exec(withImports(sources, file).join("\n"))?.[1];
-    if (found) return JSON.parse(`[${found.replace(/,$/, "")}]`);
+    const columnList = list.exec(readWithImports(sources, file).join("\n"))?.[1];
+    if (columnList) return JSON.parse(`[${columnList.replace(/,$/, "")}]`);
   }
   throw new Error(`${action} must pass sheetOf a constant that lists its columns.`);
 }
 
-export const tableSurface = (contracts: readonly Contract[], sources: Sources): Surface =>
+export const buildTableSurface = (
+  contracts: readonly Contract[],
+  sources: Sources,
+): Surface =>
   Object.fromEntries(
     contracts.flatMap(({ service, actions }) =>
       Object.entries(actions).flatMap(([name, { rest }]) =>
@@ -56,7 +70,7 @@ export const tableSurface = (contracts: readonly Contract[], sources: Sources): 
           ? [
               [
                 `table ${rest.path}`,
-                { columns: columnsOf(`${service}.${name}`, sources) },
+                { columns: findColumns(`${service}.${name}`, sources) },
               ],
             ]
           : [],

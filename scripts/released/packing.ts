@@ -1,52 +1,62 @@
-/** A surface as JSON with one offer a line. Schemas repeat often, so repeated ones are stored once, as `{"$":7}`. */
+/**
+ * Serializes the description of a release's public interfaces as JSON, with one interface on each line. Many schemas
+ * occur repeatedly, so such a schema is stored only once and is referred to by its number, as in `{"$":7}`.
+ */
 import { mapValues, type Surface } from "./offer.ts";
 
-/** In characters. A reference to a shorter object saves too little. */
-const SHORTEST_SHARED = 30;
+/**
+ * An object is replaced by a reference only if its JSON has at least this many characters. For a shorter object, a
+ * reference would save too little.
+ */
+const MIN_SHARED_LENGTH = 30;
 
-/** Rebuilds a value from the inside, passing each of its objects through `change`. */
-function rebuilt(value: unknown, change: (part: object) => unknown): unknown {
-  if (Array.isArray(value)) return value.map((item) => rebuilt(item, change));
+/**
+ * Returns a deep copy of a value, in which each object has been passed through `transform`. Inner objects are
+ * transformed first.
+ */
+function mapObjects(value: unknown, transform: (part: object) => unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => mapObjects(item, transform));
   if (typeof value !== "object" || value === null) return value;
   const fields = value as Record<string, unknown>;
-  return change(mapValues(fields, (field) => rebuilt(field, change)));
+  return transform(mapValues(fields, (field) => mapObjects(field, transform)));
 }
 
-export function packed(surface: Surface): string {
-  // Every object gets a number first, which shows how many different places use it.
-  const numbers = new Map<string, number>();
-  const numbered = mapValues(surface, (offer) =>
-    rebuilt(offer, (part) => {
+export function packSurface(surface: Surface): string {
+  // First, every large object is replaced by a reference, so that its uses can be counted. Objects that are used only
+  // once are inlined again below.
+  const idsByText = new Map<string, number>();
+  const entriesWithIds = mapValues(surface, (entry) =>
+    mapObjects(entry, (part) => {
       const text = JSON.stringify(part);
-      if (text.length < SHORTEST_SHARED) return part;
-      if (!numbers.has(text)) numbers.set(text, numbers.size);
-      return { $: numbers.get(text) };
+      if (text.length < MIN_SHARED_LENGTH) return part;
+      if (!idsByText.has(text)) idsByText.set(text, idsByText.size);
+      return { $: idsByText.get(text) };
     }),
   );
-  const texts = [...numbers.keys()];
+  const texts = [...idsByText.keys()];
   const uses = Map.groupBy(
-    [...texts, JSON.stringify(numbered)].join().matchAll(REFERENCE),
-    ([, number]) => Number(number),
+    [...texts, JSON.stringify(entriesWithIds)].join().matchAll(REFERENCE),
+    ([, id]) => Number(id),
   );
-  const isShared = (number: number): boolean => (uses.get(number)?.length ?? 0) > 1;
-  const inlined = (text = ""): string =>
-    text.replace(REFERENCE, (reference, number) =>
-      isShared(Number(number)) ? reference : inlined(texts[number]),
+  const isShared = (id: number): boolean => (uses.get(id)?.length ?? 0) > 1;
+  const inlineUnshared = (text = ""): string =>
+    text.replace(REFERENCE, (reference, id) =>
+      isShared(Number(id)) ? reference : inlineUnshared(texts[id]),
     );
-  const offers = Object.entries(numbered).map(
-    ([name, offer]) => `${JSON.stringify(name)}:${inlined(JSON.stringify(offer))}`,
+  const entryLines = Object.entries(entriesWithIds).map(
+    ([name, entry]) => `${JSON.stringify(name)}:${inlineUnshared(JSON.stringify(entry))}`,
   );
-  const shared = texts.flatMap((text, number) =>
-    isShared(number) ? `"${number}":${inlined(text)}` : [],
+  const sharedLines = texts.flatMap((text, id) =>
+    isShared(id) ? `"${id}":${inlineUnshared(text)}` : [],
   );
-  return `{"offers":{\n${offers.join(",\n")}\n},"shared":{\n${shared.join(",\n")}\n}}\n`;
+  return `{"offers":{\n${entryLines.join(",\n")}\n},"shared":{\n${sharedLines.join(",\n")}\n}}\n`;
 }
 
 const REFERENCE = /\{"\$":(\d+)\}/g;
 
-export function unpacked(text: string): Surface {
+export function unpackSurface(text: string): Surface {
   const { offers, shared } = JSON.parse(text);
-  const follow = (part: object): unknown =>
-    "$" in part ? rebuilt(shared[Number(part.$)], follow) : part;
-  return rebuilt(offers, follow) as Surface;
+  const resolveReference = (part: object): unknown =>
+    "$" in part ? mapObjects(shared[Number(part.$)], resolveReference) : part;
+  return mapObjects(offers, resolveReference) as Surface;
 }

@@ -1,8 +1,11 @@
-/** Joins the examples of the library's manual into programs that run. */
+/** Joins the code examples in the library's manual into runnable programs. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** @param folder the library's. @returns its README, followed by all its pages */
+/**
+ * Returns the text of the library's README, followed by all pages of its manual.
+ * @param folder the library's source folder
+ */
 export const readManual = (folder: string): string =>
   ["README.md", ...globSync("docs/*.md", { cwd: folder }).sort()]
     .map((page) => readFileSync(join(folder, page), "utf8"))
@@ -12,12 +15,15 @@ export function findExample(readme: string, text: string): string {
   const examples = [...readme.matchAll(/^```[jt]s\n(.*?)^```/gms)].map(
     ([, code]) => code,
   );
-  const found = examples.find((code) => code?.includes(text));
-  if (!found) throw new Error(`The library's manual has no example with ${text}.`);
-  return found;
+  const example = examples.find((code) => code?.includes(text));
+  if (!example) throw new Error(`The library's manual has no example with ${text}.`);
+  return example;
 }
 
-/** The first program with the moleculer-db service, the job and the test. It ends by itself. */
+/**
+ * Returns one program that combines four examples of the manual: the first program, the moleculer-db service, the
+ * background job and the test. The program stops its broker at the end, so it exits.
+ */
 export function joinExamples(readme: string): string {
   const [head, tail] = findExample(readme, "await broker.start()").split(
     "await broker.start();",

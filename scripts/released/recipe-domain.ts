@@ -1,4 +1,7 @@
-/** Makes the domain that a reader of docs/contributors/recipes.md has at its end. */
+/**
+ * Builds the sample service that a reader gets by following all recipes in docs/contributors/recipes.md. Each release
+ * stores its files, so that tests can run them on later code.
+ */
 import { execFileSync } from "node:child_process";
 import {
   cpSync,
@@ -18,25 +21,25 @@ const FOLDERS = ["mixins", "services", "portal", "cli", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];
 
 export function recipeDomain(): Files {
-  const copy = mkdtempSync(join(tmpdir(), "recipe-domain-"));
+  const tempDir = mkdtempSync(join(tmpdir(), "recipe-domain-"));
   try {
     for (const name of [...FOLDERS, ...FILES])
-      cpSync(join(ROOT, name), join(copy, name), { recursive: true });
-    symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
+      cpSync(join(ROOT, name), join(tempDir, name), { recursive: true });
+    symlinkSync(join(ROOT, "node_modules"), join(tempDir, "node_modules"));
     execFileSync(process.execPath, ["scripts/new-domain/new-domain.ts", "parcels"], {
-      cwd: copy,
+      cwd: tempDir,
     });
     applyDiffs(
       readFileSync(join(ROOT, "docs/contributors/recipes.md"), "utf8"),
-      join(copy, "services"),
+      join(tempDir, "services"),
     );
-    const cwd = join(copy, "services/parcels");
+    const cwd = join(tempDir, "services/parcels");
     return Object.fromEntries(
       globSync("**/*.ts", { cwd })
         .sort()
         .map((file) => [file, readFileSync(join(cwd, file), "utf8")]),
     );
   } finally {
-    rmSync(copy, { recursive: true });
+    rmSync(tempDir, { recursive: true });
   }
 }

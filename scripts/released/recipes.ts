@@ -1,8 +1,11 @@
-/** Applies the `diff` blocks of a Markdown page, as its reader would. */
+/** Applies the `diff` code blocks of a Markdown page to files, as a reader of the page would do by hand. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Each change begins with `@@ <file in folder>`. Returns the changed files. */
+/**
+ * Applies all changes in the page's `diff` blocks, and returns the paths of the changed files. Each change begins with
+ * the line `@@ <file>`, where the path is relative to `folder`.
+ */
 export function applyDiffs(page: string, folder: string): string[] {
   const changes = [...page.matchAll(/^```diff\n([\s\S]*?)^```$/gm)].flatMap(
     ([, block = ""]) => block.split(/^@@ /m).slice(1),
@@ -10,16 +13,16 @@ export function applyDiffs(page: string, folder: string): string[] {
   const files = changes.map((change) => {
     const [name = "", ...lines] = change.trimEnd().split("\n");
     const file = join(folder, name);
-    apply(file, without("+", lines), without("-", lines));
+    replaceLines(file, omitLinesWithSign("+", lines), omitLinesWithSign("-", lines));
     return file;
   });
   return [...new Set(files)];
 }
 
-const without = (sign: string, lines: string[]): string =>
+const omitLinesWithSign = (sign: string, lines: string[]): string =>
   lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join("");
 
-function apply(file: string, before: string, after: string): void {
+function replaceLines(file: string, before: string, after: string): void {
   if (before === "") return appendFileSync(file, after);
   const parts = readFileSync(file, "utf8").split(`\n${before}`);
   if (parts.length !== 2)

@@ -1,50 +1,58 @@
-/** The frozen releases: a folder for each, which is written once and never changed. */
+/**
+ * Reads and writes the snapshots of each release's public interfaces. Each release has a folder that is written once
+ * and never changed, so it is called "frozen".
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
-import { surfaceBreaks } from "./breaks.ts";
+import { findSurfaceBreaks } from "./breaks.ts";
 import { type FrozenLibrary, libraryBreaks } from "./library.ts";
 import type { Files, Surface } from "./offer.ts";
-import { packed, unpacked } from "./packing.ts";
+import { packSurface, unpackSurface } from "./packing.ts";
 
-const FROZEN = join(ROOT, "test/released/programs");
+const FROZEN_DIR = join(ROOT, "test/released/programs");
 
-export const releasesIn = (folder = FROZEN): string[] =>
+export const releasesIn = (folder = FROZEN_DIR): string[] =>
   existsSync(folder)
     ? readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
         entry.isDirectory() ? entry.name : [],
       )
     : [];
 
-export const frozenSurface = (release: string, folder = FROZEN): Surface =>
-  unpacked(readFileSync(join(folder, release, "surface.json"), "utf8"));
+export const frozenSurface = (release: string, folder = FROZEN_DIR): Surface =>
+  unpackSurface(readFileSync(join(folder, release, "surface.json"), "utf8"));
 
-export const frozenDomain = (release: string, folder = FROZEN): Files =>
+export const frozenDomain = (release: string, folder = FROZEN_DIR): Files =>
   JSON.parse(readFileSync(join(folder, release, "domain.json"), "utf8"));
 
-/** By release. Those before 1.0.0 had no library. */
-export const frozenLibraries = (folder = FROZEN): [string, FrozenLibrary][] =>
+/** Returns the snapshot of the library for each release that has one. Releases before 1.0.0 had no library. */
+export const frozenLibraries = (folder = FROZEN_DIR): [string, FrozenLibrary][] =>
   releasesIn(folder).flatMap((release) => {
     const file = join(folder, release, "library.json");
     return existsSync(file) ? [[release, JSON.parse(readFileSync(file, "utf8"))]] : [];
   });
 
-/** @throws StartError if the name is invalid or taken, or if an earlier release's promise is broken */
+/**
+ * Writes the snapshot of a new release's public interfaces, after checking them against all earlier releases.
+ * @throws StartError if the release's name is invalid or taken, or if the code is incompatible with an earlier release
+ */
 export async function freeze(
   release: string,
   surface: Surface,
   makeParts: () => Promise<{ domain: Files; library?: FrozenLibrary }>,
-  folder = FROZEN,
+  folder = FROZEN_DIR,
 ): Promise<void> {
-  const earlier = releasesIn(folder);
-  if (!/^\w[\w.-]*$/.test(release) || earlier.includes(release))
+  const earlierReleases = releasesIn(folder);
+  if (!/^\w[\w.-]*$/.test(release) || earlierReleases.includes(release))
     throw new StartError(
       `"${release}" is no name for a new release`,
       "give a version or a commit that is not frozen yet",
     );
-  const breaks = earlier.flatMap((old) =>
-    surfaceBreaks(frozenSurface(old, folder), surface).map((line) => `${old} ${line}`),
+  const breaks = earlierReleases.flatMap((earlierRelease) =>
+    findSurfaceBreaks(frozenSurface(earlierRelease, folder), surface).map(
+      (line) => `${earlierRelease} ${line}`,
+    ),
   );
   breaks.push(...(await libraryBreaks(frozenLibraries(folder))));
   if (breaks.length > 0)
@@ -54,7 +62,7 @@ export async function freeze(
     );
   const parts = await makeParts();
   mkdirSync(join(folder, release), { recursive: true });
-  writeFileSync(join(folder, release, "surface.json"), packed(surface));
+  writeFileSync(join(folder, release, "surface.json"), packSurface(surface));
   for (const [name, part] of Object.entries(parts))
     writeFileSync(
       join(folder, release, `${name}.json`),

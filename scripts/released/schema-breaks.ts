@@ -1,89 +1,123 @@
 /**
- * Compares two schemas of data that travel one way. Events travel both ways between releases, and have the stricter
- * rule of scripts/released/compatibility.ts.
+ * Finds the breaking changes between a released and a current schema, for data that travel in one direction, such as a
+ * request or a response. Events travel in both directions between releases, so scripts/released/compatibility.ts has a
+ * stricter rule for them.
  */
 import {
   type Difference,
-  fieldsOf,
-  requiredOf,
+  formatValue,
+  getFields,
+  getRequiredFields,
   type Schema,
-  shown,
 } from "./compatibility.ts";
 
-/** `takes`: the program sends the data. `gives`: it reads them. */
-export type Way = "takes" | "gives";
+/**
+ * The direction of the data. `takes` is input that an application sends to us, and `gives` is output that the
+ * application receives.
+ */
+export type Direction = "takes" | "gives";
 
-export function schemaBreaks(
-  way: Way,
-  old: Schema,
-  now: Schema,
+export function findSchemaBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
   path = "",
 ): Difference[] {
-  if (old.anyOf || now.anyOf) return branchBreaks(way, old, now, path);
+  if (released.anyOf || current.anyOf)
+    return findBranchBreaks(direction, released, current, path);
   const reasons = [
-    ...typeBreaks(way, old, now),
-    ...choiceBreaks(way, old, now),
-    ...(way === "takes" ? ruleBreaks(old, now) : formatBreaks(old, now)),
+    ...findTypeBreaks(direction, released, current),
+    ...findChoiceBreaks(direction, released, current),
+    ...(direction === "takes"
+      ? findConstraintBreaks(released, current)
+      : findFormatBreaks(released, current)),
   ];
   return [
     ...reasons.map((reason) => ({ path, reason })),
-    ...fieldBreaks(way, old, now, path),
-    ...memberBreaks(way, old, now, path),
+    ...findFieldBreaks(direction, released, current, path),
+    ...findItemBreaks(direction, released, current, path),
   ];
 }
 
-const branchesOf = (schema: Schema): Schema[] => {
+const listBranches = (schema: Schema): Schema[] => {
   const { anyOf, ...common } = schema;
   return Array.isArray(anyOf)
-    ? anyOf.flatMap((branch) => branchesOf({ ...common, ...branch }))
+    ? anyOf.flatMap((branch) => listBranches({ ...common, ...branch }))
     : [schema];
 };
 
-/** Every form that the sender may choose must fit a form that the receiver knows. */
-function branchBreaks(way: Way, old: Schema, now: Schema, path: string): Difference[] {
-  const [sent, known] = way === "takes" ? [old, now] : [now, old];
-  return branchesOf(sent).flatMap((form) => {
-    const alike = branchesOf(known).filter((other) => fitsType(form, other));
-    const [nearest] = alike
-      .map((other) =>
-        way === "takes"
-          ? schemaBreaks(way, form, other, path)
-          : schemaBreaks(way, other, form, path),
+/**
+ * Compares schemas with `anyOf`. Every branch that the sender may use must be compatible with at least one branch that
+ * the receiver accepts.
+ */
+function findBranchBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
+  path: string,
+): Difference[] {
+  const [senderSchema, receiverSchema] =
+    direction === "takes" ? [released, current] : [current, released];
+  return listBranches(senderSchema).flatMap((senderBranch) => {
+    const sameTypeBranches = listBranches(receiverSchema).filter((receiverBranch) =>
+      fitsType(senderBranch, receiverBranch),
+    );
+    const [fewestBreaks] = sameTypeBranches
+      .map((receiverBranch) =>
+        direction === "takes"
+          ? findSchemaBreaks(direction, senderBranch, receiverBranch, path)
+          : findSchemaBreaks(direction, receiverBranch, senderBranch, path),
       )
       .sort((a, b) => a.length - b.length);
-    const what = way === "takes" ? "can no longer be" : "can now be";
-    return nearest ?? [{ path, reason: `it ${what} ${form.type ?? "anything"}` }];
+    const wording = direction === "takes" ? "can no longer be" : "can now be";
+    return (
+      fewestBreaks ?? [
+        { path, reason: `it ${wording} ${senderBranch.type ?? "anything"}` },
+      ]
+    );
   });
 }
 
-const fitsType = (sent: Schema, known: Schema): boolean =>
-  known.type === undefined ||
-  shown(known.type) === shown(typeOf(sent)) ||
-  (sent.type === "integer" && known.type === "number");
+const fitsType = (senderSchema: Schema, receiverSchema: Schema): boolean =>
+  receiverSchema.type === undefined ||
+  formatValue(receiverSchema.type) === formatValue(inferType(senderSchema)) ||
+  (senderSchema.type === "integer" && receiverSchema.type === "number");
 
-/** Lists of words come without a type. */
-const typeOf = ({ type, enum: values }: Schema): unknown =>
+/** Returns a schema's `type`. An `enum` schema may have no `type`, so the type of its first value is used then. */
+const inferType = ({ type, enum: values }: Schema): unknown =>
   type ?? (Array.isArray(values) ? typeof values[0] : undefined);
 
-function typeBreaks(way: Way, old: Schema, now: Schema): string[] {
-  const fits = way === "takes" ? fitsType(old, now) : fitsType(now, old);
-  return fits ? [] : [changed("type", old, now)];
+function findTypeBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
+): string[] {
+  const fits =
+    direction === "takes" ? fitsType(released, current) : fitsType(current, released);
+  return fits ? [] : [describeChange("type", released, current)];
 }
 
-const changed = (keyword: string, old: Schema, now: Schema): string =>
-  `${keyword} changed from ${shown(old[keyword])} to ${shown(now[keyword])}`;
+const describeChange = (keyword: string, released: Schema, current: Schema): string =>
+  `${keyword} changed from ${formatValue(released[keyword])} to ${formatValue(current[keyword])}`;
 
-const choicesOf = (schema: Schema): unknown[] | undefined =>
+const listChoices = (schema: Schema): unknown[] | undefined =>
   "const" in schema ? [schema.const] : (schema.enum as unknown[] | undefined);
 
-/** Programs wait for the words that they know, so answers keep theirs too. */
-function choiceBreaks(way: Way, old: Schema, now: Schema): string[] {
-  const [before, after] = [choicesOf(old), choicesOf(now)];
+/**
+ * Compares the allowed values of an `enum` or `const`. Removing a value is a breaking change in a response too, because
+ * an application may be waiting for that value.
+ */
+function findChoiceBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
+): string[] {
+  const [before, after] = [listChoices(released), listChoices(current)];
   if (before && after)
     return before
       .filter((choice) => !after.includes(choice))
-      .map((choice) => `the choice ${shown(choice)} was removed`);
-  if (way === "takes") return after ? ["it was narrowed to a list of choices"] : [];
+      .map((choice) => `the choice ${formatValue(choice)} was removed`);
+  if (direction === "takes") return after ? ["it was narrowed to a list of choices"] : [];
   return before ? ["its list of choices was removed"] : [];
 }
 
@@ -92,58 +126,84 @@ const COMPARED_ELSEWHERE = new Set([
   ...["patternProperties", "additionalProperties", "default"],
 ]);
 
-/** Limits may be loosened and rules dropped. Whether another pattern accepts more can't be decided. */
-function ruleBreaks(old: Schema, now: Schema): string[] {
-  const isKept = (keyword: string): boolean => {
+/**
+ * Compares the constraints on input. A limit may be loosened, and a constraint may be removed. Any other change is
+ * reported, because we can't tell whether a changed pattern accepts more or less.
+ */
+function findConstraintBreaks(released: Schema, current: Schema): string[] {
+  const isCompatible = (keyword: string): boolean => {
     if (/^(max|exclusiveMax)/.test(keyword))
-      return Number(now[keyword]) >= Number(old[keyword]);
+      return Number(current[keyword]) >= Number(released[keyword]);
     if (/^(min|exclusiveMin)/.test(keyword))
-      return Number(now[keyword]) <= Number(old[keyword]);
-    return shown(now[keyword]) === shown(old[keyword]);
+      return Number(current[keyword]) <= Number(released[keyword]);
+    return formatValue(current[keyword]) === formatValue(released[keyword]);
   };
-  const rules = Object.keys(now).filter((keyword) => !COMPARED_ELSEWHERE.has(keyword));
-  if ("default" in old) rules.push("default");
-  if (now.additionalProperties === false) rules.push("additionalProperties");
-  return rules.filter((rule) => !isKept(rule)).map((rule) => changed(rule, old, now));
+  const rules = Object.keys(current).filter(
+    (keyword) => !COMPARED_ELSEWHERE.has(keyword),
+  );
+  if ("default" in released) rules.push("default");
+  if (current.additionalProperties === false) rules.push("additionalProperties");
+  return rules
+    .filter((rule) => !isCompatible(rule))
+    .map((rule) => describeChange(rule, released, current));
 }
 
-const formatBreaks = (old: Schema, now: Schema): string[] =>
-  old.format === undefined || old.format === now.format
+const findFormatBreaks = (released: Schema, current: Schema): string[] =>
+  released.format === undefined || released.format === current.format
     ? []
-    : [changed("format", old, now)];
+    : [describeChange("format", released, current)];
 
-function fieldBreaks(way: Way, old: Schema, now: Schema, path: string): Difference[] {
-  const after = fieldsOf(now);
-  const at = (name: string, reason: string): Difference[] => [
+function findFieldBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
+  path: string,
+): Difference[] {
+  const after = getFields(current);
+  const breakAt = (name: string, reason: string): Difference[] => [
     { path: `${path}/${name}`, reason },
   ];
-  const [needed, needs] = [requiredOf(old), requiredOf(now)];
-  const presence =
-    way === "takes"
-      ? needs.flatMap((name) => (needed.includes(name) ? [] : at(name, "it is required")))
-      : needed.flatMap((name) =>
-          name in after && !needs.includes(name) ? at(name, "it may be missing") : [],
+  const [requiredBefore, requiredAfter] = [
+    getRequiredFields(released),
+    getRequiredFields(current),
+  ];
+  const requiredBreaks =
+    direction === "takes"
+      ? requiredAfter.flatMap((name) =>
+          requiredBefore.includes(name) ? [] : breakAt(name, "it is required"),
+        )
+      : requiredBefore.flatMap((name) =>
+          name in after && !requiredAfter.includes(name)
+            ? breakAt(name, "it may be missing")
+            : [],
         );
   return [
-    ...Object.entries(fieldsOf(old)).flatMap(([name, before]) => {
+    ...Object.entries(getFields(released)).flatMap(([name, before]) => {
       const field = after[name];
       return field
-        ? schemaBreaks(way, before, field, `${path}/${name}`)
-        : at(name, "it was removed");
+        ? findSchemaBreaks(direction, before, field, `${path}/${name}`)
+        : breakAt(name, "it was removed");
     }),
-    ...presence,
+    ...requiredBreaks,
   ];
 }
 
-/** The schema of an array's items or a record's values. */
-const memberOf = (schema: Schema): Schema | undefined =>
+/** Returns the schema of an array's items or of a record's values, or undefined if the schema has neither. */
+const getItemSchema = (schema: Schema): Schema | undefined =>
   [
     schema.items,
     Object.values(schema.patternProperties ?? {})[0],
     schema.additionalProperties,
-  ].find((one) => typeof one === "object");
+  ].find((candidate) => typeof candidate === "object");
 
-function memberBreaks(way: Way, old: Schema, now: Schema, path: string): Difference[] {
-  const [before, after] = [memberOf(old), memberOf(now)];
-  return before || after ? schemaBreaks(way, before ?? {}, after ?? {}, `${path}/*`) : [];
+function findItemBreaks(
+  direction: Direction,
+  released: Schema,
+  current: Schema,
+  path: string,
+): Difference[] {
+  const [before, after] = [getItemSchema(released), getItemSchema(current)];
+  return before || after
+    ? findSchemaBreaks(direction, before ?? {}, after ?? {}, `${path}/*`)
+    : [];
 }

@@ -1,4 +1,4 @@
-/** What this checkout offers to programs. */
+/** Describes all public interfaces of the current code, for the comparison with earlier releases. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
@@ -11,11 +11,15 @@ import { contracts } from "../../services/contracts.ts";
 import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
 import { openApi } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";
-import { declaredErrors } from "../docs/errors-page.ts";
-import { actionSurface, type ServiceLike } from "./of-actions.ts";
-import { asyncApiSurface, openApiSurface } from "./of-documents.ts";
-import { metricSurface, replSurface, settingSurface } from "./of-operations.ts";
-import { npmSurface, type Sources, tableSurface } from "./of-sources.ts";
+import { loadDeclaredErrors } from "../docs/errors-page.ts";
+import { buildActionSurface, type ServiceLike } from "./of-actions.ts";
+import { buildAsyncApiSurface, buildOpenApiSurface } from "./of-documents.ts";
+import {
+  buildMetricSurface,
+  buildReplSurface,
+  buildSettingSurface,
+} from "./of-operations.ts";
+import { buildNpmSurface, buildTableSurface, type Sources } from "./of-sources.ts";
 import type { Surface } from "./offer.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
@@ -38,23 +42,26 @@ export const services: ServiceLike[] = await Promise.all(
 export const newRegistry = (): Registry =>
   new PrometheusMetrics("node", metricOptionsOf(contracts)).registry as Registry;
 
-/** Errors without a status never reach a client. */
-async function errorSurface(): Promise<Surface> {
+/**
+ * Returns each error code with its HTTP status. Errors without a status are left out, because they never reach a
+ * client.
+ */
+async function loadErrorSurface(): Promise<Surface> {
   return Object.fromEntries(
-    (await declaredErrors()).flatMap(({ code, status }) =>
+    (await loadDeclaredErrors()).flatMap(({ code, status }) =>
       status ? [[`error ${code}`, { fixed: { status } }]] : [],
     ),
   );
 }
 
 export const todaysSurface = async (): Promise<Surface> => ({
-  ...openApiSurface(openApi(contracts)),
-  ...(await errorSurface()),
-  ...asyncApiSurface(asyncApi(contracts)),
-  ...actionSurface(services, contracts),
-  ...settingSurface(SETTINGS),
-  ...(await metricSurface(newRegistry())),
-  ...(await replSurface(commands)),
-  ...npmSurface(scripts, sources),
-  ...tableSurface(contracts, sources),
+  ...buildOpenApiSurface(openApi(contracts)),
+  ...(await loadErrorSurface()),
+  ...buildAsyncApiSurface(asyncApi(contracts)),
+  ...buildActionSurface(services, contracts),
+  ...buildSettingSurface(SETTINGS),
+  ...(await buildMetricSurface(newRegistry())),
+  ...(await buildReplSurface(commands)),
+  ...buildNpmSurface(scripts, sources),
+  ...buildTableSurface(contracts, sources),
 });

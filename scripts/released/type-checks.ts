@@ -1,8 +1,9 @@
 /**
- * Turns a release's declaration files into a program that compiles only if today's exports can stand in for them.
- *
- * Each exported declaration is renamed, and its old name is imported from today's library. So a declaration is compared
- * by itself: a member added to `Tx` does not make every function that takes a `Tx` look changed.
+ * Turns a release's declaration files into a program that compiles only if the current exports are compatible with
+ * them.
+ * Each exported declaration gets the prefix `Released`, and its original name is imported from the current library. So
+ * each declaration is compared separately. For example, a member that is added to `Tx` doesn't make every function that
+ * takes a `Tx` look changed.
  */
 import { join } from "node:path";
 import { parse } from "@babel/parser";
@@ -11,53 +12,63 @@ import { toSpecifier } from "./of-library.ts";
 import type { Files } from "./offer.ts";
 
 type Statement = ReturnType<typeof parse>["program"]["body"][number];
-interface Place {
+interface SourceRange {
   start?: number | null | undefined;
   end?: number | null | undefined;
 }
 interface Export {
-  /** Its name in the file that declares it. */
+  /** The export's name in the file that declares it, which may differ from its public `name`. */
   local: string;
   name: string;
-  /** The entry. */
+  /** The import path of the entry point that exports it, such as `@residents/backbone/testing`. */
   from: string;
 }
 
-/** Ends each line of a check, before the name of the export. */
-export const LABEL = "// checks ";
+/**
+ * Each generated check ends with this comment and the export's name, so that a compiler error can be traced to the
+ * export.
+ */
+export const CHECK_LABEL = "// checks ";
 
-/** Types whose values a program writes, which may accept more. It reads all others, which may offer more. */
-const WRITTEN =
+/**
+ * Matches the names of the types whose values an application creates, such as options. A later release may make these
+ * types accept more. An application only reads values of all other types, so those may gain members.
+ */
+const INPUT_TYPES =
   /(Options|JobKind)$|^(BackboneSchema|CommandDef|Consumes?|EventHandler|Handle|Handlers?(Of)?|Migration|NewJob|Retry|Settle|Tracer)$/;
 
 const parseStatements = (text: string): Statement[] =>
   parse(text, { sourceType: "module", plugins: [["typescript", { dts: true }]] }).program
     .body;
 
-/** @param declarations by the path of their source: `outbox/row.ts` */
+/**
+ * Returns the files of a program that compiles only if the current library is compatible with a release.
+ * @param declarations the release's `.d.ts` texts, by the path of their source file, such as `outbox/row.ts`
+ */
 export function toTypeChecks(declarations: Files, entries: readonly string[]): Files {
-  // In release 1.0.0, each entry has a folder.
+  // Returns the source file of an entry point. In release 1.0.0, that file is the `index.ts` in the entry point's own
+  // folder.
   const locate = (entry: string): string =>
     toEntryFile(entry) in declarations ? toEntryFile(entry) : join(entry, "index.ts");
   const listExports = (
     entry: string,
-    at = locate(entry),
+    currentFile = locate(entry),
   ): (Export & { file: string })[] =>
-    parseStatements(declarations[at] ?? "").flatMap((statement) => {
+    parseStatements(declarations[currentFile] ?? "").flatMap((statement) => {
       if (statement.type === "ExportAllDeclaration")
-        return listExports(entry, join(at, "..", statement.source.value));
-      // An entry that augments Moleculer's types has no names to compare.
+        return listExports(entry, join(currentFile, "..", statement.source.value));
+      // Imports and `declare module` blocks, which extend Moleculer's types, are skipped because they export no names.
       if (["ImportDeclaration", "TSModuleDeclaration"].includes(statement.type))
         return [];
       if (statement.type !== "ExportNamedDeclaration" || !statement.source)
         throw new Error(`The entry ${entry} may only export names from other files.`);
-      const file = join(at, "..", statement.source.value);
-      return statement.specifiers.flatMap((one) =>
-        one.type === "ExportSpecifier" && one.exported.type === "Identifier"
+      const file = join(currentFile, "..", statement.source.value);
+      return statement.specifiers.flatMap((specifier) =>
+        specifier.type === "ExportSpecifier" && specifier.exported.type === "Identifier"
           ? {
-              file: findOrigin(declarations, file, one.local.name),
-              local: one.local.name,
-              name: one.exported.name,
+              file: findOrigin(declarations, file, specifier.local.name),
+              local: specifier.local.name,
+              name: specifier.exported.name,
               from: toSpecifier(entry),
             }
           : [],
@@ -68,17 +79,17 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
     file,
     rewrite(
       text,
-      exported.filter((one) => one.file === file),
+      exported.filter((candidate) => candidate.file === file),
     ),
   ]);
   const names = exported.map(
     ({ name, from }, index) =>
-      `import type { ${name} as _${index} } from "${from}"; ${LABEL}${name}`,
+      `import type { ${name} as _${index} } from "${from}"; ${CHECK_LABEL}${name}`,
   );
   return { ...Object.fromEntries(files), "names.check.ts": names.join("\n") };
 }
 
-/** The file that declares a name, which `file` may only import and pass on. */
+/** Returns the file that declares `name`. If `file` only imports and re-exports the name, the import is followed. */
 function findOrigin(declarations: Files, file: string, name: string): string {
   const imported = new RegExp(
     `^import .*[{,] (?:type )?${name}(?:,.*| }) from "(\\..*)";`,
@@ -88,7 +99,9 @@ function findOrigin(declarations: Files, file: string, name: string): string {
   return source ? findOrigin(declarations, join(file, "..", source), name) : file;
 }
 
-/** The name and the type parameters of what a statement declares. */
+/**
+ * Returns the kind, the name and the type parameters of what a statement declares, or undefined if it declares no name.
+ */
 function readDeclaration(statement: Statement) {
   const node =
     (statement.type === "ExportNamedDeclaration" && statement.declaration) || statement;
@@ -103,42 +116,50 @@ function readDeclaration(statement: Statement) {
 }
 
 function rewrite(text: string, exported: readonly Export[]): string {
-  const cut = (place: Place | undefined): string =>
-    text.slice(place?.start ?? 0, place?.end ?? 0);
+  const sliceSource = (range: SourceRange | undefined): string =>
+    text.slice(range?.start ?? 0, range?.end ?? 0);
   const checks = new Set<string>();
   const statements = parseStatements(text)
-    // Today's library augments Moleculer's types itself.
+    // The release's `declare module` blocks are dropped, because the current library already extends Moleculer's types.
     .filter(({ type }) => type !== "TSModuleDeclaration")
     .map((statement) => {
       const declared = readDeclaration(statement);
-      if (!declared) return cut(statement);
+      if (!declared) return sliceSource(statement);
       const { kind, id, generics } = declared;
-      const found = exported.find(({ local }) => local === id.name);
-      // A class that no entry exports is the library's own business.
-      if (!found && kind === "ClassDeclaration")
-        return `export type ${id.name}${cut(generics)} = any; export declare const ${id.name}: any;`;
-      if (!found) return cut(statement);
+      const matchingExport = exported.find(({ local }) => local === id.name);
+      // A class that no entry point exports is internal. It is replaced by `any`, so that changes to it aren't
+      // reported.
+      if (!matchingExport && kind === "ClassDeclaration")
+        return `export type ${id.name}${sliceSource(generics)} = any; export declare const ${id.name}: any;`;
+      if (!matchingExport) return sliceSource(statement);
       const args = generics ? `<${generics.params.map(({ name }) => name)}>` : "";
-      checks.add(toCheck(found, kind, cut(generics), args));
-      const renamed = `${cut({ ...statement, end: id.start })}Released${cut({ ...statement, start: id.start })}`;
-      // With such members, two classes are never alike.
+      checks.add(toCheck(matchingExport, kind, sliceSource(generics), args));
+      const renamed = `${sliceSource({ ...statement, end: id.start })}Released${sliceSource({ ...statement, start: id.start })}`;
+      // Private and protected members are removed, because the compiler never treats two classes with such members as
+      // compatible.
       return renamed.replace(/^ {4}(#private|private |protected ).*/gm, "");
     });
   return [...statements, ...checks].join("\n");
 }
 
-/** One line, which imports today's export and compares it with the released one. */
+/**
+ * Returns one line of code that imports the current export, and that compiles only if the export is compatible with the
+ * released declaration.
+ */
 function toCheck(
   { local, name, from }: Export,
   kind: string,
   generics: string,
   args: string,
 ): string {
-  const [today, released] = [local + args, `Released${local}${args}`];
-  const [given, wanted] = WRITTEN.test(name) ? [released, today] : [today, released];
-  // The keys are compared too, because an optional member that is gone passes the assignment.
+  const [current, released] = [local + args, `Released${local}${args}`];
+  const [sourceType, targetType] = INPUT_TYPES.test(name)
+    ? [released, current]
+    : [current, released];
+  // For types, the keys are compared too, because the assignment alone would still compile if an optional member had
+  // been removed.
   const comparison = ["TSInterfaceDeclaration", "TSTypeAliasDeclaration"].includes(kind)
-    ? `(${generics}(value: ${given}): ${wanted} => value); (${generics}(key: keyof ${released}): keyof ${today} => key);`
+    ? `(${generics}(value: ${sourceType}): ${targetType} => value); (${generics}(key: keyof ${released}): keyof ${current} => key);`
     : `${local} satisfies typeof Released${local};`;
-  return `import { ${name} as ${local} } from "${from}"; export { ${local} }; ${comparison.replaceAll("\n", " ")} ${LABEL}${name}`;
+  return `import { ${name} as ${local} } from "${from}"; export { ${local} }; ${comparison.replaceAll("\n", " ")} ${CHECK_LABEL}${name}`;
 }

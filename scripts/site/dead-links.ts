@@ -1,4 +1,7 @@
-/** Checks the links of the built site. VitePress's own check covers neither headings nor the sidebars. */
+/**
+ * Checks the links of the manual's built website. VitePress has its own check, but that doesn't cover links to headings
+ * or the links in the sidebars.
+ */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -8,8 +11,8 @@ const capture = (html: string, pattern: RegExp): Set<string> =>
   new Set([...html.matchAll(pattern)].map(([, value = ""]) => value));
 
 /**
+ * Returns one line for each link to a file or heading that doesn't exist in the built site.
  * @param base the path under which the site is served, such as `/residents/`
- * @returns one line for each link to a file or heading that the site lacks
  */
 export function findDeadLinks(folder: string, base: string): string[] {
   const pages = new Map(

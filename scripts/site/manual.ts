@@ -1,8 +1,7 @@
 /**
- * `npm run manual`: builds the manual's website in site/dist/html, and serves it.
- * `npm run manual:build` only builds it, and ends with a count like that of the test commands.
- *
- *   --base PATH    the path under which the site is served, such as /residents/; default: /
+ * `npm run manual` builds the manual's website in site/dist/html, and serves it. `npm run manual:build` only builds it,
+ * and then prints "1 passed, 0 failed", as a test command would.
+ * The option `--base` sets the path under which the site is served, such as /residents/. The default is /.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -11,7 +10,7 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { withLock } from "../../cli/system/lock.mjs";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { execute } from "../testing/programs.ts";
-import { printSum } from "../testing/tally.ts";
+import { printSummary } from "../testing/tally.ts";
 import { findDeadLinks } from "./dead-links.ts";
 import { buildNavigation } from "./navigation.ts";
 import { collectSources } from "./pages.ts";
@@ -37,10 +36,13 @@ run(async () => {
     (holder) => say(`waiting for the build by process ${holder}`),
   );
   if (values.serve) await serveSite(base);
-  else printSum([{ passed: 1, failures: [] }]);
+  else printSummary([{ passed: 1, failures: [] }]);
 });
 
-/** Runs a program of the site's packages on the project's Node, because the system's Node may be too old for it. */
+/**
+ * Runs a command of the site's packages, such as `vitepress`. It uses the project's Node, because the system's Node may
+ * be too old.
+ */
 const runTool = (name: string, ...args: string[]): Promise<number> =>
   execute(
     process.execPath,
@@ -87,7 +89,10 @@ async function buildSite(base: string): Promise<void> {
   say("built: site/dist/html");
 }
 
-/** Uses Vite's server, because that of VitePress can't be restricted to this machine. It takes the next port if 4173 is in use. */
+/**
+ * Serves the built site on port 4173, or on the next free port. It uses Vite's server, because the server of VitePress
+ * can't be restricted to 127.0.0.1.
+ */
 async function serveSite(base: string): Promise<void> {
   const options = ["--outDir", HTML, "--base", base, "--host", "127.0.0.1"];
   if ((await runTool("vite", "preview", ...options)) !== 0)

@@ -1,17 +1,17 @@
 /** Builds the site's menu and sidebars from the manual's own tables of contents, so that pages are listed only once. */
 import { StartError } from "../../cli/terminal/say.ts";
 
-interface Reader {
+interface Audience {
   name: string;
-  /** The page and the heading under which this reader's pages are listed. */
+  /** Where the table of contents for this audience is: a page, and a heading on that page. */
   contents: [page: string, heading: string];
-  /** Pages that come before the listed ones. */
+  /** Pages that the sidebar shows before those from the table of contents. */
   first?: string[];
-  /** The beginnings of the paths that show this reader's sidebar. */
+  /** A page shows this audience's sidebar if its path begins with one of these prefixes. */
   paths: string[];
 }
 
-const READERS: readonly Reader[] = [
+const AUDIENCES: readonly Audience[] = [
   {
     name: "Managers",
     contents: ["index.md", "For building managers"],
@@ -40,30 +40,36 @@ const READERS: readonly Reader[] = [
   },
 ];
 
-/** An entry of a menu or a sidebar, as VitePress takes it. */
-interface Item {
+/** An entry of a menu or a sidebar, in the format of VitePress. */
+interface MenuItem {
   text: string;
   link?: string;
   activeMatch?: string;
-  items?: Item[];
+  items?: MenuItem[];
   collapsed?: boolean;
 }
 
 export interface Navigation {
-  nav: Item[];
-  sidebar: Record<string, Item[]>;
+  nav: MenuItem[];
+  sidebar: Record<string, MenuItem[]>;
 }
 
-/** The result of `collectSources`, in which links begin at the site's root. */
+/**
+ * The content of each of the site's files, by its path. The links in the pages are absolute, such as
+ * `/docs/operators/backup.md`.
+ */
 type Sources = ReadonlyMap<string, string | Buffer>;
 
-function linkToPage(sources: Sources, page: string): Item {
+function linkToPage(sources: Sources, page: string): MenuItem {
   const title = /^# (.+)$/m.exec(String(sources.get(page)))?.[1] ?? page;
   return { text: title.replaceAll("`", ""), link: `/${page}` };
 }
 
-/** Names a link to a whole page by the page's title, and a link to a section by the link's text. */
-const parseLinks = (sources: Sources, line: string): Item[] =>
+/**
+ * Returns a menu entry for each link in a line of Markdown. A link to a whole page is labelled with that page's title,
+ * and a link to a section with the link's own text.
+ */
+const parseLinks = (sources: Sources, line: string): MenuItem[] =>
   [...line.matchAll(/\[([^[\]]+)\]\(\/([^()#]+)(#[^()]+)?\)/g)].map(
     ([, text = "", page = "", anchor]) =>
       anchor
@@ -74,7 +80,7 @@ const parseLinks = (sources: Sources, line: string): Item[] =>
         : linkToPage(sources, page),
   );
 
-function readSection(sources: Sources, [page, heading]: Reader["contents"]): string[] {
+function readSection(sources: Sources, [page, heading]: Audience["contents"]): string[] {
   const section = String(sources.get(page))
     .split("\n## ")
     .find((text) => text.startsWith(`${heading}\n`));
@@ -86,32 +92,39 @@ function readSection(sources: Sources, [page, heading]: Reader["contents"]): str
   return section.split("\n");
 }
 
-/** A table row that begins with a subject, such as `| Money | … |`, becomes a group. All other links form the first group. */
-function buildGroups(sources: Sources, reader: Reader): Item[] {
-  const first = (reader.first ?? []).map((page) => linkToPage(sources, page));
-  const groups = [{ text: reader.name, items: first }];
-  for (const line of readSection(sources, reader.contents)) {
+/**
+ * Builds the sidebar's groups from a table of contents. A table row that begins with a subject, such as `| Money | …
+ * |`, becomes a group. All other links form the first group.
+ */
+function buildGroups(sources: Sources, audience: Audience): MenuItem[] {
+  const mainItems = (audience.first ?? []).map((page) => linkToPage(sources, page));
+  const groups = [{ text: audience.name, items: mainItems }];
+  for (const line of readSection(sources, audience.contents)) {
     const items = parseLinks(sources, line);
     const subject = /^\| ([^[|]+) \|/.exec(line)?.[1];
     if (subject && items.length > 0) groups.push({ text: subject, items });
-    else first.push(...items);
+    else mainItems.push(...items);
   }
   return groups;
 }
 
-/** Adds the pages that the table of contents leaves out, such as the decisions, in a collapsed group for each folder. */
-function buildSidebar(sources: Sources, reader: Reader): Item[] {
-  const groups = buildGroups(sources, reader);
-  const listed = new Set(
+/**
+ * Builds an audience's sidebar. Pages that the table of contents doesn't list, such as the architecture decision
+ * records, are added in collapsed groups. A folder gets its own group if its README is listed, and all other pages go
+ * under "More".
+ */
+function buildSidebar(sources: Sources, audience: Audience): MenuItem[] {
+  const groups = buildGroups(sources, audience);
+  const listedLinks = new Set(
     groups.flatMap(({ items = [] }) => items.map(({ link }) => link)),
   );
-  const unlisted = [...sources.keys()]
-    .filter((page) => page.endsWith(".md") && !listed.has(`/${page}`))
-    .filter((page) => reader.paths.some((path) => page.startsWith(path)))
+  const unlistedPages = [...sources.keys()]
+    .filter((page) => page.endsWith(".md") && !listedLinks.has(`/${page}`))
+    .filter((page) => audience.paths.some((path) => page.startsWith(path)))
     .sort();
-  const byTitle = Map.groupBy(unlisted, (page) => {
+  const byTitle = Map.groupBy(unlistedPages, (page) => {
     const folderIndex = page.replace(/[^/]+$/, "README.md");
-    const isListed = listed.has(`/${folderIndex}`);
+    const isListed = listedLinks.has(`/${folderIndex}`);
     return isListed ? linkToPage(sources, folderIndex).text : "More";
   });
   const collapsed = [...byTitle].map(([text, pages]) => ({
@@ -122,16 +135,19 @@ function buildSidebar(sources: Sources, reader: Reader): Item[] {
   return [...groups, ...collapsed];
 }
 
-/** @throws StartError if a table of contents is missing */
+/**
+ * Returns the site's top menu, and the sidebar for each path prefix.
+ * @throws StartError if a table of contents is missing
+ */
 export function buildNavigation(sources: Sources): Navigation {
   const navigation: Navigation = { nav: [], sidebar: {} };
-  for (const reader of READERS) {
-    const sidebar = buildSidebar(sources, reader);
-    for (const path of reader.paths) navigation.sidebar[`/${path}`] = sidebar;
+  for (const audience of AUDIENCES) {
+    const sidebar = buildSidebar(sources, audience);
+    for (const path of audience.paths) navigation.sidebar[`/${path}`] = sidebar;
     navigation.nav.push({
-      text: reader.name,
+      text: audience.name,
       link: sidebar[0]?.items?.[0]?.link ?? "/",
-      activeMatch: `^/(${reader.paths.join("|")})`,
+      activeMatch: `^/(${audience.paths.join("|")})`,
     });
   }
   navigation.nav.push({ text: "Glossary", link: "/docs/contributors/glossary.md" });

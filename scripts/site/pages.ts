@@ -6,12 +6,16 @@ import { basename, dirname, extname, join } from "node:path/posix";
 export const INDEX = "docs/README.md";
 
 const PICTURE = /\.(png|svg|jpe?g|gif|webp)$/;
-/** The target of a link, or of a picture in Markdown or HTML. It excludes targets with a scheme, and those within the page. */
-const TARGET = /(?<=\]\(|<img src=")(?![a-z]+:)[^\s"#()]+/g;
+/**
+ * Matches the target of a Markdown link or image, or of an HTML `<img>`. It doesn't match URLs with a scheme, or
+ * anchors within the same page.
+ */
+const LINK_TARGET = /(?<=\]\(|<img src=")(?![a-z]+:)[^\s"#()]+/g;
 
 /**
- * Returns where a file of the repository lies in the site's sources. A source file or a folder becomes a page, so that
- * links to it work wherever the site is hosted. A leading dot is dropped, because web servers hide such files.
+ * Returns the path that a file of the repository gets in the site's sources. A source file or a folder becomes a
+ * Markdown page, so that links to it work wherever the site is hosted. A name's leading dot is dropped, because web
+ * servers hide such files.
  */
 export function toSitePath(file: string): string {
   if (file === INDEX) return "index.md";
@@ -45,7 +49,7 @@ export function collectSources(root: string): Map<string, string | Buffer> {
   const files = new Set(globSync("{docs,mixins/docs}/**/*.md", { cwd: root }));
 
   const followLinks = (page: string, text: string): string =>
-    text.replace(TARGET, (target) => {
+    text.replace(LINK_TARGET, (target) => {
       const file = resolveLink(page, target);
       if (file.startsWith("..") || !existsSync(join(root, file))) return target;
       files.add(file);

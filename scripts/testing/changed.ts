@@ -1,29 +1,37 @@
 /**
- * Selects the test files that changed files concern: those that import them, however indirectly, or name them. The whole
- * product imports every domain, so a test of the whole product concerns a domain only if it calls one of its routes.
+ * Selects the tests that changed files affect: those that import a changed file, directly or indirectly, or mention its
+ * name. An end-to-end test imports every service, so a changed service selects such a test only if the test calls one
+ * of the service's routes.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
-import { importsOf } from "./specifiers.ts";
+import { parseImports } from "./specifiers.ts";
 
-export interface Concern {
+export interface AffectedTests {
   files: string[];
-  /** The domains, if nothing else that the authorization matrix uses has changed. */
+  /**
+   * The changed services, whose routes the authorization test must call. It is undefined if other code that this test
+   * uses has changed too, so that the test must call all routes.
+   */
   services: string[] | undefined;
 }
 
-const PRODUCT = "proof/world/product.ts";
-const MATRIX = "test/e2e/authorization.test.ts";
-/** No import leads to these, but every test depends on them. */
-const FOR_ALL = /^(package(-lock)?\.json|jest\.config\.js|test\/support\/jest\/.*)$/;
-/** These read the whole source, without importing it. */
-const READS_ALL = /^test\/(arch\/|unit\/released-surface)/;
+const PRODUCT_FILE = "proof/world/product.ts";
+const AUTHORIZATION_TEST = "test/e2e/authorization.test.ts";
+/** A change to one of these files selects all tests, because every test depends on them without importing them. */
+const AFFECTS_ALL_TESTS =
+  /^(package(-lock)?\.json|jest\.config\.js|test\/support\/jest\/.*)$/;
+/** These tests are selected for any change, because they read all source files without importing them. */
+const TESTS_OF_ALL_SOURCES = /^test\/(arch\/|unit\/released-surface)/;
 
-/** Tracked files that differ from the commit, and new ones. @throws StartError if git can't tell */
-export function changedFiles(commit: string): string[] {
+/**
+ * Returns the tracked files that differ from the commit, and all untracked files.
+ * @throws StartError if git fails, for example because the commit doesn't exist
+ */
+export function listChangedFiles(commit: string): string[] {
   return [
     ["diff", "--name-only", "--no-renames", "-z", commit, "--"],
     ["ls-files", "--others", "--exclude-standard", "-z"],
@@ -38,51 +46,62 @@ export function changedFiles(commit: string): string[] {
   });
 }
 
-/** @param changed paths relative to the root, as are `tests` */
-export async function concernedBy(
-  changed: readonly string[],
+/** Returns those of `tests` that the changed files affect. All paths are relative to the repository's root. */
+export async function findAffectedTests(
+  changedPaths: readonly string[],
   tests: readonly string[],
-): Promise<Concern> {
-  if (changed.some((file) => FOR_ALL.test(file)))
+): Promise<AffectedTests> {
+  if (changedPaths.some((file) => AFFECTS_ALL_TESTS.test(file)))
     return { files: [...tests], services: undefined };
-  const routes = await routesByDomain();
-  const serviceOf = (file: string): string =>
+  const routes = await loadRoutePatterns();
+  const getServiceName = (file: string): string =>
     /^services\/([^/]+)\//.exec(file)?.[1] ?? "";
-  const inDomains = changed.filter((file) => routes.has(serviceOf(file)));
-  const services = [...new Set(inDomains.map(serviceOf))];
-  // Gateway and relay take part in every test of the whole product.
-  const others = changed
-    .filter((file) => !inDomains.includes(file))
-    .flatMap((file) => (serviceOf(file) === "" ? file : [file, PRODUCT]));
-  const usesOthers = (test: string): boolean => {
-    const all = reach(test, () => true);
-    return others.some(
-      (file) => all.has(file) || sourceOf(test).includes(basename(file)),
+  const domainFiles = changedPaths.filter((file) => routes.has(getServiceName(file)));
+  const services = [...new Set(domainFiles.map(getServiceName))];
+  // A service without routes, such as the gateway or the relay, may take part in any end-to-end test. So a change to it
+  // counts as a change to the file that starts the whole product.
+  const otherFiles = changedPaths
+    .filter((file) => !domainFiles.includes(file))
+    .flatMap((file) => (getServiceName(file) === "" ? file : [file, PRODUCT_FILE]));
+  const usesOtherFiles = (test: string): boolean => {
+    const dependencies = collectDependencies(test, () => true);
+    return otherFiles.some(
+      (file) => dependencies.has(file) || readSource(test).includes(basename(file)),
     );
   };
   const usesDomains = (test: string): boolean => {
-    const own = reach(test, (file) => !file.startsWith("proof/world/"));
-    const written = [...own].filter((file) => file.startsWith("test/")).map(sourceOf);
+    const directDependencies = collectDependencies(
+      test,
+      (file) => !file.startsWith("proof/world/"),
+    );
+    const testSources = [...directDependencies]
+      .filter((file) => file.startsWith("test/"))
+      .map(readSource);
     return (
-      inDomains.some((file) => own.has(file)) ||
-      services.some((service) => written.some((text) => routes.get(service)?.test(text)))
+      domainFiles.some((file) => directDependencies.has(file)) ||
+      services.some((service) =>
+        testSources.some((text) => routes.get(service)?.test(text)),
+      )
     );
   };
-  const isAlways = (test: string): boolean =>
-    (READS_ALL.test(test) && changed.length > 0) ||
-    (test === MATRIX && services.length > 0);
+  const isAlwaysAffected = (test: string): boolean =>
+    (TESTS_OF_ALL_SOURCES.test(test) && changedPaths.length > 0) ||
+    (test === AUTHORIZATION_TEST && services.length > 0);
   return {
     files: tests.filter(
-      (test) => isAlways(test) || usesOthers(test) || usesDomains(test),
+      (test) => isAlwaysAffected(test) || usesOtherFiles(test) || usesDomains(test),
     ),
-    services: usesOthers(MATRIX) ? undefined : services,
+    services: usesOtherFiles(AUTHORIZATION_TEST) ? undefined : services,
   };
 }
 
-/** For each domain that has routes, a pattern that finds them in the text of a test. */
-async function routesByDomain(): Promise<Map<string, RegExp>> {
+/**
+ * Returns a regular expression for each service that has routes. It matches the paths of the service's routes in a
+ * test's source code.
+ */
+async function loadRoutePatterns(): Promise<Map<string, RegExp>> {
   const { contracts } = await import("../../services/contracts.ts");
-  const patternOf = (path: string): string =>
+  const toPattern = (path: string): string =>
     path
       .split(/\{\w+\}/)
       .map((part) => RegExp.escape(part))
@@ -90,35 +109,44 @@ async function routesByDomain(): Promise<Map<string, RegExp>> {
   return new Map(
     contracts.flatMap(({ service, actions }): [string, RegExp][] => {
       const paths = Object.values(actions).flatMap(({ rest }) => rest?.path ?? []);
-      const any = paths.map(patternOf).join("|");
-      return paths.length > 0 ? [[service, new RegExp(`["\`](?:${any})["\`?]`)]] : [];
+      const alternatives = paths.map(toPattern).join("|");
+      return paths.length > 0
+        ? [[service, new RegExp(`["\`](?:${alternatives})["\`?]`)]]
+        : [];
     }),
   );
 }
 
-const sources = new Map<string, string>();
+const sourceCache = new Map<string, string>();
 
-/** Empty for a file that was deleted. */
-function sourceOf(file: string): string {
+/** Returns the text of a file, or "" if the file has been deleted. The text is cached. */
+function readSource(file: string): string {
   const path = join(ROOT, file);
   const source =
-    sources.get(file) ?? (existsSync(path) ? readFileSync(path, "utf8") : "");
-  sources.set(file, source);
+    sourceCache.get(file) ?? (existsSync(path) ? readFileSync(path, "utf8") : "");
+  sourceCache.set(file, source);
   return source;
 }
 
-const imports = new Map<string, string[]>();
+const importCache = new Map<string, string[]>();
 
-function importedBy(file: string): string[] {
-  const found = imports.get(file) ?? importsOf(file, sourceOf(file)).map(({ to }) => to);
-  imports.set(file, found);
-  return found;
+function listImports(file: string): string[] {
+  const importedFiles =
+    importCache.get(file) ?? parseImports(file, readSource(file)).map(({ to }) => to);
+  importCache.set(file, importedFiles);
+  return importedFiles;
 }
 
-/** The file and all that it imports, through the files that `follows` accepts. */
-function reach(start: string, follows: (file: string) => boolean): Set<string> {
-  const found = new Set([start]);
-  for (const file of found)
-    for (const next of importedBy(file).filter(follows)) found.add(next);
-  return found;
+/**
+ * Returns `start` and all files that it imports, directly or indirectly. An import is followed only if `shouldFollow`
+ * accepts the imported file.
+ */
+function collectDependencies(
+  start: string,
+  shouldFollow: (file: string) => boolean,
+): Set<string> {
+  const dependencies = new Set([start]);
+  for (const file of dependencies)
+    for (const next of listImports(file).filter(shouldFollow)) dependencies.add(next);
+  return dependencies;
 }

@@ -1,9 +1,9 @@
-/** Types and lint. */
+/** Runs the linter and all type checks as a part of a test run. */
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 import { execute } from "./programs.ts";
-import type { Tally } from "./tally.ts";
+import type { TestResult } from "./tally.ts";
 
 const CHECKS = [
   ["lint", "biome", "ci", "--error-on-warnings"],
@@ -16,13 +16,13 @@ const CHECKS = [
   ["types of its service worker", "tsc", "-p", "portal/worker"],
 ] as const;
 
-export async function runChecks(): Promise<Tally> {
+export async function runChecks(): Promise<TestResult> {
   const failures: string[] = [];
-  for (const [what, program, ...args] of CHECKS) {
-    const name = `${what}: ${program} ${args.join(" ")}`;
-    const since = performance.now();
+  for (const [label, program, ...args] of CHECKS) {
+    const name = `${label}: ${program} ${args.join(" ")}`;
+    const startedAt = performance.now();
     const ok = (await execute(join(ROOT, "node_modules/.bin", program), args)) === 0;
-    say(`${name}: ${ok ? "passed" : "FAILED"}, ${seconds(since)}`);
+    say(`${name}: ${ok ? "passed" : "FAILED"}, ${seconds(startedAt)}`);
     if (!ok) failures.push(name);
   }
   return { passed: CHECKS.length - failures.length, failures };

@@ -1,13 +1,13 @@
 /**
- * Installs Debian's Chromium for the tests of web pages. If this is not possible, these tests are skipped. The headless
- * shell takes a quarter of the time of the whole browser.
+ * Installs Debian's Chromium for the browser tests. If that isn't possible, these tests are skipped. Only Chromium's
+ * headless shell is installed, because it takes a quarter of the time that the full browser takes.
  */
 import { existsSync } from "node:fs";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";
 import { say, seconds, warn } from "../../cli/terminal/say.ts";
 
-/** Path of the program, or undefined. */
+/** Returns the path of Chromium's executable, or undefined if Chromium is not installed. */
 export const chromiumPath = (): string | undefined =>
   [
     process.env.CHROMIUM ?? "",
@@ -16,17 +16,17 @@ export const chromiumPath = (): string | undefined =>
   ].find((path) => path !== "" && existsSync(path));
 
 const PACKAGE = "chromium-headless-shell";
-const SKIPPED = "the pages are not tested in a browser";
+const SKIPPED_NOTICE = "the pages are not tested in a browser";
 
 export async function ensureChromium(): Promise<void> {
   if (chromiumPath() !== undefined) return;
   if (which("apt-get") === undefined || process.getuid?.() !== 0)
     return warn(
-      `Chromium: not installed, and not running as root: ${SKIPPED} (remedy: install it, or set CHROMIUM)`,
+      `Chromium: not installed, and not running as root: ${SKIPPED_NOTICE} (remedy: install it, or set CHROMIUM)`,
     );
   say(`Chromium: not installed, apt-get install ${PACKAGE} (about a minute)`);
-  const since = performance.now();
+  const startedAt = performance.now();
   const reason = await aptInstall(PACKAGE);
-  if (reason === undefined) say(`Chromium: installed, ${seconds(since)}`);
-  else warn(`Chromium: apt-get could not install it (${reason}): ${SKIPPED}`);
+  if (reason === undefined) say(`Chromium: installed, ${seconds(startedAt)}`);
+  else warn(`Chromium: apt-get could not install it (${reason}): ${SKIPPED_NOTICE}`);
 }

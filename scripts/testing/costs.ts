@@ -1,4 +1,4 @@
-/** What a test run and each of its files have cost. */
+/** Measures the processor time and the duration of a test run and of each test file. */
 import {
   appendFileSync,
   existsSync,
@@ -11,20 +11,27 @@ import { join, relative } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 
-const SHOWN_FILES = 10;
+const MAX_PRINTED_FILES = 10;
 const FOLDER = join(ROOT, ".data", "test-costs");
 const HEADING = "processor seconds\tseconds\tfile\n";
-const STAT = "/proc/self/stat";
+const PROC_STAT_FILE = "/proc/self/stat";
 
-/** Counts the whole machine, because the servers may belong to another command. */
+/**
+ * Returns the processor time that the whole machine has used, in milliseconds. The machine is measured instead of this
+ * process, because another command may have started the test servers.
+ */
 const readMachineMs = (): number =>
   cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
 
-/** This process and, on Linux, the programs that it has waited for. */
-function readOwnMs(): number {
+/**
+ * Returns the processor time that this process has used, in milliseconds. On Linux, it includes the child processes
+ * that have already exited.
+ */
+function readProcessMs(): number {
   const { user, system } = process.cpuUsage();
-  const stat = existsSync(STAT) ? readFileSync(STAT, "utf8") : "";
-  // The fields `cutime` and `cstime`, in hundredths of a second.
+  const stat = existsSync(PROC_STAT_FILE) ? readFileSync(PROC_STAT_FILE, "utf8") : "";
+  // Reads the fields `cutime` and `cstime` of /proc/self/stat. They are the user and system time of exited child
+  // processes, in hundredths of a second.
   const [childUser = 0, childSystem = 0] = stat
     .slice(stat.lastIndexOf(")") + 2)
     .split(" ")
@@ -33,24 +40,30 @@ function readOwnMs(): number {
   return (user + system) / 1000 + (childUser + childSystem) * 10;
 }
 
-/** Starts to measure a file in its worker. @returns a function that records it, if the run is measured */
+/**
+ * Starts to measure a test file in its Jest worker.
+ * @returns a function that appends the file's times to `TEST_COSTS_FILE`, if that variable is set
+ */
 export function measureFile(path: string): () => void {
-  const since = performance.now();
-  const usedBefore = readOwnMs();
+  const startedAt = performance.now();
+  const cpuMsBefore = readProcessMs();
   return () => {
     const { TEST_COSTS_FILE } = process.env;
     if (!TEST_COSTS_FILE) return;
-    const times = [readOwnMs() - usedBefore, performance.now() - since];
+    const times = [readProcessMs() - cpuMsBefore, performance.now() - startedAt];
     const row = [...times.map((ms) => (ms / 1000).toFixed(1)), relative(ROOT, path)];
     appendFileSync(TEST_COSTS_FILE, `${row.join("\t")}\n`);
   };
 }
 
-/** Starts to measure a run. @returns a function that prints the costliest files and the time used since */
+/**
+ * Starts to measure a whole test run.
+ * @returns a function that prints the most expensive test files, and the time that the run has used
+ */
 export function measureCosts(suite: string): () => void {
   const path = join(FOLDER, `${suite}.tsv`);
-  const since = performance.now();
-  const usedBefore = readMachineMs();
+  const startedAt = performance.now();
+  const cpuMsBefore = readMachineMs();
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(path, HEADING);
   process.env.TEST_COSTS_FILE = path;
@@ -59,14 +72,16 @@ export function measureCosts(suite: string): () => void {
     rows.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a));
     if (rows.length > 1) {
       say(`the costliest files, without the shared servers (all are in ${path}):`);
-      for (const row of rows.slice(0, SHOWN_FILES)) {
-        const [used = "", clock = "", file] = row.split("\t");
-        console.log(`${used.padStart(8)} s in ${clock.padStart(5)} s  ${file}`);
+      for (const row of rows.slice(0, MAX_PRINTED_FILES)) {
+        const [cpuSeconds = "", wallSeconds = "", file] = row.split("\t");
+        console.log(
+          `${cpuSeconds.padStart(8)} s in ${wallSeconds.padStart(5)} s  ${file}`,
+        );
       }
     }
-    const used = Math.round((readMachineMs() - usedBefore) / 1000);
+    const cpuSeconds = Math.round((readMachineMs() - cpuMsBefore) / 1000);
     say(
-      `${seconds(since)} on the clock, ${used} s of processor time on the whole machine`,
+      `${seconds(startedAt)} on the clock, ${cpuSeconds} s of processor time on the whole machine`,
     );
   };
 }

@@ -1,12 +1,15 @@
-/** The short form of `npm run faults`. It uses its own servers, because it kills them. */
+/**
+ * Runs the short form of `npm run faults`, which kills processes under load. These scenarios start their own MongoDB
+ * and RabbitMQ, because they kill those too.
+ */
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 import { execute, withReport } from "./programs.ts";
-import type { Tally } from "./tally.ts";
+import type { TestResult } from "./tally.ts";
 
-export async function runFaults(): Promise<Tally> {
-  const since = performance.now();
+export async function runFaults(): Promise<TestResult> {
+  const startedAt = performance.now();
   const results = await withReport<{ name: string; passed: boolean }[]>((path) =>
     execute(process.execPath, [
       "--disable-warning=ExperimentalWarning",
@@ -23,7 +26,7 @@ export async function runFaults(): Promise<Tally> {
   );
   const passed = results.length - failures.length;
   say(
-    `faults, short form: ${passed} of ${results.length} scenarios passed, ${seconds(since)}`,
+    `faults, short form: ${passed} of ${results.length} scenarios passed, ${seconds(startedAt)}`,
   );
   return { passed, failures };
 }

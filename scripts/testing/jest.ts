@@ -5,21 +5,27 @@ import { buildArgv } from "jest";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
 import { execute, withReport } from "./programs.ts";
-import type { Tally } from "./tally.ts";
+import type { TestResult } from "./tally.ts";
 import type { TestServersFile } from "./test-servers.ts";
 
 export interface JestRun {
   workers: number;
   servers: TestServersFile;
-  /** Default: those that `args` select. */
+  /** The test files to run. By default, Jest runs the files that `args` select. */
   files?: readonly string[];
-  /** For jest: patterns of paths, `-t`. */
+  /** Further command-line arguments for Jest, such as path patterns or `-t`. */
   args?: readonly string[];
-  /** The authorization matrix calls only their routes. Default: all. */
+  /**
+   * Restricts the authorization test, which calls every route as every role, to the routes of these services. By
+   * default, it covers all services.
+   */
   services?: readonly string[] | undefined;
 }
 
-/** Whether these arguments for jest include a pattern of paths. Only jest knows which of its options take a value. */
+/**
+ * Returns whether Jest's arguments include a path pattern. Jest's own parser is used, because only it knows which
+ * options take a value.
+ */
 export async function selectsFiles(args: readonly string[]): Promise<boolean> {
   const { _: patterns, testPathPatterns = [] } = await buildArgv([...args]);
   return patterns.length + testPathPatterns.length > 0;
@@ -42,7 +48,7 @@ export async function runJest({
   files,
   args = [],
   services,
-}: JestRun): Promise<Tally> {
+}: JestRun): Promise<TestResult> {
   if (files?.length === 0) return { passed: 0, failures: [] };
   let code = 0;
   const run = async (path: string): Promise<void> => {
@@ -50,7 +56,8 @@ export async function runJest({
       process.execPath,
       [
         "--disable-warning=ExperimentalWarning",
-        // A large young generation is collected less often. The workers inherit it.
+        // Enlarges V8's heap area for new objects, so that garbage collections are less frequent. Jest's workers
+        // inherit these flags.
         "--min-semi-space-size=32",
         "--max-semi-space-size=64",
         join(ROOT, "node_modules/jest/bin/jest.js"),
@@ -65,7 +72,8 @@ export async function runJest({
       {
         ...process.env,
         NODE_ENV: "test",
-        // `npm test --silent` would also silence the npm commands whose output the tests read.
+        // Unsets npm's log level, because `npm test --silent` would otherwise also silence the npm commands whose
+        // output the tests check.
         npm_config_loglevel: undefined,
         NODE_COMPILE_CACHE: compileCacheOf(ROOT),
         TEST_MONGO_URL: servers.mongoUrl,
@@ -76,7 +84,7 @@ export async function runJest({
     );
   };
   const report = await withReport<Report>(run);
-  const failures = report ? failuresOf(report) : [];
+  const failures = report ? listFailures(report) : [];
   if (failures.length === 0 && (code !== 0 || !report))
     failures.push(`jest ended with code ${code}, see above`);
   return {
@@ -89,14 +97,14 @@ export async function runJest({
 const firstLine = (text = ""): string =>
   stripVTControlCharacters(text).trim().split("\n", 1)[0] ?? "";
 
-function failuresOf({ testResults }: Report): string[] {
+function listFailures({ testResults }: Report): string[] {
   return testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(ROOT, name);
-    const failed = assertionResults.filter((test) => test.status === "failed");
-    // The file could not be loaded.
-    if (status === "failed" && failed.length === 0)
+    const failedTests = assertionResults.filter((test) => test.status === "failed");
+    // A failed file without a failed test could not be loaded, so the file's own error is reported.
+    if (status === "failed" && failedTests.length === 0)
       return [`${file}: ${firstLine(message.replace("● Test suite failed to run", ""))}`];
-    return failed.map(
+    return failedTests.map(
       ({ fullName, failureMessages }) =>
         `${file}: ${fullName}: ${firstLine(failureMessages[0])}`,
     );

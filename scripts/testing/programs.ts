@@ -1,4 +1,4 @@
-/** Runs the programs of a test run, and ends all of them at Ctrl-C. */
+/** Runs the child processes of a test run, and stops all of them on Ctrl-C. */
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,13 +9,19 @@ import { stopProcess } from "../../cli/system/processes.ts";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { say } from "../../cli/terminal/say.ts";
 
-/** Pids of the running programs, each the leader of a process group. */
-const running = new Set<number>();
+/**
+ * The process ids of the running programs. Each program leads its own process group, so that it can be stopped together
+ * with its children.
+ */
+const runningPids = new Set<number>();
 const cleanUps = new Set<() => unknown>();
 let isListening = false;
 let interrupted = false;
-/** The short fault runs stop their own servers. */
-const END_MS = 20_000;
+/**
+ * How long an interrupted program gets to exit. It is this long because the fault scenarios must first stop their own
+ * servers.
+ */
+const STOP_TIMEOUT_MS = 20_000;
 
 function stopAllOnInterrupt(): void {
   if (isListening) return;
@@ -23,15 +29,16 @@ function stopAllOnInterrupt(): void {
   onInterrupt(async () => {
     interrupted = true;
     say("interrupted: stopping the running programs");
-    // A test's own servers have their own process groups, and jest ends without running its hooks.
-    const folders = findFoldersBelow([...running]);
-    await Promise.all([...running].map((pid) => stopProcess(-pid, END_MS)));
+    // Finds the folders of servers that the tests have started themselves, to stop those servers separately. They run
+    // in their own process groups, and an interrupted Jest doesn't run its clean-up hooks.
+    const folders = findFoldersBelow([...runningPids]);
+    await Promise.all([...runningPids].map((pid) => stopProcess(-pid, STOP_TIMEOUT_MS)));
     await Promise.all(folders.map((folder) => stopLeftOver(folder, 0)));
     await Promise.allSettled([...cleanUps].map((cleanUp) => cleanUp()));
   });
 }
 
-/** Runs `cleanUp` after `work`, or at an interruption. */
+/** Runs `work` and then `cleanUp`. If the test run is interrupted meanwhile, `cleanUp` runs too. */
 export async function withCleanUp<T>(
   work: () => Promise<T>,
   cleanUp: () => unknown,
@@ -46,22 +53,29 @@ export async function withCleanUp<T>(
   }
 }
 
-/** @param write runs a program that writes JSON to this path @returns that JSON, or undefined if it wrote none */
+/**
+ * Lets a program write a JSON report to a temporary file, and returns the parsed report. Returns undefined if the
+ * program has written none.
+ * @param write runs the program, and passes it the path for the report
+ */
 export function withReport<T>(
   write: (path: string) => Promise<unknown>,
 ): Promise<T | undefined> {
-  const scratch = mkdtempSync(join(tmpdir(), "residents-test-"));
-  const path = join(scratch, "report.json");
+  const scratchDir = mkdtempSync(join(tmpdir(), "residents-test-"));
+  const path = join(scratchDir, "report.json");
   return withCleanUp(
     async () => {
       await write(path);
       return existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : undefined;
     },
-    () => rmSync(scratch, { recursive: true, force: true }),
+    () => rmSync(scratchDir, { recursive: true, force: true }),
   );
 }
 
-/** Output goes to our own stderr and stdout, except for jest's JSON. After an interruption nothing new is started. */
+/**
+ * Runs a program, and resolves with its exit code. Its output goes to our stdout and stderr, except that stdout is
+ * discarded for Jest's `--json`. After an interruption, no program is started and the promise never settles.
+ */
 export function execute(
   file: string,
   args: readonly string[],
@@ -78,10 +92,10 @@ export function execute(
       detached: true,
     });
     const { pid } = child;
-    if (pid !== undefined) running.add(pid);
+    if (pid !== undefined) runningPids.add(pid);
     child.on("error", () => resolve(127));
     child.on("close", (code) => {
-      if (pid !== undefined) running.delete(pid);
+      if (pid !== undefined) runningPids.delete(pid);
       if (!interrupted) resolve(code ?? 1);
     });
   });

@@ -7,20 +7,23 @@ import { join } from "node:path";
 import { lastLine, runToEnd, which } from "../../cli/system/processes.ts";
 import { say, seconds, warn } from "../../cli/terminal/say.ts";
 
-const folderIn = (binDir: string): string => join(binDir, "prometheus");
+const getInstallFolder = (binDir: string): string => join(binDir, "prometheus");
 
-/** `prometheus` or `promtool`, or undefined. */
+/**
+ * Returns the path of `prometheus` or `promtool`, either on the PATH or in the unpacked package. Returns undefined if
+ * the program is in neither place.
+ */
 export function prometheusBinary(
   binDir: string,
   name: "prometheus" | "promtool",
 ): string | undefined {
-  const unpacked = join(folderIn(binDir), "usr/bin", name);
-  return which(name) ?? (existsSync(unpacked) ? unpacked : undefined);
+  const unpackedPath = join(getInstallFolder(binDir), "usr/bin", name);
+  return which(name) ?? (existsSync(unpackedPath) ? unpackedPath : undefined);
 }
 
 export async function ensurePrometheus(binDir: string): Promise<void> {
   if (prometheusBinary(binDir, "promtool") !== undefined) return;
-  const folder = folderIn(binDir);
+  const folder = getInstallFolder(binDir);
   const reason =
     which("apt-get") === undefined ? "not a Debian machine" : await unpackInto(folder);
   if (reason !== undefined)
@@ -29,23 +32,27 @@ export async function ensurePrometheus(binDir: string): Promise<void> {
     );
 }
 
-/** @returns the reason for a failure */
+/**
+ * Downloads Debian's Prometheus package, and unpacks it into `folder`.
+ * @returns the reason if that has failed, and otherwise undefined
+ */
 async function unpackInto(folder: string): Promise<string | undefined> {
   say("Prometheus: fetching Debian's package (19 MB)");
-  const since = performance.now();
+  const startedAt = performance.now();
   mkdirSync(folder, { recursive: true });
   const download = () =>
     runToEnd("apt-get", ["download", "-q", "prometheus"], { cwd: folder });
   let result = await download();
-  // New machines have no package lists yet.
+  // The download may have failed because a new machine has no package lists yet. So the lists are updated, which needs
+  // root, and the download is retried.
   if (result.code !== 0 && process.getuid?.() === 0) {
     await runToEnd("apt-get", ["update", "-q"]);
     result = await download();
   }
   const file = readdirSync(folder).find((name) => name.endsWith(".deb"));
   if (result.code !== 0 || file === undefined) return lastLine(result.output);
-  const unpacked = await runToEnd("dpkg-deb", ["-x", join(folder, file), folder]);
-  if (unpacked.code !== 0) return lastLine(unpacked.output);
-  say(`Prometheus: unpacked, ${seconds(since)}`);
+  const unpackResult = await runToEnd("dpkg-deb", ["-x", join(folder, file), folder]);
+  if (unpackResult.code !== 0) return lastLine(unpackResult.output);
+  say(`Prometheus: unpacked, ${seconds(startedAt)}`);
   return undefined;
 }

@@ -1,17 +1,18 @@
 /**
- * The tests, on real servers. The last line is `N passed, N failed`.
- *
- *   npm test                        types, lint and the first tier (suites.ts)
- *   npm run test:extended           the second tier and the short fault runs
- *   npm run test:all                everything
- *   npm run test:system             test/system/ and the short fault runs
- *   npm test -- --shard=2/6         the second of six parts of the suite; also for the other commands
- *   npm test -- relay               only the files whose path matches, of all tiers
- *   npm test -- --changed           those of its tests that the uncommitted changes concern; `--changed=main`: those since that commit
+ * Runs the tests on a real MongoDB and a real RabbitMQ. The last line of the output is `N passed, N failed`. The tests
+ * are divided into three tiers, from the fastest to the slowest.
+ * - `npm test` runs the type checks, the linter and tier 1.
+ * - `npm run test:extended` runs tier 2 and the short fault scenarios.
+ * - `npm run test:all` runs everything.
+ * - `npm run test:system` runs test/system/ and the short fault scenarios.
+ * - `npm test -- --shard=2/6` runs the second of six parts of the suite. The other commands take this option too.
+ * - `npm test -- relay` runs the files of all tiers that have `relay` in their path.
+ * - `npm test -- --changed` runs the suite's tests that the uncommitted changes affect. `--changed=main` considers
+ *   all changes since the commit `main`.
  */
 
 import { run, say } from "../../cli/terminal/say.ts";
-import { changedFiles, concernedBy } from "./changed.ts";
+import { findAffectedTests, listChangedFiles } from "./changed.ts";
 import { runChecks } from "./checks.ts";
 import { ensureChromium } from "./chromium.ts";
 import { measureCosts } from "./costs.ts";
@@ -21,95 +22,110 @@ import { withTestServers } from "./servers.ts";
 import {
   findTier,
   isSystemTest,
-  planWork,
-  QUICK,
+  listTestFiles,
+  planTestRun,
+  QUICK_SUITE,
   SUITES,
-  testFiles,
-  type Work,
+  type TestPlan,
 } from "./suites.ts";
-import { printSum, type Tally } from "./tally.ts";
+import { printSummary, type TestResult } from "./tally.ts";
 import type { TestServersFile } from "./test-servers.ts";
 
-const CHANGED = /^--changed(?:=(.+))?$/;
-const SHARD = /^--shard=(.*)$/;
+const CHANGED_OPTION = /^--changed(?:=(.+))?$/;
+const SHARD_OPTION = /^--shard=(.*)$/;
 /**
- * Most tests spend a third of their time waiting, so three of them fill two cores. System tests start processes of their
- * own, and the fault runs go on beside them.
+ * The number of Jest workers. Most tests wait for a third of their time, so three workers keep two cores busy. System
+ * tests get only two workers, because they start further processes and share the machine with the fault scenarios.
  */
 const WORKERS = 3;
 const SYSTEM_WORKERS = 2;
 
-const given = process.argv.slice(2);
-const flag = given.find((arg) => SUITES.has(arg)) ?? "--quick";
-const suite = SUITES.get(flag) ?? QUICK;
-const changed = given.map((arg) => CHANGED.exec(arg)).find(Boolean);
-const rest = given.filter((arg) => !SUITES.has(arg));
-/** Beside other arguments it is jest's option, which divides the selected files. */
-const shard = rest.length === 1 ? SHARD.exec(rest[0] ?? "")?.[1] : undefined;
-const args = shard === undefined ? rest.filter((arg) => !CHANGED.test(arg)) : [];
+const allArgs = process.argv.slice(2);
+const suiteFlag = allArgs.find((arg) => SUITES.has(arg)) ?? "--quick";
+const suite = SUITES.get(suiteFlag) ?? QUICK_SUITE;
+const changedMatch = allArgs.map((arg) => CHANGED_OPTION.exec(arg)).find(Boolean);
+const otherArgs = allArgs.filter((arg) => !SUITES.has(arg));
+/**
+ * The value of `--shard`, if that is the only argument apart from the suite's flag. Together with other arguments,
+ * `--shard` is passed on to Jest, which then divides the selected files.
+ */
+const shard =
+  otherArgs.length === 1 ? SHARD_OPTION.exec(otherArgs[0] ?? "")?.[1] : undefined;
+const jestArgs =
+  shard === undefined ? otherArgs.filter((arg) => !CHANGED_OPTION.test(arg)) : [];
 
-// The compiler is a Go program, which by default collects its garbage whenever its heap has doubled.
+// Makes the TypeScript compiler, which is written in Go, collect garbage less often. By default, Go collects whenever
+// the heap has doubled.
 process.env.GOGC ??= "300";
 
 run(async () => {
-  const work = planWork(suite, shard);
+  const work = planTestRun(suite, shard);
   const hasSystemTests = work.files.some(isSystemTest);
-  const printCosts = measureCosts(flag.slice(2));
-  const selection = await select(work.files);
+  const printCosts = measureCosts(suiteFlag.slice(2));
+  const selection = await selectTests(work.files);
   if (hasSystemTests) await ensureChromium();
-  // Nothing else starts before the servers: the fault runs would install the same programs a second time.
-  const tallies = await withTestServers((servers) =>
+  // The test servers are started before anything else runs. Otherwise the fault scenarios would install MongoDB and
+  // RabbitMQ a second time, in parallel.
+  const results = await withTestServers((servers) =>
     selection
       ? runSelection(servers, selection, hasSystemTests)
       : runSuite(servers, work),
   );
   printCosts();
-  process.exit(printSum(tallies) ? 0 : 1);
+  process.exit(printSummary(results) ? 0 : 1);
 });
 
 type Selection = Pick<JestRun, "files" | "services">;
 
-/** @returns undefined if the command has no arguments */
-async function select(files: readonly string[]): Promise<Selection | undefined> {
-  if (changed) {
-    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), testFiles());
-    const own = concern.files.filter((file) => files.includes(file));
-    say(`changes concern ${own.length} of this command's ${files.length} test files`);
-    const inSecondTier = concern.files.filter((file) => findTier(file) === 2).length;
-    if (suite === QUICK && inSecondTier > 0)
+/**
+ * Returns the tests that the command-line arguments select. Returns undefined if there are no such arguments, in which
+ * case the whole suite runs.
+ */
+async function selectTests(files: readonly string[]): Promise<Selection | undefined> {
+  if (changedMatch) {
+    const affected = await findAffectedTests(
+      listChangedFiles(changedMatch[1] ?? "HEAD"),
+      listTestFiles(),
+    );
+    const suiteFiles = affected.files.filter((file) => files.includes(file));
+    say(
+      `changes concern ${suiteFiles.length} of this command's ${files.length} test files`,
+    );
+    const secondTierCount = affected.files.filter((file) => findTier(file) === 2).length;
+    if (suite === QUICK_SUITE && secondTierCount > 0)
       say(
-        `they also concern ${inSecondTier} of the second tier: npm run test:extended -- ${changed[0]}`,
+        `they also concern ${secondTierCount} of the second tier: npm run test:extended -- ${changedMatch[0]}`,
       );
-    return { ...concern, files: own };
+    return { ...affected, files: suiteFiles };
   }
-  if (args.length === 0) return undefined;
-  return (await selectsFiles(args)) ? {} : { files };
+  if (jestArgs.length === 0) return undefined;
+  return (await selectsFiles(jestArgs)) ? {} : { files };
 }
 
 function runSelection(
   servers: TestServersFile,
   selection: Selection,
   hasSystemTests: boolean,
-): Promise<Tally[]> {
+): Promise<TestResult[]> {
   const workers = hasSystemTests ? SYSTEM_WORKERS : WORKERS;
   return Promise.all([
-    runJest({ servers, workers, args, ...selection }),
-    ...(changed && suite.checks ? [runChecks()] : []),
+    runJest({ servers, workers, args: jestArgs, ...selection }),
+    ...(changedMatch && suite.checks ? [runChecks()] : []),
   ]);
 }
 
 async function runSuite(
   servers: TestServersFile,
-  { files, checks, faults }: Work,
-): Promise<Tally[]> {
-  const others = files.filter((file) => !isSystemTest(file));
-  const first = await Promise.all([
-    runJest({ servers, workers: WORKERS, files: others }),
+  { files, checks, faults }: TestPlan,
+): Promise<TestResult[]> {
+  const nonSystemFiles = files.filter((file) => !isSystemTest(file));
+  const firstResults = await Promise.all([
+    runJest({ servers, workers: WORKERS, files: nonSystemFiles }),
     ...(checks ? [runChecks()] : []),
   ]);
-  const second = await Promise.all([
+  const secondResults = await Promise.all([
     runJest({ servers, workers: SYSTEM_WORKERS, files: files.filter(isSystemTest) }),
     ...(faults ? [runFaults()] : []),
   ]);
-  return [...first, ...second];
+  return [...firstResults, ...secondResults];
 }

@@ -1,11 +1,11 @@
-/** The servers of one test run. */
+/** Provides the MongoDB and the RabbitMQ for one test run. */
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { withLock } from "../../cli/system/lock.mjs";
 import { say } from "../../cli/terminal/say.ts";
 import { withCleanUp } from "./programs.ts";
 import {
-  readKeptServers,
+  findRunningServers,
   startTestServers,
   type TestServersFile,
 } from "./test-servers.ts";
@@ -13,15 +13,16 @@ import {
 const LOCK = join(ROOT, ".data", "test.lock");
 
 /**
- * Runs `work` on the servers of `npm run test:servers`, or on new ones. Runs that need new ones take turns, because the first
- * to end would stop the servers of the other.
+ * Runs `work` on the servers that `npm run test:servers` keeps running, or else starts new servers for it. Test runs
+ * that need new servers wait for each other, because the first run to end would stop the servers that the other is
+ * using.
  */
 export function withTestServers<T>(
   work: (servers: TestServersFile) => Promise<T>,
   { onlyMongo = false } = {},
 ): Promise<T> {
-  const kept = readKeptServers();
-  if (kept && !kept.isForOneRun) return work(kept);
+  const runningServers = findRunningServers();
+  if (runningServers && !runningServers.isForOneRun) return work(runningServers);
   const run = (): Promise<T> => {
     const starting = startTestServers({ isForOneRun: true, onlyMongo });
     return withCleanUp(

@@ -1,17 +1,25 @@
-/** The three tiers of test files, and what each command runs. */
+/**
+ * Divides the test files into three tiers, from the fastest to the slowest, and defines which tests each npm command
+ * runs.
+ */
 import { globSync } from "node:fs";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
 
-/** 1 runs before each commit, 2 also in CI, and 3 only before a release. */
+/**
+ * Says when a test runs. Tier 1 runs before each commit, CI runs tiers 1 and 2, and tier 3 runs only before a release.
+ */
 export type Tier = 1 | 2 | 3;
 
-/** A file in a folder of `test/` that is not listed here belongs to the first tier. */
+/** The tier of each folder in `test/`. The folders that are not listed belong to tier 1. */
 const FOLDER_TIERS: Record<string, Tier> = { integration: 2, e2e: 2, system: 3 };
 
-/** The files that run one tier earlier than the rest of their folder. Each one costs every run of that tier its time. */
-export const PROMOTED: readonly string[] = [
-  // The core of the backbone.
+/**
+ * The important test files that run one tier earlier than the rest of their folder. Add a file only with good reason,
+ * because it makes every run of that tier longer.
+ */
+export const PROMOTED_TESTS: readonly string[] = [
+  // The most important tests of the library.
   "integration/backbone/outbox",
   "integration/backbone/transaction",
   "integration/backbone/careless-programs",
@@ -20,10 +28,11 @@ export const PROMOTED: readonly string[] = [
   "integration/backbone/publisher",
   "integration/backbone/consumer",
   "integration/library/mixins",
-  // A ticket's way through the product, and the demo with its money.
+  // These two tests follow a ticket through the whole product, and check the demo data with their payments.
   "e2e/journey",
   "e2e/demo",
-  // The two promises, both packages, one start-up, a backup, shards, and the portal's main journeys.
+  // These tests cover compatibility with earlier releases, both npm packages, start-up, a backup, a sharded MongoDB,
+  // and the main tasks in the portal.
   "system/stored-formats",
   "system/earlier-version",
   "system/released-domain",
@@ -36,17 +45,17 @@ export const PROMOTED: readonly string[] = [
   "system/portal/daily",
   "system/portal/paying",
   "system/portal/month",
-  // The real language model, with its download.
+  // This test downloads and runs the real language model.
   "system/language-model",
 ].map((name) => `test/${name}.test.ts`);
 
-/** Relative to the root, as are all paths here. */
-export const testFiles = (): string[] =>
+/** Returns the paths of all test files, relative to the repository's root. */
+export const listTestFiles = (): string[] =>
   globSync("test/**/*.test.ts", { cwd: ROOT }).sort();
 
 export function findTier(file: string): Tier {
   const tier = FOLDER_TIERS[file.split("/")[1] ?? ""] ?? 1;
-  return PROMOTED.includes(file) ? ((tier - 1) as Tier) : tier;
+  return PROMOTED_TESTS.includes(file) ? ((tier - 1) as Tier) : tier;
 }
 
 export const isSystemTest = (file: string): boolean => file.startsWith("test/system/");
@@ -59,48 +68,51 @@ export const needsRabbit = (file: string): boolean =>
 
 export interface Suite {
   holds: (file: string) => boolean;
-  /** Lint and types. */
+  /** Whether the suite also runs the linter and the type checks. */
   checks?: true;
-  /** The short fault runs. */
+  /** Whether the suite also runs the short fault scenarios, which kill processes under load. */
   faults?: true;
 }
 
-/** What `npm test` runs. */
-export const QUICK: Suite = { holds: (file) => findTier(file) === 1, checks: true };
+/** The suite that `npm test` runs: tier 1, the linter and the type checks. */
+export const QUICK_SUITE: Suite = { holds: (file) => findTier(file) === 1, checks: true };
 
-/** The other suites, by the flag that their npm command passes. */
+/** The suites of the commands `test:extended`, `test:system` and `test:all`, by the flag that each command passes. */
 export const SUITES: ReadonlyMap<string, Suite> = new Map([
   ["--extended", { holds: (file) => findTier(file) === 2, faults: true }],
   ["--system", { holds: isSystemTest, faults: true }],
   ["--all", { holds: () => true, checks: true, faults: true }],
 ]);
 
-/** What one run of a suite does. */
-export interface Work {
+/** The test files that one run executes, and whether it also runs the lint and type checks and the fault scenarios. */
+export interface TestPlan {
   files: string[];
   checks: boolean;
   faults: boolean;
 }
 
 /**
- * @param shard `2/4`: the second of four parts, which together are the suite. The checks belong to the first part. The
- * fault runs take as long as a part, so they are the last one, alone.
- * @throws StartError if it names no part
+ * Returns what to run for a suite, or for one shard of it. The first shard also runs the lint and type checks. If the
+ * suite has fault scenarios, they form the last shard alone, because they take as long as a shard of tests.
+ * @param shard for example, `2/4` is the second of four parts of the suite
+ * @throws StartError if `shard` is invalid
  */
-export function planWork(suite: Suite, shard = "1/1"): Work {
-  const [, number = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.map(Number) ?? [];
-  if (number < 1 || number > count)
+export function planTestRun(suite: Suite, shard = "1/1"): TestPlan {
+  const [, shardNumber = 0, shardCount = 0] =
+    /^(\d+)\/(\d+)$/.exec(shard)?.map(Number) ?? [];
+  if (shardNumber < 1 || shardNumber > shardCount)
     throw new StartError(
       `"${shard}" is no shard`,
       "give its number and how many there are, such as --shard=2/4",
     );
-  const fileShards = suite.faults && count > 1 ? count - 1 : count;
+  const fileShards = suite.faults && shardCount > 1 ? shardCount - 1 : shardCount;
   return {
-    // In turns, because the files of a folder cost about the same.
-    files: testFiles()
+    // The files are assigned to the shards round-robin. That balances the shards, because the files of one folder take
+    // about equally long.
+    files: listTestFiles()
       .filter(suite.holds)
-      .filter((_, index) => index % fileShards === number - 1),
-    checks: suite.checks === true && number === 1,
-    faults: suite.faults === true && number === count,
+      .filter((_, index) => index % fileShards === shardNumber - 1),
+    checks: suite.checks === true && shardNumber === 1,
+    faults: suite.faults === true && shardNumber === shardCount,
   };
 }

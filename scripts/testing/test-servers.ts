@@ -1,4 +1,7 @@
-/** Servers for the tests, with their own ports and data, so that `npm start` can run at the same time. */
+/**
+ * Starts MongoDB and RabbitMQ for the tests. They have their own ports and data, so that `npm start` can run at the
+ * same time.
+ */
 import { createHash } from "node:crypto";
 import {
   mkdirSync,
@@ -21,9 +24,12 @@ import { startServers } from "../../cli/servers/servers.ts";
 import { isAlive } from "../../cli/system/processes.ts";
 
 const dataDir = join(ROOT, ".data", "test");
-const file = join(dataDir, "run.json");
-/** Specific to this checkout, because others may run their tests at the same time. */
-const inMemory = join(
+const runFile = join(dataDir, "run.json");
+/**
+ * The folder for the servers' data on the RAM disk. Its name has a hash of this checkout's path, because other
+ * checkouts may run their tests at the same time.
+ */
+const ramDiskDir = join(
   "/dev/shm",
   `residents-test-${createHash("sha256").update(ROOT).digest("hex").slice(0, 12)}`,
 );
@@ -34,9 +40,9 @@ export interface TestServersFile {
   mongoUrl: string;
   amqpUrl: string;
   managementUrl: string;
-  /** The process that keeps them running. */
+  /** The id of the process that has started the servers and keeps them running. */
   pid: number;
-  /** They stop when the tests of that process end. */
+  /** True if the servers stop at the end of one test run. False if `npm run test:servers` keeps them running. */
   isForOneRun: boolean;
 }
 
@@ -44,38 +50,41 @@ export interface TestServers extends TestServersFile {
   stop: () => Promise<void>;
 }
 
-/** Uses the servers of `npm run test:servers`, or starts new ones. */
+/**
+ * Returns the test servers that are already running, for example from `npm run test:servers`, or else starts new
+ * servers.
+ */
 export async function startTestServers({
   isForOneRun = false,
   onlyMongo = false,
 } = {}): Promise<TestServers> {
-  const kept = readKeptServers();
-  if (kept) return { ...kept, stop: async () => {} };
-  clear();
+  const runningServers = findRunningServers();
+  if (runningServers) return { ...runningServers, stop: async () => {} };
+  deleteData();
   mkdirSync(dataDir, { recursive: true });
-  if (hasRoomInMemory())
-    for (const folder of [mongoFolder, rabbitFolder]) {
-      mkdirSync(folder(inMemory), { recursive: true, mode: 0o700 });
-      symlinkSync(folder(inMemory), folder(dataDir));
+  if (hasEnoughMemory())
+    for (const getFolder of [mongoFolder, rabbitFolder]) {
+      mkdirSync(getFolder(ramDiskDir), { recursive: true, mode: 0o700 });
+      symlinkSync(getFolder(ramDiskDir), getFolder(dataDir));
     }
   const options = { dataDir, binDir: BIN_DIR, forTests: true };
   const servers = onlyMongo
     ? withoutRabbit(await startMongod({ ...options, port: PORTS.mongo }))
     : await startServers({ ...options, ports: PORTS });
-  const facts: TestServersFile = {
+  const serverInfo: TestServersFile = {
     mongoUrl: servers.mongoUrl,
     amqpUrl: servers.amqpUrl,
-    managementUrl: servers.managementUrl ? withoutLogin(servers.managementUrl) : "",
+    managementUrl: servers.managementUrl ? removeCredentials(servers.managementUrl) : "",
     pid: process.pid,
     isForOneRun,
   };
-  writeFileSync(file, JSON.stringify(facts), { mode: 0o600 });
+  writeFileSync(runFile, JSON.stringify(serverInfo), { mode: 0o600 });
   const stop = async (): Promise<void> => {
-    rmSync(file, { force: true });
+    rmSync(runFile, { force: true });
     await servers.stop();
-    rmSync(inMemory, { recursive: true, force: true });
+    rmSync(ramDiskDir, { recursive: true, force: true });
   };
-  return { ...facts, stop };
+  return { ...serverInfo, stop };
 }
 
 const withoutRabbit = ({ url, stop }: RunningServer) => ({
@@ -85,16 +94,17 @@ const withoutRabbit = ({ url, stop }: RunningServer) => ({
   stop,
 });
 
-function clear(): void {
-  for (const folder of [dataDir, inMemory])
+function deleteData(): void {
+  for (const folder of [dataDir, ramDiskDir])
     rmSync(folder, { recursive: true, force: true });
 }
 
 /**
- * Every test file creates and drops about 200 collections and 85 queues, and each waits for the disk several times. The data
- * are temporary, so they are kept in memory if there is enough (about 1 GB, plus up to 1.2 GB of oplog).
+ * Returns whether the servers' data fit on the RAM disk. They need about 1 GB, plus up to 1.2 GB of oplog. The RAM disk
+ * speeds up the tests, because a test file creates and drops about 200 collections and 85 queues, and each of these
+ * waits for the disk several times.
  */
-function hasRoomInMemory(): boolean {
+function hasEnoughMemory(): boolean {
   try {
     const { bavail, bsize } = statfsSync("/dev/shm");
     return bavail * bsize > 4 * GB && freemem() > 8 * GB;
@@ -103,16 +113,16 @@ function hasRoomInMemory(): boolean {
   }
 }
 
-export function readKeptServers(): TestServersFile | undefined {
+export function findRunningServers(): TestServersFile | undefined {
   try {
-    const facts = JSON.parse(readFileSync(file, "utf8")) as TestServersFile;
-    return isAlive(facts.pid) ? facts : undefined;
+    const serverInfo = JSON.parse(readFileSync(runFile, "utf8")) as TestServersFile;
+    return isAlive(serverInfo.pid) ? serverInfo : undefined;
   } catch {
     return undefined;
   }
 }
 
-function withoutLogin(text: string): string {
+function removeCredentials(text: string): string {
   const url = new URL(text);
   url.username = "";
   url.password = "";

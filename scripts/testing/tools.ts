@@ -1,4 +1,7 @@
-/** Other projects' programs that tests need. A test without its program fails; it is not skipped. */
+/**
+ * Installs third-party programs that some tests need, such as nginx. If a program can't be installed, its test fails
+ * instead of being skipped.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
@@ -31,7 +34,10 @@ const TOOLS = {
   },
 };
 
-/** @returns the path of the program: the one on the PATH, or one that is installed into `.data/bin` at its first use */
+/**
+ * Returns the path of a program. If the program is not on the PATH, it is installed into `.data/bin` the first time
+ * that it is needed.
+ */
 export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
   const { version, needs, install } = TOOLS[name];
   const folder = join(BIN_DIR, `${name}-${version}`);
@@ -51,14 +57,20 @@ export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
   );
 }
 
-/** @returns the reason if that failed */
+/**
+ * Installs a Go program into `folder`.
+ * @returns the reason if that has failed, and otherwise undefined
+ */
 async function goInstall(folder: string, module: string): Promise<string | undefined> {
   const env = { ...process.env, GOBIN: join(folder, "bin"), CGO_ENABLED: "0" };
   const { code, output } = await runToEnd("go", ["install", module], { env });
   return code === 0 ? undefined : lastLine(output);
 }
 
-/** @returns the reason if that failed */
+/**
+ * Installs an npm package with its commands into `folder`.
+ * @returns the reason if that has failed, and otherwise undefined
+ */
 async function npmInstall(folder: string, name: string): Promise<string | undefined> {
   const options = ["--global", "--prefix", folder, "--ignore-scripts", "--omit=optional"];
   const { code, output } = await runToEnd("npm", ["install", ...options, name]);

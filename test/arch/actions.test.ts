@@ -3,12 +3,12 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { importsOf } from "../../scripts/testing/specifiers.ts";
+import { parseImports } from "../../scripts/testing/specifiers.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 const imports = (from: string, file: string): boolean =>
   existsSync(join(ROOT, from)) &&
-  importsOf(from, read(from)).some(({ to }) => to === file);
+  parseImports(from, read(from)).some(({ to }) => to === file);
 const domainOf = (file: string): string => file.split("/")[1] ?? "";
 const indexOf = (domain: string): string => `services/${domain}/actions/index.ts`;
 

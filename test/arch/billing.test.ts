@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { importsOf } from "../../scripts/testing/specifiers.ts";
+import { parseImports } from "../../scripts/testing/specifiers.ts";
 
 const BILLING = "services/billing";
 /** From the top. The files beside the folders wire them, and stand above all. */
@@ -25,7 +25,7 @@ it("every folder of billing has its place in the order", () => {
 
 it("no import in billing runs upwards", () => {
   const upwards = files
-    .flatMap((file) => importsOf(file, readFileSync(join(ROOT, file), "utf8")))
+    .flatMap((file) => parseImports(file, readFileSync(join(ROOT, file), "utf8")))
     .filter(({ from, to }) => to.startsWith(BILLING) && depthOf(to) < depthOf(from));
   expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });

@@ -6,12 +6,12 @@ import { parse, parseAllDocuments } from "yaml";
 import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
 import { knownServices } from "../../cli/supervisor/nodes.ts";
 import { ROOT } from "../../proof/world/root.ts";
-import { DEPLOYMENTS } from "../../scripts/new-domain/create-domain.ts";
+import { DEPLOYMENT_EDITS } from "../../scripts/new-domain/create-domain.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const today = (file) => readFileSync(join(ROOT, file), "utf8");
 const withMeters = (file) =>
-  DEPLOYMENTS[file]?.(today(file), { plural: "meters", singular: "meter" }) ??
+  DEPLOYMENT_EDITS[file]?.(today(file), { plural: "meters", singular: "meter" }) ??
   today(file);
 const consumers = contracts.filter(({ consumes }) => consumes.length > 0);
 

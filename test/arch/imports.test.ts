@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { type Import, importsOf } from "../../scripts/testing/specifiers.ts";
+import { type Import, parseImports } from "../../scripts/testing/specifiers.ts";
 
 function sourcesIn(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
@@ -14,7 +14,7 @@ function sourcesIn(folder: string): string[] {
 const importsIn = (...folders: string[]): Import[] =>
   folders
     .flatMap(sourcesIn)
-    .flatMap((file) => importsOf(file, readFileSync(join(ROOT, file), "utf8")));
+    .flatMap((file) => parseImports(file, readFileSync(join(ROOT, file), "utf8")));
 
 /** Re-exports for the domains of earlier releases, which the library leaves out. */
 const isOldPath = (file: string): boolean =>
@@ -207,7 +207,7 @@ describe("imports", () => {
       .filter((file) => !file.startsWith("test/support/earlier-version/"))
       .flatMap((file) => {
         const lines = readFileSync(join(ROOT, file), "utf8").match(/^(import|}) .*/gm);
-        return importsOf(file, lines?.join("\n") ?? "");
+        return parseImports(file, lines?.join("\n") ?? "");
       });
     const lost = [...imports, ...ofTests].filter(({ to }) => !existsSync(join(ROOT, to)));
     expect(told(lost)).toEqual([]);
@@ -218,7 +218,7 @@ describe("the check itself", () => {
   it("finds all kinds of imports", () => {
     const source =
       'import a from "../x.ts";\nimport type { B } from "./b.ts";\nexport * from "./c.ts";\nawait import("./d.ts");\nimport "./e.ts";\nimport z from "zod";';
-    expect(importsOf("services/a/model.ts", source).map(({ to }) => to)).toEqual([
+    expect(parseImports("services/a/model.ts", source).map(({ to }) => to)).toEqual([
       "services/x.ts",
       "services/a/b.ts",
       "services/a/c.ts",
@@ -229,13 +229,13 @@ describe("the check itself", () => {
 
   it("sees an import that goes up, or next door", () => {
     const some = [
-      ...importsOf("services/a/x.ts", 'import "../../proof/world/waits.ts";'),
-      ...importsOf("proof/world/x.ts", 'import "../bench/run.ts"; import "./y.ts";'),
-      ...importsOf(
+      ...parseImports("services/a/x.ts", 'import "../../proof/world/waits.ts";'),
+      ...parseImports("proof/world/x.ts", 'import "../bench/run.ts"; import "./y.ts";'),
+      ...parseImports(
         "proof/fuzz/x.ts",
         'import "../bench/run.ts"; import "../world/y.ts";',
       ),
-      ...importsOf("test/unit/x.ts", 'import "../../proof/bench/run.ts";'),
+      ...parseImports("test/unit/x.ts", 'import "../../proof/bench/run.ts";'),
     ];
     expect(told(upwards(some))).toEqual([
       "services/a/x.ts imports proof/world/waits.ts",
@@ -245,7 +245,7 @@ describe("the check itself", () => {
   });
 
   it("sees a foreign inside and a circle", () => {
-    const inside = importsOf(
+    const inside = parseImports(
       "services/search/model.ts",
       'import { x } from "../tickets/model.ts";',
     );
@@ -253,8 +253,8 @@ describe("the check itself", () => {
       "services/search/model.ts imports services/tickets/model.ts",
     ]);
     const circle = [
-      ...importsOf("services/a/x.ts", 'import "../b/contract.ts";'),
-      ...importsOf("services/b/x.ts", 'import "../a/contract.ts";'),
+      ...parseImports("services/a/x.ts", 'import "../b/contract.ts";'),
+      ...parseImports("services/b/x.ts", 'import "../a/contract.ts";'),
     ];
     expect(crossDomain(circle)).toEqual([]);
     expect(circleOf(circle, domainOf)).toBe("a -> b -> a");
@@ -271,11 +271,11 @@ describe("circles of files, in which imports of types count too", () => {
 
   it("are found through types and re-exports, and two ways to one file are none", () => {
     const twoWays = [
-      ...importsOf("x/a.ts", 'import "./b.ts"; import "./c.ts";'),
-      ...importsOf("x/b.ts", 'export * from "./c.ts";'),
+      ...parseImports("x/a.ts", 'import "./b.ts"; import "./c.ts";'),
+      ...parseImports("x/b.ts", 'export * from "./c.ts";'),
     ];
     expect(circleOf(twoWays, itself)).toBeUndefined();
-    const back = importsOf("x/c.ts", 'import type { A } from "./a.ts";');
+    const back = parseImports("x/c.ts", 'import type { A } from "./a.ts";');
     expect(circleOf([...twoWays, ...back], itself)).toBe(
       "x/a.ts -> x/b.ts -> x/c.ts -> x/a.ts",
     );

@@ -7,16 +7,16 @@ import { ROOT } from "../../proof/world/root.ts";
 import { selectsFiles } from "../../scripts/testing/jest.ts";
 import {
   findTier,
-  PROMOTED,
-  planWork,
-  QUICK,
+  listTestFiles,
+  PROMOTED_TESTS,
+  planTestRun,
+  QUICK_SUITE,
   SUITES,
-  testFiles,
 } from "../../scripts/testing/suites.ts";
 
 it("every promoted file exists, so that none drops to a later tier by a new name", () => {
-  const files = testFiles();
-  expect(PROMOTED.filter((file) => !files.includes(file))).toEqual([]);
+  const files = listTestFiles();
+  expect(PROMOTED_TESTS.filter((file) => !files.includes(file))).toEqual([]);
   expect(new Set(files.map(findTier))).toEqual(new Set([1, 2, 3]));
 });
 
@@ -51,9 +51,9 @@ it.each([
 ])("the shards of the workflow's job %s are exactly %s", (job, script, flag, tiers) => {
   const parts = commandsOf(job)
     .filter((command) => command.startsWith(`npm run ${script} `))
-    .map((command) => planWork(SUITES.get(flag), command.split(" -- --shard=")[1]));
+    .map((command) => planTestRun(SUITES.get(flag), command.split(" -- --shard=")[1]));
   expect(parts.flatMap(({ files }) => files).sort()).toEqual(
-    testFiles().filter((file) => tiers.includes(findTier(file))),
+    listTestFiles().filter((file) => tiers.includes(findTier(file))),
   );
   expect(parts.filter(({ faults }) => faults)).toHaveLength(1);
   expect(parts.filter(({ checks }) => checks)).toHaveLength(flag === "--all" ? 1 : 0);
@@ -65,13 +65,13 @@ it("the workflow calls the same commands as .ci/run", () => {
 });
 
 it("without a shard, a run is the whole suite", () => {
-  expect(planWork(SUITES.get("--all"))).toEqual({
-    files: testFiles(),
+  expect(planTestRun(SUITES.get("--all"))).toEqual({
+    files: listTestFiles(),
     checks: true,
     faults: true,
   });
 });
 
 it.each(["", "2", "0/4", "5/4", "two/four"])('"%s" is refused as a shard', (shard) => {
-  expect(() => planWork(QUICK, shard)).toThrow("is no shard");
+  expect(() => planTestRun(QUICK_SUITE, shard)).toThrow("is no shard");
 });

@@ -3,41 +3,41 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Bench } from "../../proof/bench/lib/bench.ts";
-import { Running } from "../../proof/bench/lib/bench.ts";
-import { atSteadyRate } from "../../proof/bench/lib/load.ts";
-import { stealNotes } from "../../proof/bench/lib/machine.ts";
-import { readArguments } from "../../proof/bench/lib/options.ts";
+import { BenchRunner } from "../../proof/bench/lib/bench.ts";
+import { runAtSteadyRate } from "../../proof/bench/lib/load.ts";
+import { buildStealWarnings } from "../../proof/bench/lib/machine.ts";
+import { parseArguments } from "../../proof/bench/lib/options.ts";
 import { plot } from "../../proof/bench/lib/plot.ts";
 import {
-  asMarkdown,
-  asText,
+  formatAsMarkdown,
+  formatAsText,
+  mergeResults,
   type Report,
-  renewed,
 } from "../../proof/bench/lib/report.ts";
-import { readSaved } from "../../proof/bench/lib/session.ts";
+import { readSavedResults } from "../../proof/bench/lib/session.ts";
 import {
   type BenchResult,
-  figure,
+  getFigure,
   median,
-  summary,
+  summarizeRounds,
 } from "../../proof/bench/lib/summary.ts";
-import { codeOf } from "../../proof/bench/product/checkout.ts";
+import { resolveCode } from "../../proof/bench/product/checkout.ts";
 import { percentile } from "../../proof/world/figures.ts";
 import { ROOT } from "../../proof/world/root.ts";
 
-const OPTIONS = readArguments(["--rounds", "3"], ["B1"]);
+const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const known = ["B1", "B2"];
 
 describe("what the benchmarks are asked for", () => {
   it("may name a benchmark as an earlier release did, and another commit", () => {
-    const asked = readArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
+    const asked = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
       B5: "tracing",
     });
     expect(asked).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
   });
 
   it("is everything in full length unless told otherwise", () => {
-    expect(readArguments([], known)).toEqual({
+    expect(parseArguments([], known)).toEqual({
       ids: [],
       save: false,
       debezium: true,
@@ -47,11 +47,11 @@ describe("what the benchmarks are asked for", () => {
       backlog: [10_000, 100_000, 1_000_000],
       published: 1_000_000,
     });
-    expect(readArguments(["--save"], known).rounds).toBe(5);
+    expect(parseArguments(["--save"], known).rounds).toBe(5);
   });
 
   it("may be short, and any size may be given on top of that", () => {
-    const { ids, rounds, minutes, backlog } = readArguments(
+    const { ids, rounds, minutes, backlog } = parseArguments(
       ["b2", "--quick", "--backlog", "5000"],
       known,
     );
@@ -76,12 +76,12 @@ describe("what the benchmarks are asked for", () => {
     [["--backlog", "10000,"], "--backlog must be a whole number from 1000 to 100000000"],
     [["--fast"], "Unknown option '--fast'"],
   ])("%j is refused with what would be right", (args, message) => {
-    expect(() => readArguments(args, known)).toThrow(message);
+    expect(() => parseArguments(args, known)).toThrow(message);
   });
 });
 
 it("refuses to measure against what is neither a commit nor a copy of the product", () => {
-  expect(() => codeOf("no such thing")).toThrow(
+  expect(() => resolveCode("no such thing")).toThrow(
     "neither a commit of this repository nor",
   );
 });
@@ -89,7 +89,7 @@ it("refuses to measure against what is neither a commit nor a copy of the produc
 describe("a load at a steady rate", () => {
   it("is over when all have ended", async () => {
     let ended = 0;
-    await atSteadyRate(100, 0.1, async () => {
+    await runAtSteadyRate(100, 0.1, async () => {
       await delay(30);
       ended++;
     });
@@ -98,7 +98,7 @@ describe("a load at a steady rate", () => {
 
   it("ends at once when one fails, with its error", async () => {
     let begun = 0;
-    const load = atSteadyRate(100, 60, async () => {
+    const load = runAtSteadyRate(100, 60, async () => {
       if (++begun === 3) throw new Error("401");
     });
     await expect(load).rejects.toThrow("401");
@@ -143,12 +143,12 @@ function counting(order: string[], beforeB = async () => {}): Bench {
     goals: [
       {
         name: "b of a",
-        value: (r) => figure(r, "b", "rate") / figure(r, "a", "rate"),
+        value: (r) => getFigure(r, "b", "rate") / getFigure(r, "a", "rate"),
         atLeast: 20,
       },
       {
         name: "of one that was left out",
-        value: (r) => figure(r, "c", "rate"),
+        value: (r) => getFigure(r, "c", "rate"),
         atLeast: 1,
       },
     ],
@@ -164,7 +164,7 @@ function counting(order: string[], beforeB = async () => {}): Bench {
 describe("a benchmark", () => {
   it("measures in alternation after a round that does not count, and is closed", async () => {
     const order: string[] = [];
-    const result = await new Running(counting(order)).run(OPTIONS, () => {});
+    const result = await new BenchRunner(counting(order)).run(OPTIONS, () => {});
     expect(order.join(" ")).toBe("a b a b b a a b closed");
     expect(result.medians).toEqual({ a: { rate: 3 }, b: { rate: 30 } });
     expect(result.verdicts).toEqual([
@@ -178,7 +178,7 @@ describe("a benchmark", () => {
     const breaking = counting(order, async () => {
       if (++turns === 3) throw new Error("broken");
     });
-    const running = new Running(breaking);
+    const running = new BenchRunner(breaking);
     expect(running.result).toBeUndefined();
     await expect(running.run(OPTIONS, () => {})).rejects.toThrow("broken");
     expect(order.at(-1)).toBe("closed");
@@ -188,7 +188,7 @@ describe("a benchmark", () => {
 
 describe("the report", () => {
   const result = (): Promise<BenchResult> =>
-    new Running(counting([])).run(OPTIONS, () => {});
+    new BenchRunner(counting([])).run(OPTIONS, () => {});
   const measured = async (): Promise<Report> => ({
     at: "2026-01-02T03:04:05.000Z",
     commit: "abc1234",
@@ -200,7 +200,7 @@ describe("the report", () => {
   });
 
   it("tells figures, ratios, what was left out, what limits, and where, but no goals", async () => {
-    const text = asMarkdown(renewed([], await measured(), ["B1"]));
+    const text = formatAsMarkdown(mergeResults([], await measured(), ["B1"]));
     for (const part of [
       "> The machine was busy.",
       "mongodb 6.0.5",
@@ -219,7 +219,7 @@ describe("the report", () => {
     const first = await measured();
     const [b1] = first.results as [BenchResult];
     const order = ["B1", "B2", "B10"];
-    const all = renewed(
+    const all = mergeResults(
       [],
       {
         ...first,
@@ -227,7 +227,7 @@ describe("the report", () => {
       },
       [...order, "gone"],
     );
-    const next = renewed(
+    const next = mergeResults(
       all,
       {
         ...first,
@@ -241,7 +241,7 @@ describe("the report", () => {
       ["B2", true, "def5678"],
       ["B10", false, "abc1234"],
     ]);
-    expect(asMarkdown(next)).toContain("on 2026-01-02, at commit def5678 (B2)");
+    expect(formatAsMarkdown(next)).toContain("on 2026-01-02, at commit def5678 (B2)");
   });
 
   it.each([
@@ -251,29 +251,33 @@ describe("the report", () => {
     ["abc1234", "abc1234", "this commit", "abc1234"],
   ])("calls %s and %s by the names %s and %s", async (commit, other, ...names) => {
     const rounds = [{ "this commit": { rate: 1 }, [other]: { rate: 2 } }];
-    const results = [summary(counting([]), rounds, [])];
-    const page = asMarkdown(
-      renewed([], { ...(await measured()), commit, results }, ["B1"]),
+    const results = [summarizeRounds(counting([]), rounds, [])];
+    const page = formatAsMarkdown(
+      mergeResults([], { ...(await measured()), commit, results }, ["B1"]),
     );
     expect(page).toContain(`| ${names[0]} | 1.00 |\n| ${names[1]} | 2.00 |`);
   });
 
   it("of the saved results is the manual's page: else run npm run bench -- --page", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/performance.md"), "utf8")).toBe(
-      asMarkdown(readSaved()),
+      formatAsMarkdown(readSavedResults()),
     ));
 
   it("is shown in the terminal too", async () => {
-    expect(asText(await result())).toContain(
+    expect(formatAsText(await result())).toContain(
       "✗ b of a: 10.0 (goal ≥ 20, missed; rounds 10.0 to 10.0)",
     );
   });
 
   it("has a breakdown in the terminal only, largest first; a part that a round lacks counts as 0", async () => {
     const rounds = [{ a: { rate: 1, find: 2 } }, { a: { rate: 1, find: 2, insert: 8 } }];
-    const results = [summary(counting([]), rounds, [])];
-    expect(results.map(asText).join()).toContain("of which insert 4.00 · find 2.00");
-    const page = asMarkdown(renewed([], { ...(await measured()), results }, ["B1"]));
+    const results = [summarizeRounds(counting([]), rounds, [])];
+    expect(results.map(formatAsText).join()).toContain(
+      "of which insert 4.00 · find 2.00",
+    );
+    const page = formatAsMarkdown(
+      mergeResults([], { ...(await measured()), results }, ["B1"]),
+    );
     expect(page).not.toContain("insert");
   });
 
@@ -292,13 +296,13 @@ describe("a shared machine", () => {
     `cpu  ${user} 0 0 100 0 0 0 ${steal} 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n`;
 
   it("is noted with the share of time that its neighbours took", () => {
-    expect(stealNotes(stat(500, 500), stat(575, 525))).toEqual([
+    expect(buildStealWarnings(stat(500, 500), stat(575, 525))).toEqual([
       "Other virtual machines took 25 % of the processor time.",
     ]);
   });
 
   it("is not noted while it is quiet, or where nothing is counted", () => {
-    expect(stealNotes(stat(500, 500), stat(599, 501))).toEqual([]);
-    expect(stealNotes("", "")).toEqual([]);
+    expect(buildStealWarnings(stat(500, 500), stat(599, 501))).toEqual([]);
+    expect(buildStealWarnings("", "")).toEqual([]);
   });
 });

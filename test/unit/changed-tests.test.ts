@@ -1,13 +1,13 @@
 /** What `npm test -- --changed` selects, in this repository. */
 import { expect, it } from "@jest/globals";
-import { changedFiles, concernedBy } from "../../scripts/testing/changed.ts";
-import { testFiles } from "../../scripts/testing/suites.ts";
+import { findAffectedTests, listChangedFiles } from "../../scripts/testing/changed.ts";
+import { listTestFiles } from "../../scripts/testing/suites.ts";
 
-const all = testFiles();
+const all = listTestFiles();
 const MATRIX = "test/e2e/authorization.test.ts";
 
 it("a domain concerns the tests that import it or call its routes, and its part of the matrix", async () => {
-  const { files, services } = await concernedBy(["services/booking/model.ts"], all);
+  const { files, services } = await findAffectedTests(["services/booking/model.ts"], all);
   expect(files).toEqual(
     expect.arrayContaining([
       "test/unit/booking-model.test.ts",
@@ -25,7 +25,10 @@ it("a domain concerns the tests that import it or call its routes, and its part 
 it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"])(
   "%s concerns every test of the whole product, and the whole matrix",
   async (file) => {
-    const { files, services } = await concernedBy([file, "services/ai/model.ts"], all);
+    const { files, services } = await findAffectedTests(
+      [file, "services/ai/model.ts"],
+      all,
+    );
     expect(files).toEqual(
       expect.arrayContaining([MATRIX, "test/e2e/conversations.test.ts"]),
     );
@@ -39,16 +42,16 @@ it.each([
   ["README.md", "test/integration/library/readme.test.ts"],
   ["docs/developers/tour.md", "test/e2e/readme.test.ts"],
 ])("%s concerns %s, but not the matrix", async (file, test) => {
-  const { files } = await concernedBy([file], all);
+  const { files } = await findAffectedTests([file], all);
   expect(files).toContain(test);
   expect(files).not.toContain(MATRIX);
 });
 
 it("new dependencies concern everything, and no change concerns nothing", async () => {
-  expect((await concernedBy(["package-lock.json"], all)).files).toEqual(all);
-  expect((await concernedBy([], all)).files).toEqual([]);
+  expect((await findAffectedTests(["package-lock.json"], all)).files).toEqual(all);
+  expect((await findAffectedTests([], all)).files).toEqual([]);
 });
 
 it("an unknown commit is refused", () => {
-  expect(() => changedFiles("no-such-commit")).toThrow("can't list the changes");
+  expect(() => listChangedFiles("no-such-commit")).toThrow("can't list the changes");
 });

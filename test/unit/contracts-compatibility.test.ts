@@ -9,15 +9,15 @@ import {
   versionedEvent,
 } from "#shared/contract";
 import {
-  breaksOf,
+  findEventBreaks,
+  findUnreleasedVersions,
   type ReleasedEvent,
-  releaseOf,
-  unreleasedOf,
+  toReleasedEvents,
 } from "../../scripts/released/compatibility.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const release = (def: EventDef, service = "tickets"): ReleasedEvent[] =>
-  releaseOf([
+  toReleasedEvents([
     defineContract({
       service,
       summary: "",
@@ -36,7 +36,7 @@ const schema = {
 };
 const old = release(event(schema));
 const breaks = (now: TObject) =>
-  breaksOf(old, release({ current: "v1", versions: { v1: { schema: now } } })).map(
+  findEventBreaks(old, release({ current: "v1", versions: { v1: { schema: now } } })).map(
     ({ path, reason }) => `${path} ${reason}`,
   );
 const { note: _note, ...withoutNote } = schema;
@@ -110,7 +110,7 @@ describe("a breaking change within a version is named", () => {
   });
 
   it("the event, or a version of it, is removed, or has another owner", () => {
-    expect(breaksOf(old, [])).toEqual([
+    expect(findEventBreaks(old, [])).toEqual([
       {
         eventType: "ticket.created",
         version: "",
@@ -121,7 +121,7 @@ describe("a breaking change within a version is named", () => {
     const two = release(
       versionedEvent([olderVersion(schema, (payload) => payload)], schema),
     );
-    expect(breaksOf(two, old)).toEqual([
+    expect(findEventBreaks(two, old)).toEqual([
       {
         eventType: "ticket.created",
         version: "v2",
@@ -129,7 +129,7 @@ describe("a breaking change within a version is named", () => {
         reason: "the version was removed",
       },
     ]);
-    expect(breaksOf(old, release(event(schema), "other"))[0]?.reason).toBe(
+    expect(findEventBreaks(old, release(event(schema), "other"))[0]?.reason).toBe(
       "its owner changed from tickets to other",
     );
   });
@@ -178,8 +178,8 @@ describe("harmless", () => {
         dueOn: Type.String(),
       }),
     );
-    expect(breaksOf(old, now)).toEqual([]);
-    expect(unreleasedOf(old, now)).toEqual(["ticket.created v2"]);
+    expect(findEventBreaks(old, now)).toEqual([]);
+    expect(findUnreleasedVersions(old, now)).toEqual(["ticket.created v2"]);
   });
 });
 
@@ -190,10 +190,10 @@ describe("the product's contracts", () => {
   );
 
   it("break nothing that was released: else make a new version with an upcaster", () => {
-    expect(breaksOf(released, releaseOf(contracts))).toEqual([]);
+    expect(findEventBreaks(released, toReleasedEvents(contracts))).toEqual([]);
   });
 
   it("are on record, every version of every event: else run npm run contracts:release", () => {
-    expect(unreleasedOf(released, releaseOf(contracts))).toEqual([]);
+    expect(findUnreleasedVersions(released, toReleasedEvents(contracts))).toEqual([]);
   });
 });

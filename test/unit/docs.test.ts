@@ -9,12 +9,12 @@ import { metricsPage } from "#shared/metrics/page";
 import { SettingsError } from "#shared/settings/env";
 import { stateDiagram, stateMachine } from "#shared/states";
 import { ROOT } from "../../proof/world/root.ts";
-import { apiPage } from "../../scripts/docs/api-page.ts";
-import { domainPages, sampleParams } from "../../scripts/docs/domain-page.ts";
-import { envExample } from "../../scripts/docs/env-example.ts";
-import { declaredErrors, errorsPage } from "../../scripts/docs/errors-page.ts";
-import { limitsPage } from "../../scripts/docs/limits-page.ts";
-import { privacyPage } from "../../scripts/docs/privacy-page.ts";
+import { renderApiPage } from "../../scripts/docs/api-page.ts";
+import { buildSampleParams, renderDomainPages } from "../../scripts/docs/domain-page.ts";
+import { renderEnvExample } from "../../scripts/docs/env-example.ts";
+import { loadDeclaredErrors, updateErrorsPage } from "../../scripts/docs/errors-page.ts";
+import { renderLimitsPage } from "../../scripts/docs/limits-page.ts";
+import { renderPrivacyPage } from "../../scripts/docs/privacy-page.ts";
 import { contracts } from "../../services/contracts.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -55,7 +55,7 @@ describe("docs/developers/errors.md", () => {
   );
 
   it("has every code of the code with its status, and no other", async () => {
-    const errors = await declaredErrors();
+    const errors = await loadDeclaredErrors();
     const known = new Map(errors.map(({ code, status = "" }) => [code, String(status)]));
     expect(known.size).toBeGreaterThan(40);
     expect(known.size).toBe(errors.length);
@@ -97,7 +97,9 @@ describe("docs/developers/errors.md", () => {
       sentence: (at: Date) => at.toISOString(),
     };
     expect(
-      errorsPage(page, [{ code: "FLAT", status: 409, owner }, rusty, lost]).split("\n"),
+      updateErrorsPage(page, [{ code: "FLAT", status: 409, owner }, rusty, lost]).split(
+        "\n",
+      ),
     ).toEqual([
       "## Bikes",
       "",
@@ -116,15 +118,15 @@ describe("docs/developers/errors.md", () => {
 
 describe("docs/operators/privacy.md", () => {
   it("is the record that `npm run docs` makes of the contracts", () =>
-    expect(read("docs/operators/privacy.md")).toBe(privacyPage(contracts)));
+    expect(read("docs/operators/privacy.md")).toBe(renderPrivacyPage(contracts)));
 
   it("gives every retention period", () =>
-    expect(privacyPage(contracts)).not.toContain("not stated"));
+    expect(renderPrivacyPage(contracts)).not.toContain("not stated"));
 });
 
 describe("docs/developers/limits.md", () => {
   it("has the limits of the code: else run npm run docs", () =>
-    expect(read("docs/developers/limits.md")).toBe(limitsPage(contracts)));
+    expect(read("docs/developers/limits.md")).toBe(renderLimitsPage(contracts)));
 });
 
 describe("docs/operators/metrics.md", () => {
@@ -136,15 +138,15 @@ describe("docs/operators/metrics.md", () => {
 
 describe("docs/developers/api.md", () => {
   it("has one line for each route, as the contracts have them: else run npm run docs", () => {
-    expect(read("docs/developers/api.md")).toBe(apiPage(contracts));
-    expect(apiPage(contracts).match(/^\| `(GET|POST|PUT|PATCH|DELETE) /gm)).toHaveLength(
-      routesOf(contracts).length,
-    );
+    expect(read("docs/developers/api.md")).toBe(renderApiPage(contracts));
+    expect(
+      renderApiPage(contracts).match(/^\| `(GET|POST|PUT|PATCH|DELETE) /gm),
+    ).toHaveLength(routesOf(contracts).length);
   });
 });
 
 describe("docs/contributors/domains", () => {
-  const pages = domainPages(contracts);
+  const pages = renderDomainPages(contracts);
 
   it("has a page of every domain, as its contract makes it, and no other", () => {
     expect(readdirSync(join(ROOT, "docs/contributors/domains")).sort()).toEqual(
@@ -157,7 +159,7 @@ describe("docs/contributors/domains", () => {
   it("shows calls whose parameters the actions take", () => {
     const wrong = contracts.flatMap(({ service, actions }) =>
       Object.entries(actions).flatMap(([name, def]) =>
-        compileCheck(def.params)(sampleParams(def)).map(
+        compileCheck(def.params)(buildSampleParams(def)).map(
           ({ path, message }) => `${service}.${name}${path} ${message}`,
         ),
       ),
@@ -201,7 +203,8 @@ describe(".env.example", () => {
     (match) => match[1] as string,
   );
 
-  it("is what the table of settings makes it", () => expect(example).toBe(envExample()));
+  it("is what the table of settings makes it", () =>
+    expect(example).toBe(renderEnvExample()));
 
   it("names every setting, and no other", () => {
     expect([...names].sort()).toEqual(Object.keys(readEnv({})).sort());

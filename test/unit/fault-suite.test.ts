@@ -15,7 +15,7 @@ import {
 import { type Scenario, withoutDurations } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
-import { findTier, testFiles } from "../../scripts/testing/suites.ts";
+import { findTier, listTestFiles } from "../../scripts/testing/suites.ts";
 
 describe("the suite's own pieces", () => {
   const some = [
@@ -76,7 +76,7 @@ describe("the suite's own pieces", () => {
   it("has its mutants, each naming a scenario or tests of CI that notice it", async () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     const inCi = [
-      ...testFiles().filter((file) => findTier(file) < 3),
+      ...listTestFiles().filter((file) => findTier(file) < 3),
       ...(await loadScenarios()).filter(({ short }) => short).map(({ name }) => name),
     ];
     for (const { noticedBy, edits } of mutants) {

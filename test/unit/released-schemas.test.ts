@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { closed, Id, line, nullable, oneOf, Time } from "#shared/fields";
-import { bare } from "../../scripts/released/offer.ts";
-import { schemaBreaks } from "../../scripts/released/schema-breaks.ts";
+import { stripDocumentation } from "../../scripts/released/offer.ts";
+import { findSchemaBreaks } from "../../scripts/released/schema-breaks.ts";
 
 const text = Type.String();
 const none = Type.Object({});
@@ -60,7 +60,8 @@ it.each<[string, TSchema, TSchema, string[]]>([
   ],
 ])("%s", (_, old, now, broken) => {
   const ways = (["takes", "gives"] as const).filter(
-    (way) => schemaBreaks(way, bare(old), bare(now)).length > 0,
+    (way) =>
+      findSchemaBreaks(way, stripDocumentation(old), stripDocumentation(now)).length > 0,
   );
   expect(ways).toEqual(broken);
 });

@@ -9,18 +9,24 @@ import type { ReplCommand } from "#backbone/repl";
 import { type ActionDef, type Contract, event } from "#shared/contract";
 import { integer, oneOf } from "#shared/settings/setting-readers";
 import { dlq } from "../../repl/dlq.ts";
-import { surfaceBreaks } from "../../scripts/released/breaks.ts";
-import { actionSurface, type ServiceLike } from "../../scripts/released/of-actions.ts";
-import { asyncApiSurface, openApiSurface } from "../../scripts/released/of-documents.ts";
+import { findSurfaceBreaks } from "../../scripts/released/breaks.ts";
 import {
-  metricSurface,
-  replSurface,
-  settingSurface,
+  buildActionSurface,
+  type ServiceLike,
+} from "../../scripts/released/of-actions.ts";
+import {
+  buildAsyncApiSurface,
+  buildOpenApiSurface,
+} from "../../scripts/released/of-documents.ts";
+import {
+  buildMetricSurface,
+  buildReplSurface,
+  buildSettingSurface,
 } from "../../scripts/released/of-operations.ts";
 import {
-  npmSurface,
+  buildNpmSurface,
+  buildTableSurface,
   type Sources,
-  tableSurface,
 } from "../../scripts/released/of-sources.ts";
 import type { Surface } from "../../scripts/released/offer.ts";
 import {
@@ -51,7 +57,7 @@ describe("today's code", () => {
   });
 
   it.each(releasesIn())("offers all that release %s did", (release) => {
-    expect(surfaceBreaks(frozenSurface(release), today)).toEqual([]);
+    expect(findSurfaceBreaks(frozenSurface(release), today)).toEqual([]);
   });
 });
 
@@ -59,7 +65,7 @@ describe("today's code", () => {
 const breaksBy =
   <T>(read: (part: T) => Surface | Promise<Surface>, part: T) =>
   async (changed: T): Promise<string[]> =>
-    surfaceBreaks(await read(part), await read(changed));
+    findSurfaceBreaks(await read(part), await read(changed));
 
 const without = <T>(
   table: Readonly<Record<string, T>>,
@@ -78,7 +84,10 @@ const withoutTitle = Type.Omit(get.result, ["title"]);
 const maybe = Type.Optional(Type.String());
 
 describe("a route", () => {
-  const breaks = breaksBy<Contract>((one) => openApiSurface(openApi([one])), tickets);
+  const breaks = breaksBy<Contract>(
+    (one) => buildOpenApiSurface(openApi([one])),
+    tickets,
+  );
   const route = "route GET /api/v1/tickets/{id}";
 
   it("keeps its path, the fields of its answer, and needs nothing new", async () => {
@@ -105,7 +114,7 @@ describe("an event", () => {
   const publishing = (events: Contract["events"]): Contract => ({ ...tickets, events });
   const title = Type.String();
   const breaks = breaksBy<Contract>(
-    (one) => asyncApiSurface(asyncApi([one])),
+    (one) => buildAsyncApiSurface(asyncApi([one])),
     publishing({ "ticket.named": event({ title }) }),
   );
 
@@ -128,11 +137,11 @@ describe("an event", () => {
 describe("an action", () => {
   const service = services.find(({ name }) => name === "tickets") as ServiceLike;
   const ofContract = breaksBy<Contract>(
-    (one) => actionSurface([service], [one]),
+    (one) => buildActionSurface([service], [one]),
     tickets,
   );
   const ofService = breaksBy<ServiceLike>(
-    (one) => actionSurface([one], [tickets]),
+    (one) => buildActionSurface([one], [tickets]),
     service,
   );
 
@@ -164,7 +173,7 @@ describe("an action", () => {
 });
 
 describe("a setting", () => {
-  const breaks = breaksBy(settingSurface, SETTINGS);
+  const breaks = breaksBy(buildSettingSurface, SETTINGS);
 
   it("keeps its name, its default and the values it accepts", async () => {
     expect(
@@ -191,7 +200,7 @@ describe("a setting", () => {
 });
 
 describe("a metric", () => {
-  const breaks = breaksBy(metricSurface, newRegistry());
+  const breaks = breaksBy(buildMetricSurface, newRegistry());
   const depth = "residents_queue_messages";
   const replacedBy = (name: string, labelNames: string[]) => {
     const registry = newRegistry();
@@ -223,7 +232,7 @@ describe("a metric", () => {
 });
 
 describe("a command of the REPL", () => {
-  const breaks = breaksBy<ReplCommand>((one) => replSurface([one]), dlq);
+  const breaks = breaksBy<ReplCommand>((one) => buildReplSurface([one]), dlq);
   const verbs = today["repl dlq"]?.has?.verbs ?? [];
   const withVerbs = (words: readonly string[]): ReplCommand => ({
     ...dlq,
@@ -254,8 +263,8 @@ const edited = (before: string | RegExp, after: string): Sources =>
   new Map([...sources].map(([file, text]) => [file, text.replace(before, after)]));
 
 describe("an npm command", () => {
-  const ofScripts = breaksBy((lines) => npmSurface(lines, sources), scripts);
-  const ofSources = breaksBy((texts) => npmSurface(scripts, texts), sources);
+  const ofScripts = breaksBy((lines) => buildNpmSurface(lines, sources), scripts);
+  const ofSources = breaksBy((texts) => buildNpmSurface(scripts, texts), sources);
 
   it("keeps its name and its options", async () => {
     expect(await ofScripts(without(scripts, "backup"))).toEqual([
@@ -272,7 +281,7 @@ describe("an npm command", () => {
 });
 
 describe("a table", () => {
-  const breaks = breaksBy((texts) => tableSurface([tickets], texts), sources);
+  const breaks = breaksBy((texts) => buildTableSurface([tickets], texts), sources);
 
   it("keeps the order of its columns", async () => {
     expect(
@@ -285,22 +294,22 @@ describe("a table", () => {
 
   it("may gain a column at the end", async () => {
     const longer = edited(/const COLUMNS = \[[^\]]*/, '$&"colour",');
-    expect(tableSurface([tickets], longer)["table /tickets/export"]?.columns).toContain(
-      "colour",
-    );
+    expect(
+      buildTableSurface([tickets], longer)["table /tickets/export"]?.columns,
+    ).toContain("colour");
     expect(await breaks(longer)).toEqual([]);
   });
 
   it("whose columns can't be found is not overlooked", () => {
     expect(() =>
-      tableSurface([tickets], edited("longSheetOf(items", "csvOf(items")),
+      buildTableSurface([tickets], edited("longSheetOf(items", "csvOf(items")),
     ).toThrow("tickets.exportCsv must pass sheetOf");
   });
 });
 
 it("a change that is listed as harmless is not reported, but the others are", () => {
   const harmless = { "npm a: it was removed": "It never worked." };
-  expect(surfaceBreaks({ "npm a": {}, "npm b": {} }, {}, harmless)).toEqual([
+  expect(findSurfaceBreaks({ "npm a": {}, "npm b": {} }, {}, harmless)).toEqual([
     "npm b: it was removed",
   ]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { checkAccess } from "#shared/access/access";
 import type { Actor } from "#shared/actor";
-import { askOf, onlyWatch } from "../../repl/command.ts";
+import { createAsk, makeReadOnly } from "../../repl/command.ts";
 import { stopOnce } from "../../repl/open.ts";
 
 it("`quit` at the end of the input stops the broker once: both wait for the same stop", async () => {
@@ -18,9 +18,9 @@ it("a shell that only watches may look at everything, and change nothing", async
   const call = async (_action: string, _params: object, options: object) =>
     void asking.push((options as { meta: { actor: Actor } }).meta.actor);
   const broker = { call } as unknown as ServiceBroker;
-  await askOf(broker)("ops.queues");
-  onlyWatch(broker);
-  await askOf(broker)("ops.queues");
+  await createAsk(broker)("ops.queues");
+  makeReadOnly(broker);
+  await createAsk(broker)("ops.queues");
   const [before, after] = asking;
   expect(() => checkAccess("admin", before)).not.toThrow();
   expect(() => checkAccess("observer", after)).not.toThrow();

@@ -1,4 +1,7 @@
-/** A resident reports a problem and waits until somebody works on it. A test builds and runs this program. */
+/**
+ * An example of the client: a resident reports a problem, and waits until somebody starts to work on it. A test builds
+ * and runs this program.
+ */
 import { changes, createClient, type Ticket } from "../src/index.ts";
 
 export interface Resident {
@@ -8,7 +11,10 @@ export interface Resident {
   unitId: string;
 }
 
-/** @returns the ticket after somebody has started to work on it */
+/**
+ * Logs in, creates a ticket, and follows the stream of changes.
+ * @returns the ticket, as soon as its status is `in_progress`
+ */
 export async function reportAndWait(
   { url, email, password, unitId }: Resident,
   onReported: (ticket: Ticket) => void,
@@ -20,7 +26,7 @@ export async function reportAndWait(
   const token = () => login.data.accessToken;
   const client = createClient({ url, token });
 
-  const news = await changes({ url, token, topics: ["tickets"] });
+  const changeStream = await changes({ url, token, topics: ["tickets"] });
   const { data: ticket, error } = await client.POST("/api/v1/tickets", {
     body: {
       unitId,
@@ -32,7 +38,7 @@ export async function reportAndWait(
   if (!ticket) throw new Error(`${error.code}: ${error.detail}`);
   onReported(ticket);
 
-  for await (const change of news) {
+  for await (const change of changeStream) {
     if (change.type === "gap" || change.subject.id !== ticket.id) continue;
     const { data } = await client.GET("/api/v1/tickets/{id}", {
       params: { path: { id: ticket.id } },

@@ -1,64 +1,79 @@
-/** The stream of changes as an async iterable. It reconnects automatically without missing anything. */
+/**
+ * Reads the API's stream of changes (server-sent events) as an async iterable. After a lost connection, it reconnects
+ * automatically and gets the changes that it has missed.
+ */
 import { createParser, type EventSourceMessage } from "eventsource-parser";
 import type { ClientOptions } from "./index.ts";
 import type { StreamEvent } from "./schema.ts";
 
-/** `gap`: the server no longer has some missed changes, so reload what you show. */
+/**
+ * A change, or a `gap`. A gap means that the server can't resend some of the changes that were missed, so you should
+ * reload the data that you show.
+ */
 export type Change = StreamEvent | { type: "gap" };
 
 export interface Changes extends ClientOptions {
   topics?: readonly StreamEvent["topic"][];
-  /** Ends the stream. */
+  /** Abort this signal to end the stream. */
   signal?: AbortSignal;
-  /** Position of an earlier stream. */
+  /** Continues an earlier stream after this event id. Pass the last value that `onPosition` has reported. */
   lastEventId?: string;
-  /** Called at each step. Store the position for the next start. */
+  /**
+   * Called with the event id whenever the stream's position advances. Store the id, and pass it as `lastEventId` at the
+   * next start.
+   */
   onPosition?: (lastEventId: string) => void;
 }
 
-interface Place {
+interface StreamState {
   lastEventId: string | undefined;
   retryMs: number;
 }
 
-const LONGEST_PAUSE_MS = 30_000;
+const MAX_RECONNECT_DELAY_MS = 30_000;
 
 /**
- * Resolves when the stream is open. Every later change is included, even after interruptions.
- * @throws Error if the server refuses it
+ * Opens the stream of changes, and resolves when it is open. The returned iterable yields every later change, even if
+ * the connection is interrupted in between.
+ * @throws Error if the server rejects the request
  */
 export async function changes(options: Changes): Promise<AsyncGenerator<Change>> {
-  const place: Place = { lastEventId: options.lastEventId, retryMs: 1_000 };
-  return follow(bodyOf(await open(options, place)), options, place);
+  const state: StreamState = { lastEventId: options.lastEventId, retryMs: 1_000 };
+  return readWithReconnects(
+    requireBody(await requestStream(options, state)),
+    options,
+    state,
+  );
 }
 
-async function* follow(
-  first: ReadableStream<Uint8Array>,
+async function* readWithReconnects(
+  firstBody: ReadableStream<Uint8Array>,
   options: Changes,
-  place: Place,
+  state: StreamState,
 ): AsyncGenerator<Change> {
-  yield* read(first, options, place);
+  yield* readChanges(firstBody, options, state);
   for (let failures = 0; !options.signal?.aborted; failures++) {
-    await pause(
-      Math.min(place.retryMs * 2 ** failures, LONGEST_PAUSE_MS),
+    await sleep(
+      Math.min(state.retryMs * 2 ** failures, MAX_RECONNECT_DELAY_MS),
       options.signal,
     );
-    const response = await open(options, place).catch(() => undefined);
-    // Outages and rate limits are temporary; other refusals are final.
+    const response = await requestStream(options, state).catch(() => undefined);
+    // Network errors, server errors and rate limits are temporary, so the request is retried. Any other error status
+    // ends the stream with an exception.
     if (!response || response.status >= 500 || response.status === 429) continue;
     failures = 0;
-    yield* read(bodyOf(response), options, place);
+    yield* readChanges(requireBody(response), options, state);
   }
 }
 
-function bodyOf({ ok, status, body }: Response): ReadableStream<Uint8Array> {
+function requireBody({ ok, status, body }: Response): ReadableStream<Uint8Array> {
   if (!ok || !body) throw new Error(`The stream was refused with status ${status}.`);
   return body;
 }
 
-async function open(
+async function requestStream(
   { url, token, topics, signal }: Changes,
-  { lastEventId }: Place,
+  { lastEventId }: StreamState,
 ): Promise<Response> {
   const address = new URL("/api/v1/stream", url);
   if (topics) address.searchParams.set("topics", topics.join(","));
@@ -70,16 +85,16 @@ async function open(
   return fetch(address, { headers, ...(signal && { signal }) });
 }
 
-async function* read(
+async function* readChanges(
   body: ReadableStream<Uint8Array>,
   { onPosition }: Changes,
-  place: Place,
+  state: StreamState,
 ): AsyncGenerator<Change> {
   const messages: EventSourceMessage[] = [];
   const parser = createParser({
     onEvent: (message) => messages.push(message),
     onRetry: (ms) => {
-      place.retryMs = ms;
+      state.retryMs = ms;
     },
   });
   const reader = body
@@ -91,29 +106,33 @@ async function* read(
       if (done) return;
       parser.feed(value);
       for (const message of messages.splice(0)) {
-        const change = changeOf(message);
+        const change = parseChange(message);
         if (change) yield change;
-        // Updated after the change was consumed, so that it is sent again if the consumer has not seen it.
+        // The position advances only after the caller has processed the change, so that the server sends an unprocessed
+        // change again.
         if (message.id === undefined) continue;
-        place.lastEventId = message.id;
+        state.lastEventId = message.id;
         onPosition?.(message.id);
       }
     }
   } catch {
-    // Reconnects after a lost connection.
+    // The error of a lost connection is ignored, because the calling function reconnects when this generator ends.
   } finally {
     await reader.cancel().catch(() => {});
   }
 }
 
-/** undefined: the message only controls the connection. */
-function changeOf({ event, data }: EventSourceMessage): Change | undefined {
+/**
+ * Converts a server-sent event to a change. Returns undefined for the events `ready` and `end`, which only control the
+ * connection.
+ */
+function parseChange({ event, data }: EventSourceMessage): Change | undefined {
   if (event === "gap") return { type: "gap" };
   if (event === "ready" || event === "end") return undefined;
   return JSON.parse(data) as StreamEvent;
 }
 
-const pause = (ms: number, signal: AbortSignal | undefined): Promise<void> =>
+const sleep = (ms: number, signal: AbortSignal | undefined): Promise<void> =>
   new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);
     signal?.addEventListener("abort", () => {

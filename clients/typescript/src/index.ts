@@ -1,4 +1,4 @@
-/** An API client with types generated from the OpenAPI document. */
+/** A client for the REST API of Residents. Its types are generated from the API's OpenAPI document. */
 import createFetchClient, { type Client } from "openapi-fetch";
 import type { paths } from "./schema.ts";
 
@@ -6,19 +6,26 @@ export { type Change, type Changes, changes } from "./changes.ts";
 export type * from "./schema.ts";
 
 export interface ClientOptions {
-  /** Address of the API: `https://api.example.com`. */
+  /** The address of the server, such as `https://api.example.com`. */
   url: string;
-  /** Returns an access token or API key for each request. undefined: none is sent. */
+  /**
+   * Called before each request, to get the access token or API key. If it returns undefined, the request is sent
+   * without credentials.
+   */
   token?: () => string | undefined | Promise<string | undefined>;
 }
 
 export type ResidentsClient = Client<paths>;
 
-/** @example const { data, error } = await client.GET("/api/v1/tickets/{id}", { params: { path: { id } } }); */
+/**
+ * Creates a typed client for the REST API.
+ * @example const { data, error } = await client.GET("/api/v1/tickets/{id}", { params: { path: { id } } });
+ */
 export function createClient({ url, token }: ClientOptions): ResidentsClient {
   const client = createFetchClient<paths>({
     baseUrl: url,
-    // The API takes several values separated by commas, and refuses a repeated name.
+    // Sends an array as `status=open,closed`, because the API rejects a repeated parameter such as
+    // `status=open&status=closed`.
     querySerializer: { array: { style: "form", explode: false } },
   });
   client.use({

@@ -1,8 +1,11 @@
-/** A benchmark has variants, which are measured in turn, and goals for the figures of a round. */
+/**
+ * Defines and runs a benchmark. A benchmark compares variants, such as this library and an alternative. Each round
+ * measures every variant once.
+ */
 import type { BenchOptions } from "./options.ts";
-import { type BenchResult, type Round, summary } from "./summary.ts";
+import { type BenchResult, type Round, summarizeRounds } from "./summary.ts";
 
-/** Figures of one measurement, by metric. */
+/** The numbers from one measurement, by metric, such as `{ p50: 19.3, p99: 62.2 }`. */
 export type Figures = Readonly<Record<string, number>>;
 
 export interface Variant {
@@ -12,91 +15,104 @@ export interface Variant {
 
 export interface Goal {
   readonly name: string;
-  /** Returns the figure of one round, or NaN if it was not measured. The goal applies to the median of all rounds. */
+  /**
+   * Computes the goal's value from one round, or returns NaN if a figure is missing. The median of all rounds is
+   * compared with `atLeast` and `atMost`.
+   */
   value(round: Round): number;
   readonly atLeast?: number;
   readonly atMost?: number;
 }
 
-export interface Opened {
+export interface BenchSetup {
   variants: readonly Variant[];
-  /** Notes appear below the table, and say which peers were left out and why. */
+  /** Remarks that are printed below the benchmark's table, for example why a variant was left out. */
   notes?: readonly string[];
   close(): Promise<void>;
 }
 
 export interface Bench {
-  /** Its name on the command line. */
+  /** The benchmark's name on the command line, such as `relay`. */
   readonly id: string;
   readonly title: string;
-  /** If set, the page's first table has the first metric of the first variant, under this label. */
+  /**
+   * A label for the summary table at the top of the performance page. If it is set, that table shows the first metric
+   * of this benchmark's first variant.
+   */
   readonly headline?: string;
-  /** The first metric is plotted. Metrics that are not listed here are a breakdown, which the page leaves out. */
+  /**
+   * The unit of each metric, such as `{ rate: "events/s" }`. The first metric is plotted. Metrics that are not listed
+   * here are details, which the performance page leaves out.
+   */
   readonly units: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];
-  /** The bottleneck that profiles have shown is printed in docs/contributors/performance.md. */
+  /** A description of the bottleneck that profiling has found. It is printed in docs/contributors/performance.md. */
   readonly limit?: string;
-  /** Slow benchmarks limit their number of rounds. */
+  /** The highest number of rounds, even if the command line asks for more. Slow benchmarks set it. */
   readonly maxRounds?: number;
-  /** `false` skips the warm-up round. */
+  /** Whether an unrecorded warm-up round runs first. The default is true. */
   readonly warmUp?: boolean;
-  open(options: BenchOptions): Promise<Opened>;
+  open(options: BenchOptions): Promise<BenchSetup>;
 }
 
-/** A running benchmark, whose partial result can be read at any time. */
-export class Running {
+/** Runs one benchmark. The result of the completed rounds can be read at any time, for example after Ctrl+C. */
+export class BenchRunner {
   readonly #bench: Bench;
   readonly #rounds: Round[] = [];
-  #opened: Promise<Opened> | undefined;
+  #setup: Promise<BenchSetup> | undefined;
   #notes: readonly string[] = [];
 
   constructor(bench: Bench) {
     this.#bench = bench;
   }
 
-  /** The result is undefined until the first round is complete. */
+  /** The result of the rounds so far, or undefined until the first round is complete. */
   get result(): BenchResult | undefined {
     return this.#rounds.length === 0
       ? undefined
-      : summary(this.#bench, this.#rounds, this.#notes);
+      : summarizeRounds(this.#bench, this.#rounds, this.#notes);
   }
 
   /**
-   * Every round measures all variants and begins with a different one, so that drift of the machine affects all alike.
-   * An uncounted first round warms caches, connections and the JIT.
+   * Runs all rounds and returns the result. Each round begins with a different variant, so that changes in the
+   * machine's speed affect all variants alike. By default, an unrecorded round first warms up caches, connections and
+   * the JIT compiler.
    */
   async run(
     options: BenchOptions,
     onRound: (done: number, total: number) => void,
   ): Promise<BenchResult> {
     const { maxRounds = options.rounds, warmUp = true } = this.#bench;
-    this.#opened = this.#bench.open(options);
+    this.#setup = this.#bench.open(options);
     try {
-      const { variants, notes = [] } = await this.#opened;
+      const { variants, notes = [] } = await this.#setup;
       this.#notes = notes;
       const total = Math.min(options.rounds, maxRounds);
       if (warmUp) for (const variant of variants) await variant.measure();
       for (let round = 0; round < total; round++) {
-        this.#rounds.push(await oneRound(variants, round % variants.length));
+        this.#rounds.push(await measureRound(variants, round % variants.length));
         onRound(this.#rounds.length, total);
       }
     } finally {
       await this.close();
     }
-    return summary(this.#bench, this.#rounds, this.#notes);
+    return summarizeRounds(this.#bench, this.#rounds, this.#notes);
   }
 
-  /** Closing twice is safe. */
+  /** Releases what the benchmark has opened. A second call does nothing. */
   async close(): Promise<void> {
-    const opened = this.#opened;
-    this.#opened = undefined;
-    await (await opened)?.close();
+    const setup = this.#setup;
+    this.#setup = undefined;
+    await (await setup)?.close();
   }
 }
 
-async function oneRound(variants: readonly Variant[], shift: number): Promise<Round> {
+async function measureRound(
+  variants: readonly Variant[],
+  firstIndex: number,
+): Promise<Round> {
   const figures: Record<string, Figures> = {};
-  for (const variant of [...variants.slice(shift), ...variants.slice(0, shift)])
+  for (const variant of [...variants.slice(firstIndex), ...variants.slice(0, firstIndex)])
     figures[variant.name] = await variant.measure();
   return figures;
 }

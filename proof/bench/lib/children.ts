@@ -1,20 +1,29 @@
-/** Tracks the processes and databases of a measurement, so that they are removed even after an interruption. */
+/**
+ * A function that stops a process or removes data of a benchmark. These functions are registered here, so that they
+ * also run after an interruption.
+ */
 type Stop = () => Promise<void>;
-const running = new Set<Stop>();
+const pendingCleanups = new Set<Stop>();
 
-/** @returns a stop function that is safe to call twice */
-export function child(stop: Stop): Stop {
+/**
+ * Registers a function that `runCleanups` will call, unless it has been called before.
+ * @returns a wrapper that runs `stop` only once, however often it is called
+ */
+export function registerCleanup(stop: Stop): Stop {
   let stopping: Promise<void> | undefined;
-  const once: Stop = () => {
-    running.delete(once);
+  const stopOnce: Stop = () => {
+    pendingCleanups.delete(stopOnce);
     stopping ??= stop();
     return stopping;
   };
-  running.add(once);
-  return once;
+  pendingCleanups.add(stopOnce);
+  return stopOnce;
 }
 
-/** Stops in reverse order, so that a process ends before its database is dropped. */
-export async function stopChildren(): Promise<void> {
-  for (const stop of [...running].reverse()) await stop().catch(() => {});
+/**
+ * Runs the pending clean-ups in the reverse order of their registration, so that a process ends before its database is
+ * dropped.
+ */
+export async function runCleanups(): Promise<void> {
+  for (const stop of [...pendingCleanups].reverse()) await stop().catch(() => {});
 }

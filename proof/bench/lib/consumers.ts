@@ -7,24 +7,27 @@ import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "./bench.ts";
 import { CostMeter } from "./cost.ts";
-import { atSteadyRate } from "./load.ts";
+import { runAtSteadyRate } from "./load.ts";
 import { startMeasuredNode } from "./node.ts";
 import { RawPublisher } from "./raw-publish.ts";
-import { outboxRows } from "./rows.ts";
+import { createOutboxRows } from "./rows.ts";
 import { openWorld } from "./world.ts";
 
-const MESSAGES = 10_000;
-/** Each process warms up with this many events, because the JIT still compiles during its first seconds. */
-const WARM_UP = 3_000;
-const STEADY = { perSecond: 200, seconds: 4 };
+const MESSAGE_COUNT = 10_000;
+/**
+ * The number of events for each process that are handled before the timing starts, because the JIT compiler is still
+ * busy during a process's first seconds.
+ */
+const WARM_UP_EVENTS = 3_000;
+const STEADY_LOAD = { perSecond: 200, seconds: 4 };
 
-export interface ConsumerLab {
+export interface ConsumerFixture {
   drain: (processes: number) => Promise<Figures>;
   close: () => Promise<void>;
 }
 
-/** Search turns this payload into a document. */
-const payload = (n: number): object => ({
+/** Returns the payload of a `ticket.created` event, which the search service adds to its index. */
+const createPayload = (n: number): object => ({
   ticketId: newId(),
   number: n + 1,
   buildingId: newId(),
@@ -38,53 +41,59 @@ const payload = (n: number): object => ({
   dueAt: null,
 });
 
-export async function openConsumers(): Promise<ConsumerLab> {
+export async function openConsumers(): Promise<ConsumerFixture> {
   const world = await openWorld();
   const { env, client } = world;
   const inbox = client.db(`${env.DB_PREFIX}_search`).collection("inbox");
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });
   const channel = await connection.createConfirmChannel();
   const queue = mainQueueName("search");
-  const messagesOf = (count: number) =>
-    outboxRows(count, { version: "v2", payload }).map((row) =>
+  const createMessages = (count: number) =>
+    createOutboxRows(count, { version: "v2", payload: createPayload }).map((row) =>
       toAmqpMessage({ ...row, target: { queue, headers: {} } }),
     );
-  /** Measures the time from publishing an event to the commit of its effect, at a rate that one node holds easily. */
-  const latency = async (): Promise<Figures> => {
+  /**
+   * Measures the time from publishing an event until the consumer has committed its inbox entry. The events come at a
+   * steady rate that one node can easily handle.
+   */
+  const measureLatency = async (): Promise<Figures> => {
     const publisher = new RawPublisher(channel, 1_000);
     const sentAt = new Map<unknown, number>();
     const commits = inbox.watch();
     await commits.tryNext();
-    await atSteadyRate(STEADY.perSecond, STEADY.seconds, async () => {
-      for (const message of messagesOf(1)) {
+    await runAtSteadyRate(STEADY_LOAD.perSecond, STEADY_LOAD.seconds, async () => {
+      for (const message of createMessages(1)) {
         sentAt.set(message.options.messageId, Date.now());
         await publisher.publish(message);
       }
     });
-    const times: number[] = [];
+    const latencies: number[] = [];
     for await (const change of commits) {
       if (change.operationType !== "insert") continue;
-      const since = sentAt.get(change.fullDocument.eventId);
-      if (since) times.push(Number(change.wallTime) - since);
-      if (times.length === sentAt.size) break;
+      const publishedAt = sentAt.get(change.fullDocument.eventId);
+      if (publishedAt) latencies.push(Number(change.wallTime) - publishedAt);
+      if (latencies.length === sentAt.size) break;
     }
-    return { p50: percentile(times, 0.5), p99: percentile(times, 0.99) };
+    return { p50: percentile(latencies, 0.5), p99: percentile(latencies, 0.99) };
   };
-  /** @returns events per second */
+  /**
+   * Publishes `count` events as fast as possible, and waits until all are handled.
+   * @returns the handled events per second
+   */
   const consume = async (count: number): Promise<number> => {
-    const messages = messagesOf(count);
+    const messages = createMessages(count);
     const before = await inbox.countDocuments({});
     const publisher = new RawPublisher(channel, 1_000);
-    const since = performance.now();
+    const startedAt = performance.now();
     for (const message of messages) await publisher.publish(message);
     await waitFor(async () => (await inbox.estimatedDocumentCount()) - before >= count, {
       deadlineMs: 300_000,
       message: "the last message",
     });
-    return (count * 1_000) / (performance.now() - since);
+    return (count * 1_000) / (performance.now() - startedAt);
   };
-  const isEachThere = async (processes: number): Promise<boolean> =>
-    (await isThere(queue, env.AMQP_URL)) &&
+  const hasAllConsumers = async (processes: number): Promise<boolean> =>
+    (await queueExists(queue, env.AMQP_URL)) &&
     (await channel.checkQueue(queue)).consumerCount === processes;
   const drain = async (processes: number): Promise<Figures> => {
     const nodes = await Promise.all(
@@ -96,19 +105,19 @@ export async function openConsumers(): Promise<ConsumerLab> {
       ),
     );
     try {
-      await waitFor(() => isEachThere(processes), {
+      await waitFor(() => hasAllConsumers(processes), {
         deadlineMs: 120_000,
         message: `${processes} consumers of ${queue}`,
       });
-      await consume(WARM_UP * processes);
+      await consume(WARM_UP_EVENTS * processes);
       const meter = new CostMeter(client, ...nodes.map(({ pid }) => pid));
       const { result: rate, cost } = await meter.of(
-        () => consume(MESSAGES),
-        () => MESSAGES,
+        () => consume(MESSAGE_COUNT),
+        () => MESSAGE_COUNT,
       );
       return {
         rate,
-        ...(await latency()),
+        ...(await measureLatency()),
         "node ms": cost["node ms"],
         "mongod ms": cost["mongod ms"],
         "RabbitMQ ms": cost["RabbitMQ ms"],
@@ -124,8 +133,11 @@ export async function openConsumers(): Promise<ConsumerLab> {
   return { drain, close };
 }
 
-/** Asking for a queue that is not there would close the channel. */
-async function isThere(queue: string, url: string): Promise<boolean> {
+/**
+ * Checks whether a queue exists. It uses a separate connection, because RabbitMQ closes a channel that checks a missing
+ * queue.
+ */
+async function queueExists(queue: string, url: string): Promise<boolean> {
   const connection = await amqp.connect(url);
   connection.on("error", () => {});
   try {

@@ -1,6 +1,6 @@
 /**
- * Measures what work costs the servers, using their own counters and their processor time. The cost of the idle
- * product over the same time is subtracted.
+ * Measures what some work costs the nodes, MongoDB and RabbitMQ, from the servers' counters and the processor time of
+ * all three. If the cost of an idle system has been measured, it is subtracted.
  */
 import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -21,18 +21,22 @@ export const COST_UNITS = {
   "processor ms": "",
 } as const;
 
-/** The cost of one unit of work (a ticket). Processor time is in milliseconds. */
+/** The cost of one unit of work, such as one request or one event. Processor times are in milliseconds. */
 export type Cost = Readonly<Record<keyof typeof COST_UNITS, number>>;
 
-/** Linux counts processor time in hundredths of a second, whatever the kernel's own clock (`man 5 proc`, USER_HZ). */
+/**
+ * The unit of the processor times in /proc. Linux reports them in hundredths of a second, whatever the kernel's tick
+ * rate is (see USER_HZ in `man 5 proc`).
+ */
 const TICK_MS = 10;
-/** RabbitMQ collects its counts every 5 s. */
-const COUNTED_AFTER_MS = 6_000;
+/** How long to wait before reading RabbitMQ's message counts, which RabbitMQ updates only every 5 seconds. */
+const STATS_DELAY_MS = 6_000;
 
-/** Returns the user and system time of a process, including all its threads. */
-export function processorMs(pid: number): number {
+/** Returns the milliseconds of user and system time that a process has used, including all its threads. */
+export function readProcessorMs(pid: number): number {
   const text = readFileSync(`/proc/${pid}/stat`, "utf8");
-  // The name may hold spaces and parentheses: the third field follows the last one.
+  // The second field is the process name in parentheses, which may itself contain spaces and parentheses. So the line
+  // is split only after the last ")".
   const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
   return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
 }
@@ -47,45 +51,55 @@ export class CostMeter {
     this.#nodePids = nodePids;
   }
 
-  /** Measures the idle cost, which is subtracted later. No work may run meanwhile. */
+  /**
+   * Measures the cost of the idle system for `ms` milliseconds, so that `measure` can subtract it. No other work may
+   * run meanwhile.
+   */
   async idle(ms: number): Promise<void> {
     this.#idlePerMs = undefined;
-    // The messages of earlier work must not count as idle ones.
-    await delay(COUNTED_AFTER_MS);
-    const { cost, ms: took } = await this.#around(() => delay(ms));
-    this.#idlePerMs = each(cost, (value) => value / took);
+    // Waits until RabbitMQ has counted the messages of earlier work, so that they aren't mistaken for idle cost.
+    await delay(STATS_DELAY_MS);
+    const { cost, ms: elapsedMs } = await this.#measureTotal(() => delay(ms));
+    this.#idlePerMs = mapCost(cost, (value) => value / elapsedMs);
   }
 
-  /** @returns the result of `work`, and what one of its units cost */
+  /**
+   * Runs `work` and measures its cost.
+   * @param countUnits returns how many units, such as requests, the work has completed
+   * @returns the result of `work`, and the cost of one unit
+   */
   async of<R>(
     work: () => Promise<R>,
-    unitsOf: (result: R) => number,
+    countUnits: (result: R) => number,
   ): Promise<{ result: R; cost: Cost }> {
-    const { result, cost, ms } = await this.#around(work);
-    const units = unitsOf(result);
-    const idle = this.#idlePerMs;
+    const { result, cost, ms } = await this.#measureTotal(work);
+    const units = countUnits(result);
+    const idleCost = this.#idlePerMs;
     return {
       result,
-      cost: each(cost, (value, name) => (value - (idle?.[name] ?? 0) * ms) / units),
+      cost: mapCost(
+        cost,
+        (value, name) => (value - (idleCost?.[name] ?? 0) * ms) / units,
+      ),
     };
   }
 
-  async #around<R>(
+  async #measureTotal<R>(
     work: () => Promise<R>,
   ): Promise<{ result: R; cost: Cost; ms: number }> {
-    const before = await this.#read();
-    const since = performance.now();
+    const before = await this.#readCounters();
+    const startedAt = performance.now();
     const result = await work();
-    await delay(COUNTED_AFTER_MS);
-    const after = await this.#read();
+    await delay(STATS_DELAY_MS);
+    const after = await this.#readCounters();
     return {
       result,
-      cost: each(after, (value, name) => value - before[name]),
-      ms: performance.now() - since,
+      cost: mapCost(after, (value, name) => value - before[name]),
+      ms: performance.now() - startedAt,
     };
   }
 
-  async #read(): Promise<Cost> {
+  async #readCounters(): Promise<Cost> {
     const [status, overview, nodes] = await Promise.all([
       this.#client.db("admin").command({ serverStatus: 1 }),
       management("GET", "/api/overview"),
@@ -94,9 +108,9 @@ export class CostMeter {
     const { document } = status.metrics;
     const [{ os_pid }] = nodes;
     const processor = {
-      "node ms": sum(this.#nodePids.map(processorMs)),
-      "mongod ms": processorMs(Number(status.pid)),
-      "RabbitMQ ms": processorMs(Number(os_pid)),
+      "node ms": sum(this.#nodePids.map(readProcessorMs)),
+      "mongod ms": readProcessorMs(Number(status.pid)),
+      "RabbitMQ ms": readProcessorMs(Number(os_pid)),
     };
     return {
       inserted: Number(document.inserted),
@@ -114,7 +128,7 @@ export class CostMeter {
 const sum = (values: readonly number[]): number =>
   values.reduce((total, value) => total + value, 0);
 
-const each = (cost: Cost, change: (value: number, name: keyof Cost) => number): Cost =>
+const mapCost = (cost: Cost, change: (value: number, name: keyof Cost) => number): Cost =>
   Object.fromEntries(
     namesOf(cost).map((name) => [name, change(cost[name], name)]),
   ) as Cost;

@@ -1,7 +1,8 @@
 /**
- * Debezium Server is a peer, with its MongoDB connector, outbox router and RabbitMQ sink tuned for low latency. It is
- * skipped with a note where Java or Maven is missing. It sleeps (SIGSTOP) while other variants are measured, because
- * its open change stream would slow them down.
+ * Runs Debezium Server, as an alternative to our relay that the benchmarks compare it with. Its MongoDB connector,
+ * outbox router and RabbitMQ sink are tuned for low latency. If Java or Maven is missing, Debezium is skipped with a
+ * note. Its process is suspended (SIGSTOP) while other variants are measured, because its open change stream would slow
+ * them down.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -22,88 +23,91 @@ import { freePort } from "../../../cli/system/ports.ts";
 import { runToEnd, stopProcess, which } from "../../../cli/system/processes.ts";
 import { say } from "../../../cli/terminal/say.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { child } from "./children.ts";
-import type { Lab } from "./lab.ts";
+import { registerCleanup } from "./children.ts";
+import type { Fixture } from "./lab.ts";
 import type { BenchOptions } from "./options.ts";
-import { outboxRows } from "./rows.ts";
+import { createOutboxRows } from "./rows.ts";
 
 const VERSION = "2.7.3.Final";
 const ARTIFACT = `io.debezium:debezium-server-dist:${VERSION}:tar.gz`;
 const BIN = fileURLToPath(new URL("../../../.data/bin", import.meta.url));
 
-/** This names both the database that Debezium reads and its exchange. */
+/** The name of the database that Debezium reads, and the prefix of its exchange and its queue. */
 export const DEBEZIUM = "debezium";
 export const DEBEZIUM_QUEUE = `${DEBEZIUM}.q`;
 
 export interface DebeziumPeer {
   runs: boolean;
   notes: readonly string[];
-  /** Wakes Debezium, lets it catch up, and measures. */
+  /**
+   * Resumes Debezium's suspended process, waits until it has caught up with the oplog, and runs `measure`. Then
+   * suspends the process again.
+   */
   awake<T>(measure: () => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
 
-export async function debeziumPeer(
+export async function openDebezium(
   { debezium }: BenchOptions,
-  lab: Lab,
+  fixture: Fixture,
 ): Promise<DebeziumPeer> {
-  const absent = (why: string): DebeziumPeer => {
-    const notes = [`Debezium Server ${VERSION} was left out: ${why}.`];
+  const unavailablePeer = (reason: string): DebeziumPeer => {
+    const notes = [`Debezium Server ${VERSION} was left out: ${reason}.`];
     return { runs: false, notes, awake: (measure) => measure(), close: async () => {} };
   };
-  if (!debezium) return absent("--no-debezium");
+  if (!debezium) return unavailablePeer("--no-debezium");
   for (const program of ["java", "mvn", "tar"])
-    if (!which(program)) return absent(`there is no ${program} here`);
+    if (!which(program)) return unavailablePeer(`there is no ${program} here`);
   try {
-    return await start(lab, await unpacked());
+    return await start(fixture, await ensureDownloaded());
   } catch (error) {
-    return absent((error as Error).message.split("\n", 1)[0] as string);
+    return unavailablePeer((error as Error).message.split("\n", 1)[0] as string);
   }
 }
 
-/** Fetches Debezium with Maven unless it is cached, and returns its folder. */
-async function unpacked(): Promise<string> {
+/** Downloads and unpacks Debezium Server with Maven, unless that has been done before, and returns its folder. */
+async function ensureDownloaded(): Promise<string> {
   const home = join(BIN, `debezium-server-${VERSION}`);
   const folder = join(home, "debezium-server");
   if (existsSync(join(folder, "run.sh"))) return folder;
   say(`Debezium Server ${VERSION}: fetching it (450 MB) by Maven`);
   mkdirSync(home, { recursive: true });
-  const copy = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy";
-  await succeed("mvn", [
+  const copyGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy";
+  await runOrThrow("mvn", [
     "-q",
     "-B",
-    copy,
+    copyGoal,
     `-Dartifact=${ARTIFACT}`,
     `-DoutputDirectory=${home}`,
   ]);
   const archive = join(home, `debezium-server-dist-${VERSION}.tar.gz`);
-  await succeed("tar", ["xzf", archive, "-C", home]);
+  await runOrThrow("tar", ["xzf", archive, "-C", home]);
   rmSync(archive);
   return folder;
 }
 
-async function succeed(program: string, args: readonly string[]): Promise<void> {
+async function runOrThrow(program: string, args: readonly string[]): Promise<void> {
   const { code, output } = await runToEnd(program, args);
   if (code !== 0)
     throw new Error(`${program} failed: ${output.trim().split("\n", 1)[0]}`);
 }
 
-async function start(lab: Lab, home: string): Promise<DebeziumPeer> {
-  const db = await lab.bare(DEBEZIUM);
+async function start(fixture: Fixture, home: string): Promise<DebeziumPeer> {
+  const db = await fixture.bare(DEBEZIUM);
   const exchange = `${DEBEZIUM}.events`;
-  await lab.channel.assertExchange(exchange, "topic", { durable: true });
-  await lab.channel.assertQueue(DEBEZIUM_QUEUE, {
+  await fixture.channel.assertExchange(exchange, "topic", { durable: true });
+  await fixture.channel.assertQueue(DEBEZIUM_QUEUE, {
     durable: true,
     arguments: { "x-queue-type": "quorum" },
   });
-  await lab.channel.bindQueue(DEBEZIUM_QUEUE, exchange, "#");
+  await fixture.channel.bindQueue(DEBEZIUM_QUEUE, exchange, "#");
   const folder = mkdtempSync(join(tmpdir(), "residents-debezium-"));
   const server = await spawnServer(
     home,
     folder,
-    settings(lab, db.databaseName, exchange, folder),
+    buildConfig(fixture, db.databaseName, exchange, folder),
   );
-  const stop = child(async () => {
+  const stop = registerCleanup(async () => {
     server.kill("SIGCONT");
     if (server.exitCode === null) {
       const exited = once(server, "exit");
@@ -113,7 +117,7 @@ async function start(lab: Lab, home: string): Promise<DebeziumPeer> {
     rmSync(folder, { recursive: true, force: true });
   });
   try {
-    await caughtUp(lab, db, server);
+    await waitUntilCaughtUp(fixture, db, server);
   } catch (error) {
     await stop();
     throw error;
@@ -124,22 +128,29 @@ async function start(lab: Lab, home: string): Promise<DebeziumPeer> {
     notes: [],
     awake: async (measure) => {
       server.kill("SIGCONT");
-      await caughtUp(lab, db, server);
+      await waitUntilCaughtUp(fixture, db, server);
       return measure().finally(() => server.kill("SIGSTOP"));
     },
     close: async () => void (await stop()),
   };
 }
 
-/** Waits until a new row comes through, which proves that Debezium has caught up. It ignores rows older than its start. */
-async function caughtUp({ channel }: Lab, db: Db, server: ChildProcess): Promise<void> {
+/**
+ * Waits until Debezium publishes a new outbox row, which proves that it has caught up with the oplog. A row is inserted
+ * every 500 ms, because Debezium ignores rows that were inserted before it started.
+ */
+async function waitUntilCaughtUp(
+  { channel }: Fixture,
+  db: Db,
+  server: ChildProcess,
+): Promise<void> {
   const outbox = db.collection<OutboxRow>("outbox");
   const deadline = performance.now() + 60_000;
   while ((await channel.checkQueue(DEBEZIUM_QUEUE)).messageCount === 0) {
     if (server.exitCode !== null) throw new Error(`it ended with ${server.exitCode}`);
     if (performance.now() > deadline)
       throw new Error("it published nothing within a minute");
-    await outbox.insertMany(outboxRows(1));
+    await outbox.insertMany(createOutboxRows(1));
     await delay(500);
   }
   await outbox.deleteMany({});
@@ -154,9 +165,9 @@ async function spawnServer(
 ): Promise<ChildProcess> {
   mkdirSync(join(folder, "config"));
   writeFileSync(join(folder, "config", "application.properties"), config);
-  const out = openSync(join(folder, "log"), "a", 0o600);
+  const logFd = openSync(join(folder, "log"), "a", 0o600);
   const runner = `debezium-server-dist-${VERSION}-runner.jar`;
-  const classes = [
+  const classPath = [
     join(home, runner),
     join(folder, "config"),
     join(home, "lib", "*"),
@@ -166,15 +177,18 @@ async function spawnServer(
     `-Dquarkus.http.host=127.0.0.1`,
     `-Dquarkus.http.port=${port}`,
     "-cp",
-    classes,
+    classPath,
     "io.debezium.server.Main",
   ];
-  return spawn("java", args, { cwd: folder, stdio: ["ignore", out, out] });
+  return spawn("java", args, { cwd: folder, stdio: ["ignore", logFd, logFd] });
 }
 
-/** Polls every 5 ms, up to 2,048 events a batch, persistent and confirmed. */
-function settings(
-  { world }: Lab,
+/**
+ * Returns the text of Debezium's `application.properties`. Debezium polls every 5 ms, takes up to 2,048 events in a
+ * batch, and publishes persistent messages that RabbitMQ confirms.
+ */
+function buildConfig(
+  { world }: Fixture,
   database: string,
   exchange: string,
   folder: string,

@@ -1,13 +1,13 @@
-// Imports rows with the library of a checkout, and prints the milliseconds of processor time. It is a process of its own,
-// because the library's async hook slows down everything in a process.
+// Stores many rows with the library of a given checkout, and prints the processor time in milliseconds. This runs as a
+// separate process, because the library's async hook slows down everything else in its process.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
 const { folder, rows: count, ways, options } = JSON.parse(process.argv[2]);
-const load = createRequire(join(folder, "package.json"));
-const { backbone, outboxMixin } = load("./mixins/index.ts");
-const { ServiceBroker } = load("moleculer");
+const requireFromCheckout = createRequire(join(folder, "package.json"));
+const { backbone, outboxMixin } = requireFromCheckout("./mixins/index.ts");
+const { ServiceBroker } = requireFromCheckout("moleculer");
 
 const insert = (row) => (tx) => tx.collection("items").insertOne({ ...row });
 const actions = {
@@ -39,10 +39,10 @@ const db = broker.backbone.database("shop");
 await db.createCollection("items");
 
 async function measure(way, length) {
-  const rows = Array.from({ length }, (_, at) => ({
-    sku: `S-${at}`,
-    name: `Lamp ${at}`,
-    cents: at,
+  const rows = Array.from({ length }, (_, index) => ({
+    sku: `S-${index}`,
+    name: `Lamp ${index}`,
+    cents: index,
     tags: ["new", "sale"],
     size: { width: 1, height: 2 },
   }));
@@ -54,10 +54,10 @@ async function measure(way, length) {
 }
 
 const figures = {};
-for (const way of ways) {
-  // The first import warms up the compiler and the connections.
-  await measure(way, 200);
-  figures[way] = await measure(way, count);
+for (const mode of ways) {
+  // A small import runs first, to warm up the JIT compiler and the connections.
+  await measure(mode, 200);
+  figures[mode] = await measure(mode, count);
 }
 await db.dropDatabase();
 await broker.stop();

@@ -1,8 +1,8 @@
-/** A worker thread inserts the outbox rows, so that inserting does not block the relay's event loop. */
+/** Inserts outbox rows in a worker thread, so that inserting doesn't block the event loop of the measured relay. */
 import { once } from "node:events";
 import { parentPort, Worker, workerData } from "node:worker_threads";
 import { MongoClient } from "mongodb";
-import { outboxRows, type RowOptions } from "./rows.ts";
+import { createOutboxRows, type RowOptions } from "./rows.ts";
 
 interface Task {
   insertInto: string;
@@ -10,20 +10,23 @@ interface Task {
   count: number;
   rows: RowOptions;
 }
-const BATCH = 1_000;
+const BATCH_SIZE = 1_000;
 
-export interface Inserting {
-  /** Resolves when all are inserted. */
+export interface InsertJob {
+  /** Resolves when the worker has inserted all rows. */
   inserted: Promise<void>;
 }
 
-/** Resolves just before the worker's first insert, so that connecting is not timed. */
+/**
+ * Starts a worker thread that inserts `count` outbox rows. Resolves just before the worker's first insert, so that the
+ * caller's timing doesn't include connecting to MongoDB.
+ */
 export async function insertRows(
   mongoUrl: string,
   database: string,
   count: number,
   rows: RowOptions = {},
-): Promise<Inserting> {
+): Promise<InsertJob> {
   const task: Task = { insertInto: database, mongoUrl, count, rows };
   const worker = new Worker(new URL(import.meta.url), { workerData: task });
   const inserted = new Promise<void>((resolve, reject) => {
@@ -45,10 +48,13 @@ async function insertAll({ mongoUrl, insertInto, count, rows }: Task): Promise<v
   const outbox = client.db(insertInto).collection("outbox");
   await outbox.findOne({ _id: "connected" as never });
   parentPort?.postMessage("ready");
-  for (let done = 0; done < count; done += BATCH)
-    await outbox.insertMany(outboxRows(Math.min(BATCH, count - done), rows) as never[], {
-      ordered: false,
-    });
+  for (let insertedCount = 0; insertedCount < count; insertedCount += BATCH_SIZE)
+    await outbox.insertMany(
+      createOutboxRows(Math.min(BATCH_SIZE, count - insertedCount), rows) as never[],
+      {
+        ordered: false,
+      },
+    );
   await client.close();
 }
 

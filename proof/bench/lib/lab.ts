@@ -1,4 +1,7 @@
-/** The lab runs the tests' two probe domains in a separate world, with a bare channel and client. */
+/**
+ * The fixture of the library's benchmarks: an isolated test environment with a plain RabbitMQ channel and MongoDB
+ * client, and the contracts of a test producer and a test consumer.
+ */
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
 import type { Contract } from "#shared/contract";
@@ -17,17 +20,20 @@ export const probeContracts: readonly Contract[] = [
   consumerContract("search"),
 ];
 
-export interface Lab {
+export interface Fixture {
   world: World;
   channel: ConfirmChannel;
   database(service: string): Db;
-  /** A database that the relay does not know, with the same collections and indexes. */
+  /**
+   * Creates the library's collections and indexes in the named database, and returns the database. The default is a
+   * database that the relay doesn't know.
+   */
   bare(name?: string): Promise<Db>;
   purge(): Promise<void>;
   close(): Promise<void>;
 }
 
-export async function openLab(overrides: Partial<Env> = {}): Promise<Lab> {
+export async function openFixture(overrides: Partial<Env> = {}): Promise<Fixture> {
   const world = await openWorld({
     RELAY_LEASE_MS: 5_000,
     RELAY_SWEEP_MS: 30_000,
@@ -55,6 +61,6 @@ export async function openLab(overrides: Partial<Env> = {}): Promise<Lab> {
   };
 }
 
-/** Returns the count per second. */
-export const rate = (count: number, since: number): number =>
-  (count * 1000) / (performance.now() - since);
+/** Returns `count` divided by the seconds since `startedAt`, which is a value of `performance.now()`. */
+export const computeRate = (count: number, startedAt: number): number =>
+  (count * 1000) / (performance.now() - startedAt);

@@ -1,4 +1,7 @@
-/** Sends requests at a steady rate in an open loop, so that a late answer does not delay later requests. */
+/**
+ * Sends requests at a steady rate without waiting for the responses (an open loop), so that a late response doesn't
+ * delay later requests.
+ */
 import { Agent, request } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 
@@ -10,7 +13,7 @@ export interface Reply {
 
 const agent = new Agent({ keepAlive: true, maxSockets: 512 });
 
-/** Posts with minimal overhead, so that the load generator is not the bottleneck. */
+/** Sends a JSON POST request with as little overhead as possible, so that the load generator is not the bottleneck. */
 export function post(url: string, token: string, payload: object): Promise<Reply> {
   const body = JSON.stringify(payload);
   const headers = {
@@ -32,7 +35,8 @@ export function post(url: string, token: string, payload: object): Promise<Reply
       );
       res.on("error", reject);
     });
-    // The server had closed a connection that was idle: Node's documentation says to send it again then.
+    // ECONNRESET on a reused socket means that the server has closed an idle connection. The request is then sent
+    // again, as Node's documentation recommends.
     req.on("error", (error: NodeJS.ErrnoException) =>
       req.reusedSocket && error.code === "ECONNRESET"
         ? resolve(post(url, token, payload))
@@ -43,22 +47,23 @@ export function post(url: string, token: string, payload: object): Promise<Reply
 }
 
 /**
- * Calls `one` at the given rate for the given time, and resolves when all calls have ended. The first failure is
- * thrown at once.
+ * Calls `sendRequest` at the given rate for the given time, and resolves when all calls have finished. Rejects as soon
+ * as one call fails.
  */
-export async function atSteadyRate(
+export async function runAtSteadyRate(
   perSecond: number,
   seconds: number,
-  one: () => Promise<void>,
+  sendRequest: () => Promise<void>,
 ): Promise<void> {
   const total = Math.round(perSecond * seconds);
-  const since = performance.now();
+  const startedAt = performance.now();
   const failure = Promise.withResolvers<never>();
-  const all: Promise<void>[] = [];
-  while (all.length < total) {
-    const dueInMs = (all.length / perSecond) * 1_000 - (performance.now() - since);
+  const requests: Promise<void>[] = [];
+  while (requests.length < total) {
+    const dueInMs =
+      (requests.length / perSecond) * 1_000 - (performance.now() - startedAt);
     if (dueInMs > 0) await Promise.race([delay(dueInMs), failure.promise]);
-    else all.push(one().catch(failure.reject));
+    else requests.push(sendRequest().catch(failure.reject));
   }
-  await Promise.race([Promise.all(all), failure.promise]);
+  await Promise.race([Promise.all(requests), failure.promise]);
 }

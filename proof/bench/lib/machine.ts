@@ -1,50 +1,60 @@
-/** Describes the machine for the report. */
+/** Collects facts about the machine for the benchmark report: its load, and the versions of MongoDB and RabbitMQ. */
 import { existsSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
 import { management, testServers } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 
-/** A higher load per core than our idle servers cause means that other programs use the machine. */
-const BUSY_LOAD = 0.5;
+/**
+ * The highest load average per core that our idle servers can explain. A higher load means that other programs are
+ * using the machine.
+ */
+const MAX_IDLE_LOAD = 0.5;
 
-/** Returns a warning if the load of the last minute was high. */
-export function busyRemark(): string | undefined {
+/** Returns a warning for the report if the load average of the last minute was high, and otherwise undefined. */
+export function warnIfBusy(): string | undefined {
   const load = (loadavg()[0] ?? 0) / cpus().length;
-  return load > BUSY_LOAD
+  return load > MAX_IDLE_LOAD
     ? `The machine was busy when the run began: load ${load.toFixed(1)} per core.`
     : undefined;
 }
 
-/** Below this share of stolen time, a machine counts as quiet. */
-const QUIET_STEAL = 0.03;
+/**
+ * The report gets a warning if other virtual machines have taken more than this share of the processor time ("steal
+ * time").
+ */
+const MAX_STEAL_SHARE = 0.03;
 
-/** Linux's counters of processor time, or nothing on other systems. */
-export const processorTimes = (): string =>
+/** Returns the text of /proc/stat, which has Linux's counters of processor time. Returns "" on other systems. */
+export const readProcStat = (): string =>
   existsSync("/proc/stat") ? readFileSync("/proc/stat", "utf8") : "";
 
 /**
- * Warns if the host has given our processors to other virtual machines between two `processorTimes`. The load average
- * does not show that.
+ * Returns a warning if the host has given much of our processor time to other virtual machines, which the load average
+ * doesn't show. `before` and `after` are the texts of /proc/stat before and after a benchmark.
  */
-export function stealNotes(before: string, after: string): string[] {
-  // The first line: cpu user nice system idle iowait irq softirq steal (proc_stat(5)).
-  const ticksOf = (stat: string) => stat.split(/\s+/, 9).slice(1).map(Number);
-  const start = ticksOf(before);
-  const ticks = ticksOf(after).map((count, at) => count - (start[at] ?? 0));
+export function buildStealWarnings(before: string, after: string): string[] {
+  // The first line of /proc/stat has the columns "cpu user nice system idle iowait irq softirq steal" (see
+  // proc_stat(5)).
+  const parseTicks = (stat: string) => stat.split(/\s+/, 9).slice(1).map(Number);
+  const start = parseTicks(before);
+  const ticks = parseTicks(after).map((count, index) => count - (start[index] ?? 0));
   const share = (ticks[7] ?? 0) / ticks.reduce((sum, count) => sum + count, 0);
-  return share > QUIET_STEAL
+  return share > MAX_STEAL_SHARE
     ? [`Other virtual machines took ${Math.round(share * 100)} % of the processor time.`]
     : [];
 }
 
-/** @throws Error if a server does not answer */
-export async function serverVersions(): Promise<Record<string, string>> {
+/**
+ * Returns the versions of MongoDB, RabbitMQ and Erlang.
+ * @throws Error if a server does not respond
+ */
+export async function loadServerVersions(): Promise<Record<string, string>> {
   const client = new MongoClient(testServers().mongoUrl);
   const { version, debug } = await client.db("admin").command({ buildInfo: 1 });
   await client.close();
   const mongodb = debug ? `${version} (debug build)` : version;
-  // Right after its start, RabbitMQ may answer with 500.
+  // The request is retried, because RabbitMQ may respond with status 500 just after it has started.
   const { rabbitmq_version, erlang_version } = await waitFor(
     () => management("GET", "/api/overview").catch(() => undefined),
     { message: "RabbitMQ's overview" },

@@ -1,9 +1,12 @@
 import { NODE_FLAGS, NODE_MALLOC } from "../../../cli/supervisor/nodes.ts";
 import type { World } from "../../world/cluster.ts";
 import { startNode } from "../../world/node-process.ts";
-import { child } from "./children.ts";
+import { registerCleanup } from "./children.ts";
 
-/** Rate limits are counted, as in production, but never reached. */
+/**
+ * The settings of a measured node. Rate limits stay on, so that counting requests costs what it does in production, but
+ * they are too high to be reached.
+ */
 export const MEASURED_SETTINGS = {
   RATE_LIMIT_PER_MINUTE: "10000000",
   RATE_LIMIT_AUTH_PER_MINUTE: "100000",
@@ -11,8 +14,8 @@ export const MEASURED_SETTINGS = {
 };
 
 /**
- * Starts a node as `npm start` does: with the default settings, and in its own process, so that the load does not share
- * its event loop. It is also stopped when the run is interrupted.
+ * Starts a node with the default settings, as `npm start` does. The node is a separate process, so that it doesn't
+ * share an event loop with the load generator. It is stopped even if the benchmark is interrupted.
  */
 export async function startMeasuredNode(
   world: World,
@@ -23,5 +26,5 @@ export async function startMeasuredNode(
     { ...NODE_MALLOC, ...MEASURED_SETTINGS, ...settings },
     { flags: NODE_FLAGS },
   );
-  return { ...node, pid: Number(node.child.pid), stop: child(node.stop) };
+  return { ...node, pid: Number(node.child.pid), stop: registerCleanup(node.stop) };
 }

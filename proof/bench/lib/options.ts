@@ -4,65 +4,79 @@ import { StartError } from "../../../cli/terminal/say.ts";
 
 export interface BenchOptions {
   readonly rounds: number;
-  /** One short round is asked for. */
+  /** True with `--quick`, which runs one short round. */
   readonly quick: boolean;
-  /** A commit or an installed folder, whose product is measured beside this one. */
+  /** A commit, or a folder with an installed copy of the product, that is measured too and compared with this code. */
   readonly against?: string;
-  /** A steady load of tickets lasts this long. */
+  /** How long the benchmarks with a steady load report tickets, in minutes. */
   readonly minutes: number;
-  /** `backlog` starts the relay with these numbers of waiting rows. */
+  /** For the benchmark `backlog`: the numbers of unpublished outbox rows with which the relay is measured. */
   readonly backlog: readonly number[];
-  /** `backlog` keeps this many published rows in the outbox. */
+  /** For the benchmark `backlog`: the number of already published rows that one variant has in its outbox. */
   readonly published: number;
-  /** Debezium is optional, because it needs Java. */
+  /** Whether Debezium Server is measured too. It can be turned off, because it needs Java. */
   readonly debezium: boolean;
 }
 
 export interface Arguments extends BenchOptions {
-  /** An empty list selects the benchmarks of docs/contributors/performance.md. */
+  /** The benchmarks to run. An empty list selects those of docs/contributors/performance.md. */
   readonly ids: readonly string[];
   readonly save: boolean;
-  /** Only the page is written, from the saved results. */
+  /** True with `--page`, which measures nothing and only writes the performance page from the saved results. */
   readonly page?: true;
 }
 
-const FULL = {
+const DEFAULT_PRESET = {
   rounds: "3",
   minutes: "0.1",
   backlog: "10000,100000,1000000",
   published: "1000000",
 };
-/** Figures that are kept get more rounds than fit into a quarter of an hour. */
-const SAVED = { ...FULL, rounds: "5" };
-/** A quick run only shows that everything works; its figures mean little. */
-const QUICK = { rounds: "1", minutes: "0.1", backlog: "1000,10000", published: "20000" };
+/**
+ * The defaults with `--save`. Results that will be published get five rounds instead of three, although the run then
+ * takes more than 15 minutes.
+ */
+const SAVE_PRESET = { ...DEFAULT_PRESET, rounds: "5" };
+/** The defaults with `--quick`. Such a run only shows that the benchmarks work, and is too short for reliable figures. */
+const QUICK_PRESET = {
+  rounds: "1",
+  minutes: "0.1",
+  backlog: "1000,10000",
+  published: "20000",
+};
 
-/** @param formerly the present name for each earlier one @throws StartError that names the valid values */
-export function readArguments(
+/**
+ * Parses and validates the command-line arguments.
+ * @param idsByOldName maps a benchmark's name in earlier releases, such as "B1", to its current id
+ * @throws StartError if an argument is invalid, with a hint at the valid values
+ */
+export function parseArguments(
   args: readonly string[],
-  known: readonly string[],
-  formerly: Readonly<Record<string, string>> = {},
+  knownIds: readonly string[],
+  idsByOldName: Readonly<Record<string, string>> = {},
 ): Arguments {
-  const { values, positionals } = parsed(args);
-  const preset = values.quick ? QUICK : values.save ? SAVED : FULL;
-  const given = { ...preset, ...values } as typeof FULL;
+  const { values, positionals } = parseOrThrow(args);
+  const preset = values.quick ? QUICK_PRESET : values.save ? SAVE_PRESET : DEFAULT_PRESET;
+  const settings = { ...preset, ...values } as typeof DEFAULT_PRESET;
   return {
-    ids: positionals.map((name) => idOf(formerly[name.toUpperCase()] ?? name, known)),
+    ids: positionals.map((name) =>
+      findBenchId(idsByOldName[name.toUpperCase()] ?? name, knownIds),
+    ),
     quick: values.quick === true,
     ...(values.against !== undefined && { against: values.against }),
     save: values.save === true,
     ...(values.page && { page: true }),
     debezium: values["no-debezium"] !== true,
-    rounds: numberOf("rounds", given.rounds, 1, 100, true),
-    minutes: numberOf("minutes", given.minutes, 0.05, 24 * 60, false),
-    backlog: given.backlog
+    rounds: parseNumberOption("rounds", settings.rounds, 1, 100, true),
+    minutes: parseNumberOption("minutes", settings.minutes, 0.05, 24 * 60, false),
+    backlog: settings.backlog
       .split(",")
-      .map((text) => numberOf("backlog", text, 1_000, 100_000_000, true)),
-    published: numberOf("published", given.published, 0, 100_000_000, true),
+      .map((text) => parseNumberOption("backlog", text, 1_000, 100_000_000, true)),
+    published: parseNumberOption("published", settings.published, 0, 100_000_000, true),
   };
 }
 
-function parsed(args: readonly string[]) {
+function parseOrThrow(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
@@ -87,30 +101,33 @@ function parsed(args: readonly string[]) {
   }
 }
 
-function idOf(name: string, known: readonly string[]): string {
-  const found = known.find((id) => id.toLowerCase() === name.toLowerCase());
+function findBenchId(name: string, knownIds: readonly string[]): string {
+  const found = knownIds.find((id) => id.toLowerCase() === name.toLowerCase());
   if (!found)
-    throw new StartError(`There is no benchmark ${name}`, `one of ${known.join(", ")}`);
+    throw new StartError(
+      `There is no benchmark ${name}`,
+      `one of ${knownIds.join(", ")}`,
+    );
   return found;
 }
 
-function numberOf(
+function parseNumberOption(
   name: string,
   text: string,
   min: number,
   max: number,
-  whole: boolean,
+  mustBeInteger: boolean,
 ): number {
   const value = Number(text);
-  const fits =
+  const isValid =
     text.trim() !== "" &&
     value >= min &&
     value <= max &&
-    (!whole || Number.isInteger(value));
-  if (fits) return value;
-  const kind = whole ? "a whole number" : "a number";
+    (!mustBeInteger || Number.isInteger(value));
+  if (isValid) return value;
+  const kind = mustBeInteger ? "a whole number" : "a number";
   throw new StartError(
     `--${name} must be ${kind} from ${min} to ${max}`,
-    `for example --${name} ${FULL[name as never]}`,
+    `for example --${name} ${DEFAULT_PRESET[name as never]}`,
   );
 }

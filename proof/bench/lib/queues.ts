@@ -1,4 +1,4 @@
-/** The product's queues, emptied while something else is measured. */
+/** Purges the product's RabbitMQ queues, so that messages don't pile up during a benchmark that runs no consumers. */
 import amqp from "amqplib";
 import { buildTopology } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
@@ -10,7 +10,10 @@ export interface Queues {
   close: () => Promise<void>;
 }
 
-/** The queues exist only after a node has started. */
+/**
+ * Connects to RabbitMQ, to purge the consumers' queues. Call `purge` only after a node has started, because the node
+ * creates the queues.
+ */
 export async function openQueues({ env }: World): Promise<Queues> {
   const names = buildTopology(createRegistry(contracts)).queues.map(({ name }) => name);
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });

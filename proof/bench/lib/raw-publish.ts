@@ -1,20 +1,23 @@
-/** The ceiling: confirmed, mandatory, persistent publishing by bare amqplib with a window of messages in flight. */
+/**
+ * Publishes with plain amqplib and a limited number of unconfirmed messages. The messages are persistent, mandatory and
+ * confirmed, like the relay's, so this shows the highest rate that the relay could reach.
+ */
 import type { ConfirmChannel } from "amqplib";
 import type { OutgoingMessage } from "../../../mixins/amqp/message.ts";
 
 export class RawPublisher {
   readonly #channel: ConfirmChannel;
-  readonly #window: number;
+  readonly #maxInFlight: number;
   #inFlight = 0;
-  #wake: (() => void) | undefined;
+  #onConfirm: (() => void) | undefined;
   confirmed = 0;
 
-  constructor(channel: ConfirmChannel, window: number) {
+  constructor(channel: ConfirmChannel, maxInFlight: number) {
     this.#channel = channel;
-    this.#window = window;
+    this.#maxInFlight = maxInFlight;
   }
 
-  /** Resolves when the window has room for the next message. */
+  /** Publishes a message, and resolves as soon as the number of unconfirmed messages is below the limit. */
   async publish({
     exchange,
     routingKey,
@@ -26,18 +29,18 @@ export class RawPublisher {
       if (error) throw error;
       this.#inFlight--;
       this.confirmed++;
-      this.#wake?.();
+      this.#onConfirm?.();
     });
-    while (this.#inFlight >= this.#window) await this.#next();
+    while (this.#inFlight >= this.#maxInFlight) await this.#waitForConfirm();
   }
 
   async drained(): Promise<void> {
-    while (this.#inFlight > 0) await this.#next();
+    while (this.#inFlight > 0) await this.#waitForConfirm();
   }
 
-  #next(): Promise<void> {
+  #waitForConfirm(): Promise<void> {
     return new Promise((resolve) => {
-      this.#wake = resolve;
+      this.#onConfirm = resolve;
     });
   }
 }

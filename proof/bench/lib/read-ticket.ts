@@ -1,18 +1,24 @@
-/** The load of the HTTP benchmarks: a resident reads their tickets, as often as the server can answer. */
+/** Generates the load of the HTTP benchmarks: a resident requests their tickets as fast as the server can respond. */
 import autocannon from "autocannon";
 import type { Rest } from "../../world/product.ts";
 
-const SECONDS = 4;
+const DURATION_SECONDS = 4;
 const CONNECTIONS = 20;
 
-export interface Reading {
-  /** Each connection has its own ticket, because simultaneous reads of the same one would be merged. */
+export interface TicketRequests {
+  /**
+   * The path of one ticket for each connection. The tickets differ, because the server would merge simultaneous reads
+   * of the same ticket.
+   */
   paths: readonly string[];
   headers: Record<string, string>;
 }
 
-/** Creates a building, a resident and their tickets. */
-export async function reportTickets(rest: Rest): Promise<Reading> {
+/**
+ * Creates a building, a resident, and one ticket for each connection. Returns the paths and headers for reading these
+ * tickets.
+ */
+export async function reportTickets(rest: Rest): Promise<TicketRequests> {
   const admin = await rest.admin();
   const { unitId, manager } = await rest.newBuilding(admin, "Bench");
   const resident = await rest.newPerson(admin, "Benita");
@@ -31,17 +37,21 @@ export async function reportTickets(rest: Rest): Promise<Reading> {
   return { paths, headers: { authorization: `Bearer ${resident.token}` } };
 }
 
-/** @throws Error unless every request succeeds */
+/**
+ * Requests the tickets as fast as possible for a few seconds, and returns autocannon's statistics.
+ * @throws Error if any request fails
+ */
 export async function readAtFullSpeed(
   url: string,
-  { paths, headers }: Reading,
+  { paths, headers }: TicketRequests,
 ): Promise<autocannon.Result> {
   const result = await autocannon({
-    // autocannon shares the connections among a list of URLs, which its types do not know.
+    // Given a list of URLs, autocannon divides its connections among them. The cast is needed because its types allow
+    // only one URL.
     url: paths.map((path) => new URL(path, url).href) as never,
     headers,
     connections: CONNECTIONS,
-    duration: SECONDS,
+    duration: DURATION_SECONDS,
     workers: 1,
   });
   const { non2xx, errors } = result;

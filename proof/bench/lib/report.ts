@@ -1,85 +1,93 @@
-/** Results as text for the terminal and as Markdown for docs/contributors/performance.md. Pure. */
+/**
+ * Formats benchmark results as text for the terminal, and as Markdown for docs/contributors/performance.md. The
+ * functions have no side effects.
+ */
 import { nameRelease } from "../../world/releases.ts";
-import { number } from "./number.ts";
+import { formatNumber } from "./number.ts";
 import type { BenchResult, Verdict } from "./summary.ts";
 
-/** A run records the time, code, machine and options of a measurement. */
+/** Describes one run of `npm run bench`: when it ran, at which commit, on which machine, and with which options. */
 export interface Run {
   at: string;
   commit: string;
   machine: Record<string, string | number>;
-  /** The command line. */
+  /** The command line that started the run, such as `npm run bench -- --save`. */
   asked: string;
   rounds: number;
-  /** Remarks appear with the figures, and warn of a busy machine or a shortened run. */
+  /** Warnings that are printed in the run log, for example that the machine was busy or that the run was interrupted. */
   remarks: string[];
 }
 export interface Report extends Run {
   results: BenchResult[];
 }
-/** A benchmark, with the run that measured it. */
-export interface Kept extends BenchResult {
+/** The result of one benchmark as it is saved, together with the run that measured it. */
+export interface SavedResult extends BenchResult {
   run: Run;
 }
 
 /**
- * Replaces the kept results of the benchmarks that this run measured, and leaves the others.
- * @param ids all benchmarks, in the order of the page
+ * Merges a new report into the saved results. A benchmark that the report includes gets its new result, and the others
+ * keep their saved results.
+ * @param ids the ids of all benchmarks, in the order in which the results are returned
  */
-export function renewed(
-  kept: readonly Kept[],
+export function mergeResults(
+  savedResults: readonly SavedResult[],
   { results, ...run }: Report,
   ids: readonly string[],
-): Kept[] {
-  const all = [...results.map((result) => ({ ...result, run })), ...kept];
-  return ids.flatMap((id) => all.find((one) => one.id === id) ?? []);
+): SavedResult[] {
+  const allResults = [...results.map((result) => ({ ...result, run })), ...savedResults];
+  return ids.flatMap((id) => allResults.find((result) => result.id === id) ?? []);
 }
 
-/** The path is relative to docs/contributors/. */
-export const plotName = ({ id }: Pick<BenchResult, "id">): string =>
+/** Returns the path of a benchmark's chart, relative to docs/contributors/. */
+export const getPlotPath = ({ id }: Pick<BenchResult, "id">): string =>
   `performance/${id.toLowerCase()}.svg`;
 
-const bound = ({ atLeast, atMost }: Verdict): string =>
+const formatBound = ({ atLeast, atMost }: Verdict): string =>
   atLeast !== undefined ? `≥ ${atLeast}` : `≤ ${atMost}`;
 
-const range = ({ values }: Verdict): string =>
-  `${number(Math.min(...values))} to ${number(Math.max(...values))}`;
+const formatRange = ({ values }: Verdict): string =>
+  `${formatNumber(Math.min(...values))} to ${formatNumber(Math.max(...values))}`;
 
-/** Smaller parts of a breakdown are not printed. */
-const LEAST_PART = 0.05;
+/** A detail metric, such as the count of one MongoDB command, is printed only if it has at least this value. */
+const MIN_DETAIL_VALUE = 0.05;
 
-export function asText(result: BenchResult): string {
+export function formatAsText(result: BenchResult): string {
   const { id, title, units, medians, verdicts, notes } = result;
   const width = Math.max(...Object.keys(medians).map(({ length }) => length));
   const lines = [`${id}: ${title}`];
   for (const [variant, metrics] of Object.entries(medians)) {
-    const all = Object.entries(metrics);
-    const shown = ([metric, value]: [string, number]): string =>
-      `${metric} ${number(value)} ${units[metric] ?? ""}`.trim();
-    const main = all.filter(([metric]) => metric in units);
-    const parts = all
-      .filter(([metric, value]) => !(metric in units) && value >= LEAST_PART)
+    const entries = Object.entries(metrics);
+    const formatMetric = ([metric, value]: [string, number]): string =>
+      `${metric} ${formatNumber(value)} ${units[metric] ?? ""}`.trim();
+    const mainMetrics = entries.filter(([metric]) => metric in units);
+    const details = entries
+      .filter(([metric, value]) => !(metric in units) && value >= MIN_DETAIL_VALUE)
       .sort(([, a], [, b]) => b - a);
-    lines.push(`  ${variant.padEnd(width)}  ${main.map(shown).join(" · ")}`);
-    if (parts.length > 0)
-      lines.push(`  ${" ".repeat(width)}  of which ${parts.map(shown).join(" · ")}`);
+    lines.push(
+      `  ${variant.padEnd(width)}  ${mainMetrics.map(formatMetric).join(" · ")}`,
+    );
+    if (details.length > 0)
+      lines.push(
+        `  ${" ".repeat(width)}  of which ${details.map(formatMetric).join(" · ")}`,
+      );
   }
   for (const verdict of verdicts) {
     const [sign, state] = verdict.reached ? ["✓", "reached"] : ["✗", "missed"];
     lines.push(
-      `  ${sign} ${verdict.goal}: ${number(verdict.median)} (goal ${bound(verdict)}, ${state}; rounds ${range(verdict)})`,
+      `  ${sign} ${verdict.goal}: ${formatNumber(verdict.median)} (goal ${formatBound(verdict)}, ${state}; rounds ${formatRange(verdict)})`,
     );
   }
   for (const note of notes) lines.push(`  ! ${note}`);
   return lines.join("\n");
 }
 
-const table = (head: string[], rows: string[][]): string =>
+const formatTable = (head: string[], rows: string[][]): string =>
   [head, head.map(() => "---"), ...rows]
     .map((cells) => `| ${cells.join(" | ")} |`)
     .join("\n");
 
-const READING = `## How to read the tables
+const HOW_TO_READ_SECTION = `## How to read the tables
 
 Each benchmark compares a few variants, such as this library and an alternative. It measures all of them in each of several *rounds*. A table shows the median of
 the rounds. In a plot, the bar is that median, and each mark is one round.
@@ -109,7 +117,7 @@ The library's benchmarks use a small shop, in which placing an order publishes a
 The first three have a hand-written consumer with an inbox, which handles events in batches. Every variant applies each event exactly once, unless its label says
 otherwise. The [glossary](glossary.md#publishing-events) explains these terms.`;
 
-const METHOD = `## Method
+const METHOD_SECTION = `## Method
 
 \`\`\`sh
 npm run bench                                # all benchmarks of this page, in up to three rounds
@@ -128,23 +136,31 @@ A ticket is measured with all its *effects*: its notifications and e-mails, its 
 
 [Scaling](../operators/scaling.md) and [tracing](../operators/tracing.md) describe further benchmarks, which run only if you name them.`;
 
-const COMMIT = /\b[0-9a-f]{7,40}\b/;
+const COMMIT_ID = /\b[0-9a-f]{7,40}\b/;
 
-/** Replaces "this commit", "the other commit" and commit ids in the labels of a result by their releases. */
-export function nameReleases(result: Kept): Kept {
+/**
+ * Returns the result with release numbers in its labels, in place of "this commit", "the other commit" and commit ids.
+ * For example, "relative to the other commit" becomes "relative to 1.5.0".
+ */
+export function labelWithReleases(result: SavedResult): SavedResult {
   const { run, medians, rounds, verdicts } = result;
-  const [other] = COMMIT.exec(Object.keys(medians).join(" ")) ?? [];
-  // Two candidates of one release need different names.
-  const areAlike = other !== undefined && nameRelease(other) === nameRelease(run.commit);
-  const otherName = other && !areAlike ? nameRelease(other) : other;
-  const ownName = other === run.commit ? "this commit" : nameRelease(run.commit);
+  const [otherCommit] = COMMIT_ID.exec(Object.keys(medians).join(" ")) ?? [];
+  // If both commits belong to the same release, the other commit keeps its id as its label, so that the two labels
+  // differ.
+  const isSameRelease =
+    otherCommit !== undefined && nameRelease(otherCommit) === nameRelease(run.commit);
+  const otherName =
+    otherCommit && !isSameRelease ? nameRelease(otherCommit) : otherCommit;
+  const ownName = otherCommit === run.commit ? "this commit" : nameRelease(run.commit);
   const rename = (label: string): string =>
     (otherName
-      ? label.replace(COMMIT, otherName).replace("the other commit", otherName)
+      ? label.replace(COMMIT_ID, otherName).replace("the other commit", otherName)
       : label
     ).replace("this commit", ownName);
   const renameKeys = <T>(byVariant: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(byVariant).map(([key, one]) => [rename(key), one]));
+    Object.fromEntries(
+      Object.entries(byVariant).map(([key, value]) => [rename(key), value]),
+    );
   return {
     ...result,
     medians: renameKeys(medians),
@@ -153,19 +169,19 @@ export function nameReleases(result: Kept): Kept {
   };
 }
 
-export function asMarkdown(results: readonly Kept[]): string {
+export function formatAsMarkdown(results: readonly SavedResult[]): string {
   const runs = [...Map.groupBy(results, ({ run }) => `${run.at} ${run.commit}`).values()];
   const parts = [
     "<!-- Generated by `npm run bench` from proof/bench/results.json. Do not edit. -->",
     "# Performance",
     ...summarize(results),
-    READING,
-    ...results.map(nameReleases).flatMap(section),
-    METHOD,
+    HOW_TO_READ_SECTION,
+    ...results.map(labelWithReleases).flatMap(formatSection),
+    METHOD_SECTION,
     "## Run log",
     "A figure shown for a release may have been measured on a release candidate, shortly before the release's last commit. The log gives the exact commits.\n" +
       "`proof/bench/results.json` has the figures of every round, and the commands to MongoDB for each collection.",
-    ...runs.flatMap((some) => origin(some, runs.length > 1)),
+    ...runs.flatMap((runResults) => formatRunLogEntry(runResults, runs.length > 1)),
   ];
   return `${parts.join("\n\n")}\n`;
 }
@@ -173,33 +189,41 @@ export function asMarkdown(results: readonly Kept[]): string {
 const describeCode = ({ commit }: Run): string =>
   nameRelease(commit) === commit ? `commit ${commit}` : `release ${nameRelease(commit)}`;
 
-function summarize(results: readonly Kept[]): string[] {
-  const list = (describe: (run: Run) => string): string =>
+function summarize(results: readonly SavedResult[]): string[] {
+  const joinDistinct = (describe: (run: Run) => string): string =>
     [...new Set(results.map(({ run }) => describe(run)))].join(" and ");
   const rows = results.flatMap(({ id, headline, units, medians }) => {
     const [[metric, unit] = ["", ""]] = Object.entries(units);
     const value = Object.values(medians)[0]?.[metric] ?? Number.NaN;
-    return headline ? [[headline, `${number(value)} ${unit}`, `[${id}](#${id})`]] : [];
+    return headline
+      ? [[headline, `${formatNumber(value)} ${unit}`, `[${id}](#${id})`]]
+      : [];
   });
   return [
-    ...(rows.length > 0 ? [table(["What", "Result", "Details"], rows)] : []),
-    `These figures were measured on ${list(describeCode)}, on the processor that each section names. In each benchmark, one machine ran the code, both servers and the load.\n` +
-      `MongoDB's version was ${list(({ machine }) => String(machine.mongodb))}. The [method](#method) and the [run log](#run-log) are at the end.`,
+    ...(rows.length > 0 ? [formatTable(["What", "Result", "Details"], rows)] : []),
+    `These figures were measured on ${joinDistinct(describeCode)}, on the processor that each section names. In each benchmark, one machine ran the code, both servers and the load.\n` +
+      `MongoDB's version was ${joinDistinct(({ machine }) => String(machine.mongodb))}. The [method](#method) and the [run log](#run-log) are at the end.`,
   ];
 }
 
-/** @param results of one run */
-function origin(results: readonly Kept[], isOneOfSeveral: boolean): string[] {
-  const { at, commit, machine, asked, remarks } = (results[0] as Kept).run;
-  const where = Object.entries(machine).map(([name, value]) => `${name} ${value}`);
-  const which = isOneOfSeveral ? ` (${results.map(({ id }) => id).join(", ")})` : "";
+/**
+ * Returns the run log's paragraphs about one run: its command line, date, commit, machine and remarks.
+ * @param results the results that this run has measured
+ */
+function formatRunLogEntry(
+  results: readonly SavedResult[],
+  isOneOfSeveral: boolean,
+): string[] {
+  const { at, commit, machine, asked, remarks } = (results[0] as SavedResult).run;
+  const machineFacts = Object.entries(machine).map(([name, value]) => `${name} ${value}`);
+  const benchIds = isOneOfSeveral ? ` (${results.map(({ id }) => id).join(", ")})` : "";
   return [
-    `\`${asked}\` ran on ${at.slice(0, 10)}, at commit ${commit}${which}. Machine: ${where.join(" · ")}.`,
+    `\`${asked}\` ran on ${at.slice(0, 10)}, at commit ${commit}${benchIds}. Machine: ${machineFacts.join(" · ")}.`,
     ...remarks.map((remark) => `> ${remark}`),
   ];
 }
 
-function section(result: Kept): string[] {
+function formatSection(result: SavedResult): string[] {
   const { id, title, units, medians, verdicts, notes, limit } = result;
   const variants = Object.entries(medians);
   const metrics = Object.keys(units).filter((metric) =>
@@ -208,18 +232,18 @@ function section(result: Kept): string[] {
   const head = metrics.map((name) => (units[name] ? `${name} (${units[name]})` : name));
   const rows = variants.map(([variant, figures]) => [
     variant,
-    ...metrics.map((metric) => number(figures[metric] ?? Number.NaN)),
+    ...metrics.map((metric) => formatNumber(figures[metric] ?? Number.NaN)),
   ]);
   const findings = verdicts.map((verdict) => {
-    const rounds = verdict.values.length > 1 ? ` (rounds: ${range(verdict)})` : "";
-    return `- ${verdict.goal}: **${number(verdict.median)}**${rounds}`;
+    const rounds = verdict.values.length > 1 ? ` (rounds: ${formatRange(verdict)})` : "";
+    return `- ${verdict.goal}: **${formatNumber(verdict.median)}**${rounds}`;
   });
   const remarks = [...findings, ...notes.map((note) => `- ${note}`)];
   return [
     `## ${id}`,
     `${title}. Measured on ${describeCode(result.run)}, with ${result.run.machine.cpu}.`,
-    `![${id}](${plotName(result)})`,
-    table(["", ...head], rows),
+    `![${id}](${getPlotPath(result)})`,
+    formatTable(["", ...head], rows),
     ...(remarks.length > 0 ? [remarks.join("\n")] : []),
     ...(limit ? [`**What limits it.** ${limit}`] : []),
   ];

@@ -1,4 +1,7 @@
-/** Outbox rows as `inTransaction` writes them, about 700 bytes each. */
+/**
+ * Creates outbox rows for the benchmarks, in the form in which the library stores them. By default, a row has about 700
+ * bytes.
+ */
 
 import { newId } from "#backbone/basics";
 import type { Version } from "#shared/contract";
@@ -7,23 +10,26 @@ import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 
 export interface RowOptions {
   eventType?: string;
-  /** Foreign rows lack a field that our relay's change stream filters on, so the relay does not see them. */
+  /**
+   * Set it for rows that another publisher will read. They get no `eventId` field, so the filter of our relay's change
+   * stream ignores them.
+   */
   isForeign?: boolean;
   version?: Version;
   payload?: (n: number) => object;
 }
 
-const BLOB = "x".repeat(520);
+const PADDING = "x".repeat(520);
 
-const padded = (n: number): object => ({ n, blob: BLOB });
+const createPaddedPayload = (n: number): object => ({ n, blob: PADDING });
 
-export function outboxRows(
+export function createOutboxRows(
   count: number,
   {
     eventType = "ticket.created",
     isForeign = false,
     version = "v1",
-    payload = padded,
+    payload = createPaddedPayload,
   }: RowOptions = {},
 ): OutboxRow[] {
   const timestamp = new Date();
@@ -48,6 +54,9 @@ export function outboxRows(
   });
 }
 
-/** The message of a row that was inserted as a foreign one. */
-export const foreignMessage = (row: OutboxRow): OutgoingMessage =>
+/**
+ * Returns the RabbitMQ message for a row that was created with `isForeign`. Such a row has no `eventId`, so its `_id`
+ * is used instead.
+ */
+export const foreignRowToMessage = (row: OutboxRow): OutgoingMessage =>
   toAmqpMessage({ ...row, eventId: row._id });

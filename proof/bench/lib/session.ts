@@ -1,150 +1,185 @@
-/** A session measures, prints and saves one run. It can be interrupted at any time. */
+/** Runs the selected benchmarks, and prints and saves their results. The run can be interrupted at any time. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fail, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
-import { type Bench, Running } from "./bench.ts";
-import { stopChildren } from "./children.ts";
-import { processorTimes, stealNotes } from "./machine.ts";
+import { type Bench, BenchRunner } from "./bench.ts";
+import { runCleanups } from "./children.ts";
+import { buildStealWarnings, readProcStat } from "./machine.ts";
 import type { Arguments } from "./options.ts";
 import { plot } from "./plot.ts";
 import {
-  asMarkdown,
-  asText,
-  type Kept,
-  nameReleases,
-  plotName,
+  formatAsMarkdown,
+  formatAsText,
+  getPlotPath,
+  labelWithReleases,
+  mergeResults,
   type Report,
-  renewed,
+  type SavedResult,
 } from "./report.ts";
 import type { BenchResult } from "./summary.ts";
 
-const TEAR_DOWN_MS = 30_000;
+const TEAR_DOWN_TIMEOUT_MS = 30_000;
 
-interface Place {
-  /** The file with the raw results. */
+interface OutputPaths {
+  /** The path of the JSON file with the raw results. */
   results: string;
-  /** The folder of the page and its plots. */
+  /** The folder that gets `performance.md` and its charts. */
   pages: string;
 }
-const LAST_RUN: Place = { results: ".data/bench/results.json", pages: ".data/bench" };
-const SAVED: Place = { results: "proof/bench/results.json", pages: "docs/contributors" };
+const LAST_RUN_PATHS: OutputPaths = {
+  results: ".data/bench/results.json",
+  pages: ".data/bench",
+};
+const SAVED_PATHS: OutputPaths = {
+  results: "proof/bench/results.json",
+  pages: "docs/contributors",
+};
 
 export class Session {
   readonly #benches: readonly Bench[];
-  readonly #asked: Arguments;
-  readonly #known: readonly string[];
+  readonly #args: Arguments;
+  readonly #allIds: readonly string[];
   #report: Report | undefined;
-  #running: Running | undefined;
+  #runner: BenchRunner | undefined;
   #interrupted = false;
 
-  /** @param benches those to measure @param known all, in the order of the page */
-  constructor(benches: readonly Bench[], asked: Arguments, known: readonly Bench[]) {
+  /**
+   * Prepares a run, without starting it.
+   * @param benches the benchmarks to run
+   * @param allBenches all existing benchmarks, in the order of the performance page
+   */
+  constructor(benches: readonly Bench[], args: Arguments, allBenches: readonly Bench[]) {
     this.#benches = benches;
-    this.#asked = asked;
-    this.#known = known.map(({ id }) => id);
+    this.#args = args;
+    this.#allIds = allBenches.map(({ id }) => id);
   }
 
   async measure(report: Report): Promise<void> {
-    const { ids, save } = this.#asked;
+    const { ids, save } = this.#args;
     this.#report = report;
     for (const bench of this.#benches) {
-      const before = processorTimes();
-      const result = await this.#result(bench, report);
+      const before = readProcStat();
+      const result = await this.#runBench(bench, report);
       if (result) {
-        result.notes = [...result.notes, ...stealNotes(before, processorTimes())];
+        result.notes = [...result.notes, ...buildStealWarnings(before, readProcStat())];
         report.results.push(result);
-        console.log(asText(result));
+        console.log(formatAsText(result));
       }
-      this.#keep(report, LAST_RUN);
+      this.#save(report, LAST_RUN_PATHS);
     }
-    await stopChildren();
-    if (save) this.#keep(report, SAVED, ids.length > 0 ? readKept(SAVED) : []);
-    const { results, pages } = save ? SAVED : LAST_RUN;
+    await runCleanups();
+    if (save)
+      this.#save(report, SAVED_PATHS, ids.length > 0 ? readResults(SAVED_PATHS) : []);
+    const { results, pages } = save ? SAVED_PATHS : LAST_RUN_PATHS;
     say(`written: ${results}, ${pages}/performance.md and plots`);
   }
 
-  #keep(report: Report, place: Place, before: readonly Kept[] = []): void {
-    keep(renewed(before, report, this.#known), place);
+  #save(
+    report: Report,
+    paths: OutputPaths,
+    earlierResults: readonly SavedResult[] = [],
+  ): void {
+    writeResults(mergeResults(earlierResults, report, this.#allIds), paths);
   }
 
-  /** A failing benchmark does not stop the others, and its completed rounds count. */
-  async #result(bench: Bench, report: Report): Promise<BenchResult | undefined> {
-    const running = new Running(bench);
-    this.#running = running;
+  /**
+   * Runs one benchmark. If it fails, the error is added to the report's remarks and the result of the completed rounds
+   * is returned, so that the other benchmarks still run.
+   */
+  async #runBench(bench: Bench, report: Report): Promise<BenchResult | undefined> {
+    const runner = new BenchRunner(bench);
+    this.#runner = runner;
     try {
-      return await running.run(this.#asked, (done, total) =>
+      return await runner.run(this.#args, (done, total) =>
         say(`${bench.id}: round ${done} of ${total}`),
       );
     } catch (error) {
-      // The failure may come from an interruption that tore the benchmark down.
+      // The error is not reported after an interruption, because the interruption's clean-up may have caused it.
       return this.unlessInterrupted(async () => {
         const remark = `${bench.id} was not measured to its end: ${(error as Error).message.split("\n", 1)[0]}`;
         fail(remark);
         report.remarks.push(remark);
-        await stopChildren();
-        return running.result;
+        await runCleanups();
+        return runner.result;
       });
     }
   }
 
-  /** Prints and saves the results so far, and removes all processes and data. */
+  /**
+   * Handles an interruption, such as Ctrl+C. Prints and saves the results so far, and removes the benchmarks' processes
+   * and data.
+   */
   async interrupt(): Promise<void> {
     this.#interrupted = true;
-    const half = this.#running?.result;
+    const partialResult = this.#runner?.result;
     const report = this.#report;
-    if (report && half && !report.results.some(({ id }) => id === half.id)) {
-      report.results.push(half);
-      console.log(asText(half));
+    if (
+      report &&
+      partialResult &&
+      !report.results.some(({ id }) => id === partialResult.id)
+    ) {
+      report.results.push(partialResult);
+      console.log(formatAsText(partialResult));
     }
     if (report && report.results.length > 0) {
       report.remarks.push("The run was interrupted.");
-      this.#keep(report, LAST_RUN);
+      this.#save(report, LAST_RUN_PATHS);
       say(
         `interrupted; measured ${report.results.map(({ id }) => id).join(", ")}, kept in .data/bench`,
       );
     } else say("interrupted; nothing was measured yet");
-    // Work that is torn down midway may fail or hang, and must not delay the exit.
-    const torn = (async () => {
-      await this.#running?.close();
-      await stopChildren();
+    // Cleaning up in the middle of a measurement may fail or hang. So errors are ignored, and the wait has a timeout.
+    const tearDown = (async () => {
+      await this.#runner?.close();
+      await runCleanups();
     })().catch(() => {});
-    await Promise.race([torn, delay(TEAR_DOWN_MS)]);
+    await Promise.race([tearDown, delay(TEAR_DOWN_TIMEOUT_MS)]);
   }
 
-  /** Never resolves after an interruption, because the interrupt handler ends the run. */
+  /**
+   * Runs `work`, unless the run has been interrupted. In that case the promise never settles, because the interrupt
+   * handler ends the process.
+   */
   unlessInterrupted<T>(work: () => Promise<T>): Promise<T> {
     return this.#interrupted ? new Promise<never>(() => {}) : work();
   }
 }
 
-export const readSaved = (): Kept[] => readKept(SAVED);
+export const readSavedResults = (): SavedResult[] => readResults(SAVED_PATHS);
 
-export const writePage = (): void => keep(readSaved(), SAVED);
+export const writePage = (): void => writeResults(readSavedResults(), SAVED_PATHS);
 
-function keep(kept: readonly Kept[], { results, pages }: Place): void {
+function writeResults(
+  savedResults: readonly SavedResult[],
+  { results, pages }: OutputPaths,
+): void {
   const folder = join(ROOT, pages);
   rmSync(join(folder, "performance"), { recursive: true, force: true });
   mkdirSync(join(folder, "performance"), { recursive: true });
   writeFileSync(
     join(ROOT, results),
-    `${JSON.stringify({ results: kept }, rounded, 2)}\n`,
+    `${JSON.stringify({ results: savedResults }, roundNumbers, 2)}\n`,
   );
-  // The page shows the rounded figures, so that `--page` writes the same page again.
-  const saved = readKept({ results, pages });
-  writeFileSync(join(folder, "performance.md"), asMarkdown(saved));
+  // The page is built from the file that was just written, whose figures are rounded. So `--page`, which reads that
+  // file, later produces exactly the same page.
+  const saved = readResults({ results, pages });
+  writeFileSync(join(folder, "performance.md"), formatAsMarkdown(saved));
   for (const result of saved)
-    writeFileSync(join(folder, plotName(result)), plot(nameReleases(result)));
+    writeFileSync(join(folder, getPlotPath(result)), plot(labelWithReleases(result)));
 }
 
-const rounded = (_: string, value: unknown): unknown =>
+const roundNumbers = (_: string, value: unknown): unknown =>
   typeof value === "number" && !Number.isInteger(value)
     ? Number(value.toPrecision(5))
     : value;
 
-/** JSON stores a figure that was not measured as null. */
-function readKept({ results }: Place): Kept[] {
+/**
+ * Reads a results file, or returns an empty list if the file doesn't exist. A missing figure is NaN, which JSON stores
+ * as null, so null is converted back to NaN.
+ */
+function readResults({ results }: OutputPaths): SavedResult[] {
   const file = join(ROOT, results);
   if (!existsSync(file)) return [];
   return JSON.parse(readFileSync(file, "utf8"), (_, value) => value ?? Number.NaN)

@@ -1,17 +1,17 @@
 /**
- * Keeps a person signed in, because a benchmark may outlast an access token. The token is renewed early, so that no
- * 401 and no log-in (argon2) is measured.
+ * Keeps a user logged in, because a benchmark may run longer than an access token is valid. The token is refreshed
+ * early, so that the measurement includes neither a 401 response nor a login with its slow password hash.
  */
 import type { Person, Rest } from "../../world/product.ts";
 
-/** A token is renewed after a third of its lifetime. */
-const RENEW_MS = 300_000;
+/** An access token is refreshed after five minutes, which is a third of its lifetime. */
+const REFRESH_AFTER_MS = 300_000;
 
-export class SignedIn {
+export class TokenRefresher {
   readonly #rest: Rest;
   #refreshToken: string;
   #token: Promise<string>;
-  #since = performance.now();
+  #refreshedAt = performance.now();
 
   constructor(rest: Rest, { token, refreshToken }: Person) {
     this.#rest = rest;
@@ -21,14 +21,14 @@ export class SignedIn {
 
   /** Returns an access token that stays valid for several minutes. */
   token(): Promise<string> {
-    if (performance.now() - this.#since > RENEW_MS) {
-      this.#since = performance.now();
-      this.#token = this.#renewed();
+    if (performance.now() - this.#refreshedAt > REFRESH_AFTER_MS) {
+      this.#refreshedAt = performance.now();
+      this.#token = this.#refresh();
     }
     return this.#token;
   }
 
-  async #renewed(): Promise<string> {
+  async #refresh(): Promise<string> {
     const { body } = await this.#rest.ok(
       200,
       this.#rest.post("/auth/refresh", { refreshToken: this.#refreshToken }),

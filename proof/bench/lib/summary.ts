@@ -1,13 +1,13 @@
-/** Reduces rounds to medians and verdicts. */
+/** Summarizes the rounds of a benchmark: computes the median of each metric, and checks whether each goal is reached. */
 import type { Bench, Figures } from "./bench.ts";
 
-/** Figures of one round, by variant. */
+/** The figures that one round has measured, by the name of the variant. */
 export type Round = Readonly<Record<string, Figures>>;
 
 export interface Verdict {
   goal: string;
   median: number;
-  /** Each round contributes one value. */
+  /** The goal's value in each round in which it was measured. */
   values: number[];
   atLeast?: number;
   atMost?: number;
@@ -20,15 +20,15 @@ export interface BenchResult {
   headline?: string;
   units: Readonly<Record<string, string>>;
   rounds: Round[];
-  /** Medians are keyed by variant, then by metric. */
+  /** The median of the rounds, by variant and then by metric, such as `medians["this library"].p50`. */
   medians: Record<string, Record<string, number>>;
   verdicts: Verdict[];
   notes: readonly string[];
   limit?: string;
 }
 
-/** A metric of a variant in a round. NaN when it was not measured. */
-export const figure = (round: Round, variant: string, metric: string): number =>
+/** Returns one metric of one variant in a round, or NaN if it was not measured. */
+export const getFigure = (round: Round, variant: string, metric: string): number =>
   round[variant]?.[metric] ?? Number.NaN;
 
 export function median(values: readonly number[]): number {
@@ -40,10 +40,13 @@ export function median(values: readonly number[]): number {
     : upper;
 }
 
-type Summed = Pick<Bench, "id" | "title" | "headline" | "units" | "goals" | "limit">;
+type BenchDefinition = Pick<
+  Bench,
+  "id" | "title" | "headline" | "units" | "goals" | "limit"
+>;
 
-export function summary(
-  bench: Summed,
+export function summarizeRounds(
+  bench: BenchDefinition,
   rounds: readonly Round[],
   notes: readonly string[],
 ): BenchResult {
@@ -52,16 +55,22 @@ export function summary(
   const medians = Object.fromEntries(
     names.map((name) => {
       const metrics = new Set(rounds.flatMap((round) => Object.keys(round[name] ?? {})));
-      // A breakdown leaves out what did not happen in a round.
-      const of = (metric: string) =>
-        rounds.map((r) =>
-          metric in units ? figure(r, name, metric) : (r[name]?.[metric] ?? 0),
+      // A metric without a unit is a detail, such as the count of one MongoDB command. A round leaves it out if it
+      // didn't occur, so a missing value counts as 0.
+      const collectValues = (metric: string) =>
+        rounds.map((round) =>
+          metric in units ? getFigure(round, name, metric) : (round[name]?.[metric] ?? 0),
         );
-      return [name, Object.fromEntries([...metrics].map((m) => [m, median(of(m))]))];
+      return [
+        name,
+        Object.fromEntries(
+          [...metrics].map((metric) => [metric, median(collectValues(metric))]),
+        ),
+      ];
     }),
   );
   const verdicts = goals
-    .map((goal) => verdictOf(goal, rounds))
+    .map((goal) => evaluateGoal(goal, rounds))
     .filter(({ values }) => values.length > 0);
   return {
     id,
@@ -76,18 +85,18 @@ export function summary(
   };
 }
 
-function verdictOf(
+function evaluateGoal(
   { name, value, atLeast, atMost }: Bench["goals"][number],
   rounds: readonly Round[],
 ): Verdict {
-  const values = rounds.map(value).filter((one) => !Number.isNaN(one));
-  const middle = median(values);
+  const values = rounds.map(value).filter((roundValue) => !Number.isNaN(roundValue));
+  const medianValue = median(values);
   const reached =
-    (atLeast === undefined || middle >= atLeast) &&
-    (atMost === undefined || middle <= atMost);
+    (atLeast === undefined || medianValue >= atLeast) &&
+    (atMost === undefined || medianValue <= atMost);
   const bounds = {
     ...(atLeast !== undefined && { atLeast }),
     ...(atMost !== undefined && { atMost }),
   };
-  return { goal: name, median: middle, values, ...bounds, reached };
+  return { goal: name, median: medianValue, values, ...bounds, reached };
 }

@@ -1,10 +1,16 @@
-/** Each benchmark gets its own vhost and database prefix, which are removed even after a failure or interruption. */
+/**
+ * Creates a benchmark's test environment (a `World`), which has its own RabbitMQ vhost and its own database prefix. The
+ * environment is removed even after a failure or an interruption.
+ */
 import type { Env } from "#shared/settings/env";
 import { createWorld, type World } from "../../world/cluster.ts";
-import { child } from "./children.ts";
+import { registerCleanup } from "./children.ts";
 
-/** Rate limits stay on, so that counting costs what it does in production. */
-const NEVER_REACHED = {
+/**
+ * Rate limits that no benchmark reaches. They are not turned off, so that counting requests costs what it does in
+ * production.
+ */
+const HIGH_RATE_LIMITS = {
   RATE_LIMIT_PER_MINUTE: 10_000_000,
   RATE_LIMIT_AUTH_PER_MINUTE: 10_000_000,
 };
@@ -12,8 +18,8 @@ const NEVER_REACHED = {
 export async function openWorld(overrides: Partial<Env> = {}): Promise<World> {
   const world = await createWorld({
     RELAY_LEASE_MS: 1_000,
-    ...NEVER_REACHED,
+    ...HIGH_RATE_LIMITS,
     ...overrides,
   });
-  return { ...world, dispose: child(world.dispose) };
+  return { ...world, dispose: registerCleanup(world.dispose) };
 }

@@ -1,63 +1,78 @@
-/** What the whole product costs, with `--against` beside another commit. Processor time and counts bear a noisy machine. */
+/**
+ * The benchmarks of the whole product. With `--against`, they compare it with another commit. They mainly report
+ * processor time and counts, which stay reliable on a busy machine.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { lazy } from "#shared/flow/lazy";
 import { rssOf } from "../../world/figures.ts";
 import type { Bench, Figures } from "../lib/bench.ts";
-import { figure } from "../lib/summary.ts";
-import { THIS_CODE } from "./checkout.ts";
-import { type Estate, HITS } from "./estate.ts";
-import type { Spent } from "./installation.ts";
-import { ofTheOther, onEachSide, type Side, sidesOf } from "./sides.ts";
+import { getFigure } from "../lib/summary.ts";
+import { CURRENT_CODE } from "./checkout.ts";
+import { SEARCH_HITS, type Workload } from "./estate.ts";
+import type { ResourceUsage } from "./installation.ts";
+import {
+  type BenchTarget,
+  createTargetVariants,
+  getTargets,
+  relativeToOtherCommit,
+} from "./sides.ts";
 
-const BURST = 640;
-const OPENINGS = 40;
-/** Everything that is repeated happens at least once in this time. */
-const IDLE_S = 60;
+const BURST_TICKETS = 640;
+const APP_OPENINGS = 40;
+/** How long an idle installation is measured. Every periodic task runs at least once in this time. */
+const IDLE_SECONDS = 60;
 
-const timesIn = (unit: string) => ({
+const buildTimeUnits = (unit: string) => ({
   all: unit,
   node: unit,
   mongod: unit,
   RabbitMQ: unit,
 });
 
-/** The cost of one of `count` units of work, with its commands as a breakdown. */
-function costOfOne({ ms, commands }: Spent, count: number): Figures {
-  const sum = Object.values(commands).reduce((all, one) => all + one, 0);
-  const all = Object.entries({ ...ms, commands: sum, ...commands });
-  return Object.fromEntries(all.map(([name, value]) => [name, value / count]));
+/**
+ * Divides the measured processor times and MongoDB commands by `count`, to get the cost of one unit of work, such as
+ * one ticket. The result has both the total of the commands and the count of each command.
+ */
+function computeCostPerUnit({ ms, commands }: ResourceUsage, count: number): Figures {
+  const commandCount = Object.values(commands).reduce((total, calls) => total + calls, 0);
+  const totals = Object.entries({ ...ms, commands: commandCount, ...commands });
+  return Object.fromEntries(totals.map(([name, value]) => [name, value / count]));
 }
 
-async function steadily(estate: Estate, rate: number, minutes: number): Promise<Figures> {
+async function measureSteadyLoad(
+  workload: Workload,
+  rate: number,
+  minutes: number,
+): Promise<Figures> {
   const seconds = minutes * 60;
   const count = Math.round(rate * seconds);
   let tookMs = Number.NaN;
-  const spent = await estate.installation.spentOn(async () => {
-    tookMs = await estate.reportSteadily(rate, seconds);
+  const usage = await workload.installation.spentOn(async () => {
+    tookMs = await workload.reportSteadily(rate, seconds);
   });
-  return { ...costOfOne(spent, count), answered: (count * 1_000) / tookMs };
+  return { ...computeCostPerUnit(usage, count), answered: (count * 1_000) / tookMs };
 }
 
 export const reads: Bench = {
   id: "reads",
-  title: `A resident opens the app, which makes five requests: their profile, tickets, notifications, posts, and a search with ${HITS} hits. The figures are for all five together`,
+  title: `A resident opens the app, which makes five requests: their profile, tickets, notifications, posts, and a search with ${SEARCH_HITS} hits. The figures are for all five together`,
   headline: "Processor time when a resident opens the app",
-  units: { ...timesIn("ms"), commands: "" },
+  units: { ...buildTimeUnits("ms"), commands: "" },
   goals: [
     {
       name: "Processor time, relative to the other commit",
-      value: ofTheOther("all"),
+      value: relativeToOtherCommit("all"),
       atMost: 1,
     },
   ],
   limit:
     "The requests need about twenty small commands to MongoDB. For the search, MongoDB also fetches and groups 500 hits. It sends only the twenty that are shown to the node in full.",
   open: (options) =>
-    onEachSide(options, async (estate) => {
-      const spent = await estate.installation.spentOn(async () => {
-        for (let n = 0; n < OPENINGS; n++) await estate.openApp();
+    createTargetVariants(options, async (workload) => {
+      const usage = await workload.installation.spentOn(async () => {
+        for (let n = 0; n < APP_OPENINGS; n++) await workload.openApp();
       });
-      return costOfOne(spent, OPENINGS);
+      return computeCostPerUnit(usage, APP_OPENINGS);
     }),
 };
 
@@ -66,64 +81,76 @@ export const ticket: Bench = {
   title:
     "Residents report 15 tickets a second. The figures are for one ticket with [all its effects](#method)",
   headline: "Processor time for a ticket with all its effects",
-  units: { ...timesIn("ms"), commands: "", answered: "tickets/s" },
+  units: { ...buildTimeUnits("ms"), commands: "", answered: "tickets/s" },
   warmUp: false,
   goals: [
     {
       name: "Processor time, relative to the other commit",
-      value: ofTheOther("all"),
+      value: relativeToOtherCommit("all"),
       atMost: 1,
     },
   ],
   limit:
     "The number of transactions decides the cost, because each one wakes the node, MongoDB with its journal, and RabbitMQ. Consumers therefore wait briefly, to handle several events in one transaction: 0.1 s for streams, 0.25 s for ticket notifications, search and triage, and 0.5 s for the event log and webhooks. A ticket that arrives alone shares no transaction, and costs more.",
-  open: (options) => onEachSide(options, (one) => steadily(one, 15, options.minutes)),
+  open: (options) =>
+    createTargetVariants(options, (workload) =>
+      measureSteadyLoad(workload, 15, options.minutes),
+    ),
 };
 
 export const commands: Bench = {
   id: "commands",
   title:
     "Residents try to report 50 tickets a second. We count the commands to MongoDB for one ticket with all its effects",
-  units: { commands: "", ...timesIn("ms"), answered: "tickets/s" },
+  units: { commands: "", ...buildTimeUnits("ms"), answered: "tickets/s" },
   warmUp: false,
   goals: [
     {
       name: "Commands for a ticket",
-      value: (round) => figure(round, THIS_CODE.name, "commands"),
+      value: (round) => getFigure(round, CURRENT_CODE.name, "commands"),
       atMost: 25,
     },
   ],
   limit:
     "Creating the ticket takes up to five commands: two reads, one to get its number, one write and the commit. Its effects share their commands with those of other tickets. The busier the machine is, the more they share.",
-  open: (options) => onEachSide(options, (one) => steadily(one, 50, options.minutes)),
+  open: (options) =>
+    createTargetVariants(options, (workload) =>
+      measureSteadyLoad(workload, 50, options.minutes),
+    ),
 };
 
 export const burst: Bench = {
   id: "burst",
-  title: `16 clients report ${BURST} tickets as fast as they can. We measure until the last effect is stored. Processor time and commands are for one ticket`,
+  title: `16 clients report ${BURST_TICKETS} tickets as fast as they can. We measure until the last effect is stored. Processor time and commands are for one ticket`,
   headline: "Tickets that the whole product completes in a burst",
-  units: { rate: "tickets/s", ...timesIn("ms"), commands: "" },
+  units: { rate: "tickets/s", ...buildTimeUnits("ms"), commands: "" },
   warmUp: false,
   goals: [
     {
       name: "Rate, relative to the other commit",
-      value: ofTheOther("rate"),
+      value: relativeToOtherCommit("rate"),
       atLeast: 1.3,
     },
   ],
   limit:
     "Each ticket needs its own request and [about fifty documents](adr/0015-every-delivery-has-an-inbox-entry.md), which batches can't save. No single step stands out: the node and MongoDB each take about 45 % of the processor time. Indexing the ticket's words takes about 5 %, and so does checking its text for danger and triage.",
   open: (options) =>
-    onEachSide(options, async (estate) => {
+    createTargetVariants(options, async (workload) => {
       let tookMs = Number.NaN;
-      const spent = await estate.installation.spentOn(async () => {
-        tookMs = await estate.reportAtOnce(BURST);
+      const usage = await workload.installation.spentOn(async () => {
+        tookMs = await workload.reportAtOnce(BURST_TICKETS);
       });
-      return { rate: (BURST * 1_000) / tookMs, ...costOfOne(spent, BURST) };
+      return {
+        rate: (BURST_TICKETS * 1_000) / tookMs,
+        ...computeCostPerUnit(usage, BURST_TICKETS),
+      };
     }),
 };
 
-const [SHORT, LONG] = [`${BURST} tickets`, `${3 * BURST} tickets`];
+const [SHORT_BURST, LONG_BURST] = [
+  `${BURST_TICKETS} tickets`,
+  `${3 * BURST_TICKETS} tickets`,
+];
 
 export const memory: Bench = {
   id: "memory",
@@ -136,30 +163,36 @@ export const memory: Bench = {
   goals: [
     {
       name: "Highest memory use, in MB",
-      value: (r) => Math.max(figure(r, SHORT, "most RSS"), figure(r, LONG, "most RSS")),
+      value: (round) =>
+        Math.max(
+          getFigure(round, SHORT_BURST, "most RSS"),
+          getFigure(round, LONG_BURST, "most RSS"),
+        ),
       atMost: 400,
     },
     {
       name: "Memory use in the long burst, relative to the short one",
-      value: (r) => figure(r, LONG, "most RSS") / figure(r, SHORT, "most RSS"),
+      value: (round) =>
+        getFigure(round, LONG_BURST, "most RSS") /
+        getFigure(round, SHORT_BURST, "most RSS"),
       atMost: 1.1,
     },
   ],
   limit:
     "The memory holds the code of all services, and a large heap area for new objects, which makes garbage collections rarer. A backlog does not add to it, because it waits in RabbitMQ.",
   async open(options) {
-    const [{ estate }] = (await sidesOf(options)) as [Side];
-    const during = async (count: number): Promise<Figures> => {
-      let most = 0;
-      const looking = setInterval(() => {
-        most = Math.max(most, rssOf(estate.installation.pid));
+    const [{ estate: workload }] = (await getTargets(options)) as [BenchTarget];
+    const measureMaxRss = async (count: number): Promise<Figures> => {
+      let maxRss = 0;
+      const sampler = setInterval(() => {
+        maxRss = Math.max(maxRss, rssOf(workload.installation.pid));
       }, 100);
-      await estate.reportAtOnce(count).finally(() => clearInterval(looking));
-      return { "most RSS": most };
+      await workload.reportAtOnce(count).finally(() => clearInterval(sampler));
+      return { "most RSS": maxRss };
     };
     const variants = [
-      { name: SHORT, measure: () => during(BURST) },
-      { name: LONG, measure: () => during(3 * BURST) },
+      { name: SHORT_BURST, measure: () => measureMaxRss(BURST_TICKETS) },
+      { name: LONG_BURST, measure: () => measureMaxRss(3 * BURST_TICKETS) },
     ];
     return { variants, close: async () => {} };
   },
@@ -169,39 +202,42 @@ export const idle: Bench = {
   id: "idle",
   title: "We measure the processor time of an installation that gets no requests",
   headline: "Processor time of an idle installation",
-  units: { ...timesIn("% of a core"), commands: "a second" },
+  units: { ...buildTimeUnits("% of a core"), commands: "a second" },
   maxRounds: 1,
   warmUp: false,
   goals: [
     {
       name: "Processor time, relative to the other commit",
-      value: ofTheOther("all"),
+      value: relativeToOtherCommit("all"),
       atMost: 1,
     },
   ],
   limit:
     "The two servers and Node.js use some time even without work. The relay also renews its lease, and searches all outboxes for missed events twice a minute.",
   async open(options) {
-    const sides = await sidesOf(options);
-    await Promise.all(sides.map(({ estate }) => estate.installation.checkpoint()));
-    const seconds = options.quick ? IDLE_S / 4 : IDLE_S;
-    // Idle installations do not disturb each other, so they share their minute.
-    const together = lazy(() =>
+    const targets = await getTargets(options);
+    await Promise.all(
+      targets.map(({ estate: workload }) => workload.installation.checkpoint()),
+    );
+    const seconds = options.quick ? IDLE_SECONDS / 4 : IDLE_SECONDS;
+    // The installations are measured at the same time to save time, because idle installations don't disturb each
+    // other.
+    const measureAll = lazy(() =>
       Promise.all(
-        sides.map(({ estate }) =>
-          estate.installation.spentOn(() => delay(seconds * 1_000)),
+        targets.map(({ estate: workload }) =>
+          workload.installation.spentOn(() => delay(seconds * 1_000)),
         ),
       ),
     );
-    const variants = sides.map(({ name }, at) => ({
+    const variants = targets.map(({ name }, index) => ({
       name,
       async measure(): Promise<Figures> {
-        const spent = (await together())[at] as Spent;
-        const shares = Object.entries(spent.ms).map(([of, ms]) => [
-          of,
+        const usage = (await measureAll())[index] as ResourceUsage;
+        const shares = Object.entries(usage.ms).map(([processName, ms]) => [
+          processName,
           ms / seconds / 10,
         ]);
-        return { ...costOfOne(spent, seconds), ...Object.fromEntries(shares) };
+        return { ...computeCostPerUnit(usage, seconds), ...Object.fromEntries(shares) };
       },
     }));
     return { variants, close: async () => {} };

@@ -1,39 +1,52 @@
-/** The code that an installation runs: this working tree, another commit, or an installed folder. */
+/**
+ * Finds the version of the code that a benchmark runs: this working tree, another commit, or an installed copy in a
+ * folder.
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { StartError, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
-import { child } from "../lib/children.ts";
+import { registerCleanup } from "../lib/children.ts";
 
-export interface Code {
-  /** The name of its variant in the results. */
+export interface CodeVersion {
+  /** The label of this version in the results, such as "this commit" or a commit id. */
   readonly name: string;
-  /** @returns an installed folder */
+  /**
+   * Returns a folder that has the code and its `node_modules`. For another commit, each call checks it out and installs
+   * it.
+   */
   folder(): string;
 }
 
-export const THIS_CODE: Code = { name: "this commit", folder: () => ROOT };
+export const CURRENT_CODE: CodeVersion = { name: "this commit", folder: () => ROOT };
 
-/** @param wanted a commit of this repository, or a folder @throws StartError if it is neither */
-export function codeOf(wanted: string): Code {
-  const folder = resolve(process.env.INIT_CWD ?? ".", wanted);
+/**
+ * Returns the version of the code that `--against` names.
+ * @param commitOrFolder a commit of this repository, or a folder with an installed copy
+ * @throws StartError if the argument is neither
+ */
+export function resolveCode(commitOrFolder: string): CodeVersion {
+  const folder = resolve(process.env.INIT_CWD ?? ".", commitOrFolder);
   if (existsSync(join(folder, "deploy/node.mjs"))) {
     if (!existsSync(join(folder, "node_modules")))
       throw new StartError(`${folder} has no node_modules`, "run `npm ci` there");
-    return { name: commitOf("HEAD", folder) ?? basename(folder), folder: () => folder };
+    return {
+      name: resolveCommit("HEAD", folder) ?? basename(folder),
+      folder: () => folder,
+    };
   }
-  const commit = commitOf(wanted, ROOT);
+  const commit = resolveCommit(commitOrFolder, ROOT);
   if (commit === undefined)
     throw new StartError(
-      `${wanted} is neither a commit of this repository nor a folder with a copy of it`,
+      `${commitOrFolder} is neither a commit of this repository nor a folder with a copy of it`,
       "for example --against HEAD~1",
     );
   return { name: commit, folder: () => checkOut(commit) };
 }
 
-function commitOf(name: string, cwd: string): string | undefined {
+function resolveCommit(name: string, cwd: string): string | undefined {
   const args = [
     "rev-parse",
     "--verify",
@@ -48,12 +61,15 @@ function commitOf(name: string, cwd: string): string | undefined {
   }
 }
 
-/** The copy is deleted at the end of the run. */
+/**
+ * Extracts a commit into a temporary folder, installs its dependencies, and returns the folder. The folder is deleted
+ * when the benchmarks end.
+ */
 function checkOut(commit: string): string {
-  const place = mkdtempSync(join(tmpdir(), "residents-checkout-"));
-  child(async () => rmSync(place, { recursive: true, force: true }));
+  const tempDir = mkdtempSync(join(tmpdir(), "residents-checkout-"));
+  registerCleanup(async () => rmSync(tempDir, { recursive: true, force: true }));
   say(`${commit}: checking out and installing`);
-  const [archive, folder] = [join(place, "code.tar"), join(place, "code")];
+  const [archive, folder] = [join(tempDir, "code.tar"), join(tempDir, "code")];
   mkdirSync(folder);
   execFileSync("git", ["archive", "--output", archive, commit], { cwd: ROOT });
   execFileSync("tar", ["-xf", archive], { cwd: folder });

@@ -1,6 +1,7 @@
 /**
- * Loaded into a measured node with `--import`, whichever commit it runs. It counts what the driver sends to MongoDB, and
- * prints the counts on a signal. MongoDB's own counters know no collections, and its profiler changes the batches.
+ * Counts the commands that the driver sends to MongoDB, and prints the counts on SIGUSR2. It is loaded into a measured
+ * node with `--import`, so it works for any commit. MongoDB's own counters can't be used because they don't count by
+ * collection, and its profiler would change how the work is batched.
  */
 import { createRequire } from "node:module";
 import { isMainThread } from "node:worker_threads";
@@ -10,8 +11,11 @@ interface Connection {
   prepareCommand(database: string, command: Command, ...rest: unknown[]): unknown;
 }
 
-/** `tickets.outbox insert`. A command without a collection, like a commit, has only its name. */
-function nameOf(database: string, command: Command): string {
+/**
+ * Returns the name under which a command is counted, such as `tickets.outbox insert`. For a command without a
+ * collection, such as `commitTransaction`, it is only the command's name.
+ */
+function formatCommandName(database: string, command: Command): string {
   const [name = ""] = Object.keys(command);
   const collection = name === "getMore" ? command.collection : command[name];
   const service = database.slice(database.lastIndexOf("_") + 1);
@@ -19,13 +23,13 @@ function nameOf(database: string, command: Command): string {
 }
 
 if (isMainThread) {
-  const ofNode = createRequire(`${process.cwd()}/`);
-  const prototype: Connection = ofNode("mongodb/lib/cmap/connection.js").Connection
-    .prototype;
+  const requireFromNode = createRequire(`${process.cwd()}/`);
+  const prototype: Connection = requireFromNode("mongodb/lib/cmap/connection.js")
+    .Connection.prototype;
   const { prepareCommand } = prototype;
   const counts: Record<string, number> = {};
   prototype.prepareCommand = function (database, command, ...rest) {
-    const name = nameOf(database, command);
+    const name = formatCommandName(database, command);
     counts[name] = (counts[name] ?? 0) + 1;
     return prepareCommand.call(this, database, command, ...rest);
   };

@@ -1,91 +1,118 @@
-/** Four buildings with a manager and a resident each, and what these people do. It uses only the REST API. */
+/**
+ * Generates the load of the product's benchmarks. It creates four buildings, each with a manager and a resident, and
+ * acts as these users through the REST API.
+ */
 import pLimit from "p-limit";
 import { JOBS } from "#backbone/operations";
 import { DELIVER } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
-import { atSteadyRate, post } from "../lib/load.ts";
-import { SignedIn } from "../lib/signed-in.ts";
+import { post, runAtSteadyRate } from "../lib/load.ts";
+import { TokenRefresher } from "../lib/signed-in.ts";
 import type { Installation } from "./installation.ts";
 
-const BUILDINGS = 4;
-const CLIENTS = 16;
-const POSTS = 20;
-/** The first resident has so many tickets, which all match their search. */
-export const HITS = 500;
+const BUILDING_COUNT = 4;
+const CLIENT_COUNT = 16;
+const POST_COUNT = 20;
+/** The number of tickets that the first resident gets at the start. All of them match the resident's search. */
+export const SEARCH_HITS = 500;
 
-const APP = ["/users/me", "/tickets", "/notifications", "/posts", "/search?q=leaking"];
+const APP_PATHS = [
+  "/users/me",
+  "/tickets",
+  "/notifications",
+  "/posts",
+  "/search?q=leaking",
+];
 const DESCRIPTION =
   "Water has been dripping under the kitchen sink since Monday evening, and the floor of the cupboard is swelling. " +
   "We have put a bucket there and empty it twice a day. Somebody is at home after four; please ring before you come.";
 
 interface Resident {
-  readonly person: SignedIn;
+  readonly person: TokenRefresher;
   readonly unitId: string;
 }
 
-export class Estate {
+export class Workload {
   readonly installation: Installation;
   readonly #residents: readonly Resident[];
-  #tickets = 0;
+  #ticketCount = 0;
 
   private constructor(installation: Installation, residents: readonly Resident[]) {
     this.installation = installation;
     this.#residents = residents;
   }
 
-  /** Writing the history also warms the node up. */
-  static async settle(installation: Installation): Promise<Estate> {
+  /** Creates the buildings, users, posts and tickets that the benchmarks start with. This also warms up the node. */
+  static async settle(installation: Installation): Promise<Workload> {
     const { rest } = installation;
     const admin = await rest.admin();
     const moveIn = async (n: number): Promise<Resident> => {
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, `Bench${n}`);
       const person = await rest.newPerson(admin, `Benita${n}`);
       await rest.moveIn(person, manager, unitId);
-      for (let at = 0; n === 0 && at < POSTS; at++) {
-        const news = { title: `Courtyard party ${at}`, body: `Who brings table ${at}?` };
+      for (let index = 0; n === 0 && index < POST_COUNT; index++) {
+        const news = {
+          title: `Courtyard party ${index}`,
+          body: `Who brings table ${index}?`,
+        };
         await rest.ok(201, rest.as(manager).post("/posts", { buildingId, ...news }));
       }
-      return { unitId, person: new SignedIn(rest, person) };
+      return { unitId, person: new TokenRefresher(rest, person) };
     };
-    const residents = await Promise.all(Array.from(Array(BUILDINGS).keys(), moveIn));
-    const estate = new Estate(installation, residents);
-    const reader = estate.#resident(0);
-    await pLimit(CLIENTS).map(Array(HITS).keys(), () => estate.#report(reader));
-    await estate.#lastEffect();
-    return estate;
+    const residents = await Promise.all(Array.from(Array(BUILDING_COUNT).keys(), moveIn));
+    const workload = new Workload(installation, residents);
+    const reader = workload.#getResident(0);
+    await pLimit(CLIENT_COUNT).map(Array(SEARCH_HITS).keys(), () =>
+      workload.#reportTicket(reader),
+    );
+    await workload.#waitForLastEffect();
+    return workload;
   }
 
-  /** Resolves after the last effect. @returns milliseconds until the last answer, which a slow machine gives late */
+  /**
+   * Reports tickets at a steady rate, and resolves when their background work, such as indexing and e-mails, is done
+   * too.
+   * @returns the milliseconds until the last HTTP response, which is more than `seconds` if the machine can't keep up
+   */
   async reportSteadily(perSecond: number, seconds: number): Promise<number> {
-    const since = Date.now();
-    await atSteadyRate(perSecond, seconds, () => this.#report());
-    const tookMs = Date.now() - since;
-    await this.#lastEffect();
+    const startedAt = Date.now();
+    await runAtSteadyRate(perSecond, seconds, () => this.#reportTicket());
+    const tookMs = Date.now() - startedAt;
+    await this.#waitForLastEffect();
     return tookMs;
   }
 
-  /** Each client sends its next ticket when the last was answered. @returns milliseconds until the last effect */
+  /**
+   * Reports `count` tickets as fast as possible. Each of the clients sends its next ticket when it has the response to
+   * its previous ticket.
+   * @returns the milliseconds until the tickets' background work has made its last commit
+   */
   async reportAtOnce(count: number): Promise<number> {
-    const since = Date.now();
-    await pLimit(CLIENTS).map(Array(count).keys(), () => this.#report());
-    return (await this.#lastEffect()) - since;
+    const startedAt = Date.now();
+    await pLimit(CLIENT_COUNT).map(Array(count).keys(), () => this.#reportTicket());
+    return (await this.#waitForLastEffect()) - startedAt;
   }
 
-  /** The first resident's app asks for its first screens, all at once. */
+  /** Sends the requests that a resident's app makes when it is opened, all at the same time. */
   async openApp(): Promise<void> {
     const { rest } = this.installation;
-    const as = rest.as({ token: await this.#resident(0).person.token() });
-    const answers = await Promise.all(APP.map((path) => rest.ok(200, as.get(path))));
-    const hits = answers.at(-1)?.body.facets.type[0]?.count ?? 0;
-    if (hits < HITS) throw new Error(`The search has ${hits} hits instead of ${HITS}.`);
+    const client = rest.as({ token: await this.#getResident(0).person.token() });
+    const responses = await Promise.all(
+      APP_PATHS.map((path) => rest.ok(200, client.get(path))),
+    );
+    const hits = responses.at(-1)?.body.facets.type[0]?.count ?? 0;
+    if (hits < SEARCH_HITS)
+      throw new Error(`The search has ${hits} hits instead of ${SEARCH_HITS}.`);
   }
 
-  #resident(turn: number): Resident {
-    return this.#residents[turn % BUILDINGS] as Resident;
+  #getResident(sequence: number): Resident {
+    return this.#residents[sequence % BUILDING_COUNT] as Resident;
   }
 
-  async #report({ person, unitId } = this.#resident(this.#tickets)): Promise<void> {
-    const title = `Leaking tap ${++this.#tickets}`;
+  async #reportTicket(
+    { person, unitId } = this.#getResident(this.#ticketCount),
+  ): Promise<void> {
+    const title = `Leaking tap ${++this.#ticketCount}`;
     const { status, body } = await post(
       `${this.installation.rest.url}/api/v1/tickets`,
       await person.token(),
@@ -93,22 +120,33 @@ export class Estate {
     );
     if (status !== 201)
       throw new Error(`POST /tickets: ${status} ${JSON.stringify(body)}`);
-    // Its alerts would be other work than that of the commit beside it.
+    // An urgent ticket triggers alerts. That extra work would make the comparison with another commit unfair, so the
+    // benchmark fails.
     if (body.priority === "urgent") throw new Error("The ticket was taken for a danger.");
   }
 
-  /** A pause of an overloaded machine must not pass for the end. */
-  #lastEffect(): Promise<number> {
-    const of = (service: string, name: string) =>
+  /**
+   * Waits until the background work for all tickets is done, and returns the time of its last commit. The stored
+   * results are counted, so that a pause of an overloaded machine isn't mistaken for the end.
+   */
+  #waitForLastEffect(): Promise<number> {
+    const getCollection = (service: string, name: string) =>
       this.installation.database(service).collection(name);
     return this.installation.lastEffect(async () => {
-      const [found, judged, mail] = await Promise.all([
-        of("search", documentsName(1)).estimatedDocumentCount(),
-        of("ai", "results").estimatedDocumentCount(),
-        of("notifications", JOBS).findOne({ kind: DELIVER, dueAt: { $lte: new Date() } }),
+      const [indexedCount, aiResultCount, dueMailJob] = await Promise.all([
+        getCollection("search", documentsName(1)).estimatedDocumentCount(),
+        getCollection("ai", "results").estimatedDocumentCount(),
+        getCollection("notifications", JOBS).findOne({
+          kind: DELIVER,
+          dueAt: { $lte: new Date() },
+        }),
       ]);
-      // A ticket has two results: moderation and triage.
-      return found >= this.#tickets + POSTS && judged >= 2 * this.#tickets && !mail;
+      // The `ai` service stores two results for each ticket, one from moderation and one from triage.
+      return (
+        indexedCount >= this.#ticketCount + POST_COUNT &&
+        aiResultCount >= 2 * this.#ticketCount &&
+        !dueMailJob
+      );
     });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * One node with every service, started with the options of its own commit, on a MongoDB and a RabbitMQ of its own. So
- * the processor time of the three processes belongs to this code alone.
+ * Starts one node with all services, using the Node.js options of the commit that it runs. The node gets a MongoDB and
+ * a RabbitMQ of its own, so that the processor time of all three processes is caused only by the measured code.
  */
 import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,55 +16,64 @@ import { ROOT } from "../../world/root.ts";
 import { management } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "../lib/bench.ts";
-import { child } from "../lib/children.ts";
-import { processorMs } from "../lib/cost.ts";
+import { registerCleanup } from "../lib/children.ts";
+import { readProcessorMs } from "../lib/cost.ts";
 import { MEASURED_SETTINGS } from "../lib/node.ts";
 
-/** Processor time in milliseconds. */
-export type Times = Readonly<Record<"all" | "node" | "mongod" | "RabbitMQ", number>>;
+/** The processor time of each process and the total (`all`), in milliseconds. */
+export type ProcessorTimes = Readonly<
+  Record<"all" | "node" | "mongod" | "RabbitMQ", number>
+>;
 
-export interface Spent {
-  readonly ms: Times;
-  /** Commands to MongoDB, by collection and name. */
+export interface ResourceUsage {
+  readonly ms: ProcessorTimes;
+  /** The number of commands that were sent to MongoDB, by collection and command, such as `tickets.outbox insert`. */
   readonly commands: Figures;
 }
 
-const COUNTER = `--import=${new URL("./count-commands.ts", import.meta.url)}`;
-const COUNTS = "commands ";
-/** No handler waits so long for other events to share its transaction. */
+const COUNTER_FLAG = `--import=${new URL("./count-commands.ts", import.meta.url)}`;
+const COUNTS_PREFIX = "commands ";
+/**
+ * After this time without a commit, the background work may be finished. It is longer than any handler waits to collect
+ * events for a batch.
+ */
 const QUIET_MS = 1_000;
-const LOOK_MS = 250;
+const POLL_MS = 250;
 
 export class Installation {
   readonly #world: World;
   readonly #node: NodeProcess;
-  readonly #servers: Readonly<Record<"mongod" | "RabbitMQ", number>>;
+  readonly #serverPids: Readonly<Record<"mongod" | "RabbitMQ", number>>;
 
   private constructor(
     world: World,
     node: NodeProcess,
-    servers: Readonly<Record<"mongod" | "RabbitMQ", number>>,
+    serverPids: Readonly<Record<"mongod" | "RabbitMQ", number>>,
   ) {
     this.#world = world;
     this.#node = node;
-    this.#servers = servers;
+    this.#serverPids = serverPids;
   }
 
-  /** It runs until the end of the run. @param place installations that start together need different numbers */
-  static async start(root: string, place: number): Promise<Installation> {
-    const servers = await serversAt(place);
+  /**
+   * Starts the servers and a node with the code in `root`. They keep running until all benchmarks have ended.
+   * @param portOffset selects the servers' ports, so installations that start at the same time need different values
+   */
+  static async start(root: string, portOffset: number): Promise<Installation> {
+    const servers = await startDedicatedServers(portOffset);
     const world = await createWorld({}, servers);
-    child(() => world.client.close());
-    // The second path is that of commits up to 1.1.0.
+    registerCleanup(() => world.client.close());
+    // The file with the Node.js options is in `cli/supervisor`, or in `scripts/lib` for releases up to 1.1.0.
     const [file = ""] = globSync("{cli/supervisor,scripts/lib}/nodes.ts", { cwd: root });
     const options = await import(pathToFileURL(join(root, file)).href);
     const node = await startNode(
       world,
       { ...options.NODE_MALLOC, ...MEASURED_SETTINGS, MONGO_URL: servers.mongoUrl },
-      { root, flags: [...options.NODE_FLAGS, COUNTER] },
+      { root, flags: [...options.NODE_FLAGS, COUNTER_FLAG] },
     );
-    // Its data are discarded, and a node that is still starting is slow to stop.
-    child(async () => {
+    // The node is killed instead of being shut down, because its data are discarded anyway and a node that is still
+    // starting is slow to stop.
+    registerCleanup(async () => {
       node.child.kill("SIGKILL");
       await node.exited;
     });
@@ -92,68 +101,81 @@ export class Installation {
     return this.#world.client.db(`${this.#world.env.DB_PREFIX}_${service}`);
   }
 
-  /** Makes MongoDB write out now what earlier work has left for its next checkpoint. */
+  /**
+   * Makes MongoDB flush its pending writes to disk now, so that the checkpoint for earlier work doesn't fall into the
+   * next measurement.
+   */
   async checkpoint(): Promise<void> {
     await this.#world.client.db("admin").command({ fsync: 1 });
   }
 
-  /** Everything that the installation spends meanwhile counts, also what it would have spent idle. */
-  async spentOn(work: () => Promise<unknown>): Promise<Spent> {
-    const counted = await this.#commands();
-    const before = this.#times();
+  /**
+   * Runs `work`, and returns the processor time and the MongoDB commands that the installation has used meanwhile. What
+   * an idle installation uses is not subtracted.
+   */
+  async spentOn(work: () => Promise<unknown>): Promise<ResourceUsage> {
+    const commandsBefore = await this.#readCommandCounts();
+    const before = this.#readProcessorTimes();
     await work();
-    const ms = less(this.#times(), before) as Times;
-    const commands = Object.entries(less(await this.#commands(), counted));
+    const ms = subtractFigures(this.#readProcessorTimes(), before) as ProcessorTimes;
+    const commands = Object.entries(
+      subtractFigures(await this.#readCommandCounts(), commandsBefore),
+    );
     return { ms, commands: Object.fromEntries(commands.filter(([, n]) => n > 0)) };
   }
 
   /**
-   * Every effect is a transaction, so the work is over when they have ceased and `isDone` confirms it.
+   * Waits until the background work has finished. All such work commits transactions, so it has finished when nothing
+   * has been committed for a second and `isDone` returns true.
    * @returns the time of the last commit, in milliseconds since 1970
    */
   async lastEffect(isDone: () => Promise<boolean>): Promise<number> {
     const deadline = Date.now() + 300_000;
     while (Date.now() < deadline) {
-      await delay(LOOK_MS);
-      const at = await lastCommit(this.#world.client);
-      if (Date.now() - at >= QUIET_MS && (await isDone())) return at;
+      await delay(POLL_MS);
+      const committedAt = await findLastCommitTime(this.#world.client);
+      if (Date.now() - committedAt >= QUIET_MS && (await isDone())) return committedAt;
     }
     throw new Error(`The effects did not come to an end.\n${this.#node.logs()}`);
   }
 
-  #times(): Times {
-    const node = processorMs(this.pid);
-    const mongod = processorMs(this.#servers.mongod);
-    const RabbitMQ = processorMs(this.#servers.RabbitMQ);
+  #readProcessorTimes(): ProcessorTimes {
+    const node = readProcessorMs(this.pid);
+    const mongod = readProcessorMs(this.#serverPids.mongod);
+    const RabbitMQ = readProcessorMs(this.#serverPids.RabbitMQ);
     return { all: node + mongod + RabbitMQ, node, mongod, RabbitMQ };
   }
 
-  async #commands(): Promise<Figures> {
-    const seen = this.#node.logs().length;
+  async #readCommandCounts(): Promise<Figures> {
+    const logOffset = this.#node.logs().length;
     this.#node.child.kill("SIGUSR2");
-    const wholeLines = () => this.#node.logs().slice(seen).split("\n").slice(0, -1);
-    const line = await waitFor(() => wholeLines().find((one) => one.startsWith(COUNTS)), {
-      message: "the node's counts of commands",
-    });
-    return JSON.parse(line.slice(COUNTS.length));
+    const readNewLines = () =>
+      this.#node.logs().slice(logOffset).split("\n").slice(0, -1);
+    const line = await waitFor(
+      () => readNewLines().find((logLine) => logLine.startsWith(COUNTS_PREFIX)),
+      {
+        message: "the node's counts of commands",
+      },
+    );
+    return JSON.parse(line.slice(COUNTS_PREFIX.length));
   }
 }
 
-async function serversAt(place: number) {
+async function startDedicatedServers(portOffset: number) {
   const dataDir = mkdtempSync(join(tmpdir(), "residents-bench-"));
-  child(async () => rmSync(dataDir, { recursive: true, force: true }));
+  registerCleanup(async () => rmSync(dataDir, { recursive: true, force: true }));
   const starting = startServers({
     dataDir,
     binDir: join(ROOT, ".data", "bin"),
-    ports: { mongo: 29_217 + place * 100, amqp: 7_772 + place * 100 },
+    ports: { mongo: 29_217 + portOffset * 100, amqp: 7_772 + portOffset * 100 },
     permitsDeprecated: true,
   });
-  child(async () => (await starting).stop());
+  registerCleanup(async () => (await starting).stop());
   const { mongoUrl, amqpUrl, managementUrl } = await starting;
   return { mongoUrl, amqpUrl, managementUrl: new URL(String(managementUrl)).origin };
 }
 
-async function lastCommit(client: MongoClient): Promise<number> {
+async function findLastCommitTime(client: MongoClient): Promise<number> {
   const entry = await client
     .db("local")
     .collection<{ wall: Date }>("oplog.rs", { readConcern: { level: "local" } })
@@ -164,7 +186,7 @@ async function lastCommit(client: MongoClient): Promise<number> {
   return entry?.wall.getTime() ?? 0;
 }
 
-const less = (after: Figures, before: Figures): Figures =>
+const subtractFigures = (after: Figures, before: Figures): Figures =>
   Object.fromEntries(
     Object.entries(after).map(([name, value]) => [name, value - (before[name] ?? 0)]),
   );

@@ -1,57 +1,76 @@
-/** The installations that the product's benchmarks share: this commit, and the one that `--against` names. */
-import type { Figures, Goal, Opened } from "../lib/bench.ts";
-import { child } from "../lib/children.ts";
+/**
+ * Starts the installations that the product's benchmarks measure and share: one for this commit, and one for the commit
+ * that `--against` names.
+ */
+import type { BenchSetup, Figures, Goal } from "../lib/bench.ts";
+import { registerCleanup } from "../lib/children.ts";
 import type { BenchOptions } from "../lib/options.ts";
-import { figure } from "../lib/summary.ts";
-import { codeOf, THIS_CODE } from "./checkout.ts";
-import { Estate } from "./estate.ts";
+import { getFigure } from "../lib/summary.ts";
+import { CURRENT_CODE, resolveCode } from "./checkout.ts";
+import { Workload } from "./estate.ts";
 import { Installation } from "./installation.ts";
 
-export interface Side {
+export interface BenchTarget {
   readonly name: string;
-  readonly estate: Estate;
+  readonly estate: Workload;
 }
 
-let started: Promise<Side[]> | undefined;
+let startedTargets: Promise<BenchTarget[]> | undefined;
 
-/** This commit comes first. They run until the end of the run, or until a benchmark fails. A failed start is not repeated. */
-export function sidesOf({ against }: BenchOptions): Promise<Side[]> {
-  started ??= start(against);
-  return started;
+/**
+ * Returns the installations to measure, with this commit's first. The first call starts them, and they run until all
+ * benchmarks have ended or one has failed. If the start fails, later calls reject with the same error.
+ */
+export function getTargets({ against }: BenchOptions): Promise<BenchTarget[]> {
+  startedTargets ??= start(against);
+  return startedTargets;
 }
 
-async function start(against: string | undefined): Promise<Side[]> {
-  const codes = [THIS_CODE, ...(against === undefined ? [] : [codeOf(against)])];
-  const folders = codes.map(({ name, folder }) => ({ name, root: folder() }));
-  const starting = folders.map(async ({ name, root }, place) => ({
+async function start(against: string | undefined): Promise<BenchTarget[]> {
+  const versions = [
+    CURRENT_CODE,
+    ...(against === undefined ? [] : [resolveCode(against)]),
+  ];
+  const folders = versions.map(({ name, folder }) => ({ name, root: folder() }));
+  const starting = folders.map(async ({ name, root }, portOffset) => ({
     name,
-    estate: await Estate.settle(await Installation.start(root, place)),
+    estate: await Workload.settle(await Installation.start(root, portOffset)),
   }));
-  // After a failure, the other side must have registered all its processes before they are stopped.
+  // Waits for both starts even if one fails, so that the other has registered all its processes before the clean-up
+  // stops them.
   await Promise.allSettled(starting);
-  const sides = await Promise.all(starting);
-  child(async () => {
-    started = undefined;
+  const targets = await Promise.all(starting);
+  registerCleanup(async () => {
+    startedTargets = undefined;
   });
-  return sides;
+  return targets;
 }
 
-/** Makes a variant of each side. */
-export async function onEachSide(
+/**
+ * Returns one benchmark variant for each installation: one for this commit and, with `--against`, one for the other
+ * commit.
+ */
+export async function createTargetVariants(
   options: BenchOptions,
-  measure: (estate: Estate) => Promise<Figures>,
-): Promise<Opened> {
-  const variants = (await sidesOf(options)).map(({ name, estate }) => ({
+  measure: (workload: Workload) => Promise<Figures>,
+): Promise<BenchSetup> {
+  const variants = (await getTargets(options)).map(({ name, estate: workload }) => ({
     name,
-    measure: () => measure(estate),
+    measure: () => measure(workload),
   }));
   return { variants, close: async () => {} };
 }
 
-/** The metric of this commit, divided by that of the other one. NaN without `--against`. */
-export const ofTheOther =
+/**
+ * Returns a function that divides this commit's value of a metric by the other commit's value. Without `--against`, the
+ * function returns NaN.
+ */
+export const relativeToOtherCommit =
   (metric: string): Goal["value"] =>
   (round) => {
-    const other = Object.keys(round).find((name) => name !== THIS_CODE.name) ?? "";
-    return figure(round, THIS_CODE.name, metric) / figure(round, other, metric);
+    const otherVariant =
+      Object.keys(round).find((name) => name !== CURRENT_CODE.name) ?? "";
+    return (
+      getFigure(round, CURRENT_CODE.name, metric) / getFigure(round, otherVariant, metric)
+    );
   };

@@ -1,11 +1,12 @@
-// The shop with a hand-written outbox and inbox. RELAY says what carries the events: `stream`, `polling` or `debezium`.
+// The benchmarks' example shop, with a hand-written outbox and inbox instead of the library. The variable RELAY selects
+// what publishes the outbox: `stream`, `polling` or `debezium`.
 
 import { randomUUID } from "node:crypto";
 import amqp from "amqplib";
 import { ServiceBroker } from "moleculer";
 import { MongoClient, ObjectId } from "mongodb";
-import { drive, shipped } from "./drive.mjs";
-import { inBatches, poll } from "./hand-written.mjs";
+import { recordShipment, serveBenchmark } from "./drive.mjs";
+import { createBatcher, startPollingRelay } from "./hand-written.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
 const writeConcern = { w: "majority", journal: true };
@@ -21,17 +22,20 @@ const shipments = await shipping.createCollection("shipments");
 await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 30 * 24 * 3_600 });
 
 const connect = () => amqp.connect(AMQP_URL, { noDelay: true });
-const publishing = await (await connect()).createConfirmChannel();
-const consuming = await (await connect()).createChannel();
+const publishChannel = await (await connect()).createConfirmChannel();
+const consumeChannel = await (await connect()).createChannel();
 const [exchange, queue] = [`${RELAY}.events`, `${RELAY}.q`];
-await consuming.assertExchange(exchange, "topic");
-await consuming.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
-await consuming.bindQueue(queue, exchange, "#");
-await consuming.prefetch(128);
+await consumeChannel.assertExchange(exchange, "topic");
+await consumeChannel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
+await consumeChannel.bindQueue(queue, exchange, "#");
+await consumeChannel.prefetch(128);
 
 const { maxWireVersion } = await client.db("admin").command({ hello: 1 });
 
-/** One transaction, with as few commands as the server allows. */
+/**
+ * Inserts the documents in one transaction. Each argument is a pair of a collection and a document. MongoDB 8 (wire
+ * version 25) takes all inserts in one command.
+ */
 function insertTogether(...inserts) {
   const models = inserts.map(([{ namespace }, document]) => ({
     name: "insertOne",
@@ -39,15 +43,18 @@ function insertTogether(...inserts) {
     document,
   }));
   const write = async (session) => {
-    if (maxWireVersion >= 25) await client.bulkWrite(models, { session }).catch(unwrap);
-    else for (const [to, document] of inserts) await to.insertOne(document, { session });
+    if (maxWireVersion >= 25)
+      await client.bulkWrite(models, { session }).catch(throwCause);
+    else
+      for (const [collection, document] of inserts)
+        await collection.insertOne(document, { session });
   };
   return client.withSession((session) =>
     session.withTransaction(write, { writeConcern }),
   );
 }
 
-function unwrap(error) {
+function throwCause(error) {
   throw error.cause ?? error.writeErrors?.values().next().value ?? error;
 }
 
@@ -70,11 +77,14 @@ broker.createService({
   },
 });
 
-/** Commits the inbox entries and shipments of several messages together. After a duplicate, each has its own turn. */
+/**
+ * Stores the inbox entries and shipments of several messages in one transaction. If one of the messages is a duplicate,
+ * that transaction fails, and each message is then handled separately.
+ */
 async function ship(messages) {
   const events = messages
     .map(({ content }) => JSON.parse(content.toString()))
-    // Others are the rows that show that Debezium has caught up.
+    // Ignores events without an order. The benchmark inserts them only to check that Debezium has caught up.
     .filter(({ payload }) => payload.orderId);
   if (events.length === 0) return;
   try {
@@ -82,52 +92,53 @@ async function ship(messages) {
       ...events.map(({ eventId }) => [inbox, { _id: eventId, at: new Date() }]),
       ...events.map(({ payload }) => [shipments, payload]),
     );
-    for (const { payload } of events) shipped(payload.sku);
+    for (const { payload } of events) recordShipment(payload.sku);
   } catch (error) {
     if (error.code !== 11_000) throw error;
-    if (messages.length > 1) for (const one of messages) await ship([one]);
+    if (messages.length > 1) for (const message of messages) await ship([message]);
   }
 }
 
-const receive = inBatches(async (messages) => {
+const receive = createBatcher(async (messages) => {
   await ship(messages);
-  consuming.ack(messages.at(-1), true);
+  consumeChannel.ack(messages.at(-1), true);
 });
 
 const publish = ({ _id, eventType, body }) =>
-  publishing.publish(exchange, eventType, Buffer.from(body), {
+  publishChannel.publish(exchange, eventType, Buffer.from(body), {
     messageId: _id,
     persistent: true,
   });
 
-/** Each starts to carry events, and returns how to end that. */
+/** The ways to publish the outbox. Each function starts publishing, and returns a function that stops it. */
 const relays = {
-  /** It keeps no position, so a restart loses events. */
+  /** Publishes from a change stream. The position in the stream is not saved, so a restart loses events. */
   async stream() {
     const stream = outbox.watch([{ $match: { operationType: "insert" } }]);
-    const first = stream.tryNext();
+    const firstRead = stream.tryNext();
     const reading = (async () => {
-      await first;
+      await firstRead;
       for await (const { fullDocument } of stream) publish(fullDocument);
     })().catch(() => {});
-    await first;
+    await firstRead;
     return () => Promise.all([stream.close(), reading]);
   },
-  polling: async () => poll(outbox, publishing, publish),
-  /** It is a process of its own. */
+  polling: async () => startPollingRelay(outbox, publishChannel, publish),
+  /** Starts nothing, because Debezium runs as a separate process. */
   async debezium() {
     return () => {};
   },
 };
 
-let rest;
+let stopBackgroundWork;
 await broker.start();
-drive({
+serveBenchmark({
   broker,
   async wake() {
-    const { consumerTag } = await consuming.consume(queue, receive);
-    const end = await relays[RELAY]();
-    rest = () => Promise.all([end(), consuming.cancel(consumerTag)]);
+    const { consumerTag } = await consumeChannel.consume(queue, receive);
+    const stopRelay = await relays[RELAY]();
+    stopBackgroundWork = () =>
+      Promise.all([stopRelay(), consumeChannel.cancel(consumerTag)]);
   },
-  rest: () => rest(),
+  rest: () => stopBackgroundWork(),
 });

@@ -1,15 +1,17 @@
-// The shop on @moleculer/channels, with a plain write on each side. A crash can lose a shipment or double it.
+// The benchmarks' example shop, built on @moleculer/channels. It has no outbox and no inbox, so a crash can lose a
+// shipment or store it twice.
 import Channels from "@moleculer/channels";
 import { ServiceBroker } from "moleculer";
 import { MongoClient, ObjectId } from "mongodb";
-import { drive, shipped } from "./drive.mjs";
+import { recordShipment, serveBenchmark } from "./drive.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX } = process.env;
 const client = await MongoClient.connect(MONGO_URL);
 const orders = client.db(`${DB_PREFIX}_orders`).collection("orders");
 const shipments = client.db(`${DB_PREFIX}_shipping`).collection("shipments");
 
-// Its README measures throughput with 100 messages in flight; the default is 1. The queue is its default, a classic one.
+// `maxInFlight` is raised from its default of 1, because the package's README measures throughput with 100. The queue
+// has the package's default type, a classic queue.
 const options = {
   maxInFlight: 128,
   amqp: {
@@ -44,10 +46,10 @@ broker.createService({
   channels: {
     async "order.placed"({ orderId, sku }) {
       await shipments.insertOne({ orderId, sku });
-      shipped(sku);
+      recordShipment(sku);
     },
   },
 });
 
 await broker.start();
-drive({ broker });
+serveBenchmark({ broker });

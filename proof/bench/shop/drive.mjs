@@ -1,34 +1,45 @@
-// Places orders in a shop, and reports when their shipments are committed. Each shop has its own process, which includes this load.
+// Places orders in an example shop, and measures when their shipments are committed. Each shop runs in its own process,
+// and this load generator runs in the same process.
 import { setTimeout as delay } from "node:timers/promises";
 
-/** When each open order was called, by its article, which is unique. */
-const calledAt = new Map();
+/**
+ * The time at which each order was placed, until it is shipped. The key is the order's SKU, which is different for
+ * every order.
+ */
+const placedAtBySku = new Map();
 let latencies = [];
 let onShipment = () => {};
 
-/** A shop calls this after the commit of a shipment. */
-export function shipped(sku) {
-  const at = calledAt.get(sku);
-  if (!calledAt.delete(sku)) return;
-  latencies.push(performance.now() - at);
+/** Records an order's latency. A shop calls this function after it has committed the order's shipment. */
+export function recordShipment(sku) {
+  const placedAt = placedAtBySku.get(sku);
+  if (!placedAtBySku.delete(sku)) return;
+  latencies.push(performance.now() - placedAt);
   onShipment();
 }
 
-/** The library's relay begins with a sweep of the last minutes, which a running one does not repeat. */
-async function quiet() {
-  for (let left = 20; left > 0; left--) {
+/**
+ * Waits up to five seconds until the event loop is almost idle. A relay that has just started first searches the outbox
+ * for missed events. That search should not be measured, because a running relay doesn't repeat it.
+ */
+async function waitUntilIdle() {
+  for (let attemptsLeft = 20; attemptsLeft > 0; attemptsLeft--) {
     const before = performance.eventLoopUtilization();
     await delay(250);
     if (performance.eventLoopUtilization(before).active < 8) return;
   }
 }
 
-/** @param shop `wake` starts its background work and `rest` ends it, so that it does not slow down the other shops */
-export function drive({ broker, wake, rest, hasKeys }) {
-  let number = 0;
-  function order() {
-    const sku = `A-${number++}`;
-    calledAt.set(sku, performance.now());
+/**
+ * Runs each load that the parent process sends, and replies with the measurements. The shop's `wake` starts its
+ * background work before a measurement. Its `rest` stops that work afterwards, so that the shop doesn't slow down the
+ * other shops.
+ */
+export function serveBenchmark({ broker, wake, rest, hasKeys }) {
+  let orderCount = 0;
+  function placeOrder() {
+    const sku = `A-${orderCount++}`;
+    placedAtBySku.set(sku, performance.now());
     return broker.call(
       "orders.place",
       { sku },
@@ -36,54 +47,57 @@ export function drive({ broker, wake, rest, hasKeys }) {
     );
   }
 
-  async function untilShipped(count, place) {
+  async function measureUntilShipped(count, placeOrders) {
     latencies = [];
-    const all = new Promise((resolve) => {
+    const allShipped = new Promise((resolve) => {
       onShipment = () => latencies.length === count && resolve();
     });
-    const [since, used] = [performance.now(), process.cpuUsage()];
-    await Promise.all([place(), all]);
-    const { user, system } = process.cpuUsage(used);
+    const [startedAt, cpuAtStart] = [performance.now(), process.cpuUsage()];
+    await Promise.all([placeOrders(), allShipped]);
+    const { user, system } = process.cpuUsage(cpuAtStart);
     return {
-      milliseconds: performance.now() - since,
+      milliseconds: performance.now() - startedAt,
       nodeMs: (user + system) / 1_000,
       latencies,
     };
   }
 
-  function burst({ orders, customers }) {
-    let left = orders;
-    const customer = async () => {
-      while (left-- > 0) await order();
+  function runBurst({ orders, customers }) {
+    let remainingOrders = orders;
+    const runCustomer = async () => {
+      while (remainingOrders-- > 0) await placeOrder();
     };
-    return untilShipped(orders, () =>
-      Promise.all(Array.from({ length: customers }, customer)),
+    return measureUntilShipped(orders, () =>
+      Promise.all(Array.from({ length: customers }, runCustomer)),
     );
   }
 
-  /** An open loop: a late order does not delay the next one. */
-  function steady({ orders, perSecond }) {
-    return untilShipped(orders, async () => {
-      const since = performance.now();
-      const all = [];
-      while (all.length < orders) {
+  /**
+   * Places orders at a fixed rate without waiting for the responses, so that a slow order doesn't delay the next order.
+   */
+  function runSteadyLoad({ orders, perSecond }) {
+    return measureUntilShipped(orders, async () => {
+      const startedAt = performance.now();
+      const calls = [];
+      while (calls.length < orders) {
         await delay(
-          Math.max(0, since + (all.length * 1_000) / perSecond - performance.now()),
+          Math.max(0, startedAt + (calls.length * 1_000) / perSecond - performance.now()),
         );
-        all.push(order());
+        calls.push(placeOrder());
       }
-      await Promise.all(all);
+      await Promise.all(calls);
     });
   }
 
   process.on("message", async (load) => {
     await wake?.();
-    // Catching up with the oplog and opening connections are not timed.
-    await burst({ orders: 2 * (load.customers ?? 2), customers: load.customers ?? 2 });
-    await quiet();
-    const result = await (load.perSecond ? steady(load) : burst(load));
+    // A few orders are placed before the timing starts, so that the shop catches up with the oplog and opens its
+    // connections.
+    await runBurst({ orders: 2 * (load.customers ?? 2), customers: load.customers ?? 2 });
+    await waitUntilIdle();
+    const result = await (load.perSecond ? runSteadyLoad(load) : runBurst(load));
     await rest?.();
-    process.send({ ...result, placed: number });
+    process.send({ ...result, placed: orderCount });
   });
   process.on("disconnect", () => process.exit());
   process.send("ready");

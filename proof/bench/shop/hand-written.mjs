@@ -1,22 +1,26 @@
-// What the hand-written shops share.
+// Helper functions for the example shops that are written without the library.
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 
 const POLL_MS = 10;
-const POLL_BATCH = 500;
-const BATCH = 64;
+const MAX_ROWS_PER_POLL = 500;
+const MAX_BATCH_SIZE = 64;
 
-/** A relay. Deleting published rows is cheaper than marking them, and needs no index. @returns how to end it */
-export function poll(outbox, channel, publish) {
+/**
+ * Polls the outbox and publishes its rows. Published rows are deleted, which is cheaper than marking them and needs no
+ * index.
+ * @returns a function that stops the polling
+ */
+export function startPollingRelay(outbox, channel, publish) {
   let isRunning = true;
   const polling = (async () => {
     while (isRunning) {
-      const rows = await outbox.find().limit(POLL_BATCH).toArray();
+      const rows = await outbox.find().limit(MAX_ROWS_PER_POLL).toArray();
       if (rows.length > 0) {
         rows.forEach(publish);
         await channel.waitForConfirms();
         await outbox.deleteMany({ _id: { $in: rows.map(({ _id }) => _id) } });
       }
-      if (rows.length < POLL_BATCH) await delay(POLL_MS);
+      if (rows.length < MAX_ROWS_PER_POLL) await delay(POLL_MS);
     }
   })();
   return () => {
@@ -25,13 +29,16 @@ export function poll(outbox, channel, publish) {
   };
 }
 
-/** @returns a function that collects items. `work` gets what has arrived, up to 64 at a time */
-export function inBatches(work) {
+/**
+ * Returns a function that queues an item. The queued items are passed to `work` in batches of up to 64, one batch at a
+ * time.
+ */
+export function createBatcher(work) {
   const backlog = [];
   let _draining;
   async function drain() {
     await nextTurn();
-    while (backlog.length > 0) await work(backlog.splice(0, BATCH));
+    while (backlog.length > 0) await work(backlog.splice(0, MAX_BATCH_SIZE));
     _draining = undefined;
   }
   return (item) => {

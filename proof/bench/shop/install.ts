@@ -1,4 +1,7 @@
-/** A scratch folder with the packed library, its example and its peers, as a user would install them. */
+/**
+ * Installs the example shops into a scratch folder. The folder gets the packed library and the other npm packages, as a
+ * user would install them.
+ */
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -13,17 +16,28 @@ import { promisify } from "node:util";
 import { buildLibrary } from "../../../scripts/build/library.ts";
 import { ROOT } from "../../world/root.ts";
 
-export const CHANNELS = "@moleculer/channels@0.1.8";
-/** The same for all shops. Channels needs Moleculer 0.14, which needs amqplib 0.10. */
-const PACKAGES = [CHANNELS, "moleculer@0.14.36", "mongodb@7.9.0", "amqplib@0.10.9"];
+export const CHANNELS_PACKAGE = "@moleculer/channels@0.1.8";
+/**
+ * The packages that all shops use. The versions of Moleculer and amqplib are old, because @moleculer/channels needs
+ * Moleculer 0.14, which needs amqplib 0.10.
+ */
+const PACKAGES = [
+  CHANNELS_PACKAGE,
+  "moleculer@0.14.36",
+  "mongodb@7.9.0",
+  "amqplib@0.10.9",
+];
 
 type Edit = readonly [find: RegExp, replace: string];
 
-/** The programs only get a report of each shipment, and names of their own on the shared servers. */
-const REPORT =
+/**
+ * The statement that is inserted into the library's example programs to report each shipment. Apart from this, the
+ * programs are only adapted to run here, for example with their own queue names.
+ */
+const EMIT_SHIPPED =
   'tx.afterCommit(() => broker.localBus.emit("shipped", event.payload.sku));';
 const SHOP_EDITS: readonly Edit[] = [
-  [/"shipments"\).*;/, `$& ${REPORT}`],
+  [/"shipments"\).*;/, `$& ${EMIT_SHIPPED}`],
   [/backbone\(\{/, '$& queuePrefix: process.env.RELAY + ".",'],
 ];
 const README_EDITS: readonly Edit[] = [
@@ -38,35 +52,47 @@ const instrument = (program: string, edits: readonly Edit[]): string =>
     return text.replace(find, replace);
   }, program);
 
-let installed: Promise<string> | undefined;
+let installation: Promise<string> | undefined;
 
-/** @returns the folder */
+/** Installs the shops on the first call, and returns their folder. */
 export function installShops(): Promise<string> {
-  installed ??= install(join(ROOT, ".data", "shops"), ROOT);
-  return installed;
+  installation ??= install(join(ROOT, ".data", "shops"), ROOT);
+  return installation;
 }
 
-/** Installs today's shops on the library of another checkout. @returns the folder */
+/** Installs the current shops with the library of another checkout, and returns their folder. */
 export const installOtherShops = (checkout: string): Promise<string> =>
   install(join(ROOT, ".data", "other-shops"), checkout);
 
 async function install(folder: string, checkout: string): Promise<string> {
-  const staged = join(folder, "staged");
+  const stagingDir = join(folder, "staged");
   const npm = (cwd: string, ...args: string[]) =>
     promisify(execFile)("npm", [...args, "--ignore-scripts"], { cwd });
-  // The peers stay from run to run. npm would keep an earlier library of the same version too.
-  for (const old of ["staged", "package-lock.json", "node_modules/@residents"])
-    rmSync(join(folder, old), { recursive: true, force: true });
-  mkdirSync(staged, { recursive: true });
-  await buildLibrary(checkout, join(staged, "dist"));
-  cpSync(join(checkout, "mixins", "package.json"), join(staged, "package.json"));
-  const { stdout: tarball } = await npm(staged, "pack", "--silent");
+  // Removes the library of the previous run, because npm would keep it if its version number is the same. The other
+  // packages stay installed.
+  for (const stalePath of ["staged", "package-lock.json", "node_modules/@residents"])
+    rmSync(join(folder, stalePath), { recursive: true, force: true });
+  mkdirSync(stagingDir, { recursive: true });
+  await buildLibrary(checkout, join(stagingDir, "dist"));
+  cpSync(join(checkout, "mixins", "package.json"), join(stagingDir, "package.json"));
+  const { stdout: tarball } = await npm(stagingDir, "pack", "--silent");
   writeFileSync(join(folder, "package.json"), "{}");
-  const quiet = ["--prefer-offline", "--no-audit", "--no-fund"];
-  await npm(folder, "install", ...quiet, ...PACKAGES, join(staged, tarball.trim()));
+  const npmFlags = ["--prefer-offline", "--no-audit", "--no-fund"];
+  await npm(
+    folder,
+    "install",
+    ...npmFlags,
+    ...PACKAGES,
+    join(stagingDir, tarball.trim()),
+  );
   const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
-  const printed = /```js\n(.*?)await broker\.start/s.exec(read("mixins/README.md"))?.[1];
-  writeFileSync(join(folder, "readme.mjs"), instrument(printed ?? "", README_EDITS));
+  const readmeProgram = /```js\n(.*?)await broker\.start/s.exec(
+    read("mixins/README.md"),
+  )?.[1];
+  writeFileSync(
+    join(folder, "readme.mjs"),
+    instrument(readmeProgram ?? "", README_EDITS),
+  );
   writeFileSync(
     join(folder, "shop.mjs"),
     instrument(read("examples/shop/shop.mjs"), SHOP_EDITS),

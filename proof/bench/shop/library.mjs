@@ -1,11 +1,12 @@
-// The first program of the library's README, or examples/shop with an idempotency key for each order.
-import { drive, shipped } from "./drive.mjs";
+// The benchmarks' example shop, built on the library. It runs the first program of the library's README. With
+// RELAY=keys, it runs examples/shop instead, and sends an idempotency key with each order.
+import { recordShipment, serveBenchmark } from "./drive.mjs";
 
 const hasKeys = process.env.RELAY === "keys";
 const { broker } = await import(hasKeys ? "./shop.mjs" : "./readme.mjs");
 
-broker.localBus.on("shipped", shipped);
+broker.localBus.on("shipped", recordShipment);
 await broker.start();
 const { relay } = broker.getLocalService("relay");
 await relay.stop();
-drive({ broker, hasKeys, wake: () => relay.start(), rest: () => relay.stop() });
+serveBenchmark({ broker, hasKeys, wake: () => relay.start(), rest: () => relay.stop() });

@@ -1,19 +1,20 @@
-// The reading program with a polling outbox and inboxes that batch. In bulk, simultaneous orders also share a transaction, and
-// each transaction reads with one command: the most that we know how to get from these servers with the same guarantees.
+// The shop of the benchmark `reading`, written without the library. It polls its outbox, and its consumers handle
+// events in batches. With RELAY=bulk, simultaneous orders also share a transaction, and each transaction reads with one
+// command. That is the fastest design that we know with the same guarantees.
 import { randomUUID } from "node:crypto";
 import amqp from "amqplib";
 import { ServiceBroker } from "moleculer";
 import { MongoClient } from "mongodb";
-import { drive } from "./drive.mjs";
-import { inBatches, poll } from "./hand-written.mjs";
+import { serveBenchmark } from "./drive.mjs";
+import { createBatcher, startPollingRelay } from "./hand-written.mjs";
 import {
   BULK_EFFECTS,
   EFFECTS,
   findCustomerId,
-  noteEffect,
-  place,
-  placeLater,
+  placeOrder,
+  placeWithDeferredWrites,
   readByIds,
+  recordEffect,
   seed,
 } from "./reading-work.mjs";
 
@@ -26,7 +27,10 @@ await seed(database);
 const outbox = await database("orders").createCollection("outbox");
 const collections = new Map();
 
-/** Inserts and `later` writes go in one command before the commit. It needs MongoDB 8. */
+/**
+ * Runs `work` in a transaction. Its inserts, and the writes that it makes through `later`, are collected and sent in
+ * one `bulkWrite` before the commit. This needs MongoDB 8.
+ */
 function transact(service, work) {
   const run = async (session) => {
     const models = [];
@@ -34,16 +38,16 @@ function transact(service, work) {
       const namespace = `${DB_PREFIX}_${service}.${name}`;
       if (!collections.has(namespace))
         collections.set(namespace, database(service).collection(name));
-      const own = collections.get(namespace);
+      const driverCollection = collections.get(namespace);
       const insertOne = (document) =>
         void models.push({ name: "insertOne", namespace, document });
       const updateLater = (filter, update, options) =>
         void models.push({ name: "updateOne", namespace, filter, update, ...options });
       return {
-        find: (filter) => own.find(filter, { session }),
-        findOne: (filter) => own.findOne(filter, { session }),
+        find: (filter) => driverCollection.find(filter, { session }),
+        findOne: (filter) => driverCollection.findOne(filter, { session }),
         updateOne: (filter, update, options) =>
-          own.updateOne(filter, update, { ...options, session }),
+          driverCollection.updateOne(filter, update, { ...options, session }),
         insertOne,
         later: { insertOne, updateOne: updateLater },
       };
@@ -55,7 +59,7 @@ function transact(service, work) {
   return client.withSession((session) => session.withTransaction(run, { writeConcern }));
 }
 
-function announce(tx, payload) {
+function addToOutbox(tx, payload) {
   const eventId = randomUUID();
   tx.collection("outbox").insertOne({
     _id: eventId,
@@ -64,15 +68,15 @@ function announce(tx, payload) {
   return eventId;
 }
 
-const joinBulk = inBatches(async (calls) => {
+const queueBulkOrder = createBatcher(async (calls) => {
   const eventIds = await transact("orders", async (tx) => {
     const ids = calls.map(({ sku }) => findCustomerId(sku));
     const customers = await readByIds(tx.collection("customers"), ids);
-    return calls.map(({ sku }, at) =>
-      announce(tx, placeLater(tx, sku, customers.get(ids[at]))),
+    return calls.map(({ sku }, index) =>
+      addToOutbox(tx, placeWithDeferredWrites(tx, sku, customers.get(ids[index]))),
     );
   });
-  for (const [at, { resolve }] of calls.entries()) resolve(eventIds[at]);
+  for (const [index, { resolve }] of calls.entries()) resolve(eventIds[index]);
 });
 
 const broker = new ServiceBroker({ logLevel: "error" });
@@ -83,19 +87,22 @@ broker.createService({
       params: { sku: "string" },
       handler: ({ params: { sku } }) =>
         isBulk
-          ? new Promise((resolve) => joinBulk({ sku, resolve }))
-          : transact("orders", async (tx) => announce(tx, await place(tx, sku))),
+          ? new Promise((resolve) => queueBulkOrder({ sku, resolve }))
+          : transact("orders", async (tx) => addToOutbox(tx, await placeOrder(tx, sku))),
     },
   },
 });
 
 const connect = () => amqp.connect(AMQP_URL, { noDelay: true });
-const publishing = await (await connect()).createConfirmChannel();
-const consuming = await connect();
+const publishChannel = await (await connect()).createConfirmChannel();
+const consumeConnection = await connect();
 const exchange = `${RELAY}.events`;
-await publishing.assertExchange(exchange, "topic");
+await publishChannel.assertExchange(exchange, "topic");
 
-/** A duplicate would end the process, which the benchmark reports. */
+/**
+ * Handles a batch of messages for one service in one transaction. A duplicate message is not caught: it would crash the
+ * process, and the benchmark would report that.
+ */
 async function handle(service, messages) {
   const events = messages.map(({ content }) => JSON.parse(content.toString()));
   const orders = events.map(({ payload }) => payload);
@@ -105,21 +112,21 @@ async function handle(service, messages) {
     if (isBulk) await BULK_EFFECTS[service](tx, orders);
     else for (const order of orders) await EFFECTS[service](tx, order);
   });
-  orders.forEach(noteEffect);
+  orders.forEach(recordEffect);
 }
 
 for (const service of Object.keys(EFFECTS)) {
   await database(service)
     .collection("inbox")
     .createIndex({ at: 1 }, { expireAfterSeconds: 30 * 24 * 3_600 });
-  const channel = await consuming.createChannel();
+  const channel = await consumeConnection.createChannel();
   const queue = `${RELAY}.${service}.q`;
   await channel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
   await channel.bindQueue(queue, exchange, "#");
   await channel.prefetch(128);
   await channel.consume(
     queue,
-    inBatches(async (messages) => {
+    createBatcher(async (messages) => {
       await handle(service, messages);
       channel.ack(messages.at(-1), true);
     }),
@@ -127,16 +134,16 @@ for (const service of Object.keys(EFFECTS)) {
 }
 
 const publish = ({ _id, body }) =>
-  publishing.publish(exchange, "order.placed", Buffer.from(body), {
+  publishChannel.publish(exchange, "order.placed", Buffer.from(body), {
     messageId: _id,
     persistent: true,
   });
-let rest;
+let stopRelay;
 await broker.start();
-drive({
+serveBenchmark({
   broker,
   wake() {
-    rest = poll(outbox, publishing, publish);
+    stopRelay = startPollingRelay(outbox, publishChannel, publish);
   },
-  rest: () => rest(),
+  rest: () => stopRelay(),
 });

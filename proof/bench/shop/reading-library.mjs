@@ -1,19 +1,20 @@
-// The reading program on the library: as a user would first write it, or with the options of its page on batches.
+// The shop of the benchmark `reading`, built on the library. It is written either as a user would first write it or,
+// with RELAY=options, with the options of mixins/docs/batches.md.
 import { backbone, consumerMixin, outboxMixin } from "@residents/backbone";
 import { ServiceBroker } from "moleculer";
-import { drive } from "./drive.mjs";
+import { serveBenchmark } from "./drive.mjs";
 import {
   BULK_EFFECTS,
   EFFECTS,
   findCustomerId,
-  noteEffect,
-  place,
-  placeLater,
+  placeOrder,
+  placeWithDeferredWrites,
+  recordEffect,
   seed,
 } from "./reading-work.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
-const hasOptions = RELAY === "options";
+const isTuned = RELAY === "options";
 const broker = new ServiceBroker({
   logLevel: "warn",
   middlewares: [
@@ -22,18 +23,18 @@ const broker = new ServiceBroker({
       amqpUrl: AMQP_URL,
       database: (name) => `${DB_PREFIX}_${name}`,
       plain: RELAY === "plain",
-      restoreInput: !hasOptions,
+      restoreInput: !isTuned,
       queuePrefix: `${RELAY}.`,
     }),
   ],
 });
 
-const announce = (tx, order) =>
+const publishOrder = (tx, order) =>
   tx.publish("order.placed", order, { aggregateId: order.sku });
 
-function placeAsWritten(ctx) {
+function placeWithDefaults(ctx) {
   return this.transaction(ctx, async (tx) =>
-    announce(tx, await place(tx, ctx.params.sku)),
+    publishOrder(tx, await placeOrder(tx, ctx.params.sku)),
   );
 }
 
@@ -43,7 +44,7 @@ function placeInGroup(ctx) {
     const customer = await tx
       .collection("customers")
       .findOne({ _id: findCustomerId(sku) });
-    return announce(tx, placeLater(tx, sku, customer));
+    return publishOrder(tx, placeWithDeferredWrites(tx, sku, customer));
   };
   const preload = { customers: findCustomerId(sku) };
   return this.transaction(ctx, work, { group: "orders", preload });
@@ -55,7 +56,7 @@ broker.createService({
   actions: {
     place: {
       params: { sku: "string" },
-      handler: hasOptions ? placeInGroup : placeAsWritten,
+      handler: isTuned ? placeInGroup : placeWithDefaults,
     },
   },
 });
@@ -63,18 +64,18 @@ broker.createService({
 for (const name of Object.keys(EFFECTS)) {
   const handle = async ({ payload }, tx) => {
     await EFFECTS[name](tx, payload);
-    tx.afterCommit(() => noteEffect(payload));
+    tx.afterCommit(() => recordEffect(payload));
   };
   const handleAll = async (arrivals) => {
     const [{ tx }] = arrivals;
     const orders = arrivals.map(({ event }) => event.payload);
     await BULK_EFFECTS[name](tx, orders);
-    tx.afterCommit(() => orders.forEach(noteEffect));
+    tx.afterCommit(() => orders.forEach(recordEffect));
   };
   broker.createService({
     name,
     mixins: [consumerMixin()],
-    consumes: { "order.placed": hasOptions ? { handleAll, pure: true } : handle },
+    consumes: { "order.placed": isTuned ? { handleAll, pure: true } : handle },
   });
 }
 
@@ -82,4 +83,4 @@ await seed(broker.backbone.database);
 await broker.start();
 const { relay } = broker.getLocalService("relay");
 await relay.stop();
-drive({ broker, wake: () => relay.start(), rest: () => relay.stop() });
+serveBenchmark({ broker, wake: () => relay.start(), rest: () => relay.stop() });

@@ -1,13 +1,17 @@
-// The example of the integration guide: an action that reads before it writes, and three consumers of its event. The library
-// and its peer run these same functions. `tx.collection(name)` is a collection within the transaction.
-import { shipped } from "./drive.mjs";
+// The business logic of the benchmark `reading`, taken from the integration guide: an action that reads before it
+// writes, and three consumers of its event. Both the library's shop and the hand-written shop run these functions.
+// `tx.collection(name)` returns a collection that is bound to the transaction.
+import { recordShipment } from "./drive.mjs";
 
-const CUSTOMERS = 1_000;
+const CUSTOMER_COUNT = 1_000;
 
-/** Simultaneous orders are of different customers. */
-export const findCustomerId = (sku) => Number(sku.slice(2)) % CUSTOMERS;
+/**
+ * Derives the customer from the order's SKU, so that simultaneous orders belong to different customers. For example,
+ * "A-1042" belongs to customer 42.
+ */
+export const findCustomerId = (sku) => Number(sku.slice(2)) % CUSTOMER_COUNT;
 
-export async function place(tx, sku) {
+export async function placeOrder(tx, sku) {
   const customers = tx.collection("customers");
   const { _id: customerId } = await customers.findOne({ _id: findCustomerId(sku) });
   const { modifiedCount } = await customers.updateOne(
@@ -31,8 +35,11 @@ export const EFFECTS = {
   audit: (tx, payload) => tx.collection("lines").insertOne({ ...payload }),
 };
 
-/** The rest of an order whose customer has been read in this transaction, with writes whose results nobody needs. */
-export function placeLater(tx, sku, { _id: customerId, credit }) {
+/**
+ * Places an order for a customer who has already been read in this transaction. The results of the writes aren't
+ * needed, so they use `later`, which sends them just before the commit.
+ */
+export function placeWithDeferredWrites(tx, sku, { _id: customerId, credit }) {
   if (credit < 1) throw new Error("No credit.");
   tx.collection("customers").later.updateOne(
     { _id: customerId },
@@ -43,16 +50,19 @@ export function placeLater(tx, sku, { _id: customerId, credit }) {
 }
 
 export async function readByIds(collection, ids) {
-  const found = await collection.find({ _id: { $in: ids } }).toArray();
-  return new Map(found.map((one) => [one._id, one]));
+  const docs = await collection.find({ _id: { $in: ids } }).toArray();
+  return new Map(docs.map((doc) => [doc._id, doc]));
 }
 
-/** The same effects for many orders, with one read. */
+/**
+ * The handlers of the three consumers in their bulk form. Each takes many orders, and reads from the database at most
+ * once.
+ */
 export const BULK_EFFECTS = {
   async shipping(tx, orders) {
     const addresses = await readByIds(
       tx.collection("addresses"),
-      orders.map((one) => one.customerId),
+      orders.map((order) => order.customerId),
     );
     for (const { sku, customerId } of orders)
       tx.collection("shipments").later.insertOne({
@@ -73,31 +83,34 @@ export const BULK_EFFECTS = {
   },
 };
 
-const effectsDone = new Map();
+const effectCountBySku = new Map();
 
-/** Call it after the commit of an effect. An order is complete after all three. */
-export function noteEffect({ sku }) {
-  const count = (effectsDone.get(sku) ?? 0) + 1;
-  if (count < 3) return void effectsDone.set(sku, count);
-  effectsDone.delete(sku);
-  shipped(sku);
+/**
+ * Counts that one consumer has committed its work for an order. The order is recorded as shipped when all three
+ * consumers have done so.
+ */
+export function recordEffect({ sku }) {
+  const count = (effectCountBySku.get(sku) ?? 0) + 1;
+  if (count < 3) return void effectCountBySku.set(sku, count);
+  effectCountBySku.delete(sku);
+  recordShipment(sku);
 }
 
 export async function seed(database) {
-  const rows = (fields) =>
-    Array.from({ length: CUSTOMERS }, (_, _id) => ({ _id, ...fields }));
+  const createRows = (fields) =>
+    Array.from({ length: CUSTOMER_COUNT }, (_, _id) => ({ _id, ...fields }));
   await database("orders")
     .collection("customers")
-    .insertMany(rows({ credit: 1e6 }));
+    .insertMany(createRows({ credit: 1e6 }));
   await database("shipping")
     .collection("addresses")
-    .insertMany(rows({ street: "1 Elm Street" }));
-  const others = {
+    .insertMany(createRows({ street: "1 Elm Street" }));
+  const emptyCollections = {
     orders: "orders",
     shipping: "shipments",
     search: "entries",
     audit: "lines",
   };
-  for (const [service, name] of Object.entries(others))
+  for (const [service, name] of Object.entries(emptyCollections))
     await database(service).createCollection(name);
 }

@@ -1,32 +1,35 @@
-/** The same shop on the library and on its peers. Each is one process with both services and its customers. */
+/**
+ * Starts the example shops, which implement the same shop with the library and with its alternatives. Each shop is one
+ * process, which runs its services and also places the orders.
+ */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { within } from "../../world/waits.ts";
-import type { Figures, Opened } from "../lib/bench.ts";
-import { child } from "../lib/children.ts";
-import { DEBEZIUM, debeziumPeer } from "../lib/debezium.ts";
-import { type Lab, openLab } from "../lib/lab.ts";
+import type { BenchSetup, Figures } from "../lib/bench.ts";
+import { registerCleanup } from "../lib/children.ts";
+import { DEBEZIUM, openDebezium } from "../lib/debezium.ts";
+import { type Fixture, openFixture } from "../lib/lab.ts";
 import type { BenchOptions } from "../lib/options.ts";
-import { codeOf } from "../product/checkout.ts";
+import { resolveCode } from "../product/checkout.ts";
 import { installOtherShops, installShops } from "./install.ts";
 
 export const LIBRARY = "this library";
-/** With `--against`. The other commit follows in the name. */
+/** The start of the variant's name for the commit that `--against` names. That commit's id is appended. */
 export const OTHER_LIBRARY = "this library at";
 export const WITH_KEYS = "this library with idempotency keys";
 export const CHANNELS = "@moleculer/channels (can lose or repeat events)";
 export const BY_DEBEZIUM = "Debezium Server with an inbox";
 export const POLLING = "a polling outbox";
 export const BY_HAND = "a hand-written change stream (a restart loses events)";
-export const AS_WRITTEN = "this library with default options";
+export const WITH_DEFAULTS = "this library with default options";
 export const IN_PLAIN_MODE = "this library with plain: true";
 export const WITH_OPTIONS = "this library, tuned";
 export const READING_BY_HAND = "a polling outbox with three consumers";
 export const IN_BULK = "a hand-written shop that does everything in bulk";
 
 const PROGRAMS = {
-  [AS_WRITTEN]: { file: "reading-library.mjs", key: "written" },
+  [WITH_DEFAULTS]: { file: "reading-library.mjs", key: "written" },
   [IN_PLAIN_MODE]: { file: "reading-library.mjs", key: "plain" },
   [WITH_OPTIONS]: { file: "reading-library.mjs", key: "options" },
   [READING_BY_HAND]: { file: "reading-by-hand.mjs", key: "hand" },
@@ -38,7 +41,7 @@ const PROGRAMS = {
   [POLLING]: { file: "by-hand.mjs", key: "polling" },
   [BY_HAND]: { file: "by-hand.mjs", key: "stream" },
 };
-type Name = keyof typeof PROGRAMS;
+type ShopName = keyof typeof PROGRAMS;
 
 interface Program {
   name: string;
@@ -48,16 +51,16 @@ interface Program {
 }
 
 async function installPrograms(
-  names: readonly Name[],
+  names: readonly ShopName[],
   against?: string,
 ): Promise<Program[]> {
   const folder = await installShops();
   const programs: Program[] = names.map((name) => ({ name, folder, ...PROGRAMS[name] }));
   if (!against || !names.includes(LIBRARY)) return programs;
-  const other = codeOf(against);
+  const otherCode = resolveCode(against);
   return programs.toSpliced(names.indexOf(LIBRARY) + 1, 0, {
-    name: `${OTHER_LIBRARY} ${other.name}`,
-    folder: await installOtherShops(other.folder()),
+    name: `${OTHER_LIBRARY} ${otherCode.name}`,
+    folder: await installOtherShops(otherCode.folder()),
     file: PROGRAMS[LIBRARY].file,
     key: "other",
   });
@@ -65,73 +68,82 @@ async function installPrograms(
 
 export type Load = { orders: number } & ({ customers: number } | { perSecond: number });
 
-export interface Measured {
-  /** From the first order to the last shipment. */
+export interface ShopMeasurement {
+  /** The time from placing the first order to committing the last shipment. */
   milliseconds: number;
-  /** The processor time of the shop's process in that time. */
+  /** The processor time that the shop's process has used during the measurement, in milliseconds. */
   nodeMs: number;
-  /** From the call of each order to the commit of its shipment, in milliseconds. */
+  /** For each order, the milliseconds from placing it to committing its shipment. */
   latencies: number[];
 }
 
-/** Lets the compilers of Node and Java finish their work. */
-const WARM_UP: Load = { orders: 2_000, customers: 32 };
+/**
+ * The load that each shop gets before it is measured, so that the JIT compilers of Node and Java have finished their
+ * work.
+ */
+const WARM_UP_LOAD: Load = { orders: 2_000, customers: 32 };
 const DEADLINE_MS = 120_000;
 
 export async function openShops(
   options: BenchOptions,
-  names: readonly Name[],
+  names: readonly ShopName[],
   load: Load,
-  figuresOf: (measured: Measured) => Figures,
-): Promise<Opened> {
+  toFigures: (measurement: ShopMeasurement) => Figures,
+): Promise<BenchSetup> {
   const programs = await installPrograms(names, options.against);
-  const lab = await openLab();
+  const fixture = await openFixture();
   const debezium = names.includes(BY_DEBEZIUM)
-    ? await debeziumPeer(options, lab)
+    ? await openDebezium(options, fixture)
     : undefined;
   const shops: Shop[] = [];
   const variants = [];
   for (const program of programs) {
     const { name } = program;
-    const beside = name === BY_DEBEZIUM ? debezium : undefined;
-    if (beside && !beside.runs) continue;
-    const shop = await startShop(program, lab);
+    const publisher = name === BY_DEBEZIUM ? debezium : undefined;
+    if (publisher && !publisher.runs) continue;
+    const shop = await startShop(program, fixture);
     shops.push(shop);
-    const serve = (load: Load): Promise<Measured> =>
-      beside ? beside.awake(() => shop.serve(load)) : shop.serve(load);
-    await serve(WARM_UP);
-    variants.push({ name, measure: async () => figuresOf(await serve(load)) });
+    const runLoad = (load: Load): Promise<ShopMeasurement> =>
+      publisher ? publisher.awake(() => shop.serve(load)) : shop.serve(load);
+    await runLoad(WARM_UP_LOAD);
+    variants.push({ name, measure: async () => toFigures(await runLoad(load)) });
   }
   const close = async (): Promise<void> => {
     for (const shop of shops) await shop.stop();
     await debezium?.close();
-    await lab.close();
+    await fixture.close();
   };
   return { variants, notes: debezium?.notes ?? [], close };
 }
 
 interface Shop {
-  /** @throws unless the database has one shipment for each order afterwards */
-  serve(load: Load): Promise<Measured>;
+  /**
+   * Makes the shop place the orders of `load`, and returns the measurements.
+   * @throws Error if the numbers of shipments and orders differ afterwards
+   */
+  serve(load: Load): Promise<ShopMeasurement>;
   stop(): Promise<void>;
 }
 
-async function startShop({ name, folder, file, key }: Program, lab: Lab): Promise<Shop> {
-  const { MONGO_URL, AMQP_URL, DB_PREFIX } = lab.world.env;
+async function startShop(
+  { name, folder, file, key }: Program,
+  fixture: Fixture,
+): Promise<Shop> {
+  const { MONGO_URL, AMQP_URL, DB_PREFIX } = fixture.world.env;
   const env = {
     MONGO_URL,
     AMQP_URL,
     DB_PREFIX: `${DB_PREFIX}_${key}`,
     RELAY: key,
-    ...(key === DEBEZIUM && { OUTBOX_DB: lab.database(DEBEZIUM).databaseName }),
+    ...(key === DEBEZIUM && { OUTBOX_DB: fixture.database(DEBEZIUM).databaseName }),
   };
   const shop = fork(join(folder, file), { cwd: folder, env, execArgv: [] });
   const ended = once(shop, "exit");
-  const stop = child(async () => {
+  const stop = registerCleanup(async () => {
     shop.kill("SIGKILL");
     await ended;
   });
-  const answer = async (): Promise<Measured & { placed: number }> => {
+  const receiveMessage = async (): Promise<ShopMeasurement & { placed: number }> => {
     const [message] = await within(
       DEADLINE_MS,
       Promise.race([once(shop, "message"), ended.then(() => [])]),
@@ -139,15 +151,15 @@ async function startShop({ name, folder, file, key }: Program, lab: Lab): Promis
     if (!message) throw new Error(`The shop on ${name} has ended.`);
     return message;
   };
-  await answer();
-  const shipments = lab.database(`${key}_shipping`).collection("shipments");
-  const serve = async (load: Load): Promise<Measured> => {
+  await receiveMessage();
+  const shipments = fixture.database(`${key}_shipping`).collection("shipments");
+  const runLoad = async (load: Load): Promise<ShopMeasurement> => {
     shop.send(load);
-    const { placed, ...measured } = await answer();
+    const { placed, ...measurement } = await receiveMessage();
     const shipped = await shipments.countDocuments();
     if (shipped !== placed)
       throw new Error(`The shop on ${name} shipped ${shipped} of ${placed} orders.`);
-    return measured;
+    return measurement;
   };
-  return { serve, stop };
+  return { serve: runLoad, stop };
 }

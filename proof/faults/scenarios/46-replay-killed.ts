@@ -12,7 +12,7 @@ import {
 import { findBulk } from "../../../mixins/operations/bulk/repository.ts";
 import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { bulkView } from "../../../mixins/operations/bulk/views.ts";
-import { askOf } from "../../../repl/command.ts";
+import { createAsk } from "../../../repl/command.ts";
 import { openLetter } from "../../world/dead-letters.ts";
 import { memoryOf } from "../../world/deployed.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -109,7 +109,7 @@ async function startReplay(lab: Lab) {
   const broker = await lab.connectOperator();
   await broker.waitForServices(["ops"], 20_000);
   const params = { filter: { consumer: "beta" }, ...STAGING_OPTIONS };
-  const { id }: BulkView = await askOf(broker)("ops.startReplay", params);
+  const { id }: BulkView = await createAsk(broker)("ops.startReplay", params);
   return async (predicate: (replay: BulkView) => boolean): Promise<BulkView> => {
     const replay = await waitFor(
       async () => {

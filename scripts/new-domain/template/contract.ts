@@ -39,7 +39,8 @@ const head = {
 export const things = defineContract({
   service: "things",
   summary: "What this domain is for, in one phrase.",
-  // No transaction changes `params`, so the backbone need not watch them. The service tests check that.
+  // By default, the library undoes changes to `params` before it retries a transaction. That is turned off to save
+  // time, because no transaction here changes `params`. The service tests check this.
   restoreInput: false,
   schemas: { Thing: ThingSchema },
   events: {

@@ -1,4 +1,4 @@
-/** Publishes events of things. */
+/** Publishes the events about things. Each event is stored in the same transaction as the change that it reports. */
 import type { Tx } from "#backbone";
 import type { ThingDoc } from "./model.ts";
 

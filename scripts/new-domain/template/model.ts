@@ -1,4 +1,7 @@
-/** Types and rules for things. Pure: the clock and the ids are parameters. */
+/**
+ * The types and business rules for things. The functions are pure: the current time and new ids are passed in as
+ * parameters.
+ */
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
@@ -11,7 +14,7 @@ export type ThingStatus = StateOf<typeof thingStates>;
 
 export interface ThingDoc extends ResourceDoc {
   buildingId: string;
-  /** null: a former resident. */
+  /** The user who created the thing, or null if that user's account has been deleted. */
   ownerId: string | null;
   title: string;
   status: ThingStatus;
@@ -42,7 +45,10 @@ export const canSee = (
   thing: Pick<ThingDoc, "ownerId" | "buildingId">,
 ): boolean => thing.ownerId === actor.userId || isStaffOf(actor, thing.buildingId);
 
-/** @throws IllegalThingStepError */
+/**
+ * Checks that the thing may change from its current status to `to`.
+ * @throws IllegalThingStepError if it may not
+ */
 export function checkStep(thing: ThingDoc, to: ThingStatus): void {
   const legal = thingStates.steps[thing.status];
   if (!legal.includes(to)) throw new IllegalThingStepError(thing.status, to, legal);

@@ -4,7 +4,7 @@ import schema from "../../services/things/things.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
 
-// If the service calls others, answer for them here: `setUpService(schema, { answers: { ... } })`.
+// If the service calls other services, supply their responses here: `setUpService(schema, { answers: { ... } })`.
 const service = await setUpService(schema);
 const buildingId = newId();
 

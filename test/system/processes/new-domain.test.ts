@@ -22,9 +22,9 @@ import { ROOT } from "../../../proof/world/root.ts";
 import { testServers, useServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import {
-  renamed,
-  withContainer,
-  withContract,
+  addToContainer,
+  addToContracts,
+  replaceTemplateNames,
 } from "../../../scripts/new-domain/create-domain.ts";
 import { applyDiffs } from "../../../scripts/released/recipes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -359,17 +359,17 @@ describe("the recipes", () => {
 
 describe("the pieces", () => {
   it("rename in every spelling", () => {
-    expect(renamed("things THINGS ThingDoc newThing thing.created", names)).toBe(
-      "parcels PARCELS ParcelDoc newParcel parcel.created",
-    );
+    expect(
+      replaceTemplateNames("things THINGS ThingDoc newThing thing.created", names),
+    ).toBe("parcels PARCELS ParcelDoc newParcel parcel.created");
   });
 
   it("enter the domain once in each list", () => {
     const contracts = readFileSync(join(ROOT, "services/contracts.ts"), "utf8");
-    const more = withContract(contracts, names);
+    const more = addToContracts(contracts, names);
     expect(more.match(/\bparcels\b/g)).toHaveLength(3);
     expect(more.split("\n").length).toBe(contracts.split("\n").length + 2);
     const compose = readFileSync(join(ROOT, "docker-compose.yml"), "utf8");
-    expect(withContainer(compose, names).match(/parcels/g)).toHaveLength(1);
+    expect(addToContainer(compose, names).match(/parcels/g)).toHaveLength(1);
   });
 });

@@ -5,7 +5,10 @@ import { publishStep } from "../events.ts";
 import { canSee, checkStep, viewThing } from "../model.ts";
 import { things } from "../repository.ts";
 
-/** If two requests finish it at once, the second transaction starts again and finds it done. */
+/**
+ * Sets the status to "done". If two requests do this at the same time, one transaction is retried. It then finds the
+ * status already changed, and its request is rejected.
+ */
 export const finish = implement("things.finish", ({ params, actor, ifMatch, store }) =>
   store.inTransaction(async (tx) => {
     const before = await things(tx).findOne({ _id: params.id });

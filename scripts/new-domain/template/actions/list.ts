@@ -2,7 +2,10 @@ import { visibleTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { viewThing } from "../model.ts";
 
-/** The permission filter is part of the query. */
+/**
+ * Lists the things that the caller may see. The permission check is part of the database query, so no row has to be
+ * removed from a page afterwards.
+ */
 export const list = implement("things.list", ({ params, actor, reads }) => {
   const { status, ...request } = params;
   return reads.page(

@@ -2,7 +2,10 @@ import type { HandlersOf } from "#backbone";
 import { things } from "../repository.ts";
 
 export const onUserDeleted = {
-  /** Things remain under "former resident". All writes use `tx`, so they are committed together with the inbox entry. */
+  /**
+   * Keeps a deleted user's things, but removes the user as their owner. The write uses `tx`, so it is committed
+   * together with the record that this event has been handled.
+   */
   "user.deleted": async ({ payload }, tx) => {
     await things(tx).updateMany({ ownerId: payload.userId }, { $set: { ownerId: null } });
   },
