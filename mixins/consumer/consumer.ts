@@ -76,8 +76,13 @@ export interface ConsumerOptions {
   tools: Tools<string>;
 }
 
-const LIMITS: BatchLimits = { batch: 64, shared: 2, beside: 32, singles: 32 };
-const UNBATCHED_LIMITS: BatchLimits = { ...LIMITS, batch: 1, shared: 1 };
+const LIMITS: BatchLimits = {
+  maxBatchSize: 64,
+  maxSharedBatches: 2,
+  minParallelBatchSize: 32,
+  maxSingles: 32,
+};
+const UNBATCHED_LIMITS: BatchLimits = { ...LIMITS, maxBatchSize: 1, maxSharedBatches: 1 };
 /** How long `stop` waits for running handlers before it aborts their transactions. */
 const DRAIN_TIMEOUT_MS = 10_000;
 /** A transaction that runs longer than this counts as slow, and other messages stop waiting for it. */
@@ -308,7 +313,7 @@ export class Consumer implements Worker {
       event,
       handler: this.#findHandler(event),
       state,
-      since: receivedAt,
+      receivedAt,
     };
     this.#buffer.push(item);
     // Processing starts after `setImmediate`, so that messages from the same socket read can share a transaction.
@@ -353,7 +358,7 @@ export class Consumer implements Worker {
     const { slots, settings } = this.#options.backbone;
     const limits = settings.plain ? UNBATCHED_LIMITS : LIMITS;
     // RabbitMQ delivers at most `prefetch` unacknowledged messages, so a larger batch would never fill.
-    const fullBatchSize = Math.min(limits.batch, this.#prefetch());
+    const fullBatchSize = Math.min(limits.maxBatchSize, this.#prefetch());
     while (this.state === "running" && !this.#operatorPause && this.#buffer.length > 0) {
       const now = performance.now();
       const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, now);
@@ -434,7 +439,7 @@ export class Consumer implements Worker {
       if (error instanceof BatchEnded) this.#backoff.ended(error);
       else if (!(await this.#isOutage(error))) {
         this.#meter.counts.fallbacks++;
-        for (const item of remainingItems) item.split = toSplitReason(error);
+        for (const item of remainingItems) item.splitReason = toSplitReason(error);
       }
       return this.#returnToBuffer(remainingItems);
     }
@@ -537,7 +542,7 @@ export class Consumer implements Worker {
   }
 }
 
-function toSplitReason(error: unknown): NonNullable<WorkItem["split"]> {
+function toSplitReason(error: unknown): NonNullable<WorkItem["splitReason"]> {
   if (error instanceof HandlerTimeoutError) return "timed out";
   return isServiceUnavailable(error) ? "unavailable" : "failed";
 }

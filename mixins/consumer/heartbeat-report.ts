@@ -18,14 +18,11 @@ export function buildHeartbeatReport(
   for (const plan of running) if (!firstSeenAt.has(plan)) firstSeenAt.set(plan, now);
   const isWithinTimeout = (plan: BatchPlan<WorkItem>): boolean =>
     now - (firstSeenAt.get(plan) ?? now) < HANDLER_TIMEOUT_MS;
-  const isDelayedOnPurpose = ({
-    dueAt = 0,
-    since: receivedAt,
-    handler,
-  }: WorkItem): boolean => Math.max(dueAt, receivedAt + (handler?.lingerMs ?? 0)) > now;
+  const isDelayedOnPurpose = ({ dueAt = 0, receivedAt, handler }: WorkItem): boolean =>
+    Math.max(dueAt, receivedAt + (handler?.lingerMs ?? 0)) > now;
   const heldItems = [...buffer, ...running.flatMap(({ items }) => items)];
   // A redelivered message counts as infinitely old, because the time of its first delivery is unknown.
-  const ages = heldItems.map(({ delivery, since: receivedAt }) =>
+  const ages = heldItems.map(({ delivery, receivedAt }) =>
     delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - receivedAt,
   );
   return {

@@ -37,7 +37,7 @@ export interface Candidate {
    * Why a transaction that this message shared with other messages has failed. If it is set, the message gets its own
    * transaction.
    */
-  split?: "failed" | "timed out" | "unavailable";
+  splitReason?: "failed" | "timed out" | "unavailable";
 }
 
 export interface BatchPlan<W extends Candidate = Candidate> {
@@ -54,16 +54,16 @@ export interface BatchPlan<W extends Candidate = Candidate> {
 
 export interface BatchLimits {
   /** The maximum number of messages in one transaction. */
-  readonly batch: number;
+  readonly maxBatchSize: number;
   /** The maximum number of normal transactions (batches) that run at the same time. */
-  readonly shared: number;
+  readonly maxSharedBatches: number;
   /**
    * The number of messages that a batch needs to start while another batch is running, or while the node has no free
    * transaction slot.
    */
-  readonly beside: number;
+  readonly minParallelBatchSize: number;
   /** The maximum number of slow handlers that run at the same time, each in its own transaction. */
-  readonly singles: number;
+  readonly maxSingles: number;
 }
 
 /**
@@ -72,17 +72,16 @@ export interface BatchLimits {
  * @param now the current `performance.now()` time
  */
 export function computeLingerMs(
-  buffer: readonly (Pick<Candidate, "handler" | "split"> & { readonly since: number })[],
+  buffer: readonly (Pick<Candidate, "handler" | "splitReason"> & {
+    readonly receivedAt: number;
+  })[],
   fullBatchSize: number,
   now: number,
 ): number {
-  if (
-    buffer.length >= fullBatchSize ||
-    buffer.some(({ split: splitReason }) => splitReason)
-  )
+  if (buffer.length >= fullBatchSize || buffer.some(({ splitReason }) => splitReason))
     return 0;
   const dueTimes = buffer.map(
-    ({ handler, since: receivedAt }) =>
+    ({ handler, receivedAt }) =>
       receivedAt + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
   );
   return Math.max(0, Math.min(...dueTimes) - now);
@@ -118,7 +117,7 @@ export function takeNextBatch<W extends Candidate>(
 ): BatchPlan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
   const canStartSingle =
-    running.filter(({ kind }) => kind === "single").length < limits.singles;
+    running.filter(({ kind }) => kind === "single").length < limits.maxSingles;
   const mustWait = (item: W): boolean =>
     (item.dueAt ?? 0) > now || (!canStartSingle && isSlow(item));
   const { healthyItems, suspects } = selectReady(buffer, running, mustWait, isOrdered);
@@ -137,7 +136,7 @@ export function takeNextBatch<W extends Candidate>(
       ? takeFromBuffer(buffer, [firstItem], "shared")
       : undefined;
   if (
-    runningShared.length >= limits.shared ||
+    runningShared.length >= limits.maxSharedBatches ||
     runningShared.some(({ items }) => items.some(hasHandleAll))
   )
     return undefined;
@@ -148,9 +147,11 @@ export function takeNextBatch<W extends Candidate>(
       (runningShared.length > 0 && hasHandleAll(item)),
   );
   const batchableItems = end === -1 ? healthyItems : healthyItems.slice(0, end);
-  const items = fillBatch(batchableItems, limits.batch, backoff, isOrdered);
+  const items = fillBatch(batchableItems, limits.maxBatchSize, backoff, isOrdered);
   const isOnlyBatch = runningShared.length === 0 && !areSlotsTaken;
-  return isOnlyBatch || items.length >= limits.beside || items.some(isInteractive)
+  return isOnlyBatch ||
+    items.length >= limits.minParallelBatchSize ||
+    items.some(isInteractive)
     ? takeFromBuffer(buffer, items, "shared")
     : undefined;
 }
@@ -273,7 +274,7 @@ const hasHandleAll = ({ handler }: Candidate): boolean =>
   handler?.handleAll !== undefined;
 
 const needsOwnTransaction = (
-  { split: splitReason, dueAt, handler }: Candidate,
+  { splitReason, dueAt, handler }: Candidate,
   { actionCallers }: BatchBackoff,
 ): boolean =>
   splitReason !== undefined || dueAt !== undefined || actionCallers.has(handler);
@@ -283,7 +284,7 @@ const needsOwnTransaction = (
  * for an unavailable service counts as slow too, because its next call may hang until its timeout.
  */
 function isSlow(item: Candidate): boolean {
-  const { handler, split: splitReason, state } = item;
+  const { handler, splitReason, state } = item;
   const hasTimedOut =
     splitReason === "timed out" || state.errorCode === HandlerTimeoutError.code;
   const hasWaited = splitReason === "unavailable" || Boolean(state.waitedMs);

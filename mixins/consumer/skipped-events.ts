@@ -33,7 +33,7 @@ interface ReceivedEvent {
   /** The event's handler. It is undefined if there is none, or if the handler's `when` filter has rejected the event. */
   readonly handler: EventHandler | undefined;
   /** When the message arrived at this node, by `performance.now()`. */
-  readonly since?: number;
+  readonly receivedAt?: number;
 }
 
 /**
@@ -123,7 +123,7 @@ async function throwIfForOtherRelease(
     "Reading the record",
     matchesAny(localSubscriber?.consumes, eventType)
       ? record.refreshIfStale()
-      : record.refresh(item.since),
+      : record.refresh(item.receivedAt),
   );
   if (!isForOtherRelease(context, eventType)) return;
   const remedy = settings.ordered.includes(service)

@@ -20,7 +20,7 @@ export interface WorkItem extends Candidate {
   readonly handler: EventHandler | undefined;
   readonly state: DeliveryState;
   /** When the message arrived at this node, by `performance.now()`. */
-  readonly since: number;
+  readonly receivedAt: number;
   /** The span of the current attempt, if tracing is enabled. */
   readonly span?: Span;
 }

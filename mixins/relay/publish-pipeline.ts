@@ -18,7 +18,7 @@ export interface ReceiptCommand {
   outcome: Outcome;
 }
 
-const isClosed = ({ isSwept, waiting: pendingRowIds }: Gap<unknown>): boolean =>
+const isClosed = ({ isSwept, pendingRowIds }: Gap<unknown>): boolean =>
   isSwept && pendingRowIds.size === 0;
 
 const NO_COMMANDS: readonly PipelineCommand[] = [];
@@ -30,12 +30,12 @@ const PUBLISH_COMMANDS: readonly PipelineCommand[] = [{ do: "publish" }];
  * move past the gap.
  */
 interface Gap<T> {
-  handle: Entry<T | undefined>;
+  entry: Entry<T | undefined>;
   /**
    * The rows that must finish before the gap closes: those in progress when the gap opened, and those that the sweep
    * has found since.
    */
-  waiting: Set<string>;
+  pendingRowIds: Set<string>;
   isSwept: boolean;
 }
 
@@ -65,11 +65,11 @@ export class PublishPipeline<T> {
    */
   openGap(): void {
     const lastGap = this.#gaps.at(-1);
-    const isSameGap = lastGap !== undefined && this.#watermark.isLast(lastGap.handle);
-    const entry = isSameGap ? lastGap.handle : this.#watermark.add(undefined);
+    const isSameGap = lastGap !== undefined && this.#watermark.isLast(lastGap.entry);
+    const entry = isSameGap ? lastGap.entry : this.#watermark.add(undefined);
     const gap = {
-      handle: entry,
-      waiting: new Set(this.#inProgress.keys()),
+      entry,
+      pendingRowIds: new Set(this.#inProgress.keys()),
       isSwept: false,
     };
     this.#gaps = [...(isSameGap ? this.#gaps.slice(0, -1) : this.#gaps), gap];
@@ -98,8 +98,7 @@ export class PublishPipeline<T> {
   }
 
   #closeGaps(): void {
-    for (const { handle: entry } of this.#gaps.filter(isClosed))
-      this.#watermark.done(entry);
+    for (const { entry } of this.#gaps.filter(isClosed)) this.#watermark.done(entry);
     this.#gaps = this.#gaps.filter((gap) => !isClosed(gap));
   }
 
@@ -142,7 +141,7 @@ export class PublishPipeline<T> {
   onSweptRow(id: string): readonly PipelineCommand[] {
     if (this.isKnown(id)) return NO_COMMANDS;
     this.#inProgress.set(id, []);
-    for (const { waiting: pendingRowIds } of this.#gaps) pendingRowIds.add(id);
+    for (const { pendingRowIds } of this.#gaps) pendingRowIds.add(id);
     return PUBLISH_COMMANDS;
   }
 
@@ -161,7 +160,7 @@ export class PublishPipeline<T> {
     if (this.#isSweepPublishing) this.#finishedDuringSweep.add(id);
     for (const entry of entries ?? []) this.#watermark.done(entry);
     if (this.#gaps.length === 0) return;
-    for (const { waiting: pendingRowIds } of this.#gaps) pendingRowIds.delete(id);
+    for (const { pendingRowIds } of this.#gaps) pendingRowIds.delete(id);
     this.#closeGaps();
   }
 

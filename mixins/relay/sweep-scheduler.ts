@@ -87,8 +87,8 @@ export class SweepScheduler {
       const gaps = pipeline.onSweepStart();
       this.#hasSkippedRows = false;
       refusals.onSweepStart();
-      const { sentCount, isComplete, refusedKeys: refused } = await this.#runner.run();
-      refusals.onSweepEnd(refused, performance.now());
+      const { sentCount, isComplete, refusedKeys } = await this.#runner.run();
+      refusals.onSweepEnd(refusedKeys, performance.now());
       if (isComplete && !this.#hasSkippedRows) pipeline.onSweepEnd(gaps);
       counts.swept += sentCount;
       if (sentCount > 0) logger.info(`Relay: the sweep published ${sentCount} rows.`);

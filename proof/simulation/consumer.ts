@@ -1,5 +1,5 @@
 /**
- * Simulates a consumer process. The decisions come from the real `takeNextBatch`, `deliverySteps` and `waitingSteps`,
+ * Simulates a consumer process. The decisions come from the real `takeNextBatch`, `deliverySteps` and `postponeSteps`,
  * and this class executes them against the simulated database and broker.
  */
 
@@ -29,7 +29,12 @@ const PREFETCH = 3;
  * The `dueAt` of a message that the consumer holds for a later retry. A separate simulation step makes the message due.
  */
 const NOT_DUE = Number.POSITIVE_INFINITY;
-const BATCH_LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
+const BATCH_LIMITS = {
+  maxBatchSize: 2,
+  maxSharedBatches: 2,
+  minParallelBatchSize: 1,
+  maxSingles: 2,
+};
 
 /** A message that the consumer has received and not yet acked. */
 interface Delivery extends Candidate {
@@ -272,7 +277,7 @@ export class SimConsumer implements Caller {
 
   #handleBatch(chunk: Delivery[], done: () => void): void {
     const returnToBuffer = (): void => {
-      if (!this.#isPaused) for (const item of chunk) item.split = "failed";
+      if (!this.#isPaused) for (const item of chunk) item.splitReason = "failed";
       this.#returnToBuffer(chunk);
       done();
     };

@@ -25,7 +25,12 @@ import type { WorkItem } from "../../mixins/consumer/work-item.ts";
 
 describe("the consumer", () => {
   const handleAll = async () => {};
-  const limits = { batch: 5, shared: 2, beside: 3, singles: 4 };
+  const limits = {
+    maxBatchSize: 5,
+    maxSharedBatches: 2,
+    minParallelBatchSize: 3,
+    maxSingles: 4,
+  };
   const isSuspect = ({ state }: Candidate) =>
     state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
   const aggregatesOf = ({ items: chunk }: BatchPlan) =>
@@ -98,7 +103,9 @@ describe("the consumer", () => {
   it("takes each message once, those of one aggregate in their order, singles for themselves, suspects last", () => {
     always(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
-      expect(chunk.length).toBeLessThanOrEqual(kind === "shared" ? limits.batch : 1);
+      expect(chunk.length).toBeLessThanOrEqual(
+        kind === "shared" ? limits.maxBatchSize : 1,
+      );
       for (const one of chunk) {
         expect(kind === "suspect").toBe(isSuspect(one));
         if (kind !== "suspect")
@@ -114,11 +121,11 @@ describe("the consumer", () => {
       ).toEqual([]);
       const together = [...beside, plan];
       if (together.some(({ kind }) => kind === "suspect")) expect(beside).toEqual([]);
-      for (const kind of ["shared", "singles"] as const) {
+      for (const limit of ["maxSharedBatches", "maxSingles"] as const) {
         const ofKind = together.filter(
-          (one) => one.kind === (kind === "shared" ? "shared" : "single"),
+          (one) => one.kind === (limit === "maxSharedBatches" ? "shared" : "single"),
         );
-        expect(ofKind.length).toBeLessThanOrEqual(limits[kind]);
+        expect(ofKind.length).toBeLessThanOrEqual(limits[limit]);
       }
     });
   });
@@ -154,14 +161,14 @@ describe("the consumer", () => {
 
   it.each([
     { handler: { batch: false } },
-    { split: "timed out" },
-    { split: "unavailable" },
+    { splitReason: "timed out" },
+    { splitReason: "unavailable" },
     { state: { deliveryCount: 0, waitedMs: 1_000 } },
     { state: { deliveryCount: 0, errorCode: "HANDLER_TIMEOUT" } },
   ])("runs quick events while those with %j take all places for slow ones", (sign) => {
     const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
     const slow = { ...quick, ...sign };
-    const running = Array(limits.singles).fill({ chunk: [slow], kind: "single" });
+    const running = Array(limits.maxSingles).fill({ items: [slow], kind: "single" });
     expect(takeNextBatch([slow, quick], running, limits)?.items).toEqual([quick]);
   });
 
@@ -221,10 +228,10 @@ describe("batching", () => {
   });
 
   it("events linger until the first deadline, an event that does not linger, or a full batch", () => {
-    const work = (lingerMs: number | undefined, since: number) =>
-      ({ handler: lingerMs === undefined ? {} : { lingerMs }, since }) as Pick<
+    const work = (lingerMs: number | undefined, receivedAt: number) =>
+      ({ handler: lingerMs === undefined ? {} : { lingerMs }, receivedAt }) as Pick<
         WorkItem,
-        "handler" | "since"
+        "handler" | "receivedAt"
       >;
     expect(computeLingerMs([work(100, 0), work(100, 50)], 64, 60)).toBe(40);
     expect(computeLingerMs([work(100, 0), work(30, 50)], 64, 60)).toBe(20);
@@ -234,9 +241,9 @@ describe("batching", () => {
   });
 
   it("ignored events wait longest, and hold up no others", () => {
-    const ignored = { handler: undefined, since: 0 };
+    const ignored = { handler: undefined, receivedAt: 0 };
     expect(computeLingerMs([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
-    expect(computeLingerMs([ignored, { handler: {}, since: 50 }], 64, 60)).toBe(0);
+    expect(computeLingerMs([ignored, { handler: {}, receivedAt: 50 }], 64, 60)).toBe(0);
   });
 });
 

@@ -156,8 +156,8 @@ it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", (
 });
 
 it("a consumer is within its limits for the time of a handler, and while an event waits on purpose", () => {
-  const work = { since: 0, delivery: { message: { fields: {} } } };
-  const running = [{ chunk: [work] }];
+  const work = { receivedAt: 0, delivery: { message: { fields: {} } } };
+  const running = [{ items: [work] }];
   const at = (now, buffer = []) =>
     buildHeartbeatReport(buffer, running, now).isWithinLimits;
   expect([at(1_000), at(60_000), at(62_000)]).toEqual([true, true, false]);
