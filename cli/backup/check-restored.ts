@@ -1,6 +1,9 @@
 /** What a drill asks of the restored data. The restore has already counted the documents and built the unique indexes. */
 import type { Db } from "mongodb";
-import { addedUp, imbalanceOf } from "../../services/billing/ledger/trial-balance.ts";
+import {
+  computeBalancesFromPostings,
+  findImbalances,
+} from "../../services/billing/ledger/trial-balance.ts";
 import { hasAdmin } from "../../services/iam/accounts/first-admin.ts";
 import { users } from "../../services/iam/repository.ts";
 import type { Databases } from "../installation/transaction.ts";
@@ -29,12 +32,12 @@ async function checkAccounts(db: Db): Promise<string> {
 }
 
 async function checkLedger(db: Db): Promise<string> {
-  const { postings, balances } = await addedUp(db);
+  const { postings, balances } = await computeBalancesFromPostings(db);
   for (const [buildingId, lines] of Map.groupBy(
     balances.values(),
     (line) => line.buildingId,
   ))
-    if (imbalanceOf(lines).length > 0)
+    if (findImbalances(lines).length > 0)
       throw new StartError(
         `The postings of building ${buildingId} do not balance`,
         LIVE_TOO,

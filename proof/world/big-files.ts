@@ -4,7 +4,7 @@ import sharp from "sharp";
 import { MAX_PIXELS } from "#shared/files/pictures";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import {
-  MAX_PURPOSE,
+  MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
 } from "../../services/billing/bank-files/import-file.ts";
 import { MAX_SPREADSHEET_BYTES } from "../../services/residency/schemas.ts";
@@ -109,7 +109,7 @@ export const statements = (maxBytes: number): Files => ({
     filled(
       maxBytes,
       CAMT_HEAD,
-      (n) => entry(n, "fee, ".repeat(MAX_PURPOSE / 5)),
+      (n) => entry(n, "fee, ".repeat(MAX_PAYMENT_TEXT_LENGTH / 5)),
       CAMT_TAIL,
     ),
   "a statement full of payments": () =>

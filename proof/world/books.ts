@@ -7,7 +7,10 @@ import type {
 import { payments, refunds } from "../../services/billing/card-payments/repository.ts";
 import { receivable } from "../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
-import { addedUp, keptBalances } from "../../services/billing/ledger/trial-balance.ts";
+import {
+  computeBalancesFromPostings,
+  loadStoredBalances,
+} from "../../services/billing/ledger/trial-balance.ts";
 import { findDailyFaults } from "./daily-books.ts";
 import { accountFaults, readAccounts } from "./payer-accounts.ts";
 
@@ -118,8 +121,8 @@ export async function readBooks(billing: Db, booking: Db): Promise<string[]> {
       .find({ amount: { $gt: 0 } }, { projection: { status: 1 } })
       .toArray(),
   ]);
-  const { balances } = await addedUp(billing);
-  const kept = await keptBalances(billing);
+  const { balances } = await computeBalancesFromPostings(billing);
+  const kept = await loadStoredBalances(billing);
   const differing = [...balances].filter(
     ([key, { balance }]) => (kept.get(key)?.balance ?? 0) !== balance,
   );

@@ -2,7 +2,7 @@
  * Checks the books of every day. Today's balances are the sums of the documents (payer-accounts.ts). So are those of every
  * earlier day, if each document with all of its corrections has moved the ledger on its own day only. Pure.
  */
-import { groupOf } from "../../services/billing/ledger/accounts.ts";
+import { toAccountGroup } from "../../services/billing/ledger/accounts.ts";
 import type { PostingDoc } from "../../services/billing/ledger/postings.ts";
 
 interface DatedDocument {
@@ -52,7 +52,7 @@ export function findDailyFaults({ postings, items, transfers }: DailyBooks): str
     ).map(([key, sum]) => `The day ${key} adds up to ${sum}.`),
     ...findUnbalanced(
       elsewhere,
-      (one) => `${parseId(one)} moves ${groupOf(one.account)} on ${realDay(one)}`,
+      (one) => `${parseId(one)} moves ${toAccountGroup(one.account)} on ${realDay(one)}`,
     ).map(([key, sum]) => `${key} by ${sum}, which is not its day.`),
     ...[...byCause.values()].flatMap((undo) => {
       const original = byCause.get(undo.undoes ?? "");

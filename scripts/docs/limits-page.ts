@@ -13,15 +13,15 @@ import {
   MAX_UNPACKED_MB,
 } from "../../services/billing/bank-files/archive.ts";
 import {
-  MAX_PAYER,
-  MAX_PURPOSE,
+  MAX_PAYER_LENGTH,
+  MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
 } from "../../services/billing/bank-files/import-file.ts";
 import { MAX_EXPORT_LINES } from "../../services/billing/bank-files/table/read-export.ts";
 import { MAX_CHARGES, MAX_SHEET_ROWS } from "../../services/billing/imports/schemas.ts";
 import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
-import { MAX_LINES } from "../../services/billing/reports/journal.ts";
+import { MAX_JOURNAL_LINES } from "../../services/billing/reports/journal.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
@@ -120,7 +120,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "A payment in a bank statement",
-      `${formatCount(MAX_PURPOSE)} characters for its text, and ${MAX_PAYER} for the payer's name or IBAN`,
+      `${formatCount(MAX_PAYMENT_TEXT_LENGTH)} characters for its text, and ${MAX_PAYER_LENGTH} for the payer's name or IBAN`,
       STATEMENT_TOO_LARGE,
     ],
     [
@@ -128,7 +128,11 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
       `${MAX_SHEET_PAGES} units`,
       "The sheet has the first units. The header `Omitted-Count` says how many are missing.",
     ],
-    ["Journal as CSV", `${formatCount(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],
+    [
+      "Journal as CSV",
+      `${formatCount(MAX_JOURNAL_LINES)} lines`,
+      "422 `JOURNAL_TOO_LONG`",
+    ],
     [
       "Tickets as CSV",
       `${formatCount(tickets.MAX_ROWS)} tickets`,

@@ -56,7 +56,7 @@ import { ensurePayoutIndexes } from "./payouts/repository.ts";
 import { sendTransfer } from "./payouts/send-transfer.ts";
 import { onUserDeleted } from "./personal-data/on-user-deleted.ts";
 import { chargeReminder } from "./reminders/charge-fee.ts";
-import { remind, remindAsEarlier } from "./reminders/send.ts";
+import { legacyRemindersJob, remindersJob } from "./reminders/send.ts";
 import { reviseAccount } from "./revisions/job.ts";
 
 const INDEXES = [
@@ -89,7 +89,7 @@ export default domain(billing, {
   jobs: [
     ...[followPayment, sendRefund, invoicePayment, creditRefund, nameAccount],
     ...[followAccount, readBalance, bookPayout, findPayout, sendTransfer],
-    ...[dueInvoices, remind, remindAsEarlier, chargeReminder, reviseAccount],
+    ...[dueInvoices, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, chargeByItself, checkRuns],
     ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
     ...[addEarlierBuildings, checkPayments, refundDueJob],

@@ -11,7 +11,7 @@ import { signatureOf } from "../../sandbox/webhooks.ts";
 import { MAX_DECLINES } from "../../services/billing/card-payments/decisions.ts";
 import { createDeps } from "../../services/billing/card-payments/deps.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
-import { ALWAYS, BALANCES } from "../../services/billing/ledger/balances.ts";
+import { ALL_TIME, BALANCES } from "../../services/billing/ledger/balances.ts";
 import { sampleBilling } from "../../services/billing/ops/sample.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
@@ -192,7 +192,7 @@ it("differences from the provider are listed, and add up without cancelling out"
 it("an imbalance of the ledger is shown, and currencies don't cancel out", async () => {
   expect(await repl("balance")).toContain("The books balance.");
   expect(await gauge("ledger_imbalance")).toBe(0);
-  const stray = { buildingId: house.buildingId, account: "stray", day: ALWAYS };
+  const stray = { buildingId: house.buildingId, account: "stray", day: ALL_TIME };
   defer(() => db.collection(BALANCES).deleteMany(stray));
   await db.collection(BALANCES).insertMany([
     { ...stray, currency: "EUR", amount: 7 },

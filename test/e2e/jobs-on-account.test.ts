@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { dayIn } from "../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../services/billing/ledger/calendar.ts";
 import { BOB, entry, message, payee, payment } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
@@ -68,7 +68,7 @@ async function watch() {
 await market.ok(200, rest.as(manager).patch(`${building}/billing`, { iban: IBAN }));
 /** Imports a statement with a debit of today. */
 async function spend(amount: number, text: string, iban?: string): Promise<void> {
-  const day = dayIn(clock(), "Europe/Berlin");
+  const day = toLocalDay(clock(), "Europe/Berlin");
   const more = iban ? payee(iban) : "";
   const debit = entry(-amount / 100, { day, payments: [payment({ text, more })] });
   const file = Buffer.from(message(53, [debit]));

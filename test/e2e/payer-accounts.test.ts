@@ -6,7 +6,7 @@ import type { PaymentDoc } from "../../services/billing/card-payments/model.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
 import { returnCard } from "../../services/billing/card-settlement/payer-items.ts";
 import { disputeReserve, receivable } from "../../services/billing/ledger/accounts.ts";
-import { entryOf } from "../../services/billing/ledger/card-entries.ts";
+import { buildCardEntry } from "../../services/billing/ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../../services/billing/ledger/postings.ts";
 import { day, setUpPayers } from "../support/fixtures/payers.ts";
 
@@ -149,7 +149,10 @@ describe("a returned card payment", () => {
           debit(receivable(payment.account), amount),
           credit(disputeReserve, amount),
         ];
-        await postEntry(tx, entryOf(payment, `payment.returned/${newId()}`, lines));
+        await postEntry(
+          tx,
+          buildCardEntry(payment, `payment.returned/${newId()}`, lines),
+        );
         await returnCard(tx, payment, amount);
       });
     await returned(1_300);

@@ -1,7 +1,11 @@
 /** A report shows the books at one moment, also while money is being booked. */
 import { expect, it } from "@jest/globals";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { ALWAYS, BALANCES, SLOTS } from "../../services/billing/ledger/balances.ts";
+import {
+  ALL_TIME,
+  BALANCES,
+  SLOT_COUNT,
+} from "../../services/billing/ledger/balances.ts";
 import { POSTINGS } from "../../services/billing/ledger/postings.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -79,13 +83,13 @@ it("never sees one side of an entry without the other", async () => {
     buildingId: id,
     account: "receivable",
     currency: "EUR",
-    day: ALWAYS,
+    day: ALL_TIME,
     amount: 0,
   };
   await billing.db.collection(BALANCES).bulkWrite(
-    Array.from({ length: SLOTS }, (_, slot) => ({
+    Array.from({ length: SLOT_COUNT }, (_, slot) => ({
       updateOne: {
-        filter: { _id: `${id}/receivable/EUR/${ALWAYS}/${slot}` },
+        filter: { _id: `${id}/receivable/EUR/${ALL_TIME}/${slot}` },
         update: { $setOnInsert: empty },
         upsert: true,
       },

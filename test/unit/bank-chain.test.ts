@@ -2,11 +2,11 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   type BankDay,
-  findBreaks,
+  findChainBreaks,
   listBankDays,
   mergeBankDays,
 } from "../../services/billing/bank-files/chain.ts";
-import { sumOf } from "../../services/billing/bank-files/credit.ts";
+import { sumAmounts } from "../../services/billing/bank-files/credit.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { balance, entry, message, mt940 } from "../support/bank-files.ts";
 
@@ -51,7 +51,7 @@ describe("the bank's balances of a day", () => {
       ...days.map((on) => entry(1, { day: on })),
     ]);
     const transfers = days.map((on) => ({ day: on, amount: 100 }));
-    expect(findBreaks(await read(file), transfers, undefined)).toEqual([
+    expect(findChainBreaks(await read(file), transfers, undefined)).toEqual([
       { kind: "gap", from: day, to: "2026-03-04", amount: 700 },
     ]);
   });
@@ -71,7 +71,7 @@ describe("the breaks of a chain", () => {
     fc.assert(
       fc.property(history, (steps) => {
         const days = steps.map((step, at) => {
-          const opening = 100 + sumOf(steps.slice(0, at));
+          const opening = 100 + sumAmounts(steps.slice(0, at));
           return {
             ...step,
             ...part(opening, opening + step.amount),
@@ -83,10 +83,12 @@ describe("the breaks of a chain", () => {
           day: one.day,
           amount: one.amount * one.booked,
         }));
-        const breaks = findBreaks(known, transfers, { day, amount: 100 });
+        const breaks = findChainBreaks(known, transfers, { day, amount: 100 });
         for (const bank of known)
-          expect(sumOf(breaks.filter(({ to }) => to <= bank.day))).toBe(
-            bank.closing - 100 - sumOf(transfers.filter((one) => one.day <= bank.day)),
+          expect(sumAmounts(breaks.filter(({ to }) => to <= bank.day))).toBe(
+            bank.closing -
+              100 -
+              sumAmounts(transfers.filter((one) => one.day <= bank.day)),
           );
         for (const { from, to } of breaks)
           expect(

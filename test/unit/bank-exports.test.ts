@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
 import { transfersInFile } from "../../services/billing/bank-files/import-file.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
-import type { ExportSetting } from "../../services/billing/bank-files/table/read-export.ts";
+import type { ExportSettings } from "../../services/billing/bank-files/table/read-export.ts";
 import { type BankExport, EXPORTS } from "../support/bank-exports.ts";
 import { ANN } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
@@ -14,7 +14,7 @@ type File = string[] | Buffer;
 const bytesOf = (file: File): Buffer =>
   Array.isArray(file) ? Buffer.from(file.join("\r\n")) : file;
 
-async function read(file: File, setting: Partial<ExportSetting> = {}) {
+async function read(file: File, setting: Partial<ExportSettings> = {}) {
   const all = { own: IBAN, now, currency: "EUR", ...setting };
   const { statements, table } = await readStatements(bytesOf(file), all);
   const entries = statements.flatMap((statement) => statement.entries);

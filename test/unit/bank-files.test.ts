@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
-import { isAccountOf } from "../../services/billing/bank-files/account.ts";
+import { matchesIban } from "../../services/billing/bank-files/account.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
@@ -305,7 +305,7 @@ describe("the account of a statement", () => {
     [CH, ["30-12345-6", "9000/300123456"], ["30-12345-7"]],
     ["BE68539007547034", ["539-0075470-34"], ["0075470"]],
   ])("is %s only if the whole number and the bank fit", (iban, same, others) => {
-    expect([...same, ...others].filter((written) => isAccountOf(written, iban))).toEqual(
+    expect([...same, ...others].filter((written) => matchesIban(written, iban))).toEqual(
       same,
     );
   });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { parseCamt } from "../../services/billing/bank-files/camt.ts";
 import { parseMt940 } from "../../services/billing/bank-files/mt940.ts";
-import { entriesOnce } from "../../services/billing/bank-files/overlap.ts";
+import { deduplicateEntries } from "../../services/billing/bank-files/overlap.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { referencesIn } from "../../services/billing/basics/reference.ts";
 import { camt, IBAN } from "../support/camt.ts";
@@ -222,7 +222,7 @@ describe("an MT940 file", () => {
 
 describe("transfers", () => {
   const keys = async (entries: Parameters<typeof camt>[0]) =>
-    (await entriesOnce(parseCamt(camt(entries)))).map(({ key }) => key);
+    (await deduplicateEntries(parseCamt(camt(entries)))).map(({ key }) => key);
 
   it("have the same key in every file that tells of them, and two equal ones of a day have two", async () => {
     const rent = { amount: "5.00", text: "Rent" };

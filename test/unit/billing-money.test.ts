@@ -11,9 +11,9 @@ import {
   tax,
 } from "../../services/billing/ledger/accounts.ts";
 import {
-  balanced,
   credit,
   debit,
+  normalizeLines,
   UnbalancedEntryError,
 } from "../../services/billing/ledger/postings.ts";
 
@@ -116,7 +116,7 @@ describe("an entry of the ledger", () => {
       credit(revenue("house"), 1),
       debit(providerClearing("sandbox"), 0),
     ];
-    expect(balanced({ cause, lines })).toEqual([
+    expect(normalizeLines({ cause, lines })).toEqual([
       { account: "receivable:ann", amount: 120 },
       { account: "revenue:house", amount: -101 },
       { account: "tax:house:1900", amount: -19 },
@@ -125,8 +125,8 @@ describe("an entry of the ledger", () => {
 
   it("that does not, or that holds a fraction, is refused", () => {
     const lines = [debit(receivable("ann"), 2), credit(revenue("house"), 1)];
-    expect(() => balanced({ cause, lines })).toThrow(UnbalancedEntryError);
+    expect(() => normalizeLines({ cause, lines })).toThrow(UnbalancedEntryError);
     const halves = [debit(receivable("ann"), 0.5), credit(revenue("house"), 0.5)];
-    expect(() => balanced({ cause, lines: halves })).toThrow(RangeError);
+    expect(() => normalizeLines({ cause, lines: halves })).toThrow(RangeError);
   });
 });

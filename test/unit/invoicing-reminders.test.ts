@@ -4,11 +4,11 @@ import { draft, line } from "../../proof/world/invoice.ts";
 import { aged, issue, receive } from "../../services/billing/invoices/model.ts";
 import { renderReminders } from "../../services/billing/reminders/letter.ts";
 import {
-  nextReminder,
-  type Reminded,
+  computeNextReminder,
+  type ReminderHistory,
 } from "../../services/billing/reminders/next-reminder.ts";
 import { choosePayBy } from "../../services/billing/reminders/pay-by.ts";
-import { createPlanner, findWait } from "../../services/billing/reminders/plan.ts";
+import { createPlanner, findWaitReason } from "../../services/billing/reminders/plan.ts";
 import { listPaidBy } from "../../services/billing/revisions/paid-by.ts";
 import { textOfPdf } from "../support/documents.ts";
 
@@ -31,8 +31,8 @@ describe("the due day", () => {
 describe("the next reminder, on days 3 and 10", () => {
   const dueAt = at("2030-01-10T23:59:59.999+01:00");
   const day = (number: number): Date => at(`2030-01-${number}T09:00+01:00`);
-  const next = (more: Partial<Reminded>, days = [3, 10]) =>
-    nextReminder({ dueAt, reminders: 0, ...more }, days, ZONE);
+  const next = (more: Partial<ReminderHistory>, days = [3, 10]) =>
+    computeNextReminder({ dueAt, reminders: 0, ...more }, days, ZONE);
 
   it("comes in the morning of its day, until none is left", () => {
     expect(next({})).toEqual({ at: day(13), level: 1, isRepeat: false });
@@ -86,7 +86,7 @@ describe("the reminders of an account", () => {
     [{ undecidedDays: ["2029-12-31", "2030-01-11"] }, null],
   ])("with the bank at %j wait for %s", (bank, wait) => {
     const usual = { bookedUntil: "2030-02-28", gaps: [], undecidedDays: [] };
-    expect(findWait(debt("2030-01-10"), { ...usual, ...bank })).toBe(wait);
+    expect(findWaitReason(debt("2030-01-10"), { ...usual, ...bank })).toBe(wait);
   });
 });
 

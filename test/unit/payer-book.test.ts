@@ -5,9 +5,12 @@ import { newId } from "#backbone/basics";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
 import { allocationFaults } from "../../proof/world/payer-accounts.ts";
 import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
-import { partsOf } from "../../services/billing/bank-matching/matching.ts";
-import { namedBy, numbersIn } from "../../services/billing/bank-matching/named.ts";
-import { returnedBy } from "../../services/billing/bank-matching/returns.ts";
+import { splitTransfer } from "../../services/billing/bank-matching/matching.ts";
+import {
+  findMentions,
+  parseInvoiceNumbers,
+} from "../../services/billing/bank-matching/named.ts";
+import { pickReturnedCredit } from "../../services/billing/bank-matching/returns.ts";
 import { referencesIn } from "../../services/billing/basics/reference.ts";
 import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";
 import { referenceOfNumber } from "../../services/billing/invoices/number.ts";
@@ -157,14 +160,14 @@ describe("a transfer", () => {
     }) as TransferDoc;
 
   it("belongs to the payer of the invoice that it names, whatever it comes to and whoever sends it", () => {
-    expect(partsOf(700, { named: [one], accountIds: ["bob"], debts: [] })).toEqual([
+    expect(splitTransfer(700, { named: [one], accountIds: ["bob"], debts: [] })).toEqual([
       { accountId: "ann", amount: 700, invoiceIds: ["one"] },
     ]);
   });
 
   it("of a known payer prefers the one invoice that it fits; of an unknown one it waits", () => {
     const first = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
-      partsOf(amount, { named: [], accountIds, debts })?.[0]?.invoiceIds;
+      splitTransfer(amount, { named: [], accountIds, debts })?.[0]?.invoiceIds;
     expect(first(2_000, [one, two])).toEqual(["two"]);
     expect(first(1_500, [one, two])).toEqual([]);
     expect(first(1_000, [one, debt("twin", 1_000)])).toEqual([]);
@@ -174,7 +177,9 @@ describe("a transfer", () => {
 
   it("names numbers as people type them", () => {
     expect(
-      numbersIn("Re. lime-2026-17, LIME 2026/18 und LIME2026-19; Hausgeld 03/2026"),
+      parseInvoiceNumbers(
+        "Re. lime-2026-17, LIME 2026/18 und LIME2026-19; Hausgeld 03/2026",
+      ),
     ).toEqual(["LIME-2026-17", "LIME-2026-18", "LIME-2026-19"]);
   });
 
@@ -197,7 +202,7 @@ describe("a transfer", () => {
     const wrong = all.filter((invoice) =>
       [`${invoice.reference} 2026`, `${invoice.reference}`.replace(/.{4}/g, "$& ")].some(
         (text) => {
-          const { own } = namedBy(transfer({ text }), known);
+          const { own } = findMentions(transfer({ text }), known);
           return own.length !== 1 || own[0] !== invoice;
         },
       ),
@@ -220,9 +225,11 @@ describe("a transfer", () => {
     ];
     const debit = (more: Partial<TransferDoc>) =>
       transfer({ amount: -100, text: "Fee", ...more });
-    expect(returnedBy(debit({ iban: "A" }), credits)).toBe(march);
-    expect(returnedBy(debit({}), credits)).toBeUndefined();
-    expect(returnedBy(debit({ iban: "C" }), credits)).toBeUndefined();
-    expect(returnedBy(debit({ iban: "A", amount: -99 }), credits)).toBeUndefined();
+    expect(pickReturnedCredit(debit({ iban: "A" }), credits)).toBe(march);
+    expect(pickReturnedCredit(debit({}), credits)).toBeUndefined();
+    expect(pickReturnedCredit(debit({ iban: "C" }), credits)).toBeUndefined();
+    expect(
+      pickReturnedCredit(debit({ iban: "A", amount: -99 }), credits),
+    ).toBeUndefined();
   });
 });

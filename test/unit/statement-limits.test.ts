@@ -2,8 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { unpack } from "#shared/workers/packed";
 import {
-  MAX_PAYER,
-  MAX_PURPOSE,
+  MAX_PAYER_LENGTH,
+  MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
   transfersInFile,
 } from "../../services/billing/bank-files/import-file.ts";
@@ -18,8 +18,8 @@ const refusal = (limit: number) => ({
 
 describe("a bank statement", () => {
   it.each([
-    ["text", MAX_PURPOSE],
-    ["name", MAX_PAYER],
+    ["text", MAX_PAYMENT_TEXT_LENGTH],
+    ["name", MAX_PAYER_LENGTH],
   ])(
     "keeps the longest %s whole, and names the limit for a longer one",
     async (field, limit) => {

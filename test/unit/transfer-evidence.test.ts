@@ -3,9 +3,9 @@ import { expect, it } from "@jest/globals";
 import {
   type Evidence,
   type Verdict,
-  weigh,
+  weighEvidence,
 } from "../../services/billing/bank-matching/evidence.ts";
-import { findNumbers } from "../../services/billing/bank-matching/named.ts";
+import { listPossibleNumbers } from "../../services/billing/bank-matching/named.ts";
 import { PayerNames } from "../../services/billing/bank-matching/payer-names.ts";
 
 const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];
@@ -44,7 +44,7 @@ it.each<[Partial<Evidence>, Verdict]>([
   [{ iban: both, sender: ann, amount: both }, "unknown"],
   [{ sender: ann, amount: ann }, "unknown"],
 ])("the signs %j give %j", (signs, verdict) => {
-  expect(weigh({ ...NONE, ...signs })).toEqual(verdict);
+  expect(weighEvidence({ ...NONE, ...signs })).toEqual(verdict);
 });
 
 it("finds names as banks write them, and none in months, streets and legal forms", () => {
@@ -67,6 +67,6 @@ it("finds names as banks write them, and none in months, streets and legal forms
 });
 
 it("reads a number with a blank in both ways, unless a date follows it", () => {
-  expect(findNumbers("ELM-2026-1 7")).toEqual(["ELM-2026-1", "ELM-2026-17"]);
-  expect(findNumbers("ELM-2026-1 12/2026")).toEqual(["ELM-2026-1"]);
+  expect(listPossibleNumbers("ELM-2026-1 7")).toEqual(["ELM-2026-1", "ELM-2026-17"]);
+  expect(listPossibleNumbers("ELM-2026-1 12/2026")).toEqual(["ELM-2026-1"]);
 });

@@ -1,8 +1,11 @@
-/** Compares the account that a statement names with an IBAN. Pure. */
+/** Checks whether the account that a bank statement names is the account of a given IBAN. The functions are pure. */
 import { plainIban } from "../basics/iban.ts";
 
-/** An IBAN's account part by country: the letters of the bank's BIC, its numeric code, and the account's number. */
-const LAYOUTS: Record<string, readonly [letters: number, code: number]> = {
+/**
+ * The layout of the BBAN (the IBAN without its country and check digits) by country. A BBAN consists of some letters of
+ * the bank's BIC, a numeric bank code and the account number. The table gives the lengths of the first two parts.
+ */
+const BBAN_LAYOUTS: Record<string, readonly [letters: number, code: number]> = {
   AT: [0, 5],
   CH: [0, 5],
   DE: [0, 8],
@@ -12,56 +15,70 @@ const LAYOUTS: Record<string, readonly [letters: number, code: number]> = {
   LU: [0, 3],
   NL: [4, 0],
 };
-const POSTFINANCE = "09000";
-/** Accounts of the former Dresdner Bank have this behind the ten digits that are in their IBAN. */
+const POSTFINANCE_BANK_CODE = "09000";
+/** Matches the suffix 888 that accounts of the former Dresdner Bank have after the ten digits that are in their IBAN. */
 const DRESDNER_SUFFIX = /(?<=^\d{10})888$/;
 
-const unpadded = (number: string): string => number.replace(/^0+/, "");
+const stripLeadingZeros = (number: string): string => number.replace(/^0+/, "");
 
-/** Some banks append the currency. */
-const withoutCurrency = (part: string): string => part.replace(/(?<=\d)[A-Z]{3}$/, "");
+/** Removes the currency code that some banks append to an account number, as in `532013000EUR`. */
+const stripCurrency = (part: string): string => part.replace(/(?<=\d)[A-Z]{3}$/, "");
 
-/** A Swiss postal account, 30-12345-6, has six digits in its middle. */
-const postal = (written: string): string =>
-  written.replace(
+/**
+ * Converts a Swiss postal account number to the form that it has in an IBAN, by padding the middle part to six digits.
+ * For example, `30-12345-6` becomes `300123456`.
+ */
+const expandPostalAccount = (accountText: string): string =>
+  accountText.replace(
     /\b(\d\d)-(\d{1,6})-(\d)\b/,
     (_, region: string, number: string, check: string) =>
       region + number.padStart(6, "0") + check,
   );
 
 /**
- * True if the statement names the IBAN, or the whole account number in it and no other bank.
- * @param written such as `COBADEFFXXX/DE89…`, `37040044/532013000EUR`, `//AT19043/00234573201/EUR` or `4171.64.300`
+ * Returns true if a statement's account is the account of this IBAN. The statement must give either the IBAN or the
+ * complete account number. If the number comes with a bank code or a BIC, that must fit the IBAN too.
+ * @param accountText the account as the statement gives it, such as `COBADEFFXXX/DE89…`, `37040044/532013000EUR`,
+ * `//AT19043/00234573201/EUR` or `4171.64.300`
  */
-export function isAccountOf(written: string, iban: string): boolean {
+export function matchesIban(accountText: string, iban: string): boolean {
   const [country, bban] = [iban.slice(0, 2), iban.slice(4)];
   const parts = (
-    country === "CH" && bban.startsWith(POSTFINANCE) ? postal(written) : written
+    country === "CH" && bban.startsWith(POSTFINANCE_BANK_CODE)
+      ? expandPostalAccount(accountText)
+      : accountText
   )
     .split("/")
     .map((part) => plainIban(part.replaceAll(".", "")))
     .filter((part) => !/^(?:[A-Z]{3})?$/.test(part));
-  // Polish banks write the IBAN without its country.
-  const wholes = [iban, iban.slice(2), bban];
+  // Accept the IBAN without its country code too, because Polish banks write it like that.
+  const ibanVariants = [iban, iban.slice(2), bban];
   if (
-    parts.some((part) => wholes.includes(part) || wholes.includes(withoutCurrency(part)))
+    parts.some(
+      (part) => ibanVariants.includes(part) || ibanVariants.includes(stripCurrency(part)),
+    )
   )
     return true;
-  const layout = LAYOUTS[country];
-  if (!layout) return withoutCurrency(parts.join("")) === bban;
+  const layout = BBAN_LAYOUTS[country];
+  if (!layout) return stripCurrency(parts.join("")) === bban;
 
   const letters = bban.slice(0, layout[0]);
   const code = bban.slice(layout[0], layout[0] + layout[1]);
   const number = bban.slice(layout[0] + layout[1]);
-  const isBank = (bank: string): boolean => {
+  const matchesBank = (bank: string): boolean => {
     if (/^[A-Z]{6}/.test(bank))
       return letters === "" ? bank.startsWith(country, 4) : bank.startsWith(letters);
-    return unpadded(bank.startsWith(country) ? bank.slice(2) : bank) === unpadded(code);
+    return (
+      stripLeadingZeros(bank.startsWith(country) ? bank.slice(2) : bank) ===
+      stripLeadingZeros(code)
+    );
   };
-  const last = withoutCurrency(parts.pop() ?? "");
-  const named = country === "DE" ? last.replace(DRESDNER_SUFFIX, "") : last;
+  const lastPart = stripCurrency(parts.pop() ?? "");
+  const statedNumber =
+    country === "DE" ? lastPart.replace(DRESDNER_SUFFIX, "") : lastPart;
   return (
-    parts.every(isBank) &&
-    (unpadded(named) === unpadded(number) || named === code + number)
+    parts.every(matchesBank) &&
+    (stripLeadingZeros(statedNumber) === stripLeadingZeros(number) ||
+      statedNumber === code + number)
   );
 }

@@ -1,51 +1,64 @@
-/** The files of a bank's ZIP archive. */
+/** Unpacks the files of a ZIP archive that a bank has provided. */
 import { buffer } from "node:stream/consumers";
 import { AppError } from "#backbone/basics";
 import { openZip, type ZippedFile } from "#shared/files/zip";
-import { failIn, StatementTooLargeError } from "./errors.ts";
+import { StatementTooLargeError, throwInvalidFile } from "./errors.ts";
 
-/** A year of daily files for five accounts. */
+/** The maximum number of files in an archive. It is enough for a year of daily files for five accounts. */
 export const MAX_ARCHIVE_FILES = 2_000;
 export const MAX_UNPACKED_MB = 40;
 
-/** A CSV file may begin with the letters too. */
+/**
+ * Returns true if the file is a ZIP archive. The third byte is checked too, because a CSV file may also begin with the
+ * letters "PK".
+ */
 export const isArchive = (bytes: Buffer): boolean =>
   bytes.toString("latin1", 0, 2) === "PK" && (bytes[2] ?? 0) < 8;
 
-/** Folders, and what macOS adds to an archive. */
-const NO_FILE = /\/$|^__MACOSX\/|\.DS_Store$/;
+/** Matches the archive entries that are skipped: folders, and the metadata that macOS adds to an archive. */
+const IGNORED_PATH = /\/$|^__MACOSX\/|\.DS_Store$/;
 
-/** @param file undefined: the archive as a whole */
-const damaged =
+/**
+ * Returns a `catch` handler that reports an unzip error as an invalid statement. An AppError is rethrown unchanged.
+ * @param file the name of the damaged file, or undefined if the archive itself is damaged
+ */
+const rethrowAsDamaged =
   (file?: string) =>
   (error: Error): never => {
     if (error instanceof AppError) throw error;
-    const what = file === undefined ? "ZIP archive" : "file";
-    return failIn(file, 1, `The ${what} is damaged: ${error.message}.`);
+    const subject = file === undefined ? "ZIP archive" : "file";
+    return throwInvalidFile(file, 1, `The ${subject} is damaged: ${error.message}.`);
   };
 
-const open = (archive: Buffer): Promise<ZippedFile[]> =>
+const openArchive = (archive: Buffer): Promise<ZippedFile[]> =>
   openZip(archive, {
     maxFiles: MAX_ARCHIVE_FILES,
     maxBytes: MAX_UNPACKED_MB * 1024 * 1024,
     tooMany: () => new StatementTooLargeError(`${MAX_ARCHIVE_FILES} files in it`),
     tooLarge: () =>
       new StatementTooLargeError(`${MAX_UNPACKED_MB} MB when it is unpacked`),
-  }).catch(damaged());
+  }).catch(rethrowAsDamaged());
 
 export const isWorkbook = async (archive: Buffer): Promise<boolean> =>
-  (await open(archive)).some(({ name }) => name.toLowerCase().startsWith("xl/"));
+  (await openArchive(archive)).some(({ name }) => name.toLowerCase().startsWith("xl/"));
 
-/** Sorted by name, which is how banks number their files. @throws StatementInvalidError, StatementTooLargeError */
-export async function filesIn(
+/**
+ * Returns the archive's files sorted by name, because banks number their files in chronological order.
+ * @throws StatementInvalidError, StatementTooLargeError
+ */
+export async function unpackFiles(
   archive: Buffer,
 ): Promise<{ name: string; bytes: Buffer }[]> {
   const files = [];
-  for (const { name, isEncrypted, read } of await open(archive)) {
-    if (NO_FILE.test(name)) continue;
+  for (const { name, isEncrypted, read } of await openArchive(archive)) {
+    if (IGNORED_PATH.test(name)) continue;
     if (isEncrypted)
-      failIn(name, 1, "The file has a password. Unpack it, and send it without.");
-    files.push({ name, bytes: await buffer(read()).catch(damaged(name)) });
+      throwInvalidFile(
+        name,
+        1,
+        "The file has a password. Unpack it, and send it without.",
+      );
+    files.push({ name, bytes: await buffer(read()).catch(rethrowAsDamaged(name)) });
   }
   return files.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
 }

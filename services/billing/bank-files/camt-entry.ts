@@ -1,112 +1,128 @@
-/** Turns an entry of a CAMT file (`Ntry`) and its payments (`TxDtls`) into credits and debits. Pure. */
+/**
+ * Converts an entry of a CAMT file (`Ntry`) and its payments (`TxDtls`) into credits and debits. The functions are
+ * pure.
+ */
 import { excerpt } from "#backbone/basics";
 import {
-  type Details,
-  dayOf,
   type Entry,
   type Identity,
-  minorOf,
-  referenceOrNull,
-  sumOf,
+  type PaymentDetails,
+  parseBankDay,
+  parseBankReference,
+  parseMinorUnits,
+  sumAmounts,
 } from "./credit.ts";
 
-/** The values below an XML element, in the file's order, each with its path from there. */
-export type Element = { place: string; text: string; currency: string }[];
+/**
+ * An XML element, flattened into the list of its descendants' text values in document order. Each value has its path
+ * relative to the element, such as `BookgDt/Dt`.
+ */
+export type XmlElement = { place: string; text: string; currency: string }[];
 
-const valueAt = (element: Element, ...places: readonly string[]) =>
-  element.find(({ place }) => places.includes(place));
+const findValue = (element: XmlElement, ...paths: readonly string[]) =>
+  element.find(({ place: path }) => paths.includes(path));
 
-export const textAt = (
-  element: Element,
-  ...places: readonly string[]
-): string | undefined => valueAt(element, ...places)?.text;
+export const findText = (
+  element: XmlElement,
+  ...paths: readonly string[]
+): string | undefined => findValue(element, ...paths)?.text;
 
-const textsAt = (element: Element, ...places: readonly string[]): string[] =>
-  element.filter(({ place }) => places.includes(place)).map(({ text }) => text);
+const findTexts = (element: XmlElement, ...paths: readonly string[]): string[] =>
+  element.filter(({ place: path }) => paths.includes(path)).map(({ text }) => text);
 
-/** The first of the amounts that is in this currency, in minor units. */
-export function minorIn(
-  element: Element,
+/** Returns the first amount at one of the paths that is in this currency, in minor units. */
+export function findAmount(
+  element: XmlElement,
   currency: string,
-  ...places: readonly string[]
+  ...paths: readonly string[]
 ): number | undefined {
   const value = element.find(
-    (one) => one.currency === currency && places.includes(one.place),
+    (candidate) => candidate.currency === currency && paths.includes(candidate.place),
   );
-  return value && minorOf(value.text, currency);
+  return value && parseMinorUnits(value.text, currency);
 }
 
-const AMOUNT = ["Amt", "AmtDtls/TxAmt/Amt"];
-const OTHER_AMOUNT = ["AmtDtls/CntrValAmt/Amt", "AmtDtls/InstdAmt/Amt"];
-const CHARGES = ["Chrgs/TtlChrgsAndTaxAmt", "Chrgs/Amt", "Chrgs/Rcrd/Amt"];
-const BOOKED_ON = ["BookgDt/Dt", "BookgDt/DtTm"];
-const BANK_REFERENCE = ["AcctSvcrRef", "Refs/AcctSvcrRef"];
-const REMITTANCE = ["RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref"];
-const MORE_REMITTANCE = ["RmtInf/Strd/RfrdDocInf/Nb", "RmtInf/Strd/AddtlRmtInf"];
-/** ISO's bank transaction codes for a returned transfer and an unpaid direct debit. */
-const RETURNS = ["RRTN", "UPDD"];
-/** Characters. A batch may have thousands of texts. */
-const UNSPLIT_TEXT = 1_000;
+const AMOUNT_PATHS = ["Amt", "AmtDtls/TxAmt/Amt"];
+const OTHER_AMOUNT_PATHS = ["AmtDtls/CntrValAmt/Amt", "AmtDtls/InstdAmt/Amt"];
+const CHARGES_PATHS = ["Chrgs/TtlChrgsAndTaxAmt", "Chrgs/Amt", "Chrgs/Rcrd/Amt"];
+const BOOKING_DATE_PATHS = ["BookgDt/Dt", "BookgDt/DtTm"];
+const BANK_REFERENCE_PATHS = ["AcctSvcrRef", "Refs/AcctSvcrRef"];
+const REMITTANCE_PATHS = ["RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref"];
+const EXTRA_REMITTANCE_PATHS = ["RmtInf/Strd/RfrdDocInf/Nb", "RmtInf/Strd/AddtlRmtInf"];
+/** The ISO bank transaction codes for a returned transfer and for an unpaid direct debit. */
+const RETURN_CODES = ["RRTN", "UPDD"];
+/**
+ * The maximum number of characters kept of a batch's joined payment texts, because a batch may have thousands of
+ * payments.
+ */
+const MAX_BATCH_TEXT_LENGTH = 1_000;
 
-const signOf = (element: Element): number | undefined => {
-  const direction = textAt(element, "CdtDbtInd");
+const readSign = (element: XmlElement): number | undefined => {
+  const direction = findText(element, "CdtDbtInd");
   return direction === "CRDT" ? 1 : direction === "DBIT" ? -1 : undefined;
 };
 
-/** @param own the IBAN of the statement's account */
-export function entriesOf(
-  entry: Element,
-  payments: readonly Element[],
-  own: string | undefined,
+/**
+ * Converts a CAMT entry into one result for each of its payments. A batch (an entry with several payments) stays one
+ * result if the amounts of its payments don't add up to its total.
+ * @param ownIban the IBAN of the account that the statement is for
+ */
+export function parseCamtEntry(
+  entry: XmlElement,
+  payments: readonly XmlElement[],
+  ownIban: string | undefined,
   fail: (fault: string) => never,
 ): Entry[] {
-  const [first = []] = payments;
+  const [firstPayment = []] = payments;
   const { text, currency } =
-    valueAt(entry, ...AMOUNT) ??
-    valueAt(first, ...AMOUNT) ??
+    findValue(entry, ...AMOUNT_PATHS) ??
+    findValue(firstPayment, ...AMOUNT_PATHS) ??
     fail("An entry has no amount.");
-  const minor =
-    minorOf(text, currency) ?? fail(`${text} ${currency} is no amount of money.`);
+  const minorUnits =
+    parseMinorUnits(text, currency) ?? fail(`${text} ${currency} is no amount of money.`);
   const sign =
-    signOf(entry) ??
-    signOf(first) ??
+    readSign(entry) ??
+    readSign(firstPayment) ??
     fail("An entry is neither a credit nor a debit (CdtDbtInd).");
-  const pending = (textAt(entry, "Sts", "Sts/Cd", "Sts/Prtry") ?? "BOOK") !== "BOOK";
-  const bookedOn = textAt(entry, ...BOOKED_ON)?.slice(0, 10) ?? "";
+  const pending = (findText(entry, "Sts", "Sts/Cd", "Sts/Prtry") ?? "BOOK") !== "BOOK";
+  const bookedOn = findText(entry, ...BOOKING_DATE_PATHS)?.slice(0, 10) ?? "";
   const day =
-    dayOf(bookedOn) ??
-    dayOf(textAt(entry, "ValDt/Dt", "ValDt/DtTm")?.slice(0, 10) ?? "") ??
+    parseBankDay(bookedOn) ??
+    parseBankDay(findText(entry, "ValDt/Dt", "ValDt/DtTm")?.slice(0, 10) ?? "") ??
     null;
   const isBatch = payments.length > 1;
   const reference =
-    textAt(entry, ...BANK_REFERENCE) ??
-    (isBatch ? null : textAt(first, ...BANK_REFERENCE));
-  const booking = { total: sign * minor, reference: referenceOrNull(reference) };
-  // Read once, because every payment of a batch inherits them.
-  const shared = {
-    reference: textAt(entry, ...BANK_REFERENCE),
+    findText(entry, ...BANK_REFERENCE_PATHS) ??
+    (isBatch ? null : findText(firstPayment, ...BANK_REFERENCE_PATHS));
+  const booking = { total: sign * minorUnits, reference: parseBankReference(reference) };
+  // These values are read only once, because every payment of a batch inherits them from the entry.
+  const inherited = {
+    reference: findText(entry, ...BANK_REFERENCE_PATHS),
     reversal: isReversal(entry),
-    note: textAt(entry, "AddtlNtryInf") ?? "",
+    note: findText(entry, "AddtlNtryInf") ?? "",
   };
 
-  const one = (payment: Element, amount: number): Entry => {
+  const buildEntry = (payment: XmlElement, amount: number): Entry => {
     if (day === null && amount > 0 && !pending)
       fail("An entry does not say on which day it was booked.");
-    const reversal = shared.reversal || isReversal(payment);
-    const stated = (isBatch && valueAt(payment, ...AMOUNT)) || { text, currency };
-    const payer = partyOf(payment, "Dbtr");
+    const reversal = inherited.reversal || isReversal(payment);
+    const statedAmount = (isBatch && findValue(payment, ...AMOUNT_PATHS)) || {
+      text,
+      currency,
+    };
+    const payer = readParty(payment, "Dbtr");
     const identity: Identity = [
       bookedOn || (day ?? ""),
-      minorOf(stated.text, stated.currency) ?? Math.abs(amount),
-      stated.currency,
-      textAt(payment, ...BANK_REFERENCE) ?? shared.reference ?? null,
+      parseMinorUnits(statedAmount.text, statedAmount.currency) ?? Math.abs(amount),
+      statedAmount.currency,
+      findText(payment, ...BANK_REFERENCE_PATHS) ?? inherited.reference ?? null,
       payer.name,
       payer.iban,
-      remittanceOf(payment).join(" "),
+      readRemittance(payment).join(" "),
     ];
     return {
-      ...otherPartyOf(payment, { isCredit: amount > 0, reversal, own }),
-      text: textOf(payment, shared.note),
+      ...readCounterparty(payment, { isCredit: amount > 0, reversal, own: ownIban }),
+      text: buildPaymentText(payment, inherited.note),
       day,
       amount,
       currency,
@@ -118,87 +134,115 @@ export function entriesOf(
     };
   };
 
-  if (!isBatch) return [one(first, booking.total)];
-  const charges = minorIn(entry, currency, ...CHARGES) ?? 0;
-  const parts = split(payments, { sign, total: booking.total, currency, charges });
-  if (parts) return parts.map(({ payment, amount }) => one(payment, amount));
-  const texts = excerpt(payments.flatMap(remittanceOf).join(" "), UNSPLIT_TEXT);
+  if (!isBatch) return [buildEntry(firstPayment, booking.total)];
+  const charges = findAmount(entry, currency, ...CHARGES_PATHS) ?? 0;
+  const parts = splitBatch(payments, { sign, total: booking.total, currency, charges });
+  if (parts) return parts.map(({ payment, amount }) => buildEntry(payment, amount));
+  const texts = excerpt(
+    payments.flatMap(readRemittance).join(" "),
+    MAX_BATCH_TEXT_LENGTH,
+  );
   return [
-    { ...one(first, booking.total), name: null, iban: null, text: texts, unsplit: true },
+    {
+      ...buildEntry(firstPayment, booking.total),
+      name: null,
+      iban: null,
+      text: texts,
+      unsplit: true,
+    },
   ];
 }
 
-/** A batch's payments with their signs, and the charges deducted from it. Undefined unless they add up to the batch. */
-function split(
-  payments: readonly Element[],
+/**
+ * Returns the payments of a batch with their signed amounts. If the bank has deducted charges from the batch, they are
+ * returned as one more debit. Returns undefined if the amounts don't add up to the batch's total.
+ */
+function splitBatch(
+  payments: readonly XmlElement[],
   batch: { sign: number; total: number; currency: string; charges: number },
-): { payment: Element; amount: number }[] | undefined {
+): { payment: XmlElement; amount: number }[] | undefined {
   const { sign, total, currency, charges } = batch;
-  const withSigns = (of: (payment: Element) => number) =>
+  const applySigns = (getSign: (payment: XmlElement) => number) =>
     payments.map((payment) => {
-      const minor =
-        minorIn(payment, currency, ...AMOUNT) ??
-        minorIn(payment, currency, ...OTHER_AMOUNT);
-      return { payment, amount: of(payment) * (minor ?? Number.NaN) };
+      const minorUnits =
+        findAmount(payment, currency, ...AMOUNT_PATHS) ??
+        findAmount(payment, currency, ...OTHER_AMOUNT_PATHS);
+      return { payment, amount: getSign(payment) * (minorUnits ?? Number.NaN) };
     });
-  const stated = withSigns((payment) => signOf(payment) ?? sign);
-  // In a batch of returns, some banks keep the direction that each payment had at first.
+  const withStatedSigns = applySigns((payment) => readSign(payment) ?? sign);
+  // Return the first reading that adds up. The second reading gives every payment the batch's sign, because in a batch
+  // of returns some banks keep each payment's original direction.
   return [
-    stated,
-    withSigns(() => sign),
-    [...stated, { payment: [], amount: -charges }],
-  ].find((parts) => sumOf(parts) === total);
+    withStatedSigns,
+    applySigns(() => sign),
+    [...withStatedSigns, { payment: [], amount: -charges }],
+  ].find((parts) => sumAmounts(parts) === total);
 }
 
-const isReversal = (element: Element): boolean =>
+const isReversal = (element: XmlElement): boolean =>
   element.some(
-    ({ place, text }) =>
-      (place === "RvslInd" && (text === "true" || text === "1")) ||
-      (place === "BkTxCd/Domn/Fmly/SubFmlyCd" && RETURNS.includes(text)) ||
-      place.startsWith("RtrInf/"),
+    ({ place: path, text }) =>
+      (path === "RvslInd" && (text === "true" || text === "1")) ||
+      (path === "BkTxCd/Domn/Fmly/SubFmlyCd" && RETURN_CODES.includes(text)) ||
+      path.startsWith("RtrInf/"),
   );
 
-type Party = Pick<Details, "name" | "iban">;
+type Party = Pick<PaymentDetails, "name" | "iban">;
 
-const nameOf = (payment: Element, role: string): string | null =>
-  textAt(payment, `RltdPties/${role}/Nm`, `RltdPties/${role}/Pty/Nm`) ?? null;
+const readName = (payment: XmlElement, role: string): string | null =>
+  findText(payment, `RltdPties/${role}/Nm`, `RltdPties/${role}/Pty/Nm`) ?? null;
 
-const partyOf = (payment: Element, role: "Dbtr" | "Cdtr"): Party => ({
-  name: nameOf(payment, role),
-  iban: textAt(payment, `RltdPties/${role}Acct/Id/IBAN`) ?? null,
+const readParty = (payment: XmlElement, role: "Dbtr" | "Cdtr"): Party => ({
+  name: readName(payment, role),
+  iban: findText(payment, `RltdPties/${role}Acct/Id/IBAN`) ?? null,
 });
 
-/** A reversal keeps the roles of the payment that it takes back, though some banks swap them. */
-function otherPartyOf(
-  payment: Element,
+/**
+ * Returns the other party of a payment: the debtor of a credit, or the creditor of a debit. A reversal keeps the roles
+ * of the original payment. Some banks swap the roles, so the opposite role is used if the expected party of a reversal
+ * is empty or is our own account.
+ */
+function readCounterparty(
+  payment: XmlElement,
   {
     isCredit,
     reversal,
-    own,
+    own: ownIban,
   }: { isCredit: boolean; reversal: boolean; own: string | undefined },
 ): Party {
-  const [role, opposite] =
+  const [role, oppositeRole] =
     isCredit === reversal ? (["Cdtr", "Dbtr"] as const) : (["Dbtr", "Cdtr"] as const);
-  const { name, iban } = partyOf(payment, role);
-  if (reversal && (iban === own || (name ?? iban) === null))
-    return partyOf(payment, opposite);
-  return { name: name ?? nameOf(payment, `Ultmt${role}`), iban };
+  const { name, iban } = readParty(payment, role);
+  if (reversal && (iban === ownIban || (name ?? iban) === null))
+    return readParty(payment, oppositeRole);
+  return { name: name ?? readName(payment, `Ultmt${role}`), iban };
 }
 
-const remittanceOf = (payment: Element): string[] =>
+const readRemittance = (payment: XmlElement): string[] =>
   payment
     .filter(
-      ({ place, text }) =>
-        REMITTANCE.includes(place) ||
-        (place === "Refs/EndToEndId" && text !== "NOTPROVIDED"),
+      ({ place: path, text }) =>
+        REMITTANCE_PATHS.includes(path) ||
+        (path === "Refs/EndToEndId" && text !== "NOTPROVIDED"),
     )
     .map(({ text }) => text);
 
-/** Without remittance information, the bank's own note is all that tells about a payment. */
-function textOf(payment: Element, noteOfEntry: string): string {
-  const isSilent = !valueAt(payment, ...REMITTANCE, ...MORE_REMITTANCE);
-  const note = isSilent ? (textAt(payment, "AddtlTxInf") ?? noteOfEntry) : "";
-  return [...remittanceOf(payment), ...textsAt(payment, ...MORE_REMITTANCE), note]
+/**
+ * Joins the remittance information of a payment into one text. If the payer has sent none, the bank's own note is
+ * added, because nothing else describes the payment.
+ */
+function buildPaymentText(payment: XmlElement, entryNote: string): string {
+  const hasNoRemittance = !findValue(
+    payment,
+    ...REMITTANCE_PATHS,
+    ...EXTRA_REMITTANCE_PATHS,
+  );
+  const note = hasNoRemittance ? (findText(payment, "AddtlTxInf") ?? entryNote) : "";
+  return [
+    ...readRemittance(payment),
+    ...findTexts(payment, ...EXTRA_REMITTANCE_PATHS),
+    note,
+  ]
     .filter(Boolean)
     .join(" ");
 }

@@ -1,11 +1,17 @@
-/** Compares the balances that a bank's files give with the money that was booked. Pure. */
+/**
+ * Compares the balances in a bank's files with the imported transfers. Statements form a chain: each must begin with
+ * the balance at which the previous statement ends. The functions are pure.
+ */
 import type { Static } from "typebox";
 import type { DifferenceSchema } from "./contract.ts";
-import { type Entry, type Statement, sumOf } from "./credit.ts";
+import { type Entry, type Statement, sumAmounts } from "./credit.ts";
 
 export type Difference = Static<typeof DifferenceSchema>;
 
-/** The bank's balance before and after the entries that a file has of one day. */
+/**
+ * One day of a bank file: the bank's balance before and after the file's entries of that day, and the number of those
+ * entries.
+ */
 export interface BankDay {
   day: string;
   opening: number;
@@ -18,117 +24,154 @@ export interface DaySum {
   amount: number;
 }
 
-const byDay = (a: { day: string }, b: { day: string }): number =>
+const compareByDay = (a: { day: string }, b: { day: string }): number =>
   a.day < b.day ? -1 : a.day > b.day ? 1 : 0;
 
-/** One sum for each day, in their order. */
-export const sumByDay = (all: readonly DaySum[]): DaySum[] =>
-  [...Map.groupBy(all, ({ day }) => day)]
-    .map(([day, some]) => ({ day, amount: sumOf(some) }))
-    .sort(byDay);
+/** Adds up the amounts of each day, and returns the sums in date order. */
+export const sumByDay = (amounts: readonly DaySum[]): DaySum[] =>
+  [...Map.groupBy(amounts, ({ day }) => day)]
+    .map(([day, dayAmounts]) => ({ day, amount: sumAmounts(dayAmounts) }))
+    .sort(compareByDay);
 
-/** The days with entries, by the running balance. */
-function followEntries(
-  booked: readonly Entry[],
+/**
+ * Computes the opening and closing balance of each day that has entries, by adding the entries to the statement's
+ * opening balance.
+ */
+function computeBankDays(
+  bookedEntries: readonly Entry[],
   { opening, closing }: NonNullable<Statement["balances"]>,
 ): BankDay[] {
   let balance = opening;
-  const days = [...Map.groupBy(booked, ({ day }) => day ?? "")]
-    .map(([day, some]) => ({ day, some }))
-    .sort(byDay)
-    .map(({ day, some }): BankDay => {
-      const before = balance;
-      balance += sumOf(some);
-      return { day, opening: before, closing: balance, entries: some.length };
+  const days = [...Map.groupBy(bookedEntries, ({ day }) => day ?? "")]
+    .map(([day, dayEntries]) => ({ day, some: dayEntries }))
+    .sort(compareByDay)
+    .map(({ day, some: dayEntries }): BankDay => {
+      const openingBalance = balance;
+      balance += sumAmounts(dayEntries);
+      return {
+        day,
+        opening: openingBalance,
+        closing: balance,
+        entries: dayEntries.length,
+      };
     });
   const [first, last] = [days[0], days.at(-1)];
   if (!first || !last || balance === closing) return days;
-  // Entries are missing on some day, so only the two ends are known.
+  // The entries don't lead to the closing balance, so some are missing on an unknown day. Return only the first and the
+  // last day, whose outer balances the file gives.
   if (first === last) return [{ ...last, closing }];
   return [first, { ...last, opening: last.opening + closing - balance, closing }];
 }
 
+/** Returns the bank's balances for each day of a statement, as far as they can be derived from the statement. */
 export function listBankDays({ balances, closing, entries }: Statement): BankDay[] {
-  const booked = entries.filter(({ pending }) => !pending);
+  const bookedEntries = entries.filter(({ pending }) => !pending);
   const days =
-    balances && booked.every(({ day }) => day) ? followEntries(booked, balances) : [];
+    balances && bookedEntries.every(({ day }) => day)
+      ? computeBankDays(bookedEntries, balances)
+      : [];
   if (!closing || closing.day <= (days.at(-1)?.day ?? "")) return days;
   const { day, amount } = closing;
-  const some = booked.filter((entry) => entry.day === day);
+  const dayEntries = bookedEntries.filter((entry) => entry.day === day);
   return [
     ...days,
-    { day, opening: amount - sumOf(some), closing: amount, entries: some.length },
+    {
+      day,
+      opening: amount - sumAmounts(dayEntries),
+      closing: amount,
+      entries: dayEntries.length,
+    },
   ];
 }
 
-/** Joins the pages of one day. Of two files that overlap, the one with more entries was made later. */
-function joinParts(parts: readonly BankDay[]): BankDay {
+/**
+ * Merges what several files or pages say about the same day. The part with the most entries is the base, because of two
+ * overlapping files it was created later. Parts whose balances continue the base in either direction are added to it.
+ */
+function mergeDayParts(parts: readonly BankDay[]): BankDay {
   const sorted = parts.toSorted((a, b) => a.entries - b.entries);
-  const whole = { ...(sorted.pop() as BankDay) };
-  for (const [near, far] of [
+  const mergedDay = { ...(sorted.pop() as BankDay) };
+  for (const [startField, endField] of [
     ["opening", "closing"],
     ["closing", "opening"],
   ] as const) {
     const pages = new Map(
       sorted
         .filter(
-          (part) => part.opening !== whole.opening && part.closing !== whole.closing,
+          (part) =>
+            part.opening !== mergedDay.opening && part.closing !== mergedDay.closing,
         )
-        .map((part) => [part[near], part]),
+        .map((part) => [part[startField], part]),
     );
-    for (let page = pages.get(whole[far]); page; page = pages.get(whole[far])) {
-      pages.delete(page[near]);
-      whole[far] = page[far];
-      whole.entries += page.entries;
+    for (
+      let page = pages.get(mergedDay[endField]);
+      page;
+      page = pages.get(mergedDay[endField])
+    ) {
+      pages.delete(page[startField]);
+      mergedDay[endField] = page[endField];
+      mergedDay.entries += page.entries;
     }
   }
-  return whole;
+  return mergedDay;
 }
 
-/** One for each day, in their order. */
-export const mergeBankDays = (all: readonly BankDay[]): BankDay[] =>
-  [...Map.groupBy(all, ({ day }) => day).values()].map(joinParts).sort(byDay);
+/** Merges the days of several files, and returns one result for each day, in date order. */
+export const mergeBankDays = (bankDays: readonly BankDay[]): BankDay[] =>
+  [...Map.groupBy(bankDays, ({ day }) => day).values()]
+    .map(mergeDayParts)
+    .sort(compareByDay);
 
 /**
- * The days on which the bank's balance moves by something else than the imported transfers. Their amounts add up to
- * the difference at the end.
- * @param bankDays merged
+ * Returns the days on which the bank's balance changes by a different amount than the imported transfers. The amounts
+ * of the results add up to the total difference on the last day.
+ * @param bankDays the bank's balances, with one element for each day, in date order
  */
-export function findBreaks(
+export function findChainBreaks(
   bankDays: readonly BankDay[],
   transfers: readonly DaySum[],
   opening: DaySum | undefined,
 ): Difference[] {
-  const ahead = sumByDay(transfers).reverse();
-  const take = (isDue: (day: string) => boolean): number =>
-    sumOf(ahead.splice(ahead.findLastIndex(({ day }) => !isDue(day)) + 1));
+  const remainingSums = sumByDay(transfers).reverse();
+  const consumeSums = (isIncluded: (day: string) => boolean): number =>
+    sumAmounts(
+      remainingSums.splice(
+        remainingSums.findLastIndex(({ day }) => !isIncluded(day)) + 1,
+      ),
+    );
   return bankDays
-    .flatMap((bank, index): Difference[] => {
-      const [to, previous] = [bank.day, bankDays[index - 1]];
+    .flatMap((bankDay, index): Difference[] => {
+      const [to, previous] = [bankDay.day, bankDays[index - 1]];
       const expected =
-        (previous?.closing ?? opening?.amount ?? 0) + take((day) => day < to);
-      const before: Difference = {
+        (previous?.closing ?? opening?.amount ?? 0) + consumeSums((day) => day < to);
+      const gap: Difference = {
         kind: previous ? "gap" : "opening",
         from: (previous ?? opening)?.day ?? null,
         to,
-        amount: bank.opening - expected,
+        amount: bankDay.opening - expected,
       };
-      const amount = bank.closing - bank.opening - take((day) => day === to);
-      // A file without balances has brought the earlier part of this day.
-      if (before.amount + amount === 0) return [];
-      return [before, { kind: "entries", from: to, to, amount }];
+      const amount = bankDay.closing - bankDay.opening - consumeSums((day) => day === to);
+      // The two differences cancel out if the earlier part of this day was imported from a file without balances, so
+      // neither is reported.
+      if (gap.amount + amount === 0) return [];
+      return [gap, { kind: "entries", from: to, to, amount }];
     })
     .filter(({ amount }) => amount !== 0);
 }
 
-/** Drops the differences that cancel each other, such as a receipt that the bank has booked two days later. */
-export function dropSettled(all: readonly Difference[]): Difference[] {
-  let open: Difference[] = [];
-  for (const one of all) {
-    const opposite = open.findLastIndex(({ amount }) => amount === -one.amount);
-    if (opposite >= 0) open.splice(opposite, 1);
-    else if (one.amount !== 0) open.push(one);
-    if (sumOf(open) === 0) open = [];
+/**
+ * Drops the differences that cancel each other out. For example, a receipt that the bank books two days later than the
+ * ledger causes a difference of -€310 and then one of €310.
+ */
+export function dropOffsetting(differences: readonly Difference[]): Difference[] {
+  let remaining: Difference[] = [];
+  for (const difference of differences) {
+    const oppositeIndex = remaining.findLastIndex(
+      ({ amount }) => amount === -difference.amount,
+    );
+    if (oppositeIndex >= 0) remaining.splice(oppositeIndex, 1);
+    else if (difference.amount !== 0) remaining.push(difference);
+    if (sumAmounts(remaining) === 0) remaining = [];
   }
-  return open;
+  return remaining;
 }

@@ -290,7 +290,7 @@ export const statementSchemas = {
 };
 
 export const statementEvents = {
-  /** Its first day and opening balance were set or corrected. */
+  /** A manager has set or corrected the first day and the opening balance of a building's bank account. */
   "bank_account.opened": event({
     buildingId: Id,
     day: Day,
@@ -298,7 +298,7 @@ export const statementEvents = {
     currency: Currency,
   }),
   "statement.withdrawn": event({ buildingId: Id, statementId: Id }),
-  /** A manager has said what a transfer is, or has taken that back. */
+  /** A manager has decided how a transfer is booked, or has undone such a decision (`release`). */
   "transfer.decided": event({
     buildingId: Id,
     transferId: Id,

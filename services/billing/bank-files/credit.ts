@@ -1,42 +1,49 @@
-/** Credits and debits as all bank statement formats have them. Pure. */
+/**
+ * The format-independent types of a parsed bank statement, and the helpers that all parsers share. The functions are
+ * pure.
+ */
 import { lazy } from "#shared/flow/lazy";
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 
-export type Message = "camt.052" | "camt.053" | "camt.054" | "mt940" | "csv";
+export type MessageType = "camt.052" | "camt.053" | "camt.054" | "mt940" | "csv";
 
-/** Who has paid or was paid, and what for. */
-export interface Details {
+/** The name and IBAN of a payment's other party, and the payment's text. */
+export interface PaymentDetails {
   name: string | null;
   iban: string | null;
   /** The remittance information: the payer's text and any structured reference. */
   text: string;
 }
 
-/** One movement of the account. The payments of a batch share the same object. */
+/**
+ * One line of the bank's statement, which may be a batch of several payments. The payments of a batch share the same
+ * object.
+ */
 export interface Booking {
-  /** Minor units, with their sign. */
+  /** The line's total in minor units. It is negative for a debit. */
   total: number;
   /** The bank's reference, or null if it gives none. */
   reference: string | null;
 }
 
 /** One payment into or out of the account. */
-export interface Entry extends Details {
-  /** Day on which the bank has booked it. Every booked credit has one. */
+export interface Entry extends PaymentDetails {
+  /** The day on which the bank has booked the payment. It is never null for a booked credit. */
   day: string | null;
-  /** Minor units: above 0 for a credit, below 0 for a debit. */
+  /** The amount in minor units. It is positive for a credit, and negative for a debit. */
   amount: number;
   currency: string;
-  /** The bank has announced it, and not booked it. */
+  /** True if the bank has announced the payment, but has not booked it yet. */
   pending: boolean;
-  /** It takes back or returns an earlier payment. */
+  /** True if this entry reverses or returns an earlier payment. */
   reversal: boolean;
-  /** It stands for several payments whose amounts the file does not give. */
+  /** True if this entry is a batch of several payments whose individual amounts the file does not give. */
   unsplit: boolean;
   booking: Booking;
   /**
-   * What a transfer's key is made of. Keys are stored, so these values must never be read in another way: a better
-   * reading goes into the fields above.
+   * The values that are hashed into the transfer's key, by which later imports recognise the payment. Keys are stored,
+   * so the way in which these values are parsed must never change. Put improvements of the parsing into the other
+   * fields.
    */
   identity: Identity;
 }
@@ -53,67 +60,80 @@ export type Identity = readonly [
 
 /** One account's statement, or one page of it. */
 export interface Statement {
-  message: Message;
-  /** As the bank writes it: an IBAN, a number, or `bank/number`. */
+  message: MessageType;
+  /** The account as the bank writes it: an IBAN, an account number, or `bank/number`. */
   account: string;
   entries: Entry[];
-  /** Minor units; null unless the statement has both, in one currency. */
+  /** The opening and closing balance in minor units. It is null unless the statement gives both in the same currency. */
   balances: { opening: number; closing: number } | null;
   /** The booked balance with which the statement ends, and its day. Some files give it without an opening balance. */
   closing?: { day: string; amount: number };
-  /** It calls itself a second or later page. */
+  /** True if the statement's page number says that this is a second or later page. */
   continues: boolean;
 }
 
-export const sumOf = (entries: readonly { amount: number }[]): number =>
+export const sumAmounts = (entries: readonly { amount: number }[]): number =>
   entries.reduce((sum, { amount }) => sum + amount, 0);
 
-/** Whether the booked entries lead from the opening to the closing balance; null without balances. */
-export const addsUp = ({ balances, entries }: Statement): boolean | null =>
+/**
+ * Returns whether the opening balance plus the booked entries equals the closing balance, or null if the statement has
+ * no balances.
+ */
+export const isBalanced = ({ balances, entries }: Statement): boolean | null =>
   balances &&
-  balances.opening + sumOf(entries.filter(({ pending }) => !pending)) ===
+  balances.opening + sumAmounts(entries.filter(({ pending }) => !pending)) ===
     balances.closing;
 
-/** Banks fill a reference that they lack with one of these. */
+/** Matches the placeholders that banks write when a payment has no reference. */
 const NO_REFERENCE = /^(?:NONREF|NOTPROVIDED|0*)$/i;
-/** Characters. The formats allow 35. */
-const MAX_REFERENCE = 100;
+/** The number of characters after which a reference is cut. The file formats allow only 35. */
+const MAX_REFERENCE_LENGTH = 100;
 
-export const referenceOrNull = (text: string | null | undefined): string | null =>
-  text && !NO_REFERENCE.test(text) ? text.slice(0, MAX_REFERENCE) : null;
+export const parseBankReference = (text: string | null | undefined): string | null =>
+  text && !NO_REFERENCE.test(text) ? text.slice(0, MAX_REFERENCE_LENGTH) : null;
 
 /**
- * Banks count interest with 30 days in every month, so a day past the end of its month means the last one.
- * @returns undefined for any other text that is no day
+ * Parses a day in the form YYYY-MM-DD. A day past the end of its month, such as 30 February, becomes the month's last
+ * day, because banks calculate interest with 30 days in every month.
+ * @returns undefined if the text is not a day
  */
-export function dayOf(text: string): string | undefined {
+export function parseBankDay(text: string): string | undefined {
   const [, year, month, date] =
     /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/.exec(text) ?? [];
   if (!date) return undefined;
-  const last = new Date(Date.UTC(Number(year), Number(month), 0)).getUTCDate();
-  return Number(date) > last ? `${year}-${month}-${last}` : text;
-}
-
-/** Has the names of withdrawn currencies too. */
-const names = lazy(
-  () => new Intl.DisplayNames("en", { type: "currency", fallback: "none" }),
-);
-
-/** A withdrawn currency in one account must not keep a file's other accounts from being read. */
-function digitsOf(currency: string): number | undefined {
-  if (!currencyFault(currency)) return exponentOf(currency);
-  return /^[A-Z]{3}$/.test(currency) && names().of(currency) ? 2 : undefined;
+  const lastDate = new Date(Date.UTC(Number(year), Number(month), 0)).getUTCDate();
+  return Number(date) > lastDate ? `${year}-${month}-${lastDate}` : text;
 }
 
 /**
- * Parses a decimal into minor units without floating point: `12.5` EUR is 1250.
- * @returns undefined if it is not a valid amount in that currency
+ * The English names of currencies. They include withdrawn currencies such as DEM, so they tell whether a code has ever
+ * been a currency.
  */
-export function minorOf(value: string, currency: string): number | undefined {
+const currencyNames = lazy(
+  () => new Intl.DisplayNames("en", { type: "currency", fallback: "none" }),
+);
+
+/**
+ * Returns the number of decimals of a currency, or undefined for an unknown code. A withdrawn currency counts as having
+ * 2, so that one old account in a file doesn't prevent the file's other accounts from being read.
+ */
+function countDecimals(currency: string): number | undefined {
+  if (!currencyFault(currency)) return exponentOf(currency);
+  return /^[A-Z]{3}$/.test(currency) && currencyNames().of(currency) ? 2 : undefined;
+}
+
+/**
+ * Parses a decimal number into minor units without floating point arithmetic. For example, `12.5` EUR is 1250.
+ * @returns undefined if the text is not a valid amount in that currency
+ */
+export function parseMinorUnits(value: string, currency: string): number | undefined {
   const unpadded = value.replace(/^0+(?=\d)/, "");
-  const [, whole = "", part = ""] = /^(\d{1,13})(?:\.(\d+))?$/.exec(unpadded) ?? [];
-  const digits = digitsOf(currency);
-  if (whole === "" || digits === undefined) return undefined;
-  const kept = part.slice(0, digits).padEnd(digits, "0");
-  return /^0*$/.test(part.slice(digits)) ? Number(whole + kept) : undefined;
+  const [, integerPart = "", fraction = ""] =
+    /^(\d{1,13})(?:\.(\d+))?$/.exec(unpadded) ?? [];
+  const digits = countDecimals(currency);
+  if (integerPart === "" || digits === undefined) return undefined;
+  const minorDigits = fraction.slice(0, digits).padEnd(digits, "0");
+  return /^0*$/.test(fraction.slice(digits))
+    ? Number(integerPart + minorDigits)
+    : undefined;
 }

@@ -1,114 +1,137 @@
-/** Files may divide a day between them. Where one ends with the balance at which another begins, they share no payment. */
+/**
+ * Handles files that each contain a part of the same day, such as a morning file and an evening file. If one file ends
+ * with the balance at which another begins, the two don't overlap, so identical entries in them are separate payments.
+ */
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
 import type { BankDay } from "./chain.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
 
-type Part = BankDay & { statementId: string };
+type DayPart = BankDay & { statementId: string };
 
-/** The statements that lead up to `own` or go on from it, directly or through each other. */
-function findAdjoining(own: BankDay, parts: readonly Part[]): string[] {
-  const others = parts.filter(
-    ({ opening, closing }) => opening !== own.opening && closing !== own.closing,
+/**
+ * Returns the ids of the statements whose part of the day comes before or after `bankDay`. Two parts adjoin if the
+ * closing balance of one is the opening balance of the other. Indirect neighbours are included.
+ */
+function findAdjoiningStatements(bankDay: BankDay, parts: readonly DayPart[]): string[] {
+  const otherParts = parts.filter(
+    ({ opening, closing }) => opening !== bankDay.opening && closing !== bankDay.closing,
   );
-  const follow = (near: "opening" | "closing", far: typeof near): Part[] => {
-    const reached = new Set([own[far]]);
-    for (const balance of reached)
-      for (const part of others) if (part[near] === balance) reached.add(part[far]);
-    return others.filter((part) => reached.has(part[near]));
+  const followBalances = (
+    startField: "opening" | "closing",
+    endField: typeof startField,
+  ): DayPart[] => {
+    const reachedBalances = new Set([bankDay[endField]]);
+    for (const balance of reachedBalances)
+      for (const part of otherParts)
+        if (part[startField] === balance) reachedBalances.add(part[endField]);
+    return otherParts.filter((part) => reachedBalances.has(part[startField]));
   };
-  return [...follow("opening", "closing"), ...follow("closing", "opening")].map(
-    ({ statementId }) => statementId,
-  );
+  return [
+    ...followBalances("opening", "closing"),
+    ...followBalances("closing", "opening"),
+  ].map(({ statementId }) => statementId);
 }
 
-/** What the building's statements have of one day. */
-async function loadParts(
+/**
+ * Loads the opening and closing balances that each of the building's statements has for one day. Withdrawn statements
+ * are left out.
+ */
+async function loadDayParts(
   tx: Tx<"billing">,
   buildingId: string,
   day: string,
-): Promise<Part[]> {
-  const stored = await statements(tx)
+): Promise<DayPart[]> {
+  const storedStatements = await statements(tx)
     .find(
       { buildingId, "bankDays.day": day, withdrawal: { $exists: false } },
       { projection: { bankDays: 1 } },
     )
     .toArray();
-  return stored.flatMap(({ _id, bankDays = [] }) =>
-    bankDays.flatMap((one) => (one.day === day ? { ...one, statementId: _id } : [])),
+  return storedStatements.flatMap(({ _id, bankDays = [] }) =>
+    bankDays.flatMap((bankDay) =>
+      bankDay.day === day ? { ...bankDay, statementId: _id } : [],
+    ),
   );
 }
 
-/** The keys of the transfers that other files have of the rest of this file's first and last day. */
+/**
+ * Returns the keys of the stored transfers from statements that adjoin a new file on its first or last day. These
+ * statements cover the rest of that day, so their transfers are not duplicates of the new file's transfers.
+ */
 export async function findAdjoiningKeys(
   tx: Tx<"billing">,
   buildingId: string,
   bankDays: readonly BankDay[],
 ): Promise<Set<string>> {
   const keys = new Set<string>();
-  const ends = bankDays
+  const edgeDays = bankDays
     .filter(({ entries }) => entries > 0)
-    .filter((_, at, all) => at === 0 || at === all.length - 1);
-  for (const own of ends) {
-    const { day } = own;
-    const $in = findAdjoining(own, await loadParts(tx, buildingId, day));
+    .filter((_, index, days) => index === 0 || index === days.length - 1);
+  for (const bankDay of edgeDays) {
+    const { day } = bankDay;
+    const $in = findAdjoiningStatements(bankDay, await loadDayParts(tx, buildingId, day));
     if ($in.length === 0) continue;
-    const theirs = transfers(tx).find(
+    const adjoiningTransfers = transfers(tx).find(
       { buildingId, day, $or: [{ statementId: { $in } }, { alsoIn: { $in } }] },
       { projection: { key: 1 }, batchSize: PIECE },
     );
-    for await (const { key } of theirs) keys.add(key);
+    for await (const { key } of adjoiningTransfers) keys.add(key);
   }
   return keys;
 }
 
-/** Counts equal payments on, past the keys that are taken. */
-export async function skipKeys(
-  all: readonly TransferDoc[],
-  taken: ReadonlySet<string>,
+/**
+ * Renumbers transfers so that they skip the taken keys. A key is `{fingerprint}/{count}`, where the count distinguishes
+ * identical payments. For example, if `abc/1` is taken, `abc/1` becomes `abc/2`, and `abc/2` becomes `abc/3`.
+ */
+export async function renumberKeys(
+  fileTransfers: readonly TransferDoc[],
+  takenKeys: ReadonlySet<string>,
 ): Promise<readonly TransferDoc[]> {
-  if (taken.size === 0) return all;
-  const skipped = new Map<string, number>();
-  const keys = new Map<string, string>();
-  const counted: TransferDoc[] = [];
-  for await (const some of inPieces(all))
-    for (const transfer of some) {
-      const [print = "", count] = transfer.key.split("/");
-      let next = Number(count) + (skipped.get(print) ?? 0);
-      while (taken.has(`${print}/${next}`)) next++;
-      skipped.set(print, next - Number(count));
-      const [key, { booking }] = [`${print}/${next}`, transfer];
-      keys.set(transfer.key, key);
-      counted.push({
+  if (takenKeys.size === 0) return fileTransfers;
+  const offsets = new Map<string, number>();
+  const newKeys = new Map<string, string>();
+  const renumbered: TransferDoc[] = [];
+  for await (const chunk of inPieces(fileTransfers))
+    for (const transfer of chunk) {
+      const [fingerprint = "", count] = transfer.key.split("/");
+      let next = Number(count) + (offsets.get(fingerprint) ?? 0);
+      while (takenKeys.has(`${fingerprint}/${next}`)) next++;
+      offsets.set(fingerprint, next - Number(count));
+      const [key, { booking }] = [`${fingerprint}/${next}`, transfer];
+      newKeys.set(transfer.key, key);
+      renumbered.push({
         ...transfer,
         key,
         ...(booking && {
-          booking: { ...booking, id: keys.get(booking.id) ?? booking.id },
+          booking: { ...booking, id: newKeys.get(booking.id) ?? booking.id },
         }),
       });
     }
-  return counted;
+  return renumbered;
 }
 
 /**
- * Equal payments of two files count as one, until a file between them proves that the two don't overlap. Then one of
- * them is asked for again.
- * @param statement it is stored
+ * Corrects payments that were wrongly counted as duplicates. For example, identical payments in a morning file and an
+ * evening file count as one, until a midday file proves that the two files don't overlap. The statement whose payment
+ * was skipped is then marked `uploadAgain`.
+ * @param statement the new statement, which must already be stored
  */
-export async function separateParts(
+export async function unlinkFalseOverlaps(
   tx: Tx<"billing">,
   { buildingId, bankDays = [] }: StatementDoc,
 ): Promise<void> {
-  const [own, later] = bankDays.filter(({ entries }) => entries > 0);
-  if (!own || later) return;
-  const parts = await loadParts(tx, buildingId, own.day);
-  if (findAdjoining(own, parts).length < 2) return;
+  const [bankDay, secondDay] = bankDays.filter(({ entries }) => entries > 0);
+  if (!bankDay || secondDay) return;
+  const parts = await loadDayParts(tx, buildingId, bankDay.day);
+  if (findAdjoiningStatements(bankDay, parts).length < 2) return;
   for (const part of parts) {
-    const [_id, $in] = [part.statementId, findAdjoining(part, parts)];
+    const [_id, $in] = [part.statementId, findAdjoiningStatements(part, parts)];
     const $or = [{ statementId: { $in } }, { alsoIn: { $in } }];
     const { modifiedCount } = await transfers(tx).updateMany(
-      { buildingId, day: own.day, statementId: { $ne: _id }, alsoIn: _id, $or },
+      { buildingId, day: bankDay.day, statementId: { $ne: _id }, alsoIn: _id, $or },
       { $pull: { alsoIn: _id } },
     );
     if (modifiedCount > 0)

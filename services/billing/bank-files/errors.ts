@@ -1,30 +1,40 @@
 import { conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
 import type { Finding } from "#shared/tables/findings";
 
-/** A fault may quote the file. */
-const MAX_FAULT = 650;
-export const MAX_FILE_NAME = 100;
+/**
+ * The number of characters after which the description of a fault is cut, because it may quote long text from the file.
+ */
+const MAX_FAULT_LENGTH = 650;
+export const MAX_FILE_NAME_LENGTH = 100;
 
-/** `line` is the one-based line number in the file. */
+/** Thrown if a file can't be read as a bank statement. `line` is the one-based line number in the file. */
 export const StatementInvalidError = invalid(
   "STATEMENT_INVALID",
   (line: number, fault: string, _finding: Omit<Finding, "message">) =>
-    `The file is no bank statement that can be read. Line ${line}: ${excerpt(fault, MAX_FAULT)}`,
+    `The file is no bank statement that can be read. Line ${line}: ${excerpt(fault, MAX_FAULT_LENGTH)}`,
   (line, fault, finding) => ({
     errors: [
       {
         ...finding,
         path: `/lines/${line}`,
-        message: excerpt(fault, MAX_FAULT),
+        message: excerpt(fault, MAX_FAULT_LENGTH),
       },
     ],
   }),
 );
 
-/** @param file its name, if it is part of an archive @throws StatementInvalidError */
-export function failIn(file: string | undefined, line: number, fault: string): never {
-  const place = file === undefined ? "" : `(in ${excerpt(file, MAX_FILE_NAME)}) `;
-  throw new StatementInvalidError(line, place + fault, { code: "BANK_FILE_INVALID" });
+/**
+ * Rejects a bank file because of a fault in the given line.
+ * @param file the file's name, if the file is part of an archive
+ * @throws StatementInvalidError
+ */
+export function throwInvalidFile(
+  file: string | undefined,
+  line: number,
+  fault: string,
+): never {
+  const prefix = file === undefined ? "" : `(in ${excerpt(file, MAX_FILE_NAME_LENGTH)}) `;
+  throw new StatementInvalidError(line, prefix + fault, { code: "BANK_FILE_INVALID" });
 }
 
 export const StatementTooLargeError = tooLarge(
@@ -37,7 +47,10 @@ export const OtherAccountError = invalid(
   (found: string, expected: string) =>
     `The statement is one of the account ${found}; the building's is ${expected}. Nothing was imported.`,
 );
-/** The formats describe a payment differently, so duplicates can't be detected across them. */
+/**
+ * Thrown if a day of the file was already imported from a file of another format. The formats describe a payment
+ * differently, so duplicates can't be detected across them.
+ */
 export const OtherFormError = conflict(
   "STATEMENT_OTHER_FORM",
   (day: string) =>

@@ -1,39 +1,57 @@
-/** Finds the credits that must not pay an invoice until a person has looked at them. Pure. */
+/**
+ * Marks the transfers of a file that must be held back from automatic matching, so that they don't pay an invoice by
+ * mistake. The functions are pure.
+ */
 import type { Entry } from "./credit.ts";
 
-/** `reversal`: it takes back another payment. `reversed`: its file takes it back. `batch`: it is several payments. */
-export type Hold = "reversal" | "reversed" | "batch";
+/**
+ * Why a transfer is not matched automatically.
+ * - `reversal`: it reverses another payment.
+ * - `reversed`: a debit in the same file reverses it.
+ * - `batch`: it consists of several payments whose amounts are unknown.
+ */
+export type HoldReason = "reversal" | "reversed" | "batch";
 
-/** A reversal has the amount of its credit, and names the same payer or repeats its text. */
-const marksOf = ({ amount, currency, iban, text }: Entry): string[] =>
-  [iban, text].filter(Boolean).map((mark) => `${Math.abs(amount)} ${currency} ${mark}`);
+/**
+ * Builds the keys by which a reversal is paired with its credit. The two must have the same amount, and either the same
+ * IBAN or the same text.
+ */
+const buildMatchKeys = ({ amount, currency, iban, text }: Entry): string[] =>
+  [iban, text]
+    .filter(Boolean)
+    .map((detail) => `${Math.abs(amount)} ${currency} ${detail}`);
 
-/** @param reversals the debits of the same file that take back a credit */
-export function withHolds<T extends Entry>(
+/**
+ * Returns the credits, with the reason in `held` on each credit that must not be matched automatically.
+ * @param reversals the debits of the same file that reverse a credit
+ */
+export function markHeldCredits<T extends Entry>(
   credits: readonly T[],
   reversals: readonly Entry[],
-): (T & { held?: Hold })[] {
+): (T & { held?: HoldReason })[] {
   const reversedOn = new Map<string, string>();
   for (const reversal of reversals)
-    for (const mark of marksOf(reversal)) {
+    for (const key of buildMatchKeys(reversal)) {
       const day = reversal.day ?? "9999";
-      if (day > (reversedOn.get(mark) ?? "")) reversedOn.set(mark, day);
+      if (day > (reversedOn.get(key) ?? "")) reversedOn.set(key, day);
     }
-  const holdOf = (credit: T): Hold | undefined => {
+  const findHoldReason = (credit: T): HoldReason | undefined => {
     if (credit.reversal) return "reversal";
     if (credit.unsplit) return "batch";
-    const isReversed = (mark: string) =>
-      (reversedOn.get(mark) ?? "") >= (credit.day ?? "");
-    return marksOf(credit).some(isReversed) ? "reversed" : undefined;
+    const isReversed = (key: string) => (reversedOn.get(key) ?? "") >= (credit.day ?? "");
+    return buildMatchKeys(credit).some(isReversed) ? "reversed" : undefined;
   };
   return credits.map((credit) => {
-    const held = holdOf(credit);
+    const held = findHoldReason(credit);
     return held ? { ...credit, held } : credit;
   });
 }
 
-/** A reversal is never outgoing money: it waits for the credit that it takes back. */
-export const debitsWithHolds = <T extends Entry>(
+/**
+ * Marks the debits that are reversals as held. Such a debit must not be booked as money spent, but waits until the
+ * credit that it reverses is found.
+ */
+export const markHeldDebits = <T extends Entry>(
   debits: readonly T[],
-): (T & { held?: Hold })[] =>
+): (T & { held?: HoldReason })[] =>
   debits.map((debit) => (debit.reversal ? { ...debit, held: "reversal" } : debit));

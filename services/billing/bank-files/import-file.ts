@@ -1,47 +1,63 @@
-/** Turns a statement file into transfers. Runs in a worker thread. */
+/** Converts an uploaded statement file into transfer documents. This code runs in a worker thread. */
 import { excerpt } from "#backbone/basics";
 import { currencyFault } from "#shared/formats/currency";
 import { type Packed, pack } from "#shared/workers/packed";
 import { isPlausibleDay } from "../basics/plausible-days.ts";
-import { isAccountOf } from "./account.ts";
+import { matchesIban } from "./account.ts";
 import { listBankDays, mergeBankDays } from "./chain.ts";
-import { addsUp, type Details, type Message, type Statement } from "./credit.ts";
 import {
-  failIn,
-  MAX_FILE_NAME,
+  isBalanced,
+  type MessageType,
+  type PaymentDetails,
+  type Statement,
+} from "./credit.ts";
+import {
+  MAX_FILE_NAME_LENGTH,
   OtherAccountError,
   StatementTooLargeError,
+  throwInvalidFile,
 } from "./errors.ts";
-import { debitsWithHolds, withHolds } from "./holds.ts";
-import { type StatementDoc, type TransferDoc, transfersOf } from "./model.ts";
-import { entriesOnce, type Keyed } from "./overlap.ts";
+import { markHeldCredits, markHeldDebits } from "./holds.ts";
+import { buildTransfers, type StatementDoc, type TransferDoc } from "./model.ts";
+import { deduplicateEntries, type KeyedEntry } from "./overlap.ts";
 import { readStatements } from "./read.ts";
-import type { ExportRead, ExportSetting } from "./table/read-export.ts";
-import { findTwins } from "./twins.ts";
+import type { ExportSettings, TableImportInfo } from "./table/read-export.ts";
+import { findDuplicates } from "./twins.ts";
 
-/** More than fit into the largest CAMT.053 file. */
+/**
+ * The maximum number of incoming payments in a file, and also of outgoing payments. It is more than fit into the
+ * largest accepted CAMT.053 file.
+ */
 export const MAX_TRANSFERS = 100_000;
-/** Characters. Banks pass on 140 of a text and of a name. */
-export const MAX_PURPOSE = 10_000;
-export const MAX_PAYER = 500;
-/** Ten years. They are stored in the statement's document. */
+/** The maximum number of characters in a payment's text. Banks pass on only 140 characters of a text or a name. */
+export const MAX_PAYMENT_TEXT_LENGTH = 10_000;
+export const MAX_PAYER_LENGTH = 500;
+/**
+ * The maximum number of daily balances kept of one file (ten years). It is limited because they are stored in the
+ * statement's document.
+ */
 const MAX_BANK_DAYS = 3_660;
 
-function checkSizes(payments: readonly Details[], which: string): void {
+function checkSizes(payments: readonly PaymentDetails[], direction: string): void {
   if (payments.length > MAX_TRANSFERS)
-    throw new StatementTooLargeError(`${MAX_TRANSFERS} ${which} payments`);
+    throw new StatementTooLargeError(`${MAX_TRANSFERS} ${direction} payments`);
   for (const { text, name, iban } of payments) {
-    if (text.length > MAX_PURPOSE)
-      throw new StatementTooLargeError(`${MAX_PURPOSE} characters in a payment's text`);
-    if ([name, iban].some((one) => (one?.length ?? 0) > MAX_PAYER))
+    if (text.length > MAX_PAYMENT_TEXT_LENGTH)
       throw new StatementTooLargeError(
-        `${MAX_PAYER} characters in a payer's name or IBAN`,
+        `${MAX_PAYMENT_TEXT_LENGTH} characters in a payment's text`,
+      );
+    if ([name, iban].some((value) => (value?.length ?? 0) > MAX_PAYER_LENGTH))
+      throw new StatementTooLargeError(
+        `${MAX_PAYER_LENGTH} characters in a payer's name or IBAN`,
       );
   }
 }
 
-/** A notification has the payments of a batch, where a statement may have only their sum. */
-const MOST_DETAILED_FIRST: readonly Message[] = [
+/**
+ * The message types in order of preference, for a payment that is in several of them. A notification (camt.054) comes
+ * first, because it lists the payments of a batch, where a statement may have only their sum.
+ */
+const MOST_DETAILED_FIRST: readonly MessageType[] = [
   "camt.054",
   "camt.053",
   "camt.052",
@@ -49,87 +65,112 @@ const MOST_DETAILED_FIRST: readonly Message[] = [
   "csv",
 ];
 
-async function entriesOf(statements: readonly Statement[]): Promise<Keyed[]> {
-  const all = (await entriesOnce(statements)).filter(({ amount }) => amount !== 0);
-  let booked: Keyed[] = [];
+async function collectEntries(statements: readonly Statement[]): Promise<KeyedEntry[]> {
+  const allEntries = (await deduplicateEntries(statements)).filter(
+    ({ amount }) => amount !== 0,
+  );
+  let bookedEntries: KeyedEntry[] = [];
   for (const message of MOST_DETAILED_FIRST) {
-    const told = all.filter((entry) => entry.message === message && !entry.pending);
-    const twins = await findTwins(told, booked);
-    booked = booked.concat(told.filter(({ key }) => !twins.has(key)));
+    const messageEntries = allEntries.filter(
+      (entry) => entry.message === message && !entry.pending,
+    );
+    const duplicates = await findDuplicates(messageEntries, bookedEntries);
+    bookedEntries = bookedEntries.concat(
+      messageEntries.filter(({ key }) => !duplicates.has(key)),
+    );
   }
-  return booked.concat(all.filter(({ pending }) => pending));
+  return bookedEntries.concat(allEntries.filter(({ pending }) => pending));
 }
 
-const MAX_LISTED = 20;
-const listed = (names: readonly string[]): string[] =>
-  [...new Set(names)].slice(0, MAX_LISTED).map((name) => excerpt(name, MAX_FILE_NAME));
+const MAX_LISTED_NAMES = 20;
+const shortenNameList = (names: readonly string[]): string[] =>
+  [...new Set(names)]
+    .slice(0, MAX_LISTED_NAMES)
+    .map((name) => excerpt(name, MAX_FILE_NAME_LENGTH));
 
-/** @param own the building's IBAN @throws StatementInvalidError, OtherAccountError, StatementTooLargeError */
+/**
+ * Parses a bank file, and returns the credits and debits of the building's account as transfer documents, together with
+ * a summary of the file.
+ * @param ownIban the building's IBAN
+ * @throws StatementInvalidError, OtherAccountError, StatementTooLargeError
+ */
 export async function transfersInFile(
   file: Buffer,
-  own: string,
-  about: Parameters<typeof transfersOf>[2],
-  forTables: Omit<ExportSetting, "own" | "now"> = {},
+  ownIban: string,
+  statementInfo: Parameters<typeof buildTransfers>[2],
+  tableSettings: Omit<ExportSettings, "own" | "now"> = {},
 ): Promise<
   Record<"transfers" | "outgoing", Packed<TransferDoc>> &
-    Partial<ExportRead> &
+    Partial<TableImportInfo> &
     Pick<StatementDoc, "from" | "to"> &
     Required<Pick<StatementDoc, "debits" | "reading" | "bankDays">>
 > {
   const { form, statements, otherFiles, table } = await readStatements(file, {
-    ...forTables,
-    own,
-    now: about.createdAt,
+    ...tableSettings,
+    own: ownIban,
+    now: statementInfo.createdAt,
   });
-  const { ours = [], others = [] } = Object.groupBy(statements, ({ account }) =>
-    isAccountOf(account, own) ? "ours" : "others",
+  const { ours: ownStatements = [], others: otherStatements = [] } = Object.groupBy(
+    statements,
+    ({ account }) => (matchesIban(account, ownIban) ? "ours" : "others"),
   );
-  const otherAccounts = listed(others.map(({ account }) => account));
-  if (ours.length === 0) throw new OtherAccountError(otherAccounts.join(", "), own);
+  const otherAccounts = shortenNameList(otherStatements.map(({ account }) => account));
+  if (ownStatements.length === 0)
+    throw new OtherAccountError(otherAccounts.join(", "), ownIban);
   const {
     pending = [],
     credits = [],
     debits = [],
-  } = Object.groupBy(await entriesOf(ours), (entry) =>
+  } = Object.groupBy(await collectEntries(ownStatements), (entry) =>
     entry.pending ? "pending" : entry.amount > 0 ? "credits" : "debits",
   );
   checkSizes(credits, "incoming");
   checkSizes(debits, "outgoing");
-  const old = [...credits, ...debits].find(({ currency }) => currencyFault(currency));
-  if (old)
-    failIn(
+  const obsoleteEntry = [...credits, ...debits].find(({ currency }) =>
+    currencyFault(currency),
+  );
+  if (obsoleteEntry)
+    throwInvalidFile(
       undefined,
       1,
-      `The account is in ${old.currency}, which is no currency in use.`,
+      `The account is in ${obsoleteEntry.currency}, which is no currency in use.`,
     );
-  const misdated = [...credits, ...debits].find(
-    ({ day }) => day && !isPlausibleDay(day, about.createdAt),
+  const misdatedEntry = [...credits, ...debits].find(
+    ({ day }) => day && !isPlausibleDay(day, statementInfo.createdAt),
   );
-  if (misdated)
-    failIn(undefined, 1, `An entry is dated ${misdated.day}. Check its year.`);
+  if (misdatedEntry)
+    throwInvalidFile(
+      undefined,
+      1,
+      `An entry is dated ${misdatedEntry.day}. Check its year.`,
+    );
   const reversals = debits.filter(({ reversal }) => reversal);
-  const inCurrency = ours.filter(({ entries }) =>
-    entries.every(({ currency }) => currency === (forTables.currency ?? currency)),
+  const statementsInCurrency = ownStatements.filter(({ entries }) =>
+    entries.every(({ currency }) => currency === (tableSettings.currency ?? currency)),
   );
-  const bankDays = mergeBankDays(inCurrency.flatMap(listBankDays)).slice(-MAX_BANK_DAYS);
+  const bankDays = mergeBankDays(statementsInCurrency.flatMap(listBankDays)).slice(
+    -MAX_BANK_DAYS,
+  );
   const days = [...credits, ...debits, ...bankDays]
     .flatMap(({ day }) => day ?? [])
     .sort();
   const [from, to] = [days[0], days.at(-1)];
-  const checked = ours.map(addsUp).filter((result) => result !== null);
+  const balanceChecks = ownStatements.map(isBalanced).filter((result) => result !== null);
   return {
-    transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
+    transfers: await pack(
+      buildTransfers(markHeldCredits(credits, reversals), form, statementInfo),
+    ),
     ...table,
     debits: debits.length,
     bankDays,
     ...(from && to && { from, to }),
-    outgoing: await pack(transfersOf(debitsWithHolds(debits), form, about)),
+    outgoing: await pack(buildTransfers(markHeldDebits(debits), form, statementInfo)),
     reading: {
       pending: pending.length,
       reversedCredits: reversals.length,
       otherAccounts,
-      otherFiles: listed(otherFiles),
-      balanced: checked.length === 0 ? null : checked.every(Boolean),
+      otherFiles: shortenNameList(otherFiles),
+      balanced: balanceChecks.length === 0 ? null : balanceChecks.every(Boolean),
     },
   };
 }

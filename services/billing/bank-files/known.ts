@@ -1,100 +1,133 @@
-/** Tells the new transfers of a file from those that earlier files have brought. */
+/** Separates the new transfers of a bank file from the transfers that were already imported from earlier files. */
 
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
-import type { Message } from "./credit.ts";
-import { findAdjoiningKeys, skipKeys } from "./day-parts.ts";
+import type { MessageType } from "./credit.ts";
+import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
-import { checkForm } from "./other-form.ts";
+import { checkSameFormat } from "./other-form.ts";
 import { transfers } from "./repository.ts";
-import { findByAmount, findRespelled, findTwins } from "./twins.ts";
-import { findWholeDays } from "./whole-days.ts";
+import {
+  findDuplicates,
+  findDuplicatesByAmount,
+  findSameTypeDuplicates,
+} from "./twins.ts";
+import { findCompleteDays } from "./whole-days.ts";
 
-/** Earlier releases did not store the message, and read no other CAMT than .053. */
-const getMessage = ({ message, form = "camt" }: TransferDoc): Message =>
+/**
+ * Returns the type of bank message that a transfer was imported from. Transfers from earlier releases have no
+ * `message`, and the only CAMT type that those releases read was camt.053.
+ */
+const getMessageType = ({ message, form = "camt" }: TransferDoc): MessageType =>
   message ?? (form === "camt" ? "camt.053" : form);
 
-/** Notifications and reports tell only of some entries. */
+/**
+ * Returns false for a transfer from a report (camt.052) or a notification (camt.054), because these messages may list
+ * only some of a day's entries.
+ */
 const isFromStatement = ({ message }: TransferDoc): boolean =>
   message !== "camt.052" && message !== "camt.054";
 
-async function findKeys(
+async function findStoredKeys(
   tx: Tx<"billing">,
   buildingId: string,
-  all: readonly TransferDoc[],
+  fileTransfers: readonly TransferDoc[],
 ): Promise<Set<string>> {
-  const known = new Set<string>();
-  for await (const some of inPieces(all)) {
+  const storedKeys = new Set<string>();
+  for await (const chunk of inPieces(fileTransfers)) {
     const found = await transfers(tx)
       .find(
-        { buildingId, key: { $in: some.map(({ key }) => key) } },
+        { buildingId, key: { $in: chunk.map(({ key }) => key) } },
         { projection: { key: 1 } },
       )
       .toArray();
-    for (const { key } of found) known.add(key);
+    for (const { key } of found) storedKeys.add(key);
   }
-  return known;
-}
-
-/** The stored transfers of the same days, apart from those with the keys in `except`. */
-async function loadOthers(
-  tx: Tx<"billing">,
-  buildingId: string,
-  unknown: readonly TransferDoc[],
-  except: ReadonlySet<string>,
-): Promise<TransferDoc[]> {
-  const others: TransferDoc[] = [];
-  const stored = transfers(tx).find(
-    { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
-    { sort: { _id: 1 }, batchSize: PIECE },
-  );
-  for await (const transfer of stored)
-    if (!except.has(transfer.key)) others.push(transfer);
-  return others;
+  return storedKeys;
 }
 
 /**
- * @returns the new transfers, and the keys under which the others are stored, read rightly or from other columns
- * @throws OtherFormError
+ * Loads the stored transfers that have the same day as one of `newTransfers`, except for the transfers with an excluded
+ * key.
  */
-export async function separateKnown(
+async function loadSameDayTransfers(
   tx: Tx<"billing">,
-  read: Pick<StatementDoc, "buildingId" | "layout" | "table" | "bankDays">,
-  inFile: readonly TransferDoc[],
-): Promise<{ fresh: TransferDoc[]; knownKeys: string[]; misreadKeys: string[] }> {
-  const { buildingId, bankDays = [] } = read;
-  const adjoining = await findAdjoiningKeys(tx, buildingId, bankDays);
-  const all = await skipKeys(inFile, adjoining);
-  const known = await findKeys(tx, buildingId, all);
-  const unknown = all.filter(({ key }) => !known.has(key));
-  const reread = await checkForm(tx, read, unknown);
+  buildingId: string,
+  newTransfers: readonly TransferDoc[],
+  excludedKeys: ReadonlySet<string>,
+): Promise<TransferDoc[]> {
+  const storedTransfers: TransferDoc[] = [];
+  const cursor = transfers(tx).find(
+    { buildingId, day: { $in: [...new Set(newTransfers.map(({ day }) => day))] } },
+    { sort: { _id: 1 }, batchSize: PIECE },
+  );
+  for await (const transfer of cursor)
+    if (!excludedKeys.has(transfer.key)) storedTransfers.push(transfer);
+  return storedTransfers;
+}
 
-  const others = await loadOthers(tx, buildingId, unknown, known.union(adjoining));
-  const paired = new Set<string>();
-  const unpaired = (some: readonly TransferDoc[]): TransferDoc[] =>
-    some.filter(({ key }) => !paired.has(key));
-  for (const [message, told] of Map.groupBy(unknown, getMessage)) {
-    const { same = [], other = [] } = Object.groupBy(unpaired(others), (one) =>
-      getMessage(one) === message ? "same" : "other",
+/**
+ * Finds out which transfers of a file are new, and which are already stored, possibly with a different spelling.
+ * @returns `fresh`, the new transfers; `knownKeys`, the keys of the stored transfers that the file contains too; and
+ * `misreadKeys`, the keys of stored transfers that an earlier release read from the wrong columns
+ * @throws OtherFormError if a day of the file was already imported in another format
+ */
+export async function separateKnownTransfers(
+  tx: Tx<"billing">,
+  statement: Pick<StatementDoc, "buildingId" | "layout" | "table" | "bankDays">,
+  parsedTransfers: readonly TransferDoc[],
+): Promise<{ fresh: TransferDoc[]; knownKeys: string[]; misreadKeys: string[] }> {
+  const { buildingId, bankDays = [] } = statement;
+  const adjoiningKeys = await findAdjoiningKeys(tx, buildingId, bankDays);
+  const fileTransfers = await renumberKeys(parsedTransfers, adjoiningKeys);
+  const storedKeys = await findStoredKeys(tx, buildingId, fileTransfers);
+  const newTransfers = fileTransfers.filter(({ key }) => !storedKeys.has(key));
+  const misreadStatementIds = await checkSameFormat(tx, statement, newTransfers);
+
+  const storedTransfers = await loadSameDayTransfers(
+    tx,
+    buildingId,
+    newTransfers,
+    storedKeys.union(adjoiningKeys),
+  );
+  const pairedKeys = new Set<string>();
+  const filterUnpaired = (candidates: readonly TransferDoc[]): TransferDoc[] =>
+    candidates.filter(({ key }) => !pairedKeys.has(key));
+  for (const [message, messageTransfers] of Map.groupBy(newTransfers, getMessageType)) {
+    const { same: sameType = [], other: otherType = [] } = Object.groupBy(
+      filterUnpaired(storedTransfers),
+      (transfer) => (getMessageType(transfer) === message ? "same" : "other"),
     );
-    const wholeDays = await findWholeDays(
+    const wholeDays = await findCompleteDays(
       tx,
-      all,
+      fileTransfers,
       bankDays,
-      same.filter(isFromStatement),
+      sameType.filter(isFromStatement),
     );
-    for (const [key] of await findRespelled(told, same, wholeDays)) paired.add(key);
-    for (const [key] of await findTwins(unpaired(told), other)) paired.add(key);
+    for (const [key] of await findSameTypeDuplicates(
+      messageTransfers,
+      sameType,
+      wholeDays,
+    ))
+      pairedKeys.add(key);
+    for (const [key] of await findDuplicates(filterUnpaired(messageTransfers), otherType))
+      pairedKeys.add(key);
   }
-  const misread = unpaired(others).filter(({ statementId }) => reread.has(statementId));
-  for (const [key] of await findByAmount(unpaired(unknown), misread)) paired.add(key);
-  const [unexplained] = unpaired(misread);
-  if (unexplained) throw new OtherFormError(unexplained.day);
-  for (const { key, statementId } of others)
-    if (paired.has(key) && !reread.has(statementId)) known.add(key);
-  const misreadKeys = others
-    .filter(({ statementId }) => reread.has(statementId))
+  const misreadTransfers = filterUnpaired(storedTransfers).filter(({ statementId }) =>
+    misreadStatementIds.has(statementId),
+  );
+  for (const [key] of await findDuplicatesByAmount(
+    filterUnpaired(newTransfers),
+    misreadTransfers,
+  ))
+    pairedKeys.add(key);
+  const [unpairedTransfer] = filterUnpaired(misreadTransfers);
+  if (unpairedTransfer) throw new OtherFormError(unpairedTransfer.day);
+  for (const { key, statementId } of storedTransfers)
+    if (pairedKeys.has(key) && !misreadStatementIds.has(statementId)) storedKeys.add(key);
+  const misreadKeys = storedTransfers
+    .filter(({ statementId }) => misreadStatementIds.has(statementId))
     .map(({ key }) => key);
-  return { fresh: unpaired(unknown), knownKeys: [...known], misreadKeys };
+  return { fresh: filterUnpaired(newTransfers), knownKeys: [...storedKeys], misreadKeys };
 }

@@ -1,4 +1,7 @@
-/** The entries of a building's bank account. Pure. */
+/**
+ * The stored documents for a building's bank account: statements (imported files) and transfers (the payments in them).
+ * The functions are pure.
+ */
 
 import type { Static } from "typebox";
 import { newId } from "#backbone/basics";
@@ -9,30 +12,43 @@ import { plainIban } from "../basics/iban.ts";
 import { referencesIn } from "../basics/reference.ts";
 import type { BankDay } from "./chain.ts";
 import { type ReadingSchema, StatementSchema, TransferSchema } from "./contract.ts";
-import type { Booking, Message } from "./credit.ts";
-import type { Hold } from "./holds.ts";
-import type { Keyed } from "./overlap.ts";
-import type { Form } from "./read.ts";
+import type { Booking, MessageType } from "./credit.ts";
+import type { HoldReason } from "./holds.ts";
+import type { KeyedEntry } from "./overlap.ts";
+import type { FileFormat } from "./read.ts";
 import type { transferStates } from "./states.ts";
-import type { ExportRead } from "./table/read-export.ts";
+import type { TableImportInfo } from "./table/read-export.ts";
 
-export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
+export interface StatementDoc extends ResourceDoc, Partial<TableImportInfo> {
   buildingId: string;
-  /** The file's checksum, hex. A withdrawal appends `/{id}`, so that the file can be imported again. */
+  /**
+   * The file's SHA-256 checksum in hex, which is unique within a building. Withdrawing the statement appends `/{id}`,
+   * so that the file can be imported again.
+   */
   sha256: string;
   name: string;
-  /** The number of transfers in the file, and how many of them were not imported before. */
+  /** The number of incoming payments in the file. */
   transfers: number;
+  /** The number of incoming payments that were not imported before. */
   fresh: number;
   debits: number;
-  /** Like `reading`, absent in statements from earlier releases. */
+  /**
+   * The number of outgoing payments that were not imported before. This field and `reading` are absent in statements
+   * from earlier releases.
+   */
   freshDebits?: number;
   reading?: Static<typeof ReadingSchema>;
-  /** Its entries from earlier files name it in `alsoIn`. Absent in statements from earlier releases. */
+  /**
+   * Set if the import has added this statement's id to `alsoIn` of the transfers that were already stored from earlier
+   * files. Absent in statements from earlier releases.
+   */
   marksOverlaps?: true;
-  /** In the building's currency. Absent in statements from earlier releases. */
+  /**
+   * The bank's opening and closing balance for each day of the file, in the building's currency. Absent in statements
+   * from earlier releases.
+   */
   bankDays?: BankDay[];
-  /** Its first and last day. Absent in statements from earlier releases. */
+  /** `from` and `to` are the first and the last day of the file. Both are absent in statements from earlier releases. */
   from?: string;
   to?: string;
   beforeFirstDay?: number;
@@ -43,25 +59,33 @@ export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
 export interface TransferDoc extends ResourceDoc {
   buildingId: string;
   statementId: string;
-  /** The later statements that have it too. */
+  /** The ids of the statements that were imported later and contain this transfer too. */
   alsoIn?: string[];
-  /** Those that have it with the right payer and text, which an earlier release has read from other columns. */
+  /**
+   * Set if an earlier release read this transfer's payer and text from the wrong columns. It lists the later statements
+   * that contain the transfer with the correct values.
+   */
   rereadIn?: string[];
-  /** A fingerprint of the bank's data, unique per building across all files. */
+  /** A fingerprint of the bank's data, by which later imports recognise the transfer. It is unique within a building. */
   key: string;
-  /** What it has in common with its copies in the other buildings of its account. Default: `key`. */
+  /**
+   * If several buildings share a bank account, each has its own copy of a transfer, and this key links the copies. It
+   * defaults to `key`.
+   */
   entryKey?: string;
   /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
-  form?: Form;
-  /** Like `booking`, absent in transfers from earlier releases. */
-  message?: Message;
-  /** `id` is the same in all payments of a batch. */
+  form?: FileFormat;
+  /**
+   * The type of bank message, such as camt.053. This field and `booking` are absent in transfers from earlier releases.
+   */
+  message?: MessageType;
+  /** The line of the bank's statement that contains this payment. All payments of a batch have the same `id`. */
   booking?: Booking & { id: string };
-  /** Why it was not matched automatically. */
-  held?: Hold | "recorded" | "elsewhere" | "conflict";
+  /** The reason why the transfer was not matched to a payer automatically. */
+  held?: HoldReason | "recorded" | "elsewhere" | "conflict";
   status: StateOf<typeof transferStates>;
   day: string;
-  /** Below 0 for a debit. */
+  /** The amount in minor units. It is negative for a debit. */
   amount: number;
   currency: string;
   name: string | null;
@@ -69,33 +93,47 @@ export interface TransferDoc extends ResourceDoc {
   text: string;
   references: string[];
   invoiceId: string | null;
-  /** Absent until it is decided, and in what earlier releases have matched. */
+  /**
+   * The payer accounts that the transfer is booked on. Absent until the transfer is matched, and in transfers that
+   * earlier releases have matched.
+   */
   parts?: { accountId: string; amount: number }[];
+  /** The ids of the payments that were recorded by hand and are the same money as this transfer. */
   confirms?: string[];
-  /** null: a person has released it. */
+  /**
+   * Links a returned credit and the debit that reverses it, each by the other's id. It is null after a manager has
+   * undone a decision about the transfer.
+   */
   pairId?: string | null;
-  /** It is this payout of the payment provider. */
+  /** Set if the transfer is a payout from the payment provider. It is the payout's id. */
   payoutId?: string;
-  /** Of a debit that takes back a credit: the bank's fee in it, and the debts that the credit had paid. */
+  /** For a debit that reverses a credit: the bank's fee that is included in the debit. */
   fee?: number;
+  /** For a debit that reverses a credit: the ids of the debts that the credit had paid. */
   reopened?: string[];
   isCash?: boolean;
-  /** Why an upgrade doubts the building in which it is booked. null: a manager has decided that. */
+  /**
+   * Set by a migration if the transfer may be booked in the wrong one of several buildings that share a bank account.
+   * It is null once the doubt has been resolved.
+   */
   doubt?: NonNullable<Static<typeof TransferSchema>["doubt"]> | null;
 }
 
-/** @param credits booked ones, or booked debits; one without a day gets that of the import */
-export function transfersOf(
-  credits: readonly (Keyed & { held?: Hold })[],
-  form: Form,
+/**
+ * Builds the transfer documents for a file's entries. An entry without a day gets the day of the import.
+ * @param entries credits or debits that the bank has booked
+ */
+export function buildTransfers(
+  entries: readonly (KeyedEntry & { held?: HoldReason })[],
+  form: FileFormat,
   {
     _id: statementId,
     buildingId,
     createdAt,
   }: Pick<StatementDoc, "_id" | "buildingId" | "createdAt">,
 ): TransferDoc[] {
-  return credits.map((credit) => {
-    const { key, message, booking, day, amount, currency, name, iban, text } = credit;
+  return entries.map((entry) => {
+    const { key, message, booking, day, amount, currency, name, iban, text } = entry;
     return {
       _id: newId(),
       buildingId,
@@ -104,7 +142,7 @@ export function transfersOf(
       form,
       message,
       booking,
-      ...(credit.held && { held: credit.held }),
+      ...(entry.held && { held: entry.held }),
       status: "new",
       day: day ?? createdAt.toISOString().slice(0, 10),
       amount,

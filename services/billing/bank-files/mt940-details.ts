@@ -1,22 +1,31 @@
 /**
- * Parses the other party and the remittance information (:86:). German and Austrian banks use numbered subfields
- * (`?20`, `~32`) containing SEPA keywords (`SVWZ+`), Dutch and British ones SWIFT's codes (`/NAME/`, `/REMI/`), and
- * Swiss ones labels in free text (`AUFTRAGGEBER:`). Pure.
+ * Parses the other party and the remittance information from field :86: of an MT940 statement. German and Austrian
+ * banks use numbered subfields (`?20`, `~32`) that contain SEPA keywords (`SVWZ+`). Dutch and British banks use SWIFT
+ * codes (`/NAME/`, `/REMI/`), and Swiss banks use labels in free text (`AUFTRAGGEBER:`). The functions are pure.
  */
 import { isIban, plainIban } from "../basics/iban.ts";
-import { type Details, referenceOrNull } from "./credit.ts";
+import { type PaymentDetails, parseBankReference } from "./credit.ts";
 
-const KEYWORD =
+const SEPA_KEYWORD =
   /(?<!\S)(EREF|KREF|MREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|IBAN|BIC|PURP)\+/;
-/** A subfield's capacity in characters. The last word of a full subfield continues in the next. */
-const FULL = 27;
-/** A line has 65 characters, with or without its tag. The last word of a full one continues in the next. */
-const FULL_ROW = 61;
-/** Characters. A name in free text has no end of its own, and runs on into the address. */
-const MAX_NAME = 140;
-const CODE =
+/**
+ * The number of characters in a full subfield. A full subfield is joined to the next without a space, because its last
+ * word continues there.
+ */
+const SUBFIELD_LENGTH = 27;
+/**
+ * The length from which a line counts as full: 65 characters, minus 4 for the tag that it may begin with. A full line
+ * is joined to the next without a space, because its last word continues there.
+ */
+const FULL_ROW_LENGTH = 61;
+/**
+ * The number of characters after which a name from free text is cut, because such a name has no delimiter and runs on
+ * into the address.
+ */
+const MAX_NAME_LENGTH = 140;
+const SWIFT_CODE =
   /\/(ADDR|BENM|BIC|CDTRREFTP|CDTRREF|CHGS|CNTP|CSID|EREF|EXCH|IBAN|ID|IREF|ISDT|ISSR|MARF|NAME|OCMT|ORDP|PREF|PURP|REMI|RTRN|SVCL|TRTP|ULTB|ULTC|ULTD)(?=\/)/;
-const LABEL =
+const TEXT_LABEL =
   /\b(AUFTRAGGEBER|ABSENDER|DONNEUR D'ORDRE|MITTENTE|NAAM|NAME|IBAN|REK|BIC|MITTEILUNGEN|COMMUNICATIONS|COMUNICAZIONI|REFERENZEN|OMSCHRIJVING|KENMERK|MACHTIGING|REF):/i;
 const NAME_LABELS = [
   "AUFTRAGGEBER",
@@ -27,123 +36,158 @@ const NAME_LABELS = [
   "NAME",
 ];
 
-/** The details in an entry's identity, which must never be read in another way. */
-export function identifyingDetails(rows: readonly string[]): Details {
-  const whole = rows.join("");
-  return /^\d{3}\?\d\d/.test(whole)
-    ? numbered(whole.split(/\?(?=\d\d)/), [31])
+/**
+ * Parses the details that go into an entry's identity, from which the transfer's stored key is computed. This parsing
+ * must never change, or transfers that were imported earlier would get different keys.
+ */
+export function parseIdentityDetails(rows: readonly string[]): PaymentDetails {
+  const joinedRows = rows.join("");
+  return /^\d{3}\?\d\d/.test(joinedRows)
+    ? parseNumberedSubfields(joinedRows.split(/\?(?=\d\d)/), [31])
     : { name: null, iban: null, text: rows.join(" ").trim() };
 }
 
-/** @param supplement the further lines of the entry (:61:), where Rabobank names the other account */
-export function detailsOf(
+/**
+ * Parses the other party's name and IBAN and the payment's text from the rows of field :86:.
+ * @param supplementRows the further lines of the entry (:61:), in which Rabobank gives the other party's account
+ */
+export function parseDetails(
   rows: readonly string[],
-  supplement: readonly string[],
-): Details {
-  const details = rows.length > 0 ? ofField(rows) : nonSwift(supplement);
-  return { ...details, iban: details.iban ?? ibanIn(supplement) };
+  supplementRows: readonly string[],
+): PaymentDetails {
+  const details =
+    rows.length > 0 ? parseDetailsField(rows) : parseNonSwiftField(supplementRows);
+  return { ...details, iban: details.iban ?? findIban(supplementRows) };
 }
 
-/** German banks have the codes 108, 109 and 159 for returned debits and transfers. */
+/**
+ * Returns true if the details mark the payment as returned. German banks use the codes 108, 109 and 159 for returned
+ * debits and transfers, and other banks use the SWIFT code `/RTRN/`.
+ */
 export const isReturn = (rows: readonly string[]): boolean =>
   /^(?:108|109|159)\?|\/RTRN\//.test(rows.join(""));
 
-function ofField(rows: readonly string[]): Details {
-  const whole = rows.join("").trimStart();
-  if (/^\d{3}\?\d\d/.test(whole)) return numbered(whole.split(/\?(?=\d\d)/), [31, 38]);
-  if (/^(?:\d{3})?[~>]\d\d/.test(whole))
-    return numbered(whole.split(/[~>](?=\d\d)/), [31, 38]);
-  const text = rows.map((row) => (row.length < FULL_ROW ? `${row} ` : row)).join("");
-  return whole.startsWith("/") && CODE.test(whole)
-    ? coded(whole)
-    : free(text, rows[0] ?? "");
+function parseDetailsField(rows: readonly string[]): PaymentDetails {
+  const joinedRows = rows.join("").trimStart();
+  if (/^\d{3}\?\d\d/.test(joinedRows))
+    return parseNumberedSubfields(joinedRows.split(/\?(?=\d\d)/), [31, 38]);
+  if (/^(?:\d{3})?[~>]\d\d/.test(joinedRows))
+    return parseNumberedSubfields(joinedRows.split(/[~>](?=\d\d)/), [31, 38]);
+  const text = rows
+    .map((row) => (row.length < FULL_ROW_LENGTH ? `${row} ` : row))
+    .join("");
+  return joinedRows.startsWith("/") && SWIFT_CODE.test(joinedRows)
+    ? parseSwiftCodes(joinedRows)
+    : parseFreeText(text, rows[0] ?? "");
 }
 
-const ibanIn = (texts: readonly (string | undefined)[]): string | null =>
+const findIban = (texts: readonly (string | undefined)[]): string | null =>
   texts.map((text = "") => plainIban(text)).find(isIban) ?? null;
 
-const tidy = (text = ""): string => text.replace(/\s+/g, " ").trim();
+const collapseSpaces = (text = ""): string => text.replace(/\s+/g, " ").trim();
 
-/** The value behind each of the markers that `marker` captures; the first one, if a marker is repeated. */
-function valuesBy(marker: RegExp, text: string): Map<string, string> {
+/**
+ * Splits a text at the markers that the regex captures, and returns the value after each marker. If a marker is
+ * repeated, its first value is used.
+ */
+function splitByMarker(marker: RegExp, text: string): Map<string, string> {
   const [, ...parts] = text.split(marker);
   const values = new Map<string, string>();
-  for (let at = 0; at < parts.length; at += 2) {
-    const name = parts[at]?.toUpperCase() ?? "";
-    if (!values.has(name)) values.set(name, parts[at + 1] ?? "");
+  for (let index = 0; index < parts.length; index += 2) {
+    const name = parts[index]?.toUpperCase() ?? "";
+    if (!values.has(name)) values.set(name, parts[index + 1] ?? "");
   }
   return values;
 }
 
-function numbered(
+function parseNumberedSubfields(
   [, ...subfields]: readonly string[],
-  ibans: readonly number[],
-): Details {
-  const among = (...numbers: readonly number[]): string[] =>
+  ibanSubfields: readonly number[],
+): PaymentDetails {
+  const getSubfields = (...numbers: readonly number[]): string[] =>
     subfields.flatMap((part) =>
       numbers.includes(Number(part.slice(0, 2))) ? [part.slice(2)] : [],
     );
   return {
-    name: among(32, 33).join("").trim() || null,
-    iban: ibanIn(ibans.map((number) => among(number).join(""))),
-    text: purposeOf(among(20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 60, 61, 62, 63)),
+    name: getSubfields(32, 33).join("").trim() || null,
+    iban: findIban(ibanSubfields.map((number) => getSubfields(number).join(""))),
+    text: extractPurpose(
+      getSubfields(20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 60, 61, 62, 63),
+    ),
   };
 }
 
-function coded(text: string): Details {
-  const values = valuesBy(CODE, text);
-  const at = (code: string): string =>
-    tidy(values.get(code))
+function parseSwiftCodes(text: string): PaymentDetails {
+  const values = splitByMarker(SWIFT_CODE, text);
+  const readCode = (code: string): string =>
+    collapseSpaces(values.get(code))
       .replace(/^\/|\/$/g, "")
       .trim();
-  // ING: account, BIC, name and town.
-  const [account, , party] = at("CNTP").split("/");
-  const remittance = at("REMI").replace(/^(?:USTD\/|STRD\/[A-Z]*)\/?/, "");
+  // The bank ING writes the counterparty (CNTP) as `account/BIC/name/town`.
+  const [account, , party] = readCode("CNTP").split("/");
+  const remittance = readCode("REMI").replace(/^(?:USTD\/|STRD\/[A-Z]*)\/?/, "");
   return {
-    name: at("NAME") || party?.trim() || at("ORDP") || at("BENM") || null,
-    iban: ibanIn([at("IBAN"), account]),
-    text: [remittance, at("CDTRREF"), at("EREF")].filter(referenceOrNull).join(" "),
+    name:
+      readCode("NAME") || party?.trim() || readCode("ORDP") || readCode("BENM") || null,
+    iban: findIban([readCode("IBAN"), account]),
+    text: [remittance, readCode("CDTRREF"), readCode("EREF")]
+      .filter(parseBankReference)
+      .join(" "),
   };
 }
 
-/** The text stays whole, because nothing in it is known to be the bank's. */
-function free(text: string, firstRow: string): Details {
-  const values = valuesBy(LABEL, text);
-  const firstWord = (label: string) => tidy(values.get(label)).split(/[ /]/)[0];
-  // ASN and SNS begin with the other account and its holder.
-  const [start, ...holder] = tidy(firstRow).split(" ");
-  const named = NAME_LABELS.map((label) => tidy(values.get(label))).find(Boolean);
+/**
+ * Parses details that are free text, possibly with labels such as `NAME:`. The whole text is kept as the payment's
+ * text, because it is unknown which parts of it the bank has added.
+ */
+function parseFreeText(text: string, firstRow: string): PaymentDetails {
+  const values = splitByMarker(TEXT_LABEL, text);
+  const firstWord = (label: string) => collapseSpaces(values.get(label)).split(/[ /]/)[0];
+  // The Dutch banks ASN and SNS begin the first row with the other party's account, followed by the holder's name.
+  const [firstToken, ...holderWords] = collapseSpaces(firstRow).split(" ");
+  const labelledName = NAME_LABELS.map((label) => collapseSpaces(values.get(label))).find(
+    Boolean,
+  );
   return {
-    name: named?.slice(0, MAX_NAME) ?? ((ibanIn([start]) && holder.join(" ")) || null),
-    iban: ibanIn([firstWord("IBAN"), firstWord("REK"), start]),
-    text: tidy(text),
+    name:
+      labelledName?.slice(0, MAX_NAME_LENGTH) ??
+      ((findIban([firstToken]) && holderWords.join(" ")) || null),
+    iban: findIban([firstWord("IBAN"), firstWord("REK"), firstToken]),
+    text: collapseSpaces(text),
   };
 }
 
-/** The field :NS: of older bank software numbers its lines: 01 to 14 are the text, 15 and 16 the name. */
-function nonSwift(supplement: readonly string[]): Details {
-  const start = supplement.findIndex((row) => row.startsWith(":NS:"));
+/**
+ * Parses the field :NS: that older bank software writes. Its lines are numbered: 01 to 14 hold the text, and 15 and 16
+ * hold the name.
+ */
+function parseNonSwiftField(supplementRows: readonly string[]): PaymentDetails {
+  const start = supplementRows.findIndex((row) => row.startsWith(":NS:"));
   const rows =
-    start < 0 ? [] : supplement.slice(start).map((row) => row.replace(":NS:", ""));
-  const among = (number: RegExp): string[] =>
+    start < 0 ? [] : supplementRows.slice(start).map((row) => row.replace(":NS:", ""));
+  const getLines = (number: RegExp): string[] =>
     rows.filter((row) => number.test(row)).map((row) => row.slice(2));
   return {
-    name: among(/^1[56]/).join("") || null,
+    name: getLines(/^1[56]/).join("") || null,
     iban: null,
-    text: tidy(among(/^(?:0[1-9]|1[0-4])/).join(" ")),
+    text: collapseSpaces(getLines(/^(?:0[1-9]|1[0-4])/).join(" ")),
   };
 }
 
-/** Keeps the payer's text and reference, and drops the interbank fields. */
-function purposeOf(parts: readonly string[]): string {
-  const written = parts.reduce((text, part, index) => {
-    const goesOn = parts[index - 1]?.length === FULL && part.search(KEYWORD) !== 0;
-    return text + (goesOn ? "" : " ") + part;
+/**
+ * Joins the text subfields, and keeps only the payer's own text (SVWZ) and end-to-end reference (EREF), and any text
+ * before the first keyword. The other SEPA fields are for the banks.
+ */
+function extractPurpose(parts: readonly string[]): string {
+  const joinedText = parts.reduce((text, part, index) => {
+    const continuesWord =
+      parts[index - 1]?.length === SUBFIELD_LENGTH && part.search(SEPA_KEYWORD) !== 0;
+    return text + (continuesWord ? "" : " ") + part;
   }, "");
-  const [before = "", ...keyed] = written.split(KEYWORD);
-  const words = [before];
-  for (let at = 0; at < keyed.length; at += 2) {
-    const [keyword = "", value = ""] = keyed.slice(at, at + 2);
+  const [leadingText = "", ...keywordParts] = joinedText.split(SEPA_KEYWORD);
+  const words = [leadingText];
+  for (let index = 0; index < keywordParts.length; index += 2) {
+    const [keyword = "", value = ""] = keywordParts.slice(index, index + 2);
     if (keyword === "SVWZ" || (keyword === "EREF" && value.trim() !== "NOTPROVIDED"))
       words.push(value);
   }

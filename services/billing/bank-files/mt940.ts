@@ -1,52 +1,59 @@
-/** Parses MT940 (SWIFT) bank statements. Pure. */
+/** Parses MT940 (SWIFT) bank statements. The functions are pure. */
 import { referencesIn } from "../basics/reference.ts";
 import {
-  addsUp,
-  dayOf,
   type Entry,
-  minorOf,
-  referenceOrNull,
+  isBalanced,
+  parseBankDay,
+  parseBankReference,
+  parseMinorUnits,
   type Statement,
 } from "./credit.ts";
-import { failIn } from "./errors.ts";
-import { detailsOf, identifyingDetails, isReturn } from "./mt940-details.ts";
+import { throwInvalidFile } from "./errors.ts";
+import { isReturn, parseDetails, parseIdentityDetails } from "./mt940-details.ts";
 
-const NO_ACCOUNT = "The statement does not name its account (:25:).";
-const UNBEGUN = "There is no opening balance (:60F:) before it.";
-const INTERIM =
+const NO_ACCOUNT_MESSAGE = "The statement does not name its account (:25:).";
+const NO_OPENING_MESSAGE = "There is no opening balance (:60F:) before it.";
+const MT942_MESSAGE =
   "This is an interim report (MT942), which has no balances. Send the statement (MT940).";
-const UNENDED =
+const NO_CLOSING_MESSAGE =
   "A statement ends without its closing balance (:62F:). Is the file whole?";
-const NO_BALANCES =
+const NO_BALANCES_MESSAGE =
   "There is no opening and closing balance (:60F:, :62F:). Is the file whole?";
-const UNEVEN = "The entries do not add up to the closing balance. Is the file whole?";
+const UNBALANCED_MESSAGE =
+  "The entries do not add up to the closing balance. Is the file whole?";
 
 interface Field {
   tag: string;
-  /** As :62M:, the balance between two pages. */
+  /** True if the tag ends in M, as in :62M:, which marks an interim balance between two pages. */
   isInterim: boolean;
   rows: string[];
-  /** The line in the file, from 1. */
+  /** The one-based number of the line in which the field begins. */
   line: number;
-  /** The fields :86: that describe an entry (:61:). Rabobank writes one for each line. */
+  /**
+   * For an entry (:61:), the rows of each field :86: that describes it. There can be several, because Rabobank writes a
+   * separate :86: for each line.
+   */
   details?: string[][];
 }
 
 const TAG = /^:(\d\d)[A-Z]?:(.*)$/;
-const END = /^-\}?\s*$/;
+const END_OF_MESSAGE = /^-\}?\s*$/;
 
-/** Within an entry's details, a lower "tag" is wrapped text, such as the end of 12:30:15. */
-const beginsField = (tag: string, open: Field | undefined): boolean =>
-  open?.details ? Number(tag) >= 60 : tag !== "";
+/**
+ * Returns true if a line with this tag begins a new field. Within an entry's details, a tag below 60 is not accepted,
+ * because it is wrapped text, such as the end of the time 12:30:15.
+ */
+const beginsField = (tag: string, currentField: Field | undefined): boolean =>
+  currentField?.details ? Number(tag) >= 60 : tag !== "";
 
 /** Splits the text into fields, skipping anything between them, such as the SWIFT envelope. */
-function* fieldsOf(text: string): Generator<Field> {
+function* splitFields(text: string): Generator<Field> {
   let field: Field | undefined;
   let rows: string[] | undefined;
   for (const [index, row] of text.split(/\r\n|\r|\n/).entries()) {
     const [, tag = "", rest = ""] = TAG.exec(row) ?? [];
     if (!beginsField(tag, field)) {
-      if (!field?.details && END.test(row)) rows = undefined;
+      if (!field?.details && END_OF_MESSAGE.test(row)) rows = undefined;
       rows?.push(row);
       continue;
     }
@@ -62,43 +69,53 @@ function* fieldsOf(text: string): Generator<Field> {
   if (field) yield field;
 }
 
-/** Banks split long statements into several messages, each with balances of its own. */
+/**
+ * The statement page that is being parsed. Banks split a long statement into several pages, each with its own balances.
+ */
 interface Page {
   currency: string;
   opening: number;
   entries: Entry[];
 }
 
-/** @param file its name, if it is part of an archive @throws StatementInvalidError */
+/**
+ * Parses an MT940 file, and returns one statement for each page.
+ * @param file the file's name for error messages, if the file is part of an archive
+ * @throws StatementInvalidError
+ */
 export function parseMt940(text: string, file?: string): Statement[] {
   const statements: Statement[] = [];
   let line = 1;
-  const fail = (fault: string): never => failIn(file, line, fault);
+  const fail = (fault: string): never => throwInvalidFile(file, line, fault);
   let account = "";
   let page: Page | undefined;
-  const readers: Record<string, (first: string, field: Field) => void> = {
-    25: (first) => {
-      account = first;
+  const readers: Record<string, (firstRow: string, field: Field) => void> = {
+    25: (firstRow) => {
+      account = firstRow;
     },
     34: () => {
-      if (!page) fail(INTERIM);
+      if (!page) fail(MT942_MESSAGE);
     },
-    60: (first) => {
-      if (page) fail(UNENDED);
-      if (account === "") fail(NO_ACCOUNT);
-      const currency = first.slice(7, 10);
-      const opening = balanceOf(first, currency) ?? fail(`${first} is no balance.`);
+    60: (firstRow) => {
+      if (page) fail(NO_CLOSING_MESSAGE);
+      if (account === "") fail(NO_ACCOUNT_MESSAGE);
+      const currency = firstRow.slice(7, 10);
+      const opening =
+        parseBalance(firstRow, currency) ?? fail(`${firstRow} is no balance.`);
       page = { currency, opening, entries: [] };
     },
     61: (_, field) => {
-      const { currency, entries } = page ?? fail(UNBEGUN);
-      entries.push(entryOf(field, currency, fail));
+      const { currency, entries } = page ?? fail(NO_OPENING_MESSAGE);
+      entries.push(parseEntry(field, currency, fail));
     },
-    62: (first, { isInterim }) => {
-      const { currency, opening, entries } = page ?? fail(UNBEGUN);
+    62: (firstRow, { isInterim }) => {
+      const { currency, opening, entries } = page ?? fail(NO_OPENING_MESSAGE);
       const closing =
-        balanceOf(first, currency) ?? fail(`${first} is no balance in ${currency}.`);
-      const day = dayOf(first.slice(1, 7).replace(/(..)(..)(..)/, "20$1-$2-$3"));
+        parseBalance(firstRow, currency) ??
+        fail(`${firstRow} is no balance in ${currency}.`);
+      const day = parseBankDay(
+        firstRow.slice(1, 7).replace(/(..)(..)(..)/, "20$1-$2-$3"),
+      );
       const statement: Statement = {
         message: "mt940",
         account,
@@ -107,93 +124,121 @@ export function parseMt940(text: string, file?: string): Statement[] {
         ...(day && !isInterim && { closing: { day, amount: closing } }),
         continues: false,
       };
-      if (!addsUp(statement)) fail(UNEVEN);
+      if (!isBalanced(statement)) fail(UNBALANCED_MESSAGE);
       statements.push(statement);
       page = undefined;
     },
   };
-  for (const field of fieldsOf(text)) {
+  for (const field of splitFields(text)) {
     line = field.line;
     readers[field.tag]?.(field.rows[0]?.trim() ?? "", field);
   }
-  if (page) fail(UNENDED);
-  if (statements.length === 0) fail(NO_BALANCES);
+  if (page) fail(NO_CLOSING_MESSAGE);
+  if (statements.length === 0) fail(NO_BALANCES_MESSAGE);
   return statements;
 }
 
-/** `15,` is 15. */
-const amountOf = (text: string, currency: string): number | undefined =>
-  minorOf(text.replace(/,$/, "").replace(",", "."), currency);
+/** Parses an MT940 amount into minor units. The decimal mark is a comma, and the decimals may be missing, as in `15,`. */
+const parseAmount = (text: string, currency: string): number | undefined =>
+  parseMinorUnits(text.replace(/,$/, "").replace(",", "."), currency);
 
-/** Some banks leave the currency out of the closing balance. */
-function balanceOf(text: string, currency: string): number | undefined {
-  const [, sign, named = currency, amount = ""] =
+/**
+ * Parses a balance into minor units, or returns undefined if it is invalid or in another currency. The currency is
+ * optional, because some banks leave it out of the closing balance.
+ */
+function parseBalance(text: string, currency: string): number | undefined {
+  const [, sign, statedCurrency = currency, amount = ""] =
     /^([CD])\d{6}([A-Z]{3})?([\d,]+)$/.exec(text) ?? [];
-  const minor = named === currency ? amountOf(amount, currency) : undefined;
-  return minor && sign === "D" ? -minor : minor;
+  const minorUnits =
+    statedCurrency === currency ? parseAmount(amount, currency) : undefined;
+  return minorUnits && sign === "D" ? -minorUnits : minorUnits;
 }
 
-/** Value date, day of the entry, `R` of a reversal, credit or debit, the currency's last letter, amount, the rest. */
-const ENTRY =
+/**
+ * Matches the first line of an entry (:61:). Its parts are the value date, the booking date without a year, `R` for a
+ * reversal, `C` or `D` for credit or debit, the currency's last letter, the amount, and the remaining text.
+ */
+const ENTRY_LINE =
   /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)| {4})?(R?)([CD])[A-Z]?(\d[\d,]*) *([A-Z].*)$/;
 
-function entryOf(
+function parseEntry(
   { rows, details = [] }: Field,
   currency: string,
   fail: (fault: string) => never,
 ): Entry {
-  const [first = "", ...supplement] = rows.map((row) => row.trim());
-  const [, year, month, date, bookedMonth = month, bookedDate = date, ...more] =
-    ENTRY.exec(first) ?? [];
-  const [reversed, direction, sum = "", rest = ""] = more;
-  const minor = amountOf(sum, currency) ?? fail(`${first} is no entry.`);
-  // The booking date and the value date may fall on different sides of New Year.
-  const apart = Number(bookedMonth) - Number(month);
-  const bookedYear = 2_000 + Number(year) + (apart > 6 ? -1 : apart < -6 ? 1 : 0);
+  const [firstRow = "", ...supplement] = rows.map((row) => row.trim());
+  const [
+    ,
+    year,
+    month,
+    date,
+    bookedMonth = month,
+    bookedDate = date,
+    ...remainingGroups
+  ] = ENTRY_LINE.exec(firstRow) ?? [];
+  const [reversalMark, direction, amountText = "", rest = ""] = remainingGroups;
+  const minorUnits =
+    parseAmount(amountText, currency) ?? fail(`${firstRow} is no entry.`);
+  // The booking date has no year, so it is derived from the value date. The two dates may fall on different sides of
+  // New Year.
+  const monthDifference = Number(bookedMonth) - Number(month);
+  const bookedYear =
+    2_000 + Number(year) + (monthDifference > 6 ? -1 : monthDifference < -6 ? 1 : 0);
   const bookedOn = `${bookedYear}-${bookedMonth}-${bookedDate}`;
   const [, bankReference = null] = /\/\/(\S+)/.exec(rest) ?? [];
-  const amount = (direction === "C") === (reversed === "") ? minor : -minor;
-  const all = details.flat();
-  const { name, iban, text } = detailsOf(all, supplement);
-  // British banks put the payer's reference behind the type of the entry.
+  const amount = (direction === "C") === (reversalMark === "") ? minorUnits : -minorUnits;
+  const detailRows = details.flat();
+  const { name, iban, text } = parseDetails(detailRows, supplement);
+  // British banks put the payer's reference after the entry's type code, which has four characters.
   const [reference = ""] = rest.slice(4).split("//");
-  const others = [reference.trim(), ...supplement].filter(referenceOrNull);
-  const known = identifyingDetails(untilTag(details[0] ?? []));
+  const extraTexts = [reference.trim(), ...supplement].filter(parseBankReference);
+  const identityDetails = parseIdentityDetails(takeUntilTag(details[0] ?? []));
   return {
     day:
-      dayOf(bookedOn) ??
-      dayOf(`20${year}-${month}-${date}`) ??
-      fail(`${first} has no possible date.`),
+      parseBankDay(bookedOn) ??
+      parseBankDay(`20${year}-${month}-${date}`) ??
+      fail(`${firstRow} has no possible date.`),
     amount,
     currency,
     name,
     iban,
-    text: details.length > 0 ? withReferences(text, others) : text || others.join(" "),
+    text:
+      details.length > 0
+        ? appendReferences(text, extraTexts)
+        : text || extraTexts.join(" "),
     pending: false,
-    reversal: reversed === "R" || rest.startsWith("RTI", 1) || isReturn(all),
+    reversal: reversalMark === "R" || rest.startsWith("RTI", 1) || isReturn(detailRows),
     unsplit: false,
-    booking: { total: amount, reference: referenceOrNull(bankReference) },
+    booking: { total: amount, reference: parseBankReference(bankReference) },
     identity: [
       bookedOn,
-      minor,
+      minorUnits,
       currency,
       bankReference,
-      known.name,
-      known.iban,
-      known.text,
+      identityDetails.name,
+      identityDetails.iban,
+      identityDetails.text,
     ],
   };
 }
 
-/** An identity has the details up to the first line that looks like a tag or the end of a message. */
-function untilTag(rows: readonly string[]): readonly string[] {
+/**
+ * Returns the rows before the first later row that looks like a tag or the end of a message. Only these rows go into an
+ * entry's identity, from which the transfer's stored key is computed.
+ */
+function takeUntilTag(rows: readonly string[]): readonly string[] {
   const end = rows.findIndex(
-    (row, index) => index > 0 && (TAG.test(row) || END.test(row)),
+    (row, index) => index > 0 && (TAG.test(row) || END_OF_MESSAGE.test(row)),
   );
   return end < 0 ? rows : rows.slice(0, end);
 }
 
-const withReferences = (text: string, others: readonly string[]): string =>
-  [text, ...others.filter((one) => referencesIn(one).length > 0 && !text.includes(one))]
+const appendReferences = (text: string, extraTexts: readonly string[]): string =>
+  [
+    text,
+    ...extraTexts.filter(
+      (extraText) => referencesIn(extraText).length > 0 && !text.includes(extraText),
+    ),
+  ]
     .join(" ")
     .trim();

@@ -1,54 +1,67 @@
-/** Each form of file describes a payment in its own words, so the same payment can't be recognised across them. */
+/**
+ * Rejects a bank file whose days were already imported in another format. Each format describes a payment differently,
+ * so a duplicate would not be recognised and would be booked twice.
+ */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
 
-const listHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
+const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
   (table?.columns ?? [])
     .map(({ heading, readAs }) => (readAs === "day" ? `day:${heading}` : heading))
     .filter(Boolean)
     .join();
 
 /**
- * A table whose columns were read differently is another form, unless an earlier release has read the same headings so.
- * @returns the ids of those statements
+ * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) with a
+ * different column layout counts as another format. The exception is a table with the same headings whose columns an
+ * earlier release has read differently.
+ * @returns the ids of the statements to which that exception applies
  * @throws OtherFormError
  */
-export async function checkForm(
+export async function checkSameFormat(
   tx: Tx<"billing">,
-  read: Pick<StatementDoc, "buildingId" | "layout" | "table">,
-  fresh: readonly TransferDoc[],
+  statement: Pick<StatementDoc, "buildingId" | "layout" | "table">,
+  newTransfers: readonly TransferDoc[],
 ): Promise<Set<string>> {
-  const { buildingId, layout } = read;
-  const reread = new Set<string>();
-  const form = fresh[0]?.form;
-  if (!form) return reread;
-  // Transfers from earlier releases have no form, and were CAMT.
-  const others: Filter<TransferDoc>[] = [
+  const { buildingId, layout } = statement;
+  const misreadStatementIds = new Set<string>();
+  const form = newTransfers[0]?.form;
+  if (!form) return misreadStatementIds;
+  // Transfers from earlier releases have no `form` and were CAMT, so a missing `form` must not conflict with a CAMT
+  // file.
+  const conflictFilters: Filter<TransferDoc>[] = [
     { form: form === "camt" ? { $in: ["mt940", "csv"] } : { $ne: form } },
   ];
   if (layout !== undefined) {
-    const tables = await statements(tx)
+    const otherLayoutStatements = await statements(tx)
       .find(
         { buildingId, layout: { $exists: true, $ne: layout } },
         { projection: { table: 1, marksOverlaps: 1 } },
       )
       .toArray();
-    for (const one of tables)
-      if (!one.marksOverlaps && listHeadings(one) === listHeadings(read))
-        reread.add(one._id);
-    others.push({
-      statementId: { $in: tables.flatMap(({ _id }) => (reread.has(_id) ? [] : _id)) },
+    for (const storedStatement of otherLayoutStatements)
+      if (
+        !storedStatement.marksOverlaps &&
+        formatHeadings(storedStatement) === formatHeadings(statement)
+      )
+        misreadStatementIds.add(storedStatement._id);
+    conflictFilters.push({
+      statementId: {
+        $in: otherLayoutStatements.flatMap(({ _id }) =>
+          misreadStatementIds.has(_id) ? [] : _id,
+        ),
+      },
     });
   }
-  const days = [...new Set(fresh.map(({ day }) => day))];
-  const other = await transfers(tx).findOne({
+  const days = [...new Set(newTransfers.map(({ day }) => day))];
+  const conflictingTransfer = await transfers(tx).findOne({
     buildingId,
     day: { $in: days },
-    $or: others,
+    $or: conflictFilters,
   });
-  if (other) throw new OtherFormError(other.day);
-  return reread;
+  if (conflictingTransfer) throw new OtherFormError(conflictingTransfer.day);
+  return misreadStatementIds;
 }

@@ -1,106 +1,145 @@
-/** Counts each entry once, however many statements of one file tell of it. Pure. */
+/**
+ * Removes the duplicate entries that result when several statements in one uploaded file overlap. The functions are
+ * pure.
+ */
 
 import { createHash } from "node:crypto";
-import type { Booking, Entry, Message, Statement } from "./credit.ts";
-import { findRespelled } from "./twins.ts";
+import type { Booking, Entry, MessageType, Statement } from "./credit.ts";
+import { findSameTypeDuplicates } from "./twins.ts";
 
-export interface Keyed extends Entry {
-  /** The same in every file: a fingerprint, and a count that keeps identical payments of one day apart. */
+export interface KeyedEntry extends Entry {
+  /**
+   * Identifies the payment in every file, as `{fingerprint}/{count}`. The count distinguishes identical payments of one
+   * day.
+   */
   key: string;
-  message: Message;
-  /** `id` is the same in all payments of a batch: the key of the first. */
+  message: MessageType;
+  /**
+   * The statement line that contains this payment. All payments of a batch have the same `id`, which is the key of the
+   * first payment.
+   */
   booking: Booking & { id: string };
 }
 
 const fingerprint = (parts: readonly unknown[]): string =>
   createHash("sha256").update(JSON.stringify(parts)).digest("base64url");
 
-/** Statements that follow each other. An entry that is in two of them is two payments. */
-interface Run {
+/**
+ * A sequence of statements in which each continues the previous one. They don't overlap, so identical entries in two of
+ * them are two payments.
+ */
+interface StatementRun {
   lastDay: string;
   counts: Map<string, number>;
-  keyed: Keyed[];
+  keyed: KeyedEntry[];
 }
 
-/** An entry's fingerprint has no sign and no status, so the key of anything but a booked credit begins with them. */
-const prefixOf = ({ amount, pending }: Entry): string =>
+/**
+ * Returns the prefix for the key of a pending entry or a debit. The fingerprint contains neither the status nor the
+ * sign, so without the prefix such an entry could get the key of a booked credit.
+ */
+const buildKeyPrefix = ({ amount, pending }: Entry): string =>
   (pending ? "pending " : "") + (amount < 0 ? "debit " : "");
 
-/** @returns a function that is given the statements in their order, and answers with the run of each */
-function runFinder(): (statement: Statement) => Run {
-  /** By what a statement that follows would begin with. */
-  const open = new Map<string, Run>();
+/**
+ * Creates a function that assigns each statement to a run, which is a sequence of consecutive statements. Call the
+ * function with the statements in file order.
+ */
+function createRunFinder(): (statement: Statement) => StatementRun {
+  /** The runs so far, by message type and closing balance. A statement that continues a run opens with that balance. */
+  const runsByClosing = new Map<string, StatementRun>();
   return ({ message, entries, balances, continues }) => {
     const days = entries
       .flatMap(({ day, pending }) => (day && !pending ? [day] : []))
       .sort();
-    const start = `${message} ${balances?.opening}`;
-    const before = balances || continues ? open.get(start) : undefined;
-    const follows = before && (days[0] ?? before.lastDay) >= before.lastDay;
-    const run: Run = follows ? before : { lastDay: "", counts: new Map(), keyed: [] };
+    const openingKey = `${message} ${balances?.opening}`;
+    const previousRun = balances || continues ? runsByClosing.get(openingKey) : undefined;
+    const continuesRun =
+      previousRun && (days[0] ?? previousRun.lastDay) >= previousRun.lastDay;
+    const run: StatementRun = continuesRun
+      ? previousRun
+      : { lastDay: "", counts: new Map(), keyed: [] };
     run.lastDay = days.at(-1) ?? run.lastDay;
-    if (follows) open.delete(start);
-    open.set(`${message} ${balances?.closing}`, run);
+    if (continuesRun) runsByClosing.delete(openingKey);
+    runsByClosing.set(`${message} ${balances?.closing}`, run);
     return run;
   };
 }
 
-/** @param statements of one account, in the file's order @returns the entries of each run */
-function listRuns(statements: readonly Statement[]): Keyed[][] {
-  const runs = new Set<Keyed[]>();
+/**
+ * Groups statements into runs of consecutive statements, and gives each entry its key.
+ * @param statements the statements of one account, in file order
+ * @returns the entries of each run
+ */
+function groupIntoRuns(statements: readonly Statement[]): KeyedEntry[][] {
+  const runs = new Set<KeyedEntry[]>();
   const seen = new Set<string>();
-  const runOf = runFinder();
+  const findRun = createRunFinder();
   for (const statement of statements) {
     const { message, entries, balances } = statement;
-    const prints = entries.map((entry) => prefixOf(entry) + fingerprint(entry.identity));
-    // A copy of a statement that ends at its opening balance would seem to follow it.
-    const whole = fingerprint([message, balances, prints]);
-    if (balances && seen.has(whole)) continue;
-    seen.add(whole);
-    const { counts, keyed } = runOf(statement);
-    runs.add(keyed);
-    const ids = new Map<Booking, string>();
+    const fingerprints = entries.map(
+      (entry) => buildKeyPrefix(entry) + fingerprint(entry.identity),
+    );
+    // Skip exact copies of a statement. If its closing balance equals its opening balance, the copy would seem to
+    // continue the original.
+    const statementFingerprint = fingerprint([message, balances, fingerprints]);
+    if (balances && seen.has(statementFingerprint)) continue;
+    seen.add(statementFingerprint);
+    const { counts, keyed: keyedEntries } = findRun(statement);
+    runs.add(keyedEntries);
+    const bookingIds = new Map<Booking, string>();
     entries.forEach((entry, index) => {
-      const print = prints[index] ?? "";
-      const count = (counts.get(print) ?? 0) + 1;
-      counts.set(print, count);
-      const key = `${print}/${count}`;
-      const id = ids.get(entry.booking) ?? key;
-      ids.set(entry.booking, id);
-      keyed.push({ ...entry, key, message, booking: { ...entry.booking, id } });
+      const entryFingerprint = fingerprints[index] ?? "";
+      const count = (counts.get(entryFingerprint) ?? 0) + 1;
+      counts.set(entryFingerprint, count);
+      const key = `${entryFingerprint}/${count}`;
+      const id = bookingIds.get(entry.booking) ?? key;
+      bookingIds.set(entry.booking, id);
+      keyedEntries.push({ ...entry, key, message, booking: { ...entry.booking, id } });
     });
   }
   return [...runs];
 }
 
-/** Bounds the work for thousands of statements with the same day and amount. */
-const SPARE_CANDIDATES = 20;
+/**
+ * An entry is compared with at most as many earlier entries as its run has, plus this number. This limits the work for
+ * thousands of statements with the same day and amount.
+ */
+const EXTRA_CANDIDATES = 20;
 
-const describeMoney = ({ message, day, amount }: Keyed): string =>
+const buildAmountKey = ({ message, day, amount }: KeyedEntry): string =>
   `${message} ${day} ${amount}`;
 
-/** Leaves out what an earlier run has, in the same or another spelling. */
-export async function entriesOnce(statements: readonly Statement[]): Promise<Keyed[]> {
-  const once = new Map<string, Keyed>();
-  const byMoney = new Map<string, Keyed[]>();
-  for (const run of listRuns(statements)) {
-    const own = new Set(run.map(({ key }) => key));
-    const unknown = run.filter(({ key }) => !once.has(key));
-    const candidates = [...Map.groupBy(unknown, describeMoney).keys()]
-      .flatMap((money) => byMoney.get(money)?.slice(-run.length - SPARE_CANDIDATES) ?? [])
-      .filter(({ key }) => !own.has(key));
-    const respelled = await findRespelled(
-      unknown.filter(({ pending }) => !pending),
+/**
+ * Returns the entries of all statements without duplicates. An entry is a duplicate if an earlier run (a sequence of
+ * consecutive statements) contains it, even with a different spelling.
+ */
+export async function deduplicateEntries(
+  statements: readonly Statement[],
+): Promise<KeyedEntry[]> {
+  const uniqueEntries = new Map<string, KeyedEntry>();
+  const entriesByAmount = new Map<string, KeyedEntry[]>();
+  for (const run of groupIntoRuns(statements)) {
+    const runKeys = new Set(run.map(({ key }) => key));
+    const newEntries = run.filter(({ key }) => !uniqueEntries.has(key));
+    const candidates = [...Map.groupBy(newEntries, buildAmountKey).keys()]
+      .flatMap(
+        (amountKey) =>
+          entriesByAmount.get(amountKey)?.slice(-run.length - EXTRA_CANDIDATES) ?? [],
+      )
+      .filter(({ key }) => !runKeys.has(key));
+    const duplicates = await findSameTypeDuplicates(
+      newEntries.filter(({ pending }) => !pending),
       candidates,
       new Set(),
     );
-    for (const entry of unknown.filter(({ key }) => !respelled.has(key))) {
-      once.set(entry.key, entry);
+    for (const entry of newEntries.filter(({ key }) => !duplicates.has(key))) {
+      uniqueEntries.set(entry.key, entry);
       if (entry.pending) continue;
-      const alike = byMoney.get(describeMoney(entry)) ?? [];
-      alike.push(entry);
-      byMoney.set(describeMoney(entry), alike);
+      const sameAmountEntries = entriesByAmount.get(buildAmountKey(entry)) ?? [];
+      sameAmountEntries.push(entry);
+      entriesByAmount.set(buildAmountKey(entry), sameAmountEntries);
     }
   }
-  return [...once.values()];
+  return [...uniqueEntries.values()];
 }

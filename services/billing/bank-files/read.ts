@@ -1,63 +1,77 @@
 /** Detects the format of a statement file, or of the files in a ZIP archive, and parses it. */
-import { filesIn, isArchive, isWorkbook } from "./archive.ts";
+import { isArchive, isWorkbook, unpackFiles } from "./archive.ts";
 import { CAMT_MESSAGE, parseCamt } from "./camt.ts";
 import type { Statement } from "./credit.ts";
-import { failIn } from "./errors.ts";
+import { throwInvalidFile } from "./errors.ts";
 import { parseMt940 } from "./mt940.ts";
-import { type ExportRead, type ExportSetting, readExport } from "./table/read-export.ts";
+import {
+  type ExportSettings,
+  readExport,
+  type TableImportInfo,
+} from "./table/read-export.ts";
 
-/** `csv`: a bank's export as a table, also in a workbook. */
-export type Form = "camt" | "mt940" | "csv";
+/**
+ * The format of a bank file. `csv` stands for any table that is exported from online banking, including an .xlsx
+ * workbook.
+ */
+export type FileFormat = "camt" | "mt940" | "csv";
 
-export interface Read {
-  form: Form;
+export interface ParsedFile {
+  form: FileFormat;
   statements: Statement[];
-  /** The names of an archive's files that are no statements. */
+  /** The names of the files in an archive that were skipped because they are not statements. */
   otherFiles: string[];
-  table?: ExportRead;
+  table?: TableImportInfo;
 }
 
-const FORMATS = "Ask the bank for CAMT or MT940, or send a CSV file unpacked.";
-/** Bytes. An envelope or a comment may come first. */
-const HEAD = 4_000;
+const FORMAT_ADVICE = "Ask the bank for CAMT or MT940, or send a CSV file unpacked.";
+/**
+ * The number of bytes that are examined to detect a file's format. An envelope or a comment may come before the
+ * statement.
+ */
+const HEAD_BYTES = 4_000;
 
-const headOf = (bytes: Buffer): string => bytes.toString("latin1", 0, HEAD);
+const readHead = (bytes: Buffer): string => bytes.toString("latin1", 0, HEAD_BYTES);
 
-function formOf(bytes: Buffer): Form | undefined {
-  const head = headOf(bytes);
+function detectFormat(bytes: Buffer): FileFormat | undefined {
+  const head = readHead(bytes);
   if (/^(?:\xEF\xBB\xBF)?\s*</.test(head)) return "camt";
   return /^(?:\xEF\xBB\xBF)?:(?:20|25|60F|61):/m.test(head) ? "mt940" : undefined;
 }
 
-const parse = (form: Form, bytes: Buffer, file?: string): Statement[] =>
+const parse = (form: FileFormat, bytes: Buffer, file?: string): Statement[] =>
   form === "mt940"
     ? parseMt940(decodeText(bytes), file)
     : parseCamt(decodeXml(bytes, file), file);
 
-/** @throws StatementInvalidError, StatementTooLargeError */
+/**
+ * Detects the format of a bank file or ZIP archive, and parses its statements. A file that is neither CAMT nor MT940 is
+ * read as a table.
+ * @throws StatementInvalidError, StatementTooLargeError
+ */
 export async function readStatements(
   bytes: Buffer,
-  setting: ExportSetting = { own: "", now: new Date() },
-): Promise<Read> {
+  settings: ExportSettings = { own: "", now: new Date() },
+): Promise<ParsedFile> {
   if (isArchive(bytes) && !(await isWorkbook(bytes))) return readArchive(bytes);
-  const form = isArchive(bytes) ? undefined : formOf(bytes);
+  const form = isArchive(bytes) ? undefined : detectFormat(bytes);
   if (form) return { form, statements: parse(form, bytes), otherFiles: [] };
-  return { form: "csv", otherFiles: [], ...(await readExport(bytes, setting)) };
+  return { form: "csv", otherFiles: [], ...(await readExport(bytes, settings)) };
 }
 
-async function readArchive(archive: Buffer): Promise<Read> {
+async function readArchive(archive: Buffer): Promise<ParsedFile> {
   const statements: Statement[] = [];
   const otherFiles: string[] = [];
-  let first: Form | undefined;
-  for (const { name, bytes } of await filesIn(archive)) {
-    const form = formOf(bytes);
-    if (!form || (form === "camt" && !CAMT_MESSAGE.test(headOf(bytes)))) {
+  let firstForm: FileFormat | undefined;
+  for (const { name, bytes } of await unpackFiles(archive)) {
+    const form = detectFormat(bytes);
+    if (!form || (form === "camt" && !CAMT_MESSAGE.test(readHead(bytes)))) {
       otherFiles.push(name);
       continue;
     }
-    first ??= form;
-    if (form !== first)
-      failIn(
+    firstForm ??= form;
+    if (form !== firstForm)
+      throwInvalidFile(
         name,
         1,
         "The archive has both CAMT and MT940, and a payment in both would be booked twice. Send one form.",
@@ -65,11 +79,16 @@ async function readArchive(archive: Buffer): Promise<Read> {
     for (const statement of parse(form, bytes, name)) statements.push(statement);
   }
   const form =
-    first ?? failIn(undefined, 1, `The archive has no statement in it. ${FORMATS}`);
+    firstForm ??
+    throwInvalidFile(
+      undefined,
+      1,
+      `The archive has no statement in it. ${FORMAT_ADVICE}`,
+    );
   return { form, statements, otherFiles };
 }
 
-/** Banks use UTF-8 or Windows-1252 without declaring which. */
+/** Decodes the bytes as UTF-8, or as Windows-1252 if that fails. Banks use either encoding without declaring it. */
 function decodeText(bytes: Buffer): string {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
@@ -78,7 +97,7 @@ function decodeText(bytes: Buffer): string {
   }
 }
 
-/** Decodes with the declared encoding, or UTF-8 by default. */
+/** Decodes XML with the encoding that it declares, or as UTF-8 if it declares none. */
 function decodeXml(bytes: Buffer, file: string | undefined): string {
   const [, encoding = "utf-8"] =
     /^\s*<\?xml[^>]*\sencoding=["']([\w.-]+)["']/.exec(
@@ -87,6 +106,6 @@ function decodeXml(bytes: Buffer, file: string | undefined): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    return failIn(file, 1, `This is no text in ${encoding}.`);
+    return throwInvalidFile(file, 1, `This is no text in ${encoding}.`);
   }
 }

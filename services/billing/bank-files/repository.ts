@@ -8,9 +8,9 @@ export const TRANSFERS = "transfers";
 export const statements = declareCollection<StatementDoc>("statements");
 export const transfers = declareCollection<TransferDoc>(TRANSFERS);
 
-const DOUBTFUL = { "doubt.reason": { $gt: "" } };
+const HAS_DOUBT = { "doubt.reason": { $gt: "" } };
 
-export const filterTransfers = ({
+export const buildTransferFilter = ({
   status,
   direction = "in",
   doubtful,
@@ -20,30 +20,32 @@ export const filterTransfers = ({
   direction?: "in" | "out" | "both";
 }): Filter<TransferDoc> => ({
   ...(status !== undefined && { status }),
-  ...(doubtful && DOUBTFUL),
+  ...(doubtful && HAS_DOUBT),
   ...(direction !== "both" && { amount: direction === "in" ? { $gt: 0 } : { $lt: 0 } }),
 });
 
 export const bankAccounts = declareCollection<BankAccountDoc>("bank_accounts");
 
-/** The balance at the start of the account's first day. */
+/** The opening balance of a bank account: its balance at the start of the first day for which the books are kept. */
 export interface BankOpening {
   day: string;
   amount: number;
   currency: string;
 }
 
-/** `_id` is the building's id. */
+/** A building's bank account. `_id` is the building's id. */
 export interface BankAccountDoc {
   _id: string;
+  /** A counter that transactions increment in order to lock this document. */
   turns: number;
   opening?: BankOpening;
 }
 
 /**
- * Imports, withdrawals and closes each decide by what the others have stored. All write this document, so that one of
- * two concurrent transactions runs again.
- * @throws WithdrawalRunningError
+ * Locks a building's bank account for this transaction, and returns its document as it was before. Imports, withdrawals
+ * of statements and period closes depend on each other's results. All of them write this document, so one of two
+ * concurrent transactions gets a write conflict and is retried.
+ * @throws WithdrawalRunningError if a statement is still being withdrawn
  */
 export async function lockBankAccount(
   tx: Tx<"billing">,
@@ -71,7 +73,7 @@ export async function ensureStatementIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { statementId: 1, status: 1, _id: 1 } },
       { key: { buildingId: 1, amount: 1, day: 1 } },
-      { key: { buildingId: 1, _id: -1, amount: 1 }, partialFilterExpression: DOUBTFUL },
+      { key: { buildingId: 1, _id: -1, amount: 1 }, partialFilterExpression: HAS_DOUBT },
       { key: { confirms: 1 }, partialFilterExpression: { confirms: { $gt: "" } } },
     ]),
   ]);

@@ -1,20 +1,22 @@
 /**
- * Buildings may share a bank account. Each ledger follows the whole account, so each building has a transfer for an
- * entry. These copies are one entry, and together they book its money once.
+ * Handles buildings that share a bank account. Each building's ledger follows the whole account, so each building has
+ * its own copy of every transfer. This module links the copies, and ensures that their money is booked to payers only
+ * once.
  */
 import type { Tx } from "#backbone";
 import { PIECE } from "#backbone/basics";
 import { findSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { sumOf } from "./credit.ts";
+import { sumAmounts } from "./credit.ts";
 import { BookedElsewhereError } from "./errors.ts";
 import type { TransferDoc } from "./model.ts";
 import { bankAccounts, transfers } from "./repository.ts";
-import { findRespelled } from "./twins.ts";
+import { findSameTypeDuplicates } from "./twins.ts";
 
+/** A building that has the same bank account as the building being processed. */
 export type Neighbour = Pick<SettingsDoc, "_id" | "house">;
 
-/** The other buildings with the same IBAN. */
+/** Loads the other buildings that have the same IBAN as this building. */
 export async function loadNeighbours(
   tx: Tx<"billing">,
   { _id, iban }: SettingsDoc,
@@ -25,7 +27,10 @@ export async function loadNeighbours(
     .toArray();
 }
 
-/** All buildings of an account write the same document, so that one of two concurrent transactions runs again. */
+/**
+ * Locks a bank account that several buildings share. All of them write the document of the building with the lowest id,
+ * so one of two concurrent transactions gets a write conflict and is retried.
+ */
 export async function lockSharedAccount(
   tx: Pick<Tx, "collection">,
   buildingIds: readonly string[],
@@ -36,103 +41,132 @@ export async function lockSharedAccount(
 
 export const getEntryKey = ({ entryKey, key }: TransferDoc): string => entryKey ?? key;
 
-/** How much of its entry a transfer has booked. To ignore it, or to call it outgoing, books nothing. Pure. */
-export function sumBooked(transfer: TransferDoc): number {
+/**
+ * Returns how much of the transfer's amount its building has booked, without a sign. A transfer that is ignored or
+ * merely outgoing has booked nothing, unless it is a payout from the payment provider.
+ */
+export function getBookedAmount(transfer: TransferDoc): number {
   const { status, amount, parts, invoiceId, pairId, confirms = [] } = transfer;
   if (transfer.payoutId) return amount;
-  // Each building that has a credit also has the debit that takes it back.
+  // A debit that reverses a credit counts as 0, because every building that has the credit must book that debit too.
   if (!["matched", "returned"].includes(status) || (pairId && amount < 0)) return 0;
-  const isWhole = transfer.isCash || confirms.length > 0 || (invoiceId && !parts);
-  return isWhole ? Math.abs(amount) : sumOf(parts ?? []);
+  const isFullyBooked = transfer.isCash || confirms.length > 0 || (invoiceId && !parts);
+  return isFullyBooked ? Math.abs(amount) : sumAmounts(parts ?? []);
 }
 
-/** The transfers of some buildings that have a day and an amount of `some`. */
-const loadAlike = (
+/** Loads the transfers of the given buildings whose day and whose amount each occur among `examples`. */
+const loadSimilarTransfers = (
   tx: Tx<"billing">,
   buildingIds: readonly string[],
-  some: readonly TransferDoc[],
+  examples: readonly TransferDoc[],
 ): Promise<TransferDoc[]> =>
   transfers(tx)
     .find(
       {
         buildingId: { $in: buildingIds },
-        day: { $in: [...new Set(some.map(({ day }) => day))] },
-        amount: { $in: [...new Set(some.map(({ amount }) => amount))] },
+        day: { $in: [...new Set(examples.map(({ day }) => day))] },
+        amount: { $in: [...new Set(examples.map(({ amount }) => amount))] },
       },
       { batchSize: PIECE },
     )
     .toArray();
 
-/** Gives a building's new transfers the entries that its neighbours have already, in whatever form or spelling. */
-export async function linkEntries(
+/**
+ * Links a building's new transfers to the copies that other buildings with the same bank account have already imported,
+ * even from another file format or with another spelling. Returns the transfers, with `entryKey` set where needed.
+ */
+export async function linkSharedCopies(
   tx: Tx<"billing">,
   neighbours: readonly Neighbour[],
-  fresh: readonly TransferDoc[],
+  newTransfers: readonly TransferDoc[],
 ): Promise<readonly TransferDoc[]> {
-  const [first] = fresh;
-  if (!first || neighbours.length === 0) return fresh;
+  const [first] = newTransfers;
+  if (!first || neighbours.length === 0) return newTransfers;
   const buildingIds = [first.buildingId, ...neighbours.map(({ _id }) => _id)];
   await lockSharedAccount(tx, buildingIds);
-  return pairEntries(fresh, await loadAlike(tx, buildingIds, fresh));
+  return assignEntryKeys(
+    newTransfers,
+    await loadSimilarTransfers(tx, buildingIds, newTransfers),
+  );
 }
 
-/** @param fresh of one building @param stored its other transfers and those of its neighbours */
-export async function pairEntries(
-  fresh: readonly TransferDoc[],
-  stored: readonly TransferDoc[],
+/**
+ * Sets `entryKey`, which links the copies of a transfer in several buildings, on each new transfer whose own `key`
+ * would not link it correctly.
+ * @param newTransfers transfers of one building
+ * @param storedTransfers the other transfers of that building, and the transfers of the buildings that share its bank
+ * account
+ */
+export async function assignEntryKeys(
+  newTransfers: readonly TransferDoc[],
+  storedTransfers: readonly TransferDoc[],
 ): Promise<readonly TransferDoc[]> {
-  const [first] = fresh;
-  if (!first) return fresh;
-  const taken = new Set(
-    stored.filter((one) => one.buildingId === first.buildingId).map(getEntryKey),
+  const [first] = newTransfers;
+  if (!first) return newTransfers;
+  const usedKeys = new Set(
+    storedTransfers
+      .filter((transfer) => transfer.buildingId === first.buildingId)
+      .map(getEntryKey),
   );
-  const free = new Map(stored.map((one) => [getEntryKey(one), one]));
-  for (const key of taken) free.delete(key);
-  const unknown = fresh.filter(({ key }) => !free.delete(key));
-  const pairs = await findRespelled(
-    unknown.map((one) => ({ ...one, key: one._id })),
-    // Each form of file has its own bank references.
-    [...free].map(([key, { booking, ...one }]) => ({
-      ...one,
+  const unlinkedCopies = new Map(
+    storedTransfers.map((transfer) => [getEntryKey(transfer), transfer]),
+  );
+  for (const key of usedKeys) unlinkedCopies.delete(key);
+  const unmatchedTransfers = newTransfers.filter(
+    ({ key }) => !unlinkedCopies.delete(key),
+  );
+  const pairs = await findSameTypeDuplicates(
+    unmatchedTransfers.map((transfer) => ({ ...transfer, key: transfer._id })),
+    // Bank references are compared only within one file format, because each format has its own references.
+    [...unlinkedCopies].map(([key, { booking, ...fields }]) => ({
+      ...fields,
       key,
-      ...(booking && one.form === first.form && { booking }),
+      ...(booking && fields.form === first.form && { booking }),
     })),
     new Set(),
   );
-  return fresh.map((one) => {
-    const entryKey = pairs.get(one._id) ?? (taken.has(one.key) ? one._id : undefined);
-    return entryKey ? { ...one, entryKey } : one;
+  return newTransfers.map((transfer) => {
+    const entryKey =
+      pairs.get(transfer._id) ?? (usedKeys.has(transfer.key) ? transfer._id : undefined);
+    return entryKey ? { ...transfer, entryKey } : transfer;
   });
 }
 
-/** @returns a function that lists the neighbours' copies of one of `transfers` */
+/**
+ * Loads the copies of these transfers in the other buildings that share the bank account.
+ * @returns a function that lists the copies of one of `transfers`
+ */
 async function loadCopies(
   tx: Tx<"billing">,
   neighbours: readonly Neighbour[],
   transfers: readonly TransferDoc[],
 ): Promise<(transfer: TransferDoc) => TransferDoc[]> {
   const ids = neighbours.map(({ _id }) => _id);
-  const alike = ids.length > 0 ? await loadAlike(tx, ids, transfers) : [];
-  const byEntry = Map.groupBy(alike, getEntryKey);
+  const similarTransfers =
+    ids.length > 0 ? await loadSimilarTransfers(tx, ids, transfers) : [];
+  const byEntry = Map.groupBy(similarTransfers, getEntryKey);
   return (transfer) => byEntry.get(getEntryKey(transfer)) ?? [];
 }
 
-export const sumAllBooked = (copies: readonly TransferDoc[]): number =>
-  copies.reduce((sum, one) => sum + sumBooked(one), 0);
+export const sumBookedAmounts = (copies: readonly TransferDoc[]): number =>
+  copies.reduce((sum, copy) => sum + getBookedAmount(copy), 0);
 
-function refuseBooked(
+function throwBookedElsewhere(
   neighbours: readonly Neighbour[],
   copies: readonly TransferDoc[],
 ): never {
-  const booked = copies.filter(sumBooked).map(({ buildingId }) => buildingId);
+  const buildingIds = copies.filter(getBookedAmount).map(({ buildingId }) => buildingId);
   const names = neighbours.flatMap(({ _id, house }) =>
-    booked.includes(_id) ? house.name : [],
+    buildingIds.includes(_id) ? house.name : [],
   );
   throw new BookedElsewhereError(names.join(", "));
 }
 
-/** @returns how much of it no other building has booked @throws BookedElsewhereError */
-export async function loadRest(
+/**
+ * Returns how much of the transfer's amount no other building with the same bank account has booked, without a sign.
+ * @throws BookedElsewhereError if other buildings have booked the whole amount
+ */
+export async function loadAvailableAmount(
   tx: Tx<"billing">,
   transfer: TransferDoc,
 ): Promise<number> {
@@ -141,61 +175,67 @@ export async function loadRest(
     await findSettings(tx, transfer.buildingId),
   );
   const copies = (await loadCopies(tx, neighbours, [transfer]))(transfer);
-  const rest = Math.abs(transfer.amount) - sumAllBooked(copies);
-  return rest > 0 ? rest : refuseBooked(neighbours, copies);
+  const unbookedAmount = Math.abs(transfer.amount) - sumBookedAmounts(copies);
+  return unbookedAmount > 0 ? unbookedAmount : throwBookedElsewhere(neighbours, copies);
 }
 
-/** @returns a function that tells how much of one of `transfers` the neighbours have left, without its sign */
-export async function loadUnbooked(
+/**
+ * Loads how much of each transfer is not yet booked by the other buildings that share the bank account.
+ * @returns a function that gives this amount, without a sign, for one of `transfers`
+ */
+export async function loadUnbookedAmounts(
   tx: Tx<"billing">,
   neighbours: readonly Neighbour[],
   transfers: readonly TransferDoc[],
 ): Promise<(transfer: TransferDoc) => number> {
   const listCopies = await loadCopies(tx, neighbours, transfers);
-  return (one) => Math.max(0, Math.abs(one.amount) - sumAllBooked(listCopies(one)));
+  return (transfer) =>
+    Math.max(0, Math.abs(transfer.amount) - sumBookedAmounts(listCopies(transfer)));
 }
 
 /**
- * A credit that is booked waits nowhere else, and one that is released waits again everywhere.
- * @param changes transfers of one building that book another sum than before
- * @throws BookedElsewhereError
+ * Updates the copies of changed transfers in the other buildings that share the bank account. When a credit is fully
+ * booked, its open copies become `ignored`. When the booking is undone, they become `open` again.
+ * @param changes the transfers of one building whose booked amount has changed, each with the previous amount
+ * @throws BookedElsewhereError if the buildings together would book more than a transfer's amount
  */
-export async function shareDecisions(
+export async function updateSharedCopies(
   tx: Tx<"billing">,
   neighbours: readonly Neighbour[],
   changes: readonly { transfer: TransferDoc; before: number }[],
 ): Promise<void> {
-  const changed = changes.map(({ transfer }) => transfer);
-  if (!changed[0] || neighbours.length === 0) return;
+  const changedTransfers = changes.map(({ transfer }) => transfer);
+  if (!changedTransfers[0] || neighbours.length === 0) return;
   await lockSharedAccount(tx, [
-    changed[0].buildingId,
+    changedTransfers[0].buildingId,
     ...neighbours.map(({ _id }) => _id),
   ]);
-  const listCopies = await loadCopies(tx, neighbours, changed);
+  const listCopies = await loadCopies(tx, neighbours, changedTransfers);
   const updates = changes.flatMap(({ transfer, before }) => {
     const copies = listCopies(transfer);
-    const rest = Math.abs(transfer.amount) - sumAllBooked([transfer, ...copies]);
-    const isMore = sumBooked(transfer) > before;
-    if (isMore && rest < 0) refuseBooked(neighbours, copies);
-    const follows = ({ status, held, amount, payoutId }: TransferDoc): boolean =>
+    const unbookedAmount =
+      Math.abs(transfer.amount) - sumBookedAmounts([transfer, ...copies]);
+    const hasBookedMore = getBookedAmount(transfer) > before;
+    if (hasBookedMore && unbookedAmount < 0) throwBookedElsewhere(neighbours, copies);
+    const needsNewStatus = ({ status, held, amount, payoutId }: TransferDoc): boolean =>
       amount > 0 &&
-      (isMore
+      (hasBookedMore
         ? status === "open"
         : status === "ignored" && held === "elsewhere" && !payoutId);
-    const status = rest > 0 ? "open" : "ignored";
-    const update = (one: TransferDoc, fields: Partial<TransferDoc>) => ({
+    const status = unbookedAmount > 0 ? "open" : "ignored";
+    const buildUpdate = (copy: TransferDoc, fields: Partial<TransferDoc>) => ({
       updateOne: {
-        filter: { _id: one._id },
+        filter: { _id: copy._id },
         update: { $set: { ...fields, updatedAt: tx.now }, $inc: { version: 1 } },
       },
     });
     return [
-      ...(isMore || rest > 0 ? copies.filter(follows) : []).map((one) =>
-        update(one, { status, held: "elsewhere" }),
+      ...(hasBookedMore || unbookedAmount > 0 ? copies.filter(needsNewStatus) : []).map(
+        (copy) => buildUpdate(copy, { status, held: "elsewhere" }),
       ),
       ...copies
-        .filter(({ doubt }) => doubt?.reason === "booked_twice" && rest >= 0)
-        .map((one) => update(one, { doubt: null })),
+        .filter(({ doubt }) => doubt?.reason === "booked_twice" && unbookedAmount >= 0)
+        .map((copy) => buildUpdate(copy, { doubt: null })),
     ];
   });
   if (updates.length > 0) await transfers(tx).bulkWrite(updates);

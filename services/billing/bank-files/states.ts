@@ -1,8 +1,11 @@
 import { stateMachine } from "#shared/states";
 
 /**
- * `open`: awaits a manager's decision, possibly after one was undone. `ignored`: a credit that is no payer's. `outgoing`:
- * a debit that is no payer's. `returned`: a credit that the bank has taken back.
+ * The statuses of a bank transfer, and the allowed changes between them.
+ * - `open`: the transfer waits for a manager's decision, possibly because an earlier decision was undone.
+ * - `ignored`: the transfer is a credit that belongs to no payer.
+ * - `outgoing`: the transfer is a debit that belongs to no payer.
+ * - `returned`: the transfer is a credit that the bank has reversed.
  */
 export const transferStates = stateMachine(["new"], {
   new: ["matched", "open", "ignored", "outgoing"],

@@ -1,13 +1,17 @@
 /**
- * Finds the same money under different keys: a bank spells a name in another way, a report shortens a text, or a
- * statement has the sum of a batch and a notification its payments. Pure.
+ * Finds payments that are duplicates although their keys (fingerprints) differ. For example, a bank spells a name
+ * differently, a report shortens a text, or a statement has the sum of a batch while a notification lists its payments.
+ * The functions are pure.
  */
 import { inPieces } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
-import type { Booking, Message } from "./credit.ts";
+import type { Booking, MessageType } from "./credit.ts";
 
-/** What is compared of a payment. Transfers from earlier releases have no `message` and no `booking`. */
-export interface Told {
+/**
+ * The fields of a payment that are compared to find duplicates. Transfers from earlier releases have no `message` and
+ * no `booking`.
+ */
+export interface ComparedPayment {
   key: string;
   day: string | null;
   amount: number;
@@ -15,63 +19,79 @@ export interface Told {
   name: string | null;
   iban: string | null;
   text: string;
-  message?: Message;
-  /** `id` is the same in all payments of a batch. */
+  message?: MessageType;
+  /** The statement line that contains this payment. All payments of a batch have the same `id`. */
   booking?: Booking & { id: string };
 }
 
-/** For each key of both sides, a key of its twin. */
-type Pairs = Map<string, string>;
+/** Maps the key of each paired payment to a key of its duplicate. Every pair is entered in both directions. */
+type KeyPairs = Map<string, string>;
 
-/** One payment, or all of a batch. */
-interface Sum {
+/** A single payment, or all payments of a batch, with the details normalised for comparison. */
+interface PaymentGroup {
   keys: string[];
-  /** Day, amount and currency. */
+  /** The day, the amount and the currency as one string. Two groups can be duplicates only if this string is equal. */
   money: string;
   day: string;
-  /** The words of the name, sorted. */
+  /** The words of the other party's name, sorted so that their order doesn't matter. */
   name: string[];
   reference: string | null;
-  /** The payments of a batch share theirs. */
+  /**
+   * True if the bank reference identifies this group alone. It is false for one payment of a batch, because all
+   * payments of a batch share one reference.
+   */
   hasOwnReference: boolean;
   iban: string | null;
   text: string | null;
-  /** A statement has every entry of its days, so whatever another message has booked is one of them. */
+  /**
+   * True if the group comes from a camt.053 statement. Such a statement lists every entry of its days, so it must
+   * contain every payment that another message reports as booked.
+   */
   isComplete: boolean;
 }
 
-/** From the surest to the weakest. */
-const CLUES: readonly ((sum: Sum) => string | null)[] = [
+/** The details by which duplicates are looked up, from the most reliable to the least reliable. */
+const MATCH_KEYS: readonly ((group: PaymentGroup) => string | null)[] = [
   ({ reference }) => reference,
   ({ iban, text }) => iban && text && iban + text,
   ({ text }) => text,
   ({ iban }) => iban,
 ];
-/** Bounds the work for a day with thousands of equal amounts that contradict each other. */
+/**
+ * The maximum number of candidates that one payment is compared with. This limits the work for a day with thousands of
+ * different payments of the same amount.
+ */
 const MAX_CANDIDATES = 200;
 
 const differ = (a: string | null, b: string | null): boolean =>
   a !== null && b !== null && a !== b;
 
-/** Some banks give an entry a new reference in the statement, so another one alone proves nothing there. */
-const agree = (a: Sum, b: Sum): boolean =>
+/**
+ * Returns true if neither the IBANs nor the bank references rule out that two groups are duplicates. Some banks give an
+ * entry a new reference in the daily statement (`isComplete`), so there a different reference counts only if the texts
+ * differ too.
+ */
+const areCompatible = (a: PaymentGroup, b: PaymentGroup): boolean =>
   !differ(a.iban, b.iban) &&
   (!differ(a.reference, b.reference) ||
     ((a.isComplete || b.isComplete) && !differ(a.text, b.text)));
 
-/** Banks change case and punctuation, and write ü as UE or U. */
+/**
+ * Splits a text into words, ignoring the differences that banks introduce: upper and lower case, punctuation, and ü
+ * written as UE or U.
+ */
 const splitWords = (text: string): string[] =>
   fold(text)
     .replace(/([aou])e/g, "$1")
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-function sumOfPayment(told: Told, amount = told.amount): Sum {
-  const { key, day, currency, iban, text, booking, message = "camt.053" } = told;
+function toGroup(payment: ComparedPayment, amount = payment.amount): PaymentGroup {
+  const { key, day, currency, iban, text, booking, message = "camt.053" } = payment;
   return {
     keys: [key],
     money: `${day} ${amount} ${currency}`,
     day: day ?? "",
-    name: splitWords(told.name ?? "").sort(),
+    name: splitWords(payment.name ?? "").sort(),
     reference: booking?.reference ?? null,
     hasOwnReference: !!booking?.reference && booking.total === amount,
     iban,
@@ -80,148 +100,186 @@ function sumOfPayment(told: Told, amount = told.amount): Sum {
   };
 }
 
-async function sumsOf(all: readonly Told[], by: "booking" | "payment"): Promise<Sum[]> {
-  const sums = new Map<string, Sum>();
-  for await (const some of inPieces(all))
-    for (const told of some) {
-      const booking = by === "booking" ? told.booking : undefined;
-      const id = booking?.id ?? told.key;
-      const isPart = booking !== undefined && booking.total !== told.amount;
-      const known = sums.get(id);
-      if (known) known.keys.push(told.key);
+async function groupPayments(
+  payments: readonly ComparedPayment[],
+  groupBy: "booking" | "payment",
+): Promise<PaymentGroup[]> {
+  const groups = new Map<string, PaymentGroup>();
+  for await (const chunk of inPieces(payments))
+    for (const payment of chunk) {
+      const booking = groupBy === "booking" ? payment.booking : undefined;
+      const id = booking?.id ?? payment.key;
+      const isPartOfBatch = booking !== undefined && booking.total !== payment.amount;
+      const existingGroup = groups.get(id);
+      if (existingGroup) existingGroup.keys.push(payment.key);
       else
-        sums.set(id, {
-          ...sumOfPayment(told, booking?.total),
-          ...(isPart && { iban: null, text: null }),
+        groups.set(id, {
+          ...toGroup(payment, booking?.total),
+          ...(isPartOfBatch && { iban: null, text: null }),
         });
     }
-  return [...sums.values()];
+  return [...groups.values()];
 }
 
-async function byPlace(
-  sums: readonly Sum[],
-  placeOf: (sum: Sum) => string | null,
-): Promise<Map<string, Sum[]>> {
-  const places = new Map<string, Sum[]>();
-  for await (const some of inPieces(sums))
-    for (const sum of some) {
-      const place = placeOf(sum);
-      if (place === null) continue;
-      if (!places.has(place)) places.set(place, []);
-      places.get(place)?.push(sum);
+async function indexGroups(
+  groups: readonly PaymentGroup[],
+  getBucketKey: (group: PaymentGroup) => string | null,
+): Promise<Map<string, PaymentGroup[]>> {
+  const buckets = new Map<string, PaymentGroup[]>();
+  for await (const chunk of inPieces(groups))
+    for (const group of chunk) {
+      const bucketKey = getBucketKey(group);
+      if (bucketKey === null) continue;
+      if (!buckets.has(bucketKey)) buckets.set(bucketKey, []);
+      buckets.get(bucketKey)?.push(group);
     }
-  return places;
+  return buckets;
 }
 
-function link(paired: Pairs, a: Sum, b: Sum): void {
-  for (const key of a.keys) paired.set(key, b.keys[0] ?? "");
-  for (const key of b.keys) paired.set(key, a.keys[0] ?? "");
+function recordPair(pairs: KeyPairs, a: PaymentGroup, b: PaymentGroup): void {
+  for (const key of a.keys) pairs.set(key, b.keys[0] ?? "");
+  for (const key of b.keys) pairs.set(key, a.keys[0] ?? "");
 }
 
-/** Pairs sums of the same money and clue one to one, and adds the keys of both to `paired`. */
-async function pair(
-  [ours, theirs]: readonly [readonly Sum[], readonly Sum[]],
-  paired: Pairs,
-  clueOf: (sum: Sum) => string | null,
-  fits: (a: Sum, b: Sum) => boolean,
+/**
+ * Pairs new groups with known groups one to one, and adds their keys to `pairs`. Two groups are paired if they have the
+ * same day, amount, currency and match key, and if `fits` accepts them.
+ */
+async function pairGroups(
+  [newGroups, knownGroups]: readonly [readonly PaymentGroup[], readonly PaymentGroup[]],
+  pairs: KeyPairs,
+  getMatchKey: (group: PaymentGroup) => string | null,
+  fits: (a: PaymentGroup, b: PaymentGroup) => boolean,
 ): Promise<void> {
-  const placeOf = (sum: Sum): string | null => {
-    const clue = paired.has(sum.keys[0] ?? "") ? null : clueOf(sum);
-    return clue === null ? null : `${sum.money} ${clue}`;
+  const getBucketKey = (group: PaymentGroup): string | null => {
+    const matchKey = pairs.has(group.keys[0] ?? "") ? null : getMatchKey(group);
+    return matchKey === null ? null : `${group.money} ${matchKey}`;
   };
-  const waiting = await byPlace(theirs.toReversed(), placeOf);
-  for await (const some of inPieces(ours))
-    for (const sum of some) {
-      const candidates = waiting.get(placeOf(sum) ?? "") ?? [];
-      const twin = candidates
+  const buckets = await indexGroups(knownGroups.toReversed(), getBucketKey);
+  for await (const chunk of inPieces(newGroups))
+    for (const group of chunk) {
+      const candidates = buckets.get(getBucketKey(group) ?? "") ?? [];
+      const duplicate = candidates
         .slice(-MAX_CANDIDATES)
-        .findLast((other) => fits(sum, other));
-      if (!twin) continue;
-      candidates.splice(candidates.lastIndexOf(twin), 1);
-      link(paired, sum, twin);
+        .findLast((candidate) => fits(group, candidate));
+      if (!duplicate) continue;
+      candidates.splice(candidates.lastIndexOf(duplicate), 1);
+      recordPair(pairs, group, duplicate);
     }
 }
 
 /**
- * The keys of the payments and of the `others` that are the same money. Each of `others` stands for one payment at most.
- * @param others from other messages; none has the key of one of `payments`
+ * Finds the payments that are duplicates of known payments from another type of bank message, such as camt.054 and
+ * camt.053. Each known payment or batch is paired at most once.
+ * @param knownPayments payments from other message types. None of them has the same key as one of `payments`.
+ * @returns the paired keys of both lists
  */
-export async function findTwins(
-  payments: readonly Told[],
-  others: readonly Told[],
-): Promise<Pairs> {
-  const paired = new Map<string, string>();
-  if (others.length === 0) return paired;
-  const sides = async (by: "booking" | "payment") => {
-    const left = (all: readonly Told[]) => all.filter(({ key }) => !paired.has(key));
-    return [await sumsOf(left(payments), by), await sumsOf(left(others), by)] as const;
+export async function findDuplicates(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  const pairs = new Map<string, string>();
+  if (knownPayments.length === 0) return pairs;
+  const groupUnpaired = async (groupBy: "booking" | "payment") => {
+    const filterUnpaired = (payments: readonly ComparedPayment[]) =>
+      payments.filter(({ key }) => !pairs.has(key));
+    return [
+      await groupPayments(filterUnpaired(payments), groupBy),
+      await groupPayments(filterUnpaired(knownPayments), groupBy),
+    ] as const;
   };
-  const byAmount = (a: Sum, b: Sum): boolean =>
-    (a.isComplete || b.isComplete) && agree(a, b);
-  for (const by of ["booking", "payment"] as const) {
-    const sums = await sides(by);
-    for (const clueOf of CLUES) await pair(sums, paired, clueOf, agree);
+  const matchesByAmount = (a: PaymentGroup, b: PaymentGroup): boolean =>
+    (a.isComplete || b.isComplete) && areCompatible(a, b);
+  for (const groupBy of ["booking", "payment"] as const) {
+    const groups = await groupUnpaired(groupBy);
+    for (const getMatchKey of MATCH_KEYS)
+      await pairGroups(groups, pairs, getMatchKey, areCompatible);
   }
-  for (const by of ["booking", "payment"] as const)
-    await pair(await sides(by), paired, () => "", byAmount);
-  return paired;
+  for (const groupBy of ["booking", "payment"] as const)
+    await pairGroups(await groupUnpaired(groupBy), pairs, () => "", matchesByAmount);
+  return pairs;
 }
 
-/** Characters. A shorter text, such as "Fee", is part of many others. */
-const MIN_EXCERPT = 12;
+/**
+ * The minimum number of characters for a text to count as a shortened form of another text. A shorter text, such as
+ * "Fee", is part of too many others.
+ */
+const MIN_EXCERPT_LENGTH = 12;
 
-const isExcerpt = ({ text: part }: Sum, { text }: Sum): boolean =>
-  part !== null && text !== null && part.length >= MIN_EXCERPT && text.includes(part);
+const isExcerpt = ({ text: part }: PaymentGroup, { text }: PaymentGroup): boolean =>
+  part !== null &&
+  text !== null &&
+  part.length >= MIN_EXCERPT_LENGTH &&
+  text.includes(part);
 
-/** `I. Test` and `TEST IDA` are within `Ida Test`, and so is a missing name. */
-const isNameWithin = (a: Sum, b: Sum): boolean =>
+/**
+ * Returns true if name `a` can be a short form of name `b`. For example, `I. Test`, `TEST IDA` and an empty name all
+ * fit `Ida Test`. Words with digits must match exactly.
+ */
+const isNameWithin = (a: PaymentGroup, b: PaymentGroup): boolean =>
   a.name.every((word) =>
-    b.name.some((other) => (/\d/.test(other) ? other === word : other.startsWith(word))),
+    b.name.some((otherWord) =>
+      /\d/.test(otherWord) ? otherWord === word : otherWord.startsWith(word),
+    ),
   );
 
-const isSamePayer = (a: Sum, b: Sum): boolean =>
+const isSamePayer = (a: PaymentGroup, b: PaymentGroup): boolean =>
   a.iban && b.iban ? a.iban === b.iban : isNameWithin(a, b) || isNameWithin(b, a);
 
 /**
- * Like `findTwins`, for `others` from the same kind of message.
- * @param wholeDays on these, one side contains the other, so the texts may differ altogether
+ * Finds the payments that are duplicates of known payments from the same type of bank message, but are spelled
+ * differently. Returns the paired keys of both lists.
+ * @param completeDays the days on which one file must contain all payments of the other file. On these days, duplicates
+ * may have completely different texts.
  */
-export async function findRespelled(
-  payments: readonly Told[],
-  others: readonly Told[],
-  wholeDays: ReadonlySet<string>,
-): Promise<Pairs> {
-  const paired = new Map<string, string>();
-  if (others.length === 0) return paired;
-  const sums = [
-    await sumsOf(payments, "payment"),
-    await sumsOf(others, "payment"),
+export async function findSameTypeDuplicates(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+  completeDays: ReadonlySet<string>,
+): Promise<KeyPairs> {
+  const pairs = new Map<string, string>();
+  if (knownPayments.length === 0) return pairs;
+  const groups = [
+    await groupPayments(payments, "payment"),
+    await groupPayments(knownPayments, "payment"),
   ] as const;
-  const isAlike = (a: Sum, b: Sum): boolean =>
+  const isSimilar = (a: PaymentGroup, b: PaymentGroup): boolean =>
     !differ(a.reference, b.reference) &&
     (a.text === b.text ||
       isExcerpt(a, b) ||
       isExcerpt(b, a) ||
       (a.hasOwnReference && b.hasOwnReference));
-  const isContained = (a: Sum, b: Sum): boolean =>
-    wholeDays.has(a.day) && (!differ(a.reference, b.reference) || a.text === b.text);
-  for (const fits of [isAlike, isContained])
-    for (const clueOf of [...CLUES, ({ name }: Sum) => name.join() || null])
-      await pair(sums, paired, clueOf, (a, b) => isSamePayer(a, b) && fits(a, b));
-  return paired;
+  const isOnCompleteDay = (a: PaymentGroup, b: PaymentGroup): boolean =>
+    completeDays.has(a.day) && (!differ(a.reference, b.reference) || a.text === b.text);
+  for (const fits of [isSimilar, isOnCompleteDay])
+    for (const getMatchKey of [
+      ...MATCH_KEYS,
+      ({ name }: PaymentGroup) => name.join() || null,
+    ])
+      await pairGroups(
+        groups,
+        pairs,
+        getMatchKey,
+        (a, b) => isSamePayer(a, b) && fits(a, b),
+      );
+  return pairs;
 }
 
-/** Like `findTwins`, for `others` whose payer and text were read from other columns. */
-export async function findByAmount(
-  payments: readonly Told[],
-  others: readonly Told[],
-): Promise<Pairs> {
-  const paired = new Map<string, string>();
-  if (others.length === 0) return paired;
-  const sums = [
-    await sumsOf(payments, "payment"),
-    await sumsOf(others, "payment"),
+/**
+ * Finds the payments that are duplicates of known payments whose payer and text were read from the wrong columns. If no
+ * better detail matches, the same day, amount and currency are enough. Returns the paired keys of both lists.
+ */
+export async function findDuplicatesByAmount(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  const pairs = new Map<string, string>();
+  if (knownPayments.length === 0) return pairs;
+  const groups = [
+    await groupPayments(payments, "payment"),
+    await groupPayments(knownPayments, "payment"),
   ] as const;
-  for (const clueOf of [...CLUES, () => ""]) await pair(sums, paired, clueOf, agree);
-  return paired;
+  for (const getMatchKey of [...MATCH_KEYS, () => ""])
+    await pairGroups(groups, pairs, getMatchKey, areCompatible);
+  return pairs;
 }

@@ -1,44 +1,49 @@
-/** A file may begin and end within a day, so a day that two files share need not have the same entries in both. */
+/**
+ * Finds the days that two overlapping bank files can be fully compared on. A file may begin or end in the middle of a
+ * day, so two files need not have the same entries for a day that they share.
+ */
 import type { Tx } from "#backbone";
 import type { BankDay } from "./chain.ts";
 import type { TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
 
-const dropEnds = (days: readonly string[]): string[] =>
+const dropFirstAndLast = (days: readonly string[]): string[] =>
   [...new Set(days)].sort().slice(1, -1);
 
 /**
- * The days on which one file must contain the other's entries: it has days before and after, or both begin the day with
- * the same balance.
- * @param all the new file's transfers
- * @param others stored transfers of its days
+ * Returns the days on which one of two overlapping files must contain all entries of the other. That is the case if one
+ * file also has entries before and after the day, or if both files begin the day with the same balance.
+ * @param fileTransfers the transfers of the new file
+ * @param storedTransfers the stored transfers on the days of the new file
  */
-export async function findWholeDays(
+export async function findCompleteDays(
   tx: Tx<"billing">,
-  all: readonly TransferDoc[],
+  fileTransfers: readonly TransferDoc[],
   bankDays: readonly BankDay[],
-  others: readonly TransferDoc[],
+  storedTransfers: readonly TransferDoc[],
 ): Promise<Set<string>> {
-  if (others.length === 0) return new Set();
-  const ids = { $in: [...new Set(others.map(({ statementId }) => statementId))] };
-  const spans = await transfers(tx.db)
+  if (storedTransfers.length === 0) return new Set();
+  const statementIds = {
+    $in: [...new Set(storedTransfers.map(({ statementId }) => statementId))],
+  };
+  const daysByStatement = await transfers(tx.db)
     .aggregate<{ days: string[] }>(
       [
-        { $match: { statementId: ids } },
+        { $match: { statementId: statementIds } },
         { $group: { _id: "$statementId", days: { $addToSet: "$day" } } },
       ],
       { session: tx.session },
     )
     .toArray();
-  const found = await statements(tx)
-    .find({ _id: ids }, { projection: { bankDays: 1 } })
+  const storedStatements = await statements(tx)
+    .find({ _id: statementIds }, { projection: { bankDays: 1 } })
     .toArray();
   const openings = new Map(bankDays.map(({ day, opening }) => [day, opening]));
   return new Set([
-    ...dropEnds(all.map(({ day }) => day)),
-    ...spans.flatMap(({ days }) => dropEnds(days)),
-    ...found
-      .flatMap((one) => one.bankDays ?? [])
+    ...dropFirstAndLast(fileTransfers.map(({ day }) => day)),
+    ...daysByStatement.flatMap(({ days }) => dropFirstAndLast(days)),
+    ...storedStatements
+      .flatMap((statement) => statement.bankDays ?? [])
       .filter(
         ({ day, opening, closing }) =>
           opening === openings.get(day) && opening !== closing,

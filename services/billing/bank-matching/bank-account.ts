@@ -1,4 +1,7 @@
-/** The day from which the books follow a building's bank account, and its balance at the start of that day. */
+/**
+ * Reads and sets the first day for which a building's bank account is kept in the books, and the account's balance at
+ * the start of that day.
+ */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { DaySum } from "../bank-files/chain.ts";
@@ -16,28 +19,35 @@ import { findSettings } from "../invoices/repository.ts";
 import { checkDay } from "../invoices/settings.ts";
 import { bank, opening } from "../ledger/accounts.ts";
 import { credit, debit, type Entry, postEntries } from "../ledger/postings.ts";
-import { loadChain, MAX_DIFFERENCES } from "./reconcile.ts";
+import { loadStatementChain, MAX_DIFFERENCES } from "./reconcile.ts";
 
 export async function loadBankAccount(
   tx: Tx<"billing">,
   buildingId: string,
 ): Promise<Static<typeof BankAccountSchema>> {
-  const { opening: set, bankDays, transfers, breaks } = await loadChain(tx, buildingId);
-  const [firstDay] = [bankDays[0], transfers[0]].flatMap((one) => one?.day ?? []).sort();
-  const lacking = breaks.find(({ kind }) => kind === "opening")?.amount ?? 0;
+  const {
+    opening: storedOpening,
+    bankDays,
+    transfers,
+    breaks,
+  } = await loadStatementChain(tx, buildingId);
+  const [firstDay] = [bankDays[0], transfers[0]]
+    .flatMap((daySum) => daySum?.day ?? [])
+    .sort();
+  const missingAmount = breaks.find(({ kind }) => kind === "opening")?.amount ?? 0;
   return {
     buildingId,
-    firstDay: set?.day ?? null,
-    openingBalance: set?.amount ?? null,
+    firstDay: storedOpening?.day ?? null,
+    openingBalance: storedOpening?.amount ?? null,
     differences: breaks.slice(-MAX_DIFFERENCES),
     suggestion:
       firstDay && bankDays.length > 0
-        ? { firstDay, openingBalance: (set?.amount ?? 0) + lacking }
+        ? { firstDay, openingBalance: (storedOpening?.amount ?? 0) + missingAmount }
         : null,
   };
 }
 
-const toEntry = (
+const buildOpeningEntry = (
   buildingId: string,
   cause: string,
   { day, amount, currency }: BankOpening,
@@ -50,7 +60,11 @@ const toEntry = (
   movedOn: day,
 });
 
-/** Replaces an earlier opening balance. @throws CurrencyMissingError, DayAheadError, FirstDayTooLateError */
+/**
+ * Sets the first day and the opening balance of a building's bank account, and posts the balance to the ledger. A
+ * previous opening balance is reversed.
+ * @throws CurrencyMissingError, DayAheadError, FirstDayTooLateError
+ */
 export async function openBankAccount(
   tx: Tx<"billing">,
   buildingId: string,
@@ -60,32 +74,40 @@ export async function openBankAccount(
   const { currency } = settings;
   if (currency === null) throw new CurrencyMissingError();
   checkDay(day, settings, tx.now, "/firstDay");
-  const { opening: before, turns = 0 } = (await lockBankAccount(tx, buildingId)) ?? {};
-  if (before?.day === day && before.amount === amount && before.currency === currency)
+  const { opening: previousOpening, turns = 0 } =
+    (await lockBankAccount(tx, buildingId)) ?? {};
+  if (
+    previousOpening?.day === day &&
+    previousOpening.amount === amount &&
+    previousOpening.currency === currency
+  )
     return;
-  const earlier = await transfers(tx).findOne(
+  const earlierTransfer = await transfers(tx).findOne(
     { buildingId, day: { $lt: day } },
     { sort: { day: 1 } },
   );
-  if (earlier) throw new FirstDayTooLateError(earlier.day);
-  const after = { day, amount, currency };
-  await bankAccounts(tx).updateOne({ _id: buildingId }, { $set: { opening: after } });
+  if (earlierTransfer) throw new FirstDayTooLateError(earlierTransfer.day);
+  const newOpening = { day, amount, currency };
+  await bankAccounts(tx).updateOne(
+    { _id: buildingId },
+    { $set: { opening: newOpening } },
+  );
   const key = `${buildingId}/${turns}`;
   await postEntries(tx, [
-    ...(before
+    ...(previousOpening
       ? [
-          toEntry(buildingId, `opening.bank_replaced/${key}`, {
-            ...before,
-            amount: -before.amount,
+          buildOpeningEntry(buildingId, `opening.bank_replaced/${key}`, {
+            ...previousOpening,
+            amount: -previousOpening.amount,
           }),
         ]
       : []),
-    toEntry(buildingId, `opening.bank/${key}`, after),
+    buildOpeningEntry(buildingId, `opening.bank/${key}`, newOpening),
   ]);
-  if (before && day < before.day)
+  if (previousOpening && day < previousOpening.day)
     await statements(tx).updateMany(
       { buildingId, beforeFirstDay: { $gt: 0 }, withdrawal: { $exists: false } },
       { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
     );
-  tx.publish("bank_account.opened", { buildingId, ...after });
+  tx.publish("bank_account.opened", { buildingId, ...newOpening });
 }

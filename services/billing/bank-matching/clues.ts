@@ -1,4 +1,7 @@
-/** Loads what tells whose money some transfers are, with the same few commands for any number of them. */
+/**
+ * Loads the invoices and payer accounts that incoming transfers mention. The number of database queries does not depend
+ * on the number of transfers.
+ */
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
@@ -8,72 +11,101 @@ import { upToDate } from "../payers/adopt.ts";
 import type { Book } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
 import { accounts, type Writer } from "../payers/repository.ts";
-import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
+import {
+  findMentions,
+  listPossibleNumbers,
+  listReferences,
+  type Mentions,
+} from "./named.ts";
 import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
-/** Loads the named invoices and the possible accounts into the book. @returns what each transfer names, by its id */
-export async function loadNamed(
+/**
+ * Finds the invoices and payer accounts that each credit refers to by a payment reference, an invoice number or the
+ * sender's IBAN. The building's own invoices and accounts are loaded into `book`, the in-memory copy of the payer
+ * accounts.
+ * @returns the mentions of each credit, by the credit's id
+ */
+export async function loadMentions(
   tx: Writer,
   book: Book,
-  [buildingId, ...neighbours]: readonly [own: string, ...neighbours: string[]],
+  [buildingId, ...neighbourIds]: readonly [own: string, ...neighbours: string[]],
   credits: readonly TransferDoc[],
-): Promise<Map<string, Named>> {
-  const found = await invoices(tx)
+): Promise<Map<string, Mentions>> {
+  const foundInvoices = await invoices(tx)
     .find({
       $or: [
-        { reference: { $in: credits.flatMap(referencesOf) } },
+        { reference: { $in: credits.flatMap(listReferences) } },
         {
-          number: { $in: credits.flatMap(({ text }) => findNumbers(text)) },
-          buildingId: { $in: [buildingId, ...neighbours] },
+          number: { $in: credits.flatMap(({ text }) => listPossibleNumbers(text)) },
+          buildingId: { $in: [buildingId, ...neighbourIds] },
         },
       ],
     })
     .toArray();
-  const { own = [], others = [] } = Object.groupBy(
-    found.filter(({ reference }) => reference !== null),
-    (one) => (one.buildingId === buildingId ? "own" : "others"),
+  const { own: ownInvoices = [], others: otherInvoices = [] } = Object.groupBy(
+    foundInvoices.filter(({ reference }) => reference !== null),
+    (invoice) => (invoice.buildingId === buildingId ? "own" : "others"),
   );
-  const current = await upToDate(tx, own);
-  book.invoices.load(current);
+  const currentInvoices = await upToDate(tx, ownInvoices);
+  book.invoices.load(currentInvoices);
   const byReference = new Map<string, InvoiceDoc[]>();
-  for (const invoice of [...current, ...others])
-    for (const word of [invoice.reference ?? "", invoice.number ?? ""])
-      byReference.set(word, [...(byReference.get(word) ?? []), invoice]);
+  for (const invoice of [...currentInvoices, ...otherInvoices])
+    for (const key of [invoice.reference ?? "", invoice.number ?? ""])
+      byReference.set(key, [...(byReference.get(key) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
   await loadInto(tx, accounts, book.accounts, { buildingId, ibans });
-  const listQuoted = await loadQuotedAccounts(tx, [buildingId, ...neighbours], credits);
-  const listOwnQuoted = (credit: TransferDoc): string[] =>
-    listQuoted(credit).flatMap((one) => (one.buildingId === buildingId ? one._id : []));
+  const listQuotedAccounts = await loadQuotedAccounts(
+    tx,
+    [buildingId, ...neighbourIds],
+    credits,
+  );
+  const listOwnQuotedIds = (credit: TransferDoc): string[] =>
+    listQuotedAccounts(credit).flatMap((account) =>
+      account.buildingId === buildingId ? account._id : [],
+    );
   await loadAccounts(tx, book, [
-    ...current.flatMap(({ accountId }) => accountId ?? []),
-    ...credits.flatMap(listOwnQuoted),
+    ...currentInvoices.flatMap(({ accountId }) => accountId ?? []),
+    ...credits.flatMap(listOwnQuotedIds),
   ]);
-  const next = await loadNeighbourAccounts(tx, neighbours, ibans);
-  const candidates = [...book.accounts.all, ...next];
+  const neighbourAccounts = await loadNeighbourAccounts(tx, neighbourIds, ibans);
+  const candidates = [...book.accounts.all, ...neighbourAccounts];
   return new Map(
     credits.map((credit) => {
-      const accountIds = candidates.flatMap((one) =>
-        credit.iban !== null && one.ibans.includes(credit.iban) ? one._id : [],
+      const accountIds = candidates.flatMap((account) =>
+        credit.iban !== null && account.ibans.includes(credit.iban) ? account._id : [],
       );
-      const named = namedBy(credit, { invoices: byReference, neighbours, accountIds });
-      const quoted = listOwnQuoted(credit);
-      const isElsewhere = named.isElsewhere || listQuoted(credit).length > quoted.length;
+      const mentions = findMentions(credit, {
+        invoices: byReference,
+        neighbours: neighbourIds,
+        accountIds,
+      });
+      const quotedAccountIds = listOwnQuotedIds(credit);
+      const isElsewhere =
+        mentions.isElsewhere ||
+        listQuotedAccounts(credit).length > quotedAccountIds.length;
       return [
         credit._id,
-        { ...named, isElsewhere, ...(named.own.length === 0 && { quoted }) },
+        {
+          ...mentions,
+          isElsewhere,
+          ...(mentions.own.length === 0 && { quoted: quotedAccountIds }),
+        },
       ];
     }),
   );
 }
 
-/** They stay out of the book, which changes what it has. */
+/**
+ * Loads the payer accounts with these IBANs in the other buildings that share the bank account. They are not added to
+ * the in-memory `Book`, because it may change whatever it holds.
+ */
 const loadNeighbourAccounts = async (
   tx: Writer,
-  neighbours: readonly string[],
+  neighbourIds: readonly string[],
   ibans: { $in: string[] },
 ): Promise<AccountDoc[]> =>
-  neighbours.length === 0
+  neighbourIds.length === 0
     ? []
     : accounts(tx)
-        .find({ buildingId: { $in: neighbours }, ibans })
+        .find({ buildingId: { $in: neighbourIds }, ibans })
         .toArray();

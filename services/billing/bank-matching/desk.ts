@@ -1,13 +1,13 @@
-/** Carries out decisions about transfers, whether a person or the matching has made them, and saves them together. */
+/** Books the decisions about bank transfers, whether a manager or the automatic matching has made them. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import {
+  getBookedAmount,
   loadNeighbours,
-  loadUnbooked,
-  shareDecisions,
-  sumBooked,
+  loadUnbookedAmounts,
+  updateSharedCopies,
 } from "../bank-files/shared-account.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { isBankDebit, pairJob } from "../job-bills/debits.ts";
@@ -27,13 +27,17 @@ import {
   replacing,
 } from "../payers/load.ts";
 import { restoreReceipts, reverseReceipts } from "../payers/receipts.ts";
-import { type Decided, entryOfArrival, entryOfDecision } from "./entries.ts";
-import type { Expected } from "./expected.ts";
+import {
+  buildArrivalEntry,
+  buildDecisionEntry,
+  type DecisionPosting,
+} from "./entries.ts";
+import type { RecordedPayment } from "./expected.ts";
 import { forgetIban, learnIban } from "./learn-ibans.ts";
-import type { Part } from "./matching.ts";
-import { feeBetween } from "./returns.ts";
+import type { TransferPart } from "./matching.ts";
+import { computeReturnFee } from "./returns.ts";
 
-const UNDECIDED = {
+const UNDECIDED_FIELDS = {
   status: "open",
   invoiceId: null,
   parts: [],
@@ -41,16 +45,26 @@ const UNDECIDED = {
   pairId: null,
 } satisfies Partial<TransferDoc>;
 
-export class Desk {
+/**
+ * Applies decisions about bank transfers in memory. `save` then writes the changed transfers, payer accounts and ledger
+ * entries together.
+ */
+export class TransferBooker {
   readonly book: Book;
   readonly transfers = new Shelf<TransferDoc>();
   readonly #tx: Tx<"billing">;
-  readonly #arrivals: Entry[] = [];
-  /** How much of their money the changed transfers had booked before. */
-  readonly #booked = new Map<string, number>();
-  /** An entry about an item names the first invoice that this pays, which is known only at the end. */
-  readonly #decisions: { transfer: TransferDoc; decided: Decided; itemId?: string }[] =
-    [];
+  readonly #arrivalEntries: Entry[] = [];
+  /** For each changed transfer, by id, how much of its amount was booked before the first change. */
+  readonly #bookedBefore = new Map<string, number>();
+  /**
+   * The postings that `save` turns into ledger entries. They are collected first, because the entry for a receipt
+   * (`itemId`) names the first invoice that the receipt pays, which is known only at the end.
+   */
+  readonly #decisions: {
+    transfer: TransferDoc;
+    decided: DecisionPosting;
+    itemId?: string;
+  }[] = [];
 
   constructor(tx: Tx<"billing">) {
     this.#tx = tx;
@@ -58,61 +72,74 @@ export class Desk {
   }
 
   static async release(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
-    const desk = new Desk(tx);
-    await loadInto(tx, transfers, desk.transfers, { _id: id });
-    const { doubt, amount } = desk.transfers.get(id);
-    await desk.release(id);
-    if (doubt?.reason === "booked_twice" && amount > 0) await desk.#giveWay(id);
-    await desk.close();
-    return desk.transfers.get(id);
+    const booker = new TransferBooker(tx);
+    await loadInto(tx, transfers, booker.transfers, { _id: id });
+    const { doubt, amount } = booker.transfers.get(id);
+    await booker.release(id);
+    if (doubt?.reason === "booked_twice" && amount > 0)
+      await booker.#ignoreIfBookedElsewhere(id);
+    await booker.close();
+    return booker.transfers.get(id);
   }
 
-  /** Money that another building has booked too needs no new decision. */
-  async #giveWay(id: string): Promise<void> {
+  /**
+   * Marks a released transfer as ignored if another building with the same bank account has booked all of it, so that
+   * nobody is asked to decide it again.
+   */
+  async #ignoreIfBookedElsewhere(id: string): Promise<void> {
     const transfer = this.transfers.get(id);
     const settings = await findSettings(this.#tx, transfer.buildingId);
     const neighbours = await loadNeighbours(this.#tx, settings);
-    if ((await loadUnbooked(this.#tx, neighbours, [transfer]))(transfer) === 0)
+    if ((await loadUnbookedAmounts(this.#tx, neighbours, [transfer]))(transfer) === 0)
       this.ignore(id, { held: "elsewhere" });
   }
 
-  /** Every decision begins with this, so a new transfer is posted exactly once. */
-  #change(id: string, changes: Partial<TransferDoc>): TransferDoc {
+  /**
+   * Changes a transfer in memory, and queues the ledger entry for a new transfer's arrival, or for a change to or from
+   * the status `outgoing`. Every decision calls this method, so each new transfer is posted exactly once.
+   */
+  #updateTransfer(id: string, changes: Partial<TransferDoc>): TransferDoc {
     const before = this.transfers.get(id);
-    if (!this.#booked.has(id)) this.#booked.set(id, sumBooked(before));
-    const stamp = { version: before.version + 1, updatedAt: this.book.now };
+    if (!this.#bookedBefore.has(id)) this.#bookedBefore.set(id, getBookedAmount(before));
+    const revision = { version: before.version + 1, updatedAt: this.book.now };
     const transfer = this.transfers.put({
       ...before,
       ...(before.doubt && { doubt: null }),
       ...changes,
-      ...stamp,
+      ...revision,
     });
-    if (before.status === "new") this.#arrivals.push(entryOfArrival(transfer));
+    if (before.status === "new") this.#arrivalEntries.push(buildArrivalEntry(transfer));
     else if ((before.status === "outgoing") !== (transfer.status === "outgoing")) {
       if (transfer.status === "outgoing")
-        this.#post(transfer, "spent", outgoing, transfer.amount);
-      else this.#post(transfer, "released", outgoing, -transfer.amount);
+        this.#addPosting(transfer, "spent", outgoing, transfer.amount);
+      else this.#addPosting(transfer, "released", outgoing, -transfer.amount);
     }
     return transfer;
   }
 
-  /** Leaves it to a person. */
+  /** Leaves the transfer open for a manager's decision, optionally with the reason in `held`. */
   wait(id: string, held?: TransferDoc["held"]): void {
-    this.#change(id, { status: "open", ...(held && { held }) });
+    this.#updateTransfer(id, { status: "open", ...(held && { held }) });
   }
 
-  /** It concerns no payer of this building. */
-  ignore(id: string, about: Pick<TransferDoc, "held" | "payoutId"> = {}): void {
-    this.#change(id, {
-      ...about,
+  /**
+   * Marks a transfer as belonging to no payer of this building. A credit becomes `ignored`, and a debit becomes
+   * `outgoing`.
+   */
+  ignore(id: string, reason: Pick<TransferDoc, "held" | "payoutId"> = {}): void {
+    this.#updateTransfer(id, {
+      ...reason,
       status: this.transfers.get(id).amount > 0 ? "ignored" : "outgoing",
     });
   }
 
-  /** A credit becomes receipts of the accounts, a debit repayments. The book has the accounts and invoices. */
-  assign(id: string, parts: readonly Part[], isSure = true): void {
+  /**
+   * Books a transfer on one or more payer accounts: a credit as receipts, and a debit as repayments. The accounts and
+   * invoices of the parts must already be loaded into `book`.
+   */
+  assign(id: string, parts: readonly TransferPart[], isSure = true): void {
     const { book } = this;
-    const transfer = this.#change(id, {
+    const transfer = this.#updateTransfer(id, {
       status: "matched",
       invoiceId: parts.flatMap(({ invoiceIds }) => invoiceIds)[0] ?? null,
       parts: parts.map(({ accountId, amount }) => ({ accountId, amount })),
@@ -120,10 +147,18 @@ export class Desk {
     const { buildingId, currency, day, iban } = transfer;
     const isCredit = transfer.amount > 0;
     for (const [part, { accountId, amount, invoiceIds }] of parts.entries()) {
-      const about = { _id: newId(), buildingId, accountId, currency, amount, day, iban };
+      const itemFields = {
+        _id: newId(),
+        buildingId,
+        accountId,
+        currency,
+        amount,
+        day,
+        iban,
+      };
       const item = newItem(
         {
-          ...about,
+          ...itemFields,
           ...(!isCredit && { kind: "repayment", side: "debt" }),
           way: "transfer",
           transferId: id,
@@ -132,27 +167,30 @@ export class Desk {
       );
       book.add(item, invoiceIds);
       const what = isCredit ? "matched" : "repaid";
-      const decided = {
+      const posting = {
         what,
-        ...this.#payerOf(item),
+        ...this.#describePayer(item),
         amount: signed(item),
         part,
       } as const;
-      this.#decisions.push({ transfer, decided, itemId: item._id });
+      this.#decisions.push({ transfer, decided: posting, itemId: item._id });
       learnIban(book, item._id, isSure);
     }
   }
 
-  /** The ledger has this money already, so the statement's entry is taken off the bank account again. */
-  async confirm(id: string, expected: readonly Expected[]): Promise<void> {
+  /**
+   * Confirms that a transfer is the same money as payments that were recorded earlier. The ledger's bank account has
+   * that money already, so the transfer's own posting to the bank account is reversed.
+   */
+  async confirm(id: string, recordedPayments: readonly RecordedPayment[]): Promise<void> {
     const { book } = this;
-    const confirms = expected.map((one) => one.id);
-    const parts = expected.flatMap(({ accountId, amount }) =>
+    const confirms = recordedPayments.map((payment) => payment.id);
+    const parts = recordedPayments.flatMap(({ accountId, amount }) =>
       accountId ? { accountId, amount: Math.abs(amount) } : [],
     );
-    const transfer = this.#change(id, { status: "matched", confirms, parts });
+    const transfer = this.#updateTransfer(id, { status: "matched", confirms, parts });
     const { amount, iban } = transfer;
-    this.#post(transfer, "confirmed", bank, amount);
+    this.#addPosting(transfer, "confirmed", bank, amount);
     if (parts.length === 0) return;
     for (const item of await loadItems(this.#tx, book, { _id: { $in: confirms } })) {
       book.items.put({ ...item, transferId: id, iban });
@@ -160,19 +198,33 @@ export class Desk {
     }
   }
 
-  /** A credit is cash that was paid into the bank, a debit cash that was taken from it. */
+  /**
+   * Books a transfer as the building's own cash. A credit is cash that was paid into the bank, and a debit is cash that
+   * was withdrawn.
+   */
   moveCash(id: string): void {
-    const transfer = this.#change(id, { status: "matched", parts: [], isCash: true });
-    this.#post(transfer, "cash", cash, transfer.amount);
+    const transfer = this.#updateTransfer(id, {
+      status: "matched",
+      parts: [],
+      isCash: true,
+    });
+    this.#addPosting(transfer, "cash", cash, transfer.amount);
   }
 
-  /** A debit takes back a credit: its receipts are undone, and what they have paid is open again. A fee is an expense. */
+  /**
+   * Books a debit as the return of an earlier credit. The credit's receipts are undone, so the debts that they had paid
+   * are open again. If the debit is larger than the credit, the difference is booked as a bank fee.
+   */
   async takeBack(debitId: string, creditId: string): Promise<void> {
     const { book, transfers } = this;
-    const items = await this.#itemsOf(creditId);
-    const fee = feeBetween(transfers.get(debitId), transfers.get(creditId));
-    this.#change(creditId, { status: "returned", invoiceId: null, pairId: debitId });
-    const debit = this.#change(debitId, {
+    const items = await this.#loadTransferItems(creditId);
+    const fee = computeReturnFee(transfers.get(debitId), transfers.get(creditId));
+    this.#updateTransfer(creditId, {
+      status: "returned",
+      invoiceId: null,
+      pairId: debitId,
+    });
+    const debit = this.#updateTransfer(debitId, {
       status: "matched",
       pairId: creditId,
       parts: items.map(({ accountId, amount }) => ({ accountId, amount })),
@@ -186,14 +238,17 @@ export class Desk {
     });
     for (const [index, item] of items.entries()) {
       book.items.put({ ...item, returnedOn: debit.day });
-      this.#undo(debit, "returned", item, index);
+      this.#undoItem(debit, "returned", item, index);
     }
-    if (fee > 0) this.#post(debit, "fee", outgoing, -fee);
-    const manual = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
-    if (manual.length > 0) await reverseReceipts(this.#tx, manual);
+    if (fee > 0) this.#addPosting(debit, "fee", outgoing, -fee);
+    const manualItemIds = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
+    if (manualItemIds.length > 0) await reverseReceipts(this.#tx, manualItemIds);
   }
 
-  /** Undoes the decision. Of a credit and the debit that took it back, both wait again. */
+  /**
+   * Undoes the decision about a transfer, which becomes open again. For a returned credit or the debit that reversed
+   * it, both transfers become open.
+   */
   async release(id: string): Promise<void> {
     const { book } = this;
     const { pairId, confirms = [], amount, isCash } = this.transfers.get(id);
@@ -201,96 +256,121 @@ export class Desk {
       await this.#undoReturn(id, pairId);
       return this.release(amount > 0 ? id : pairId);
     }
-    const items = await this.#itemsOf(id);
-    const transfer = this.#change(id, { ...UNDECIDED, ...(isCash && { isCash: false }) });
-    if (confirms.length > 0) this.#post(transfer, "released", bank, -amount);
-    if (isCash) this.#post(transfer, "released", cash, -amount);
+    const items = await this.#loadTransferItems(id);
+    const transfer = this.#updateTransfer(id, {
+      ...UNDECIDED_FIELDS,
+      ...(isCash && { isCash: false }),
+    });
+    if (confirms.length > 0) this.#addPosting(transfer, "released", bank, -amount);
+    if (isCash) this.#addPosting(transfer, "released", cash, -amount);
     for (const [index, item] of items.entries()) {
-      if (!item.isManual) this.#undo(transfer, "released", item, index);
-      const matched = book.items.get(item._id);
-      book.items.put({ ...matched, transferId: null, iban: null });
-      await forgetIban(this.#tx, book, matched, transfer.name);
+      if (!item.isManual) this.#undoItem(transfer, "released", item, index);
+      const matchedItem = book.items.get(item._id);
+      book.items.put({ ...matchedItem, transferId: null, iban: null });
+      await forgetIban(this.#tx, book, matchedItem, transfer.name);
     }
   }
 
-  /** Undoes the decision and the arrival. The other transfer of a return is as it was before the two were paired. */
+  /**
+   * Undoes all ledger effects of a transfer whose statement is withdrawn, including its arrival on the bank account. If
+   * the transfer is paired in a return, the other transfer is restored to its state before the pairing.
+   */
   async withdraw(id: string): Promise<void> {
     const { status, pairId, amount, statementId } = this.transfers.get(id);
     if (status === "new") return;
     if (pairId) {
       await this.#undoReturn(id, pairId);
-      const { pairId: _, ...unpaired } = this.transfers.get(pairId);
-      this.transfers.put(unpaired);
+      const { pairId: _, ...unpairedTransfer } = this.transfers.get(pairId);
+      this.transfers.put(unpairedTransfer);
     }
-    for (const item of await this.#itemsOf(id))
+    for (const item of await this.#loadTransferItems(id))
       if (!item.isManual)
         this.book.items.put({ ...item, withdrawn: { transferId: id, statementId } });
     await this.release(id);
-    this.#post(this.transfers.get(id), "withdrawn", bank, amount);
+    this.#addPosting(this.transfers.get(id), "withdrawn", bank, amount);
   }
 
-  /** @throws BookedElsewhereError */
+  /**
+   * Writes the changed transfers and payer accounts, and posts the ledger entries.
+   * @throws BookedElsewhereError if another building with the same bank account has booked the same money
+   */
   async close(): Promise<void> {
-    const { book, transfers: shelf } = this;
-    await this.#share();
+    const { book, transfers: loadedTransfers } = this;
+    await this.#updateOtherBuildings();
     await closeBook(this.#tx, book);
-    const paid = Map.groupBy(
+    const allocationsByItem = Map.groupBy(
       book.allocations.all.filter(
         ({ target, amount }) => amount > 0 && target.type === "invoice",
       ),
       ({ itemId }) => itemId,
     );
-    const entries = this.#decisions.map(({ transfer, decided, itemId = "" }) => {
-      const invoice = book.invoices.find(paid.get(itemId)?.[0]?.target.id ?? "");
-      if (invoice && !decided.part)
-        shelf.put({ ...shelf.get(transfer._id), invoiceId: invoice._id });
-      return entryOfDecision(transfer, { subject: invoice?.subject, ...decided });
+    const entries = this.#decisions.map(({ transfer, decided: posting, itemId = "" }) => {
+      const invoice = book.invoices.find(
+        allocationsByItem.get(itemId)?.[0]?.target.id ?? "",
+      );
+      if (invoice && !posting.part)
+        loadedTransfers.put({
+          ...loadedTransfers.get(transfer._id),
+          invoiceId: invoice._id,
+        });
+      return buildDecisionEntry(transfer, { subject: invoice?.subject, ...posting });
     });
-    if (shelf.changed.length === 0) return;
-    await transfers(this.#tx).bulkWrite(shelf.changed.map(replacing));
-    const all = [...this.#arrivals, ...entries];
-    await postEntries(this.#tx, all);
-    const unspent = this.#decisions.filter(
-      ({ transfer, decided }) =>
-        decided.what === "released" && decided.account === outgoing(transfer.buildingId),
+    if (loadedTransfers.changed.length === 0) return;
+    await transfers(this.#tx).bulkWrite(loadedTransfers.changed.map(replacing));
+    const allEntries = [...this.#arrivalEntries, ...entries];
+    await postEntries(this.#tx, allEntries);
+    const releasedDebits = this.#decisions.filter(
+      ({ transfer, decided: posting }) =>
+        posting.what === "released" && posting.account === outgoing(transfer.buildingId),
     );
-    if (unspent[0])
+    if (releasedDebits[0])
       await reopenBills(
         this.#tx,
-        unspent[0].transfer.buildingId,
-        unspent.map(({ transfer }) => transfer._id),
+        releasedDebits[0].transfer.buildingId,
+        releasedDebits.map(({ transfer }) => transfer._id),
       );
-    const spent = all.find(({ buildingId, lines }) => isBankDebit(buildingId, lines));
-    if (spent) await this.#tx.schedule(pairJob(spent.buildingId, spent.cause));
+    const debitEntry = allEntries.find(({ buildingId, lines }) =>
+      isBankDebit(buildingId, lines),
+    );
+    if (debitEntry)
+      await this.#tx.schedule(pairJob(debitEntry.buildingId, debitEntry.cause));
   }
 
-  async #share(): Promise<void> {
-    const changes = [...this.#booked]
+  async #updateOtherBuildings(): Promise<void> {
+    const changes = [...this.#bookedBefore]
       .map(([id, before]) => ({ transfer: this.transfers.get(id), before }))
-      .filter(({ transfer, before }) => sumBooked(transfer) !== before);
+      .filter(({ transfer, before }) => getBookedAmount(transfer) !== before);
     if (!changes[0]) return;
     const settings = await findSettings(this.#tx, changes[0].transfer.buildingId);
-    await shareDecisions(this.#tx, await loadNeighbours(this.#tx, settings), changes);
+    await updateSharedCopies(this.#tx, await loadNeighbours(this.#tx, settings), changes);
   }
 
-  /** Moves an amount from `unallocated` to another account of the building. */
-  #post(
+  /**
+   * Queues a ledger entry that moves an amount from `unallocated` (bank money that belongs to no payer yet) to another
+   * account of the building.
+   */
+  #addPosting(
     transfer: TransferDoc,
-    what: Decided["what"],
+    what: DecisionPosting["what"],
     account: typeof bank,
     amount: number,
   ): void {
-    const decided = { what, account: account(transfer.buildingId), amount };
-    this.#decisions.push({ transfer, decided });
+    const posting = { what, account: account(transfer.buildingId), amount };
+    this.#decisions.push({ transfer, decided: posting });
   }
 
-  /** The opposite of `takeBack`: the debit waits, and the credit's receipts pay their invoices again. */
+  /**
+   * Undoes the return of a credit. The debit becomes open again, and the credit's receipts are restored and pay their
+   * invoices again.
+   */
   async #undoReturn(id: string, pairId: string): Promise<void> {
-    const [tx, { book, transfers: shelf }] = [this.#tx, this];
-    await loadInto(tx, transfers, shelf, { _id: pairId });
-    const [debitId, creditId] = shelf.get(id).amount < 0 ? [id, pairId] : [pairId, id];
-    const { parts = [], reopened = [], fee } = shelf.get(debitId);
-    // A credit that was returned more than once may have older receipts too.
+    const [tx, { book, transfers: loadedTransfers }] = [this.#tx, this];
+    await loadInto(tx, transfers, loadedTransfers, { _id: pairId });
+    const [debitId, creditId] =
+      loadedTransfers.get(id).amount < 0 ? [id, pairId] : [pairId, id];
+    const { parts = [], reopened: reopenedIds = [], fee } = loadedTransfers.get(debitId);
+    // Take only the most recently changed receipts, because a credit that was returned more than once may have older
+    // receipts too.
     const items = (await loadItems(tx, book, { transferId: creditId }))
       .sort((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime())
       .slice(0, parts.length);
@@ -299,31 +379,45 @@ export class Desk {
       book,
       items.map(({ accountId }) => accountId),
     );
-    await loadInto(tx, invoices, book.invoices, { _id: { $in: reopened } });
-    const paidAgain = reopened.flatMap((one) => book.invoices.find(one) ?? []);
-    const transfer = this.#change(debitId, { ...UNDECIDED, ...(fee && { fee: 0 }) });
-    this.#change(creditId, {
+    await loadInto(tx, invoices, book.invoices, { _id: { $in: reopenedIds } });
+    const invoicesToRepay = reopenedIds.flatMap(
+      (invoiceId) => book.invoices.find(invoiceId) ?? [],
+    );
+    const transfer = this.#updateTransfer(debitId, {
+      ...UNDECIDED_FIELDS,
+      ...(fee && { fee: 0 }),
+    });
+    this.#updateTransfer(creditId, {
       status: items.length > 0 ? "matched" : "open",
-      invoiceId: paidAgain[0]?._id ?? null,
+      invoiceId: invoicesToRepay[0]?._id ?? null,
       pairId: null,
     });
-    if (fee) this.#post(transfer, "released", outgoing, fee);
+    if (fee) this.#addPosting(transfer, "released", outgoing, fee);
     for (const [index, { returnedOn: _, ...item }] of items.entries()) {
       book.items.put(item);
       const amount = book.restore(item._id, item.amount);
-      const [paid] = paidAgain.filter(({ _id }) => book.allocate(item._id, _id) > 0);
-      const about = { ...this.#payerOf(item), amount, subject: paid?.subject };
+      const [paidInvoice] = invoicesToRepay.filter(
+        ({ _id }) => book.allocate(item._id, _id) > 0,
+      );
+      const postingFields = {
+        ...this.#describePayer(item),
+        amount,
+        subject: paidInvoice?.subject,
+      };
       this.#decisions.push({
         transfer,
-        decided: { what: "released", part: index + 1, ...about },
+        decided: { what: "released", part: index + 1, ...postingFields },
       });
     }
-    const manual = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
-    if (manual.length > 0) await restoreReceipts(tx, manual);
+    const manualItemIds = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
+    if (manualItemIds.length > 0) await restoreReceipts(tx, manualItemIds);
   }
 
-  /** Loads a transfer's receipts or repayments with their accounts and allocations. */
-  async #itemsOf(transferId: string): Promise<ItemDoc[]> {
+  /**
+   * Loads the receipts or repayments that a matched transfer is booked as, together with their payer accounts and
+   * allocations.
+   */
+  async #loadTransferItems(transferId: string): Promise<ItemDoc[]> {
     const [tx, { book }] = [this.#tx, this];
     const { invoiceId, parts, status } = this.transfers.get(transferId);
     if (status !== "matched") return [];
@@ -332,7 +426,7 @@ export class Desk {
     }
     await loadItems(tx, book, { transferId });
     const items = book.items.all.filter(
-      (one) => one.transferId === transferId && netOf(one) > 0,
+      (item) => item.transferId === transferId && netOf(item) > 0,
     );
     await loadAccounts(
       tx,
@@ -347,9 +441,9 @@ export class Desk {
     return items;
   }
 
-  #undo(
+  #undoItem(
     transfer: TransferDoc,
-    what: Decided["what"],
+    what: DecisionPosting["what"],
     item: ItemDoc,
     index: number,
   ): void {
@@ -358,17 +452,20 @@ export class Desk {
       book.invoices.find(book.allocationsOf(item._id).at(-1)?.target.id ?? "") ?? {};
     if (what === "returned") book.takeBack(item._id);
     else book.cancel(item._id);
-    const decided = {
+    const posting = {
       what,
-      ...this.#payerOf(item),
+      ...this.#describePayer(item),
       amount: -signed(item),
       part: index,
       subject,
     };
-    this.#decisions.push({ transfer, decided });
+    this.#decisions.push({ transfer, decided: posting });
   }
 
-  #payerOf({ accountId }: ItemDoc): { account: Decided["account"]; name: string } {
+  #describePayer({ accountId }: ItemDoc): {
+    account: DecisionPosting["account"];
+    name: string;
+  } {
     const payer = this.book.accounts.get(accountId);
     return { account: receivableOf(payer), name: payer.name };
   }

@@ -1,18 +1,21 @@
-/** The ledger entries of a statement's transfers. An amount above 0 is money that came. Pure. */
+/** Builds the ledger entries for bank transfers. A positive amount is incoming money. The functions are pure. */
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import { type Account, bank, outgoing, unallocated } from "../ledger/accounts.ts";
 import { formatDecisionCause } from "../ledger/cause.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
 
-/** Moves the bank account by the amount on the statement. */
-export function entryOfArrival(transfer: TransferDoc): Entry {
+/**
+ * Builds the entry that posts a new transfer to the ledger's bank account. The contra account is `outgoing` for money
+ * spent, and otherwise `unallocated`.
+ */
+export function buildArrivalEntry(transfer: TransferDoc): Entry {
   const { _id, buildingId, currency, amount, status, day } = transfer;
   const isSpent = status === "outgoing";
-  const other = (isSpent ? outgoing : unallocated)(buildingId);
+  const contraAccount = (isSpent ? outgoing : unallocated)(buildingId);
   return {
     cause: `transfer.${amount > 0 ? "arrived" : "left"}/${_id}`,
-    lines: [debit(bank(buildingId), amount), credit(other, amount)],
+    lines: [debit(bank(buildingId), amount), credit(contraAccount, amount)],
     subject: { type: "transfer", id: _id },
     currency,
     buildingId,
@@ -20,7 +23,8 @@ export function entryOfArrival(transfer: TransferDoc): Entry {
   };
 }
 
-export interface Decided {
+/** A movement of money that results from a decision about a bank transfer. */
+export interface DecisionPosting {
   what:
     | "matched"
     | "repaid"
@@ -31,18 +35,30 @@ export interface Decided {
     | "cash"
     | "released"
     | "withdrawn";
-  /** Where the money goes from `unallocated`; it comes back from there if the amount has the other sign. */
+  /**
+   * The ledger account to which the money moves from `unallocated`. With a negative amount, the money moves in the
+   * opposite direction.
+   */
   account: Account;
   amount: number;
-  /** Tells apart the parts of one decision. */
+  /**
+   * An index that distinguishes the entries of one decision, such as the parts of a transfer that is divided between
+   * payers.
+   */
   part?: number;
   subject?: Entry["subject"] | undefined;
-  /** Of the payer's account. It counts if there is no invoice to name them. */
+  /** The name of the payer account. The journal shows it if there is no invoice to take the payer's name from. */
   name?: string;
 }
 
-/** The transfer's version distinguishes repeated decisions. */
-export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry {
+/**
+ * Builds the ledger entry for a decision about a transfer. Its `cause` (the idempotency key) contains the transfer's
+ * version, so that a decision can be undone and made again.
+ */
+export function buildDecisionEntry(
+  transfer: TransferDoc,
+  posting: DecisionPosting,
+): Entry {
   const { _id, version, buildingId, currency, day } = transfer;
   const {
     what,
@@ -50,7 +66,7 @@ export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry 
     amount,
     part,
     subject = { type: "transfer", id: _id },
-  } = decided;
+  } = posting;
   return {
     cause: formatDecisionCause({
       step: `transfer.${what}`,
@@ -62,7 +78,7 @@ export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry 
     subject,
     currency,
     buildingId,
-    ...(decided.name && !decided.subject && { caption: { name: decided.name } }),
+    ...(posting.name && !posting.subject && { caption: { name: posting.name } }),
     movedOn: day,
   };
 }

@@ -1,46 +1,65 @@
-/** Weighs the signs of whose money a credit is (docs/developers/bank-files.md). Pure. */
+/**
+ * Decides which payer an incoming transfer belongs to, by weighing clues such as the reference, the IBAN and the
+ * amount. The rules are in docs/developers/bank-files.md. The functions are pure.
+ */
 
 type AccountIds = readonly string[];
 
-/** The accounts that each sign points to. An empty list says nothing. */
+/**
+ * For each clue in an incoming transfer, the ids of the payer accounts that it points to. An empty list means that the
+ * clue points to nobody.
+ */
 export interface Evidence {
-  /** A reference has check digits. */
+  /**
+   * The accounts whose payment reference is in the text. This is the strongest clue, because a reference has check
+   * digits.
+   */
   reference: AccountIds;
-  /** An invoice number has none. */
+  /** The accounts whose invoice number is in the text. A number has no check digits, so it may be mistyped. */
   number: AccountIds;
-  /** A number that a blank may have cut, read as a whole. */
+  /**
+   * The accounts that the invoice number points to if a space in it is ignored, as when `LIME-2026-1 7` is read as
+   * `LIME-2026-17`.
+   */
   joinedNumber: AccountIds;
   iban: AccountIds;
   sender: AccountIds;
-  /** Only payers of other buildings with this bank account have the sender's name. */
+  /** True if the sender's name matches only payers of other buildings that share this bank account. */
   isSenderNextDoor: boolean;
-  /** One list for each name in the text. */
+  /** For each name in the transfer's text, the accounts that the name may refer to. */
   text: readonly AccountIds[];
   amount: AccountIds;
 }
 
 export interface Match {
   accountIds: AccountIds;
-  /** Whether the accounts may learn the sender's IBAN from it. */
+  /** True if the match is reliable enough to store the sender's IBAN on the accounts. */
   isSure: boolean;
 }
 
-/** `conflict`: a sign points to another payer. `unknown`: the signs do not single out a payer. */
+/**
+ * The result of weighing the evidence. `conflict` means that the clues point to different payers, and `unknown` means
+ * that they don't identify a single payer.
+ */
 export type Verdict = Match | "conflict" | "unknown";
 
-const supports = (sign: AccountIds, payers: AccountIds): boolean =>
-  payers.some((id) => sign.includes(id));
-const opposes = (sign: AccountIds, payers: AccountIds): boolean =>
-  sign.length > 0 && !supports(sign, payers);
+const supports = (clue: AccountIds, payers: AccountIds): boolean =>
+  payers.some((id) => clue.includes(id));
+const opposes = (clue: AccountIds, payers: AccountIds): boolean =>
+  clue.length > 0 && !supports(clue, payers);
 
-/** Anybody may pay somebody else's invoice. But a template that is reused for a third person has their name and amount. */
+/**
+ * Decides a transfer that has a payment reference. The reference is trusted whoever the sender is, because anybody may
+ * pay somebody else's invoice. But if the text names another payer and the amount points to that payer too, the result
+ * is a conflict: the sender has probably reused an old transfer without changing its reference.
+ */
 function weighReference({ reference, number, sender, text, amount }: Evidence): Verdict {
   const accountIds = [...reference, ...number];
-  const named = text.filter((name) => !supports(name, sender)).flat();
+  const namedPayers = text.filter((name) => !supports(name, sender)).flat();
   if (
-    opposes(named, accountIds) &&
+    opposes(namedPayers, accountIds) &&
     opposes(amount, accountIds) &&
-    supports(amount, named)
+    supports(amount, namedPayers)
   )
     return "conflict";
   return { accountIds, isSure: !opposes(sender, accountIds) };
@@ -54,30 +73,34 @@ function weighNumber({
   text,
   amount,
 }: Evidence): Verdict {
-  const isKnown = supports(iban, number);
-  const isNamed = [sender, ...text].some((sign) => supports(sign, number));
-  // A known IBAN explains its sender's name. An amount may equal a neighbour's by chance, so two better signs outweigh it.
-  const signs = [
+  const isKnownIban = supports(iban, number);
+  const isNamed = [sender, ...text].some((clue) => supports(clue, number));
+  // Collect the clues that can contradict the invoice number. The sender's name is ignored if the IBAN is the payer's.
+  // An amount may equal another payer's debt by chance, so it is ignored if the IBAN or a name supports the number.
+  const clues = [
     iban,
     ...text,
-    ...(isKnown ? [] : [sender]),
-    ...(isKnown || isNamed ? [] : [amount, joinedNumber]),
+    ...(isKnownIban ? [] : [sender]),
+    ...(isKnownIban || isNamed ? [] : [amount, joinedNumber]),
   ];
-  if (signs.some((sign) => opposes(sign, number))) return "conflict";
+  if (clues.some((clue) => opposes(clue, number))) return "conflict";
   const isOwnAmount = amount.length > 0 && amount.every((id) => number.includes(id));
   return { accountIds: number, isSure: isNamed || isOwnAmount };
 }
 
-/** An IBAN may pay for several people; then the text and the amount must leave one of them. */
+/**
+ * Decides a transfer for which only the IBAN is known. Several payers may have the same IBAN, as when a father pays for
+ * two children. The names in the text and the amount must then rule out all but one of them.
+ */
 function weighIban({ iban, sender, text, amount }: Evidence): Verdict {
   const accountIds = iban.filter(
-    (id) => ![...text, amount].some((sign) => opposes(sign, [id])),
+    (id) => ![...text, amount].some((clue) => opposes(clue, [id])),
   );
   if (accountIds.length === 0 || opposes(sender, iban)) return "conflict";
   return accountIds.length === 1 ? { accountIds, isSure: false } : "unknown";
 }
 
-export function weigh(evidence: Evidence): Verdict {
+export function weighEvidence(evidence: Evidence): Verdict {
   if (evidence.reference.length > 0) return weighReference(evidence);
   if (evidence.number.length > 0) return weighNumber(evidence);
   return evidence.iban.length > 0 ? weighIban(evidence) : "unknown";

@@ -1,4 +1,7 @@
-/** Money that the ledger has on the bank account before a statement shows it. The statement must not book it again. */
+/**
+ * Loads the payments that were posted to the ledger's bank account before a statement showed them, such as receipts
+ * recorded by hand. The statement's transfer must not book that money a second time.
+ */
 import type { Static } from "typebox";
 import { DAY_MS } from "#backbone/basics";
 import type { ExpectedSchema } from "../bank-files/contract.ts";
@@ -14,45 +17,62 @@ import { loadAccounts } from "../payers/load.ts";
 import { items, type Writer } from "../payers/repository.ts";
 import { runs } from "../payouts/repository.ts";
 
-/** A manager's day and the bank's may differ by a weekend. */
-export const SAME_DAYS = 3;
-/** Less than half a month, so that last month's fee is not taken for this month's. */
-export const NEAR_DAYS = 14;
+/**
+ * The number of days by which a recorded payment and a bank transfer may differ and still count as the same money. It
+ * allows for a weekend.
+ */
+export const SAME_PAYMENT_DAYS = 3;
+/**
+ * The number of days within which a recorded payment is considered as a possible duplicate of a transfer. It is less
+ * than half a month, so that last month's fee is not mistaken for this month's.
+ */
+export const NEARBY_PAYMENT_DAYS = 14;
 
-export interface Expected extends Static<typeof ExpectedSchema> {
-  /** The other side's bank accounts, as far as they are known. */
+export interface RecordedPayment extends Static<typeof ExpectedSchema> {
+  /** The known IBANs of the payment's other party. */
   ibans: string[];
-  /** Whether only the day can differ: it is a transfer, and no cheque. */
+  /** True for a bank transfer, and false for a cheque. A receipt by cheque is never confirmed automatically. */
   isTransfer: boolean;
 }
 
-/** A payout run is on a statement as a whole, `{run}`, or in its parts, `{run}/{provider}`. */
+/**
+ * Returns true if two ids of recorded payments refer to the same money. A payout run can appear on a statement as one
+ * sum, with the id `{run}`, or as separate payouts, with the ids `{run}/{provider}`.
+ */
 export const overlaps = (a: string, b: string): boolean =>
   a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`);
 
-/** Those that go the same way in the same currency, the nearest day first. Pure. */
-export function nearTo(transfer: TransferDoc, all: readonly Expected[]): Expected[] {
-  const gap = ({ day }: Expected): number => Math.abs(daysFrom(day, transfer.day));
-  return all
+/**
+ * Returns the recorded payments that have the transfer's currency and direction and are at most 14 days away from it,
+ * the nearest first.
+ */
+export function filterNearby(
+  transfer: TransferDoc,
+  payments: readonly RecordedPayment[],
+): RecordedPayment[] {
+  const countDaysApart = ({ day }: RecordedPayment): number =>
+    Math.abs(daysFrom(day, transfer.day));
+  return payments
     .filter(
-      (one) => one.currency === transfer.currency && one.amount * transfer.amount > 0,
+      (payment) =>
+        payment.currency === transfer.currency && payment.amount * transfer.amount > 0,
     )
-    .filter((one) => gap(one) <= NEAR_DAYS)
-    .sort((a, b) => gap(a) - gap(b));
+    .filter((payment) => countDaysApart(payment) <= NEARBY_PAYMENT_DAYS)
+    .sort((a, b) => countDaysApart(a) - countDaysApart(b));
 }
 
-interface Span {
+interface DayRange {
   $gte: string;
   $lte: string;
 }
 
-async function recorded(
+async function loadManualPayments(
   tx: Writer,
   book: Book,
-  filter: { buildingId: string; day: Span },
+  filter: { buildingId: string; day: DayRange },
   accountIds: readonly string[] | undefined,
-): Promise<Expected[]> {
-  const found = await items(tx)
+): Promise<RecordedPayment[]> {
+  const manualItems = await items(tx)
     .find({
       ...filter,
       ...(accountIds && {
@@ -67,9 +87,9 @@ async function recorded(
   await loadAccounts(
     tx,
     book,
-    found.map(({ accountId }) => accountId),
+    manualItems.map(({ accountId }) => accountId),
   );
-  return found.map((item) => {
+  return manualItems.map((item) => {
     const { _id: id, accountId, currency, day, side, way } = item;
     const { name, ibans } = book.accounts.get(accountId);
     const kind = side === "credit" ? "receipt" : "repayment";
@@ -88,12 +108,15 @@ async function recorded(
   });
 }
 
-/** Payout runs, and refunds that an operator has paid from the bank account. */
-async function paidOut(
+/**
+ * Loads the payouts to service providers, and the refunds that an operator has paid from the bank account. Payments
+ * that a transfer has already confirmed are left out.
+ */
+async function loadPayoutsAndRefunds(
   tx: Writer,
   settings: SettingsDoc,
-  days: Span,
-): Promise<Expected[]> {
+  days: DayRange,
+): Promise<RecordedPayment[]> {
   const { _id: buildingId, house } = settings;
   const since = new Date(Date.parse(days.$gte) - DAY_MS);
   const foundRuns = await runs(tx)
@@ -106,11 +129,11 @@ async function paidOut(
       at: { $gte: since },
     })
     .toArray();
-  const usual = { accountId: null, name: null, ibans: [], isTransfer: true };
-  const all: Expected[] = [
+  const defaults = { accountId: null, name: null, ibans: [], isTransfer: true };
+  const payments: RecordedPayment[] = [
     ...foundRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
       const day = dayIn(createdAt, house.timeZone);
-      const run = { ...usual, kind: "payout" as const, currency, day };
+      const run = { ...defaults, kind: "payout" as const, currency, day };
       const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
         ...run,
         id: `${_id}/${providerId}`,
@@ -121,7 +144,7 @@ async function paidOut(
       return parts.length > 1 ? [...parts, { ...run, id: _id, amount: -amount }] : parts;
     }),
     ...refunds.map(({ entryId: id, amount, currency, at }) => ({
-      ...usual,
+      ...defaults,
       id,
       kind: "refund" as const,
       amount,
@@ -129,31 +152,45 @@ async function paidOut(
       day: dayIn(at, house.timeZone),
     })),
   ];
-  if (all.length === 0) return [];
-  const shown = await transfers(tx)
-    .find({ confirms: { $in: all.map(({ id }) => id) } }, { projection: { confirms: 1 } })
+  if (payments.length === 0) return [];
+  const confirmingTransfers = await transfers(tx)
+    .find(
+      { confirms: { $in: payments.map(({ id }) => id) } },
+      { projection: { confirms: 1 } },
+    )
     .toArray();
-  const ids = shown.flatMap(({ confirms = [] }) => confirms);
-  return all.filter(({ id }) => !ids.some((other) => overlaps(id, other)));
+  const confirmedIds = confirmingTransfers.flatMap(({ confirms = [] }) => confirms);
+  return payments.filter(
+    ({ id }) => !confirmedIds.some((confirmedId) => overlaps(id, confirmedId)),
+  );
 }
 
-/** What no statement has shown yet, around the days of these transfers. @param accountIds limits the receipts */
-export async function expectedFor(
+/**
+ * Loads the recorded payments around the days of these transfers that no bank statement has shown yet.
+ * @param accountIds if given, only the receipts of these payer accounts are loaded. Outgoing payments are not
+ * restricted.
+ */
+export async function loadRecordedPayments(
   tx: Writer,
   book: Book,
   settings: SettingsDoc,
   transfers: readonly TransferDoc[],
   accountIds?: readonly string[],
-): Promise<Expected[]> {
+): Promise<RecordedPayment[]> {
   const days = transfers.map(({ day }) => day).sort();
   const day = {
-    $gte: dayPlus(days[0] ?? "", -NEAR_DAYS),
-    $lte: dayPlus(days.at(-1) ?? "", NEAR_DAYS),
+    $gte: dayPlus(days[0] ?? "", -NEARBY_PAYMENT_DAYS),
+    $lte: dayPlus(days.at(-1) ?? "", NEARBY_PAYMENT_DAYS),
   };
   return [
-    ...(await recorded(tx, book, { buildingId: settings._id, day }, accountIds)),
+    ...(await loadManualPayments(
+      tx,
+      book,
+      { buildingId: settings._id, day },
+      accountIds,
+    )),
     ...(transfers.some(({ amount }) => amount < 0)
-      ? await paidOut(tx, settings, day)
+      ? await loadPayoutsAndRefunds(tx, settings, day)
       : []),
   ];
 }

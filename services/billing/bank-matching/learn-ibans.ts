@@ -1,11 +1,17 @@
-/** An account learns an IBAN from a sure match, and forgets it with the last of them. One that a manager has typed stays. */
+/**
+ * Adds the sender's IBAN to a payer account after a reliable match, and removes it when the last such match is undone.
+ * An IBAN that a manager has entered is never removed.
+ */
 import { nameKey } from "#shared/text/name-key";
 import { type AccountDoc, changed } from "../payers/account.ts";
 import type { Book } from "../payers/book.ts";
 import type { ItemDoc } from "../payers/item.ts";
 import { items, type Writer } from "../payers/repository.ts";
 
-/** The book has the item and its account. */
+/**
+ * Adds the IBAN of a receipt or repayment to its payer account if the match is sure, and records in the item's
+ * `ibanProof` what the match has proved. The item and its account must already be loaded.
+ */
 export function learnIban(
   { items, accounts, now }: Book,
   itemId: string,
@@ -21,39 +27,52 @@ export function learnIban(
 }
 
 /**
- * Release 1.0.0 did not note how an account got an IBAN. It stays if the account has not changed since before the match,
- * or if the bank names the payer as its holder.
+ * Guesses whether an account has its IBAN from a source other than this match, which release 1.0.0 did not record. That
+ * is assumed if the account has not changed since before the match, or if the sender has the payer's name.
  */
-const isKnownOtherwise = (
+const hasOtherIbanSource = (
   account: AccountDoc,
   item: ItemDoc,
   sender: string | null,
 ): boolean =>
   account.updatedAt < item.createdAt || nameKey(sender ?? "") === nameKey(account.name);
 
-/** @param item as it was before its match was undone; in the book it has no IBAN any more */
+/**
+ * Removes an IBAN from the payer account when the match that added it is undone. The IBAN stays if another sure match
+ * has it too.
+ * @param item the receipt or repayment as it was before the match was undone, so that it still has its IBAN
+ */
 export async function forgetIban(
   tx: Writer,
-  { items: itemShelf, accounts, now }: Book,
+  { items: loadedItems, accounts, now }: Book,
   item: ItemDoc,
   sender: string | null,
 ): Promise<void> {
   const { accountId, iban, ibanProof = "first" } = item;
   if (!iban || ibanProof !== "first") return;
   const account = accounts.get(accountId);
-  if (!item.ibanProof && isKnownOtherwise(account, item, sender)) return;
-  const released = itemShelf.changed.flatMap((one) => (one.iban ? [] : one._id));
-  const next = await items(tx).findOne({
+  if (!item.ibanProof && hasOtherIbanSource(account, item, sender)) return;
+  const releasedIds = loadedItems.changed.flatMap((changedItem) =>
+    changedItem.iban ? [] : changedItem._id,
+  );
+  const nextProof = await items(tx).findOne({
     accountId,
     iban,
     ibanProof: { $ne: "none" },
-    _id: { $nin: released },
+    _id: { $nin: releasedIds },
   });
-  if (next) {
-    itemShelf.put({ ...(itemShelf.find(next._id) ?? next), ibanProof: "first" });
+  if (nextProof) {
+    loadedItems.put({
+      ...(loadedItems.find(nextProof._id) ?? nextProof),
+      ibanProof: "first",
+    });
     return;
   }
   accounts.put(
-    changed(account, { ibans: account.ibans.filter((one) => one !== iban) }, now),
+    changed(
+      account,
+      { ibans: account.ibans.filter((accountIban) => accountIban !== iban) },
+      now,
+    ),
   );
 }

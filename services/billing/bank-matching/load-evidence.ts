@@ -1,4 +1,7 @@
-/** Collects the evidence about some credits, with the same few commands for any number of them. */
+/**
+ * Loads the clues that show which payer each incoming transfer belongs to. The number of database queries does not
+ * depend on the number of transfers.
+ */
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { Neighbour } from "../bank-files/shared-account.ts";
@@ -10,24 +13,33 @@ import { isSameName } from "../payers/name-words.ts";
 import { accounts, OWED, type Writer } from "../payers/repository.ts";
 import { REST, type Reading } from "../payers/standing.ts";
 import type { Evidence } from "./evidence.ts";
-import { openOf } from "./matching.ts";
-import type { Named } from "./named.ts";
+import { sumOpen } from "./matching.ts";
+import type { Mentions } from "./named.ts";
 import { PayerNames } from "./payer-names.ts";
 
-/** The invoices of one account that have the same amounts. */
-interface Fitting {
+/** The total and the unpaid amount (`rest`) that one or more invoices of a payer account have. */
+interface InvoiceAmounts {
   accountId: string;
   total: number;
   rest: number;
 }
 
-const listAccountIds = (all: readonly Pick<InvoiceDoc, "accountId">[]): string[] =>
-  all.flatMap(({ accountId }) => accountId ?? []);
+const listAccountIds = (
+  invoiceList: readonly Pick<InvoiceDoc, "accountId">[],
+): string[] => invoiceList.flatMap(({ accountId }) => accountId ?? []);
 
-/** Most credits quote their sender's own invoice and pay it. Nothing about other payers could change those. */
-const isPlain = ({ name, amount }: TransferDoc, named: Named | undefined): boolean =>
-  named?.checked.some(
-    (one) => restOf(one) === amount && (!name || isSameName(name, one.buyer.name)),
+/**
+ * Returns true if a credit quotes an invoice's reference, pays exactly its unpaid amount, and has the buyer or nobody
+ * as its sender. Most credits are like that. No data about other payers could change their match, so none is loaded for
+ * them.
+ */
+const isClearMatch = (
+  { name, amount }: TransferDoc,
+  mentions: Mentions | undefined,
+): boolean =>
+  mentions?.checked.some(
+    (invoice) =>
+      restOf(invoice) === amount && (!name || isSameName(name, invoice.buyer.name)),
   ) === true;
 
 const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<AccountDoc[]> =>
@@ -38,20 +50,23 @@ const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<Account
     )
     .toArray();
 
-/** Anybody's invoices that lack one of the amounts, and all invoices of such an amount of some accounts. */
-function loadFitting(
+/**
+ * Loads the amounts of two groups of invoices: any payer's invoices whose unpaid amount is one of `amounts`, and the
+ * invoices of the given accounts whose total is one of `amounts`, even if they are paid.
+ */
+function loadInvoicesByAmount(
   { db, session }: Reading,
   buildingIds: readonly string[],
   accountIds: readonly string[],
   amounts: number[],
-): Promise<Fitting[]> {
+): Promise<InvoiceAmounts[]> {
   const $or = [
     { buildingId: { $in: buildingIds }, ...OWED, $expr: { $in: [REST, amounts] } },
     { accountId: { $in: accountIds }, kind: "invoice", total: { $in: amounts } },
   ];
   const _id = { accountId: "$accountId", total: "$total", rest: REST };
   return invoices(db)
-    .aggregate<Fitting>(
+    .aggregate<InvoiceAmounts>(
       [{ $match: { $or } }, { $group: { _id } }, { $replaceWith: "$_id" }],
       session ? { session } : {},
     )
@@ -59,65 +74,81 @@ function loadFitting(
 }
 
 /**
- * The book has the named invoices and the building's accounts of the IBANs.
- * @param buildings all of the bank account, the credits' own first
+ * Loads the data for weighing whose money the credits are, and returns a function that builds the evidence for one
+ * credit. `book` must already hold the mentioned invoices, and the building's payer accounts with the senders' IBANs.
+ * @param buildings all buildings that share the bank account, beginning with the credits' own building
  */
 export async function loadEvidence(
   tx: Writer & Reading,
   book: Book,
   buildings: readonly Neighbour[],
   credits: readonly TransferDoc[],
-  named: ReadonlyMap<string, Named>,
-): Promise<(credit: TransferDoc, named: Named) => Evidence> {
+  mentionsById: ReadonlyMap<string, Mentions>,
+): Promise<(credit: TransferDoc, mentions: Mentions) => Evidence> {
   const amounts = credits
-    .filter((one) => !isPlain(one, named.get(one._id)))
+    .filter((credit) => !isClearMatch(credit, mentionsById.get(credit._id)))
     .map(({ amount }) => amount);
   const buildingIds = buildings.map(({ _id }) => _id);
   const accountIds = new Set([
     ...book.accounts.all.map(({ _id }) => _id),
-    ...[...named.values()].flatMap((one) => one.accountIds),
+    ...[...mentionsById.values()].flatMap((mentions) => mentions.accountIds),
   ]);
-  const [payers, fitting] =
+  const [payers, matchingInvoices] =
     amounts.length > 0 && (accountIds.size > 0 || buildings.length > 1)
       ? [
           await loadPayers(tx, buildingIds),
-          await loadFitting(tx, buildingIds, [...accountIds], amounts),
+          await loadInvoicesByAmount(tx, buildingIds, [...accountIds], amounts),
         ]
       : [[], []];
-  const houses = buildings.map(({ house }) => `${house.name} ${house.address}`);
-  const names = new PayerNames(payers, houses.join(" "));
-  const nextDoor = new Set(
+  const buildingTexts = buildings.map(({ house }) => `${house.name} ${house.address}`);
+  const names = new PayerNames(payers, buildingTexts.join(" "));
+  const neighbourPayerIds = new Set(
     payers.flatMap(({ _id, buildingId }) => (buildingId === buildingIds[0] ? [] : _id)),
   );
-  const byRest = Map.groupBy(fitting, ({ rest }) => rest);
-  const byAccount = Map.groupBy(fitting, ({ accountId }) => accountId);
+  const byRest = Map.groupBy(matchingInvoices, ({ rest }) => rest);
+  const byAccount = Map.groupBy(matchingInvoices, ({ accountId }) => accountId);
   const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
-  return (credit, { own, checked, joined, quoted = [], accountIds: known }) => {
+  return (
+    credit,
+    {
+      own: ownInvoices,
+      checked: referencedInvoices,
+      joined: joinedInvoices,
+      quoted: quotedAccountIds = [],
+      accountIds: ibanAccountIds,
+    },
+  ) => {
     const { name, text, amount } = credit;
     const sender = names.findSender(name ?? "");
-    // Whoever pays in two buildings has an account in each, and only one of them may have learnt the IBAN.
-    const namesakes = known.length > 0 ? sender.filter((id) => nextDoor.has(id)) : [];
+    // Somebody who pays in two buildings has a payer account in each, and only one of them may have the IBAN. So
+    // accounts in other buildings with the sender's name count as having the IBAN too.
+    const namesakes =
+      ibanAccountIds.length > 0 ? sender.filter((id) => neighbourPayerIds.has(id)) : [];
     const iban =
-      own.length > 0
-        ? known.filter((id) => book.accounts.find(id))
-        : [...new Set([...known, ...namesakes])];
-    // A standing order may come before the month's invoice, so an amount that the payer was charged before fits too.
-    const isUsual = (id: string): boolean =>
-      openOf(debts.get(id) ?? []) === amount ||
+      ownInvoices.length > 0
+        ? ibanAccountIds.filter((id) => book.accounts.find(id))
+        : [...new Set([...ibanAccountIds, ...namesakes])];
+    // The amount fits a payer if it equals their total debt, or the total of any of their invoices. Paid invoices count
+    // too, because a standing order may arrive before the month's invoice is issued.
+    const isUsualAmount = (id: string): boolean =>
+      sumOpen(debts.get(id) ?? []) === amount ||
       (byAccount.get(id) ?? []).some(({ total }) => total === amount);
-    const paysAll = openOf(own.map(({ _id }) => book.debt(_id))) === amount;
+    const paysAll = sumOpen(ownInvoices.map(({ _id }) => book.debt(_id))) === amount;
     return {
-      reference: [...listAccountIds(checked), ...quoted],
-      number: listAccountIds(own.filter((one) => !checked.includes(one))),
-      joinedNumber: listAccountIds(joined),
+      reference: [...listAccountIds(referencedInvoices), ...quotedAccountIds],
+      number: listAccountIds(
+        ownInvoices.filter((invoice) => !referencedInvoices.includes(invoice)),
+      ),
+      joinedNumber: listAccountIds(joinedInvoices),
       iban,
       sender,
-      isSenderNextDoor: sender.length > 0 && sender.every((id) => nextDoor.has(id)),
+      isSenderNextDoor:
+        sender.length > 0 && sender.every((id) => neighbourPayerIds.has(id)),
       text: names.findInText(text),
       amount: [
         ...listAccountIds(byRest.get(amount) ?? []),
-        ...[...iban, ...quoted].filter(isUsual),
-        ...listAccountIds(own).filter((id) => paysAll || isUsual(id)),
+        ...[...iban, ...quotedAccountIds].filter(isUsualAmount),
+        ...listAccountIds(ownInvoices).filter((id) => paysAll || isUsualAmount(id)),
       ],
     };
   };

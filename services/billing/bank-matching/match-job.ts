@@ -1,55 +1,75 @@
-/** Books a statement's transfers in batches, one transaction each. */
+/**
+ * The background job that matches and books the transfers of an imported statement, in batches of one transaction each.
+ */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { statements, transfers } from "../bank-files/repository.ts";
-import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
+import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
 import { findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
-import { loadNamed } from "./clues.ts";
-import { Desk } from "./desk.ts";
-import { type Evidence, weigh } from "./evidence.ts";
-import { type Expected, expectedFor, overlaps } from "./expected.ts";
+import { loadMentions } from "./clues.ts";
+import { TransferBooker } from "./desk.ts";
+import { type Evidence, weighEvidence } from "./evidence.ts";
+import { loadRecordedPayments, overlaps, type RecordedPayment } from "./expected.ts";
 import { loadEvidence } from "./load-evidence.ts";
-import { partsOf, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
-import type { Named } from "./named.ts";
-import { findReturnable, returnedBy } from "./returns.ts";
+import {
+  type DuplicateCheck,
+  findRecordedCredit,
+  findRecordedDebit,
+  splitTransfer,
+} from "./matching.ts";
+import type { Mentions } from "./named.ts";
+import { findReturnableCredits, pickReturnedCredit } from "./returns.ts";
 
-const KIND = "match-statement";
-const BATCH = 100;
+const JOB_KIND = "match-statement";
+const BATCH_SIZE = 100;
 
-interface Data {
+interface MatchJobData {
   statementId: string;
   part: number;
-  /** Set once all transfers are booked: the last reversal that was looked at. */
+  /**
+   * Set in the job's second phase, which looks for the credits that reversals belong to. It is the id of the last
+   * reversal that was processed.
+   */
   after?: string;
 }
 
-export const matchJob = (statementId: string, part = 0, after?: string) => ({
-  kind: KIND,
+export const matchJob = (statementId: string, part = 0, afterId?: string) => ({
+  kind: JOB_KIND,
   key: `${statementId}/${part}`,
-  data: { statementId, part, ...(after !== undefined && { after }) },
+  data: { statementId, part, ...(afterId !== undefined && { after: afterId }) },
 });
 
 interface Batch {
-  desk: Desk;
+  desk: TransferBooker;
   settings: SettingsDoc;
-  /** By account, as they were before the batch. */
+  /** The debts by payer account id, as they were loaded before the batch. */
   debts: ReadonlyMap<string | undefined, readonly Debt[]>;
-  /** What no transfer has confirmed yet. */
-  expected: Expected[];
-  collectEvidence(credit: TransferDoc, named: Named): Evidence;
+  /** The payments that were recorded earlier and that no transfer has confirmed yet. */
+  expected: RecordedPayment[];
+  collectEvidence(credit: TransferDoc, named: Mentions): Evidence;
 }
 
-/** @returns whether the twin has decided the transfer */
-async function isTwin(batch: Batch, id: string, twin: Twin): Promise<boolean> {
-  if (twin === undefined) return false;
-  if (twin === "unsure") batch.desk.wait(id, "recorded");
+/**
+ * Handles a transfer that may be the same money as a recorded payment. A certain duplicate confirms that payment, and
+ * an uncertain one is left open for a manager.
+ * @returns false if the transfer is no duplicate, and so still has to be booked
+ */
+async function handleDuplicate(
+  batch: Batch,
+  id: string,
+  duplicate: DuplicateCheck,
+): Promise<boolean> {
+  if (duplicate === undefined) return false;
+  if (duplicate === "unsure") batch.desk.wait(id, "recorded");
   else {
-    await batch.desk.confirm(id, [twin.same]);
-    batch.expected = batch.expected.filter((one) => !overlaps(one.id, twin.same.id));
+    await batch.desk.confirm(id, [duplicate.same]);
+    batch.expected = batch.expected.filter(
+      (payment) => !overlaps(payment.id, duplicate.same.id),
+    );
   }
   return true;
 }
@@ -57,149 +77,198 @@ async function isTwin(batch: Batch, id: string, twin: Twin): Promise<boolean> {
 async function bookCredit(
   batch: Batch,
   credit: TransferDoc,
-  found: Named,
+  mentions: Mentions,
 ): Promise<void> {
-  const { desk, settings } = batch;
-  const { book } = desk;
+  const { desk: booker, settings } = batch;
+  const { book } = booker;
   const { _id, amount, currency, held } = credit;
-  if (held || found.isElsewhere) return desk.wait(_id, held ?? "elsewhere");
-  const named = found.own.map((invoice) => book.debt(invoice._id));
-  const currencies = named.length > 0 ? named : [settings];
-  if (currencies.some((one) => one.currency !== currency)) return desk.wait(_id);
-  const evidence = batch.collectEvidence(credit, found);
-  const verdict = weigh(evidence);
-  if (verdict === "conflict") return desk.wait(_id, verdict);
-  const possible = verdict === "unknown" ? evidence.iban : verdict.accountIds;
-  if (possible.some((id) => !book.accounts.find(id))) return desk.wait(_id, "elsewhere");
+  if (held || mentions.isElsewhere) return booker.wait(_id, held ?? "elsewhere");
+  const namedInvoices = mentions.own.map((invoice) => book.debt(invoice._id));
+  const currencySources = namedInvoices.length > 0 ? namedInvoices : [settings];
+  if (currencySources.some((source) => source.currency !== currency))
+    return booker.wait(_id);
+  const evidence = batch.collectEvidence(credit, mentions);
+  const verdict = weighEvidence(evidence);
+  if (verdict === "conflict") return booker.wait(_id, verdict);
+  const candidateIds = verdict === "unknown" ? evidence.iban : verdict.accountIds;
+  if (candidateIds.some((id) => !book.accounts.find(id)))
+    return booker.wait(_id, "elsewhere");
   if (verdict === "unknown")
-    return desk.wait(_id, evidence.isSenderNextDoor ? "elsewhere" : undefined);
+    return booker.wait(_id, evidence.isSenderNextDoor ? "elsewhere" : undefined);
   const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
-    .filter((one) => one.currency === currency)
+    .filter((debt) => debt.currency === currency)
     .map(({ target }) => book.debt(target.id));
-  const parts = partsOf(amount, { named, accountIds, debts });
-  if (!parts) return desk.wait(_id);
-  if (!(await isTwin(batch, _id, twinOfCredit(credit, parts, named, batch.expected))))
-    desk.assign(_id, parts, isSure);
+  const parts = splitTransfer(amount, { named: namedInvoices, accountIds, debts });
+  if (!parts) return booker.wait(_id);
+  if (
+    !(await handleDuplicate(
+      batch,
+      _id,
+      findRecordedCredit(credit, parts, namedInvoices, batch.expected),
+    ))
+  )
+    booker.assign(_id, parts, isSure);
 }
 
-/** A reversal waits until all credits are booked. */
+/**
+ * Books a debit as money spent, unless it is the same money as a recorded payment. A reversal (`held`) is left open,
+ * and is paired with its credit after all credits are booked.
+ */
 async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
   if (debit.held) return batch.desk.wait(debit._id);
-  if (!(await isTwin(batch, debit._id, twinOfDebit(debit, batch.expected))))
+  if (
+    !(await handleDuplicate(batch, debit._id, findRecordedDebit(debit, batch.expected)))
+  )
     batch.desk.ignore(debit._id);
 }
 
-/** Another building of the account has booked all of it, or a part. */
-function follow(desk: Desk, { _id, amount }: TransferDoc, unbooked: number): void {
-  if (amount > 0 && unbooked > 0) desk.wait(_id, "elsewhere");
-  else desk.ignore(_id, { held: "elsewhere" });
+/**
+ * Handles a transfer that another building with the same bank account has booked fully or in part. A credit with an
+ * unbooked remainder is left open, and any other transfer is ignored.
+ */
+function handleBookedElsewhere(
+  booker: TransferBooker,
+  { _id, amount }: TransferDoc,
+  unbookedAmount: number,
+): void {
+  if (amount > 0 && unbookedAmount > 0) booker.wait(_id, "elsewhere");
+  else booker.ignore(_id, { held: "elsewhere" });
 }
 
-/** @returns whether there was anything to book */
+/**
+ * Matches and books the next batch of a statement's new transfers.
+ * @returns false if no new transfers were left
+ */
 export async function matchBatch(
   tx: Tx<"billing">,
   statementId: string,
 ): Promise<boolean> {
-  const all = await transfers(tx)
-    .find({ statementId, status: "new" }, { sort: { _id: 1 }, limit: BATCH })
+  const newTransfers = await transfers(tx)
+    .find({ statementId, status: "new" }, { sort: { _id: 1 }, limit: BATCH_SIZE })
     .toArray();
-  if (!all[0]) return false;
-  const settings = await findSettings(tx, all[0].buildingId);
-  const desk = new Desk(tx);
-  const { book } = desk;
-  desk.transfers.load(all);
+  if (!newTransfers[0]) return false;
+  const settings = await findSettings(tx, newTransfers[0].buildingId);
+  const booker = new TransferBooker(tx);
+  const { book } = booker;
+  booker.transfers.load(newTransfers);
   const neighbours = await loadNeighbours(tx, settings);
-  const getUnbooked = await loadUnbooked(tx, neighbours, all);
-  const { whole = [], booked = [] } = Object.groupBy(all, (one) =>
-    getUnbooked(one) === Math.abs(one.amount) ? "whole" : "booked",
+  const getUnbooked = await loadUnbookedAmounts(tx, neighbours, newTransfers);
+  const { whole: unbookedTransfers = [], booked: bookedElsewhere = [] } = Object.groupBy(
+    newTransfers,
+    (transfer) =>
+      getUnbooked(transfer) === Math.abs(transfer.amount) ? "whole" : "booked",
   );
-  for (const transfer of booked) follow(desk, transfer, getUnbooked(transfer));
-  const credits = whole.filter(({ amount }) => amount > 0);
+  for (const transfer of bookedElsewhere)
+    handleBookedElsewhere(booker, transfer, getUnbooked(transfer));
+  const credits = unbookedTransfers.filter(({ amount }) => amount > 0);
   const neighbourIds = neighbours.map(({ _id }) => _id);
-  const named = await loadNamed(tx, book, [settings._id, ...neighbourIds], credits);
-  const nameless = credits.filter(({ _id }) => named.get(_id)?.own.length === 0);
+  const mentionsById = await loadMentions(
+    tx,
+    book,
+    [settings._id, ...neighbourIds],
+    credits,
+  );
+  const creditsWithoutInvoice = credits.filter(
+    ({ _id }) => mentionsById.get(_id)?.own.length === 0,
+  );
   await loadDebts(
     tx,
     book,
-    nameless
-      .flatMap(({ _id }) => named.get(_id) ?? [])
-      .flatMap(({ accountIds, quoted = [] }) => [...accountIds, ...quoted])
+    creditsWithoutInvoice
+      .flatMap(({ _id }) => mentionsById.get(_id) ?? [])
+      .flatMap(({ accountIds, quoted: quotedAccountIds = [] }) => [
+        ...accountIds,
+        ...quotedAccountIds,
+      ])
       .filter((id) => book.accounts.find(id)),
   );
   const accountIds = book.accounts.all.map(({ _id }) => _id);
-  const expected = await expectedFor(tx, book, settings, all, accountIds);
+  const recordedPayments = await loadRecordedPayments(
+    tx,
+    book,
+    settings,
+    newTransfers,
+    accountIds,
+  );
   const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
   const collectEvidence = await loadEvidence(
     tx,
     book,
     [settings, ...neighbours],
     credits,
-    named,
+    mentionsById,
   );
-  const batch = { desk, settings, debts, expected, collectEvidence };
+  const batch = {
+    desk: booker,
+    settings,
+    debts,
+    expected: recordedPayments,
+    collectEvidence,
+  };
   const payouts = await bookPayoutsOnStatement(tx, credits);
-  for (const transfer of whole) {
+  for (const transfer of unbookedTransfers) {
     const payoutId = payouts.get(transfer._id);
     if (payoutId) {
-      desk.ignore(transfer._id, { payoutId });
+      booker.ignore(transfer._id, { payoutId });
       continue;
     }
-    const found = named.get(transfer._id);
-    await (found ? bookCredit(batch, transfer, found) : bookDebit(batch, transfer));
+    const mentions = mentionsById.get(transfer._id);
+    await (mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer));
   }
-  await desk.close();
+  await booker.close();
   return true;
 }
 
 /**
- * Looks for the credits of all reversals that wait, because a credit may be in a file that is imported later. One that a
- * person has released is theirs to decide.
- * @returns the last one, if there may be more
+ * Pairs a batch of open reversals with the credits that they reverse. It covers all of the building's statements,
+ * because a credit may be imported later than its reversal. A reversal whose pairing a manager has undone is left for
+ * the manager to decide.
+ * @returns the id of the batch's last reversal, if more reversals may follow
  */
-export async function returnBatch(
+export async function matchReversalBatch(
   tx: Tx<"billing">,
   buildingId: string,
-  after: string,
+  afterId: string,
 ): Promise<string | undefined> {
-  const waiting = {
+  const waitingReversals = {
     status: "open",
     held: "reversal",
     pairId: { $exists: false },
   } as const;
   const debits = await transfers(tx)
     .find(
-      { buildingId, ...waiting, amount: { $lt: 0 }, _id: { $gt: after } },
-      { sort: { _id: 1 }, limit: BATCH },
+      { buildingId, ...waitingReversals, amount: { $lt: 0 }, _id: { $gt: afterId } },
+      { sort: { _id: 1 }, limit: BATCH_SIZE },
     )
     .toArray();
-  const desk = new Desk(tx);
-  desk.transfers.load(debits);
+  const booker = new TransferBooker(tx);
+  booker.transfers.load(debits);
   for (const debit of debits) {
-    const found = await findReturnable(tx, debit, true);
-    desk.transfers.load(found);
-    const credit = returnedBy(
+    const candidates = await findReturnableCredits(tx, debit, true);
+    booker.transfers.load(candidates);
+    const credit = pickReturnedCredit(
       debit,
-      found.map(({ _id }) => desk.transfers.get(_id)),
+      candidates.map(({ _id }) => booker.transfers.get(_id)),
     );
-    if (credit) await desk.takeBack(debit._id, credit._id);
+    if (credit) await booker.takeBack(debit._id, credit._id);
   }
-  await desk.close();
-  return debits[BATCH - 1]?._id;
+  await booker.close();
+  return debits[BATCH_SIZE - 1]?._id;
 }
 
-export const matchStatement: JobKind<"billing", Data> = {
-  kind: KIND,
+export const matchStatement: JobKind<"billing", MatchJobData> = {
+  kind: JOB_KIND,
   run:
-    async ({ data: { statementId, part, after } }): Promise<Settle<"billing">> =>
+    async ({ data: { statementId, part, after: afterId } }): Promise<Settle<"billing">> =>
     async (tx) => {
       const statement = await statements(tx).findOne({ _id: statementId });
       if (statement?.withdrawal) return;
-      if (after === undefined && (await matchBatch(tx, statementId)))
+      if (afterId === undefined && (await matchBatch(tx, statementId)))
         return tx.schedule(matchJob(statementId, part + 1));
-      const last =
-        statement && (await returnBatch(tx, statement.buildingId, after ?? ""));
-      if (last) await tx.schedule(matchJob(statementId, part + 1, last));
+      const lastId =
+        statement && (await matchReversalBatch(tx, statement.buildingId, afterId ?? ""));
+      if (lastId) await tx.schedule(matchJob(statementId, part + 1, lastId));
     },
   ...untilDone,
 };

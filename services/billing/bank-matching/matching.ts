@@ -1,98 +1,130 @@
-/** Decides what a transfer pays, and whether the ledger has it already. Pure. */
+/**
+ * Decides which invoices a bank transfer pays, and whether the transfer is the same money as a payment that was
+ * recorded earlier. The functions are pure.
+ */
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import { daysFrom } from "../basics/days.ts";
 import type { Debt } from "../payers/book.ts";
-import { type Expected, nearTo, SAME_DAYS } from "./expected.ts";
+import { filterNearby, type RecordedPayment, SAME_PAYMENT_DAYS } from "./expected.ts";
 
-/** The share of one account in a transfer. */
-export interface Part {
+/** The part of a bank transfer that goes to one payer account. */
+export interface TransferPart {
   accountId: string;
-  /** Minor units, above 0. */
+  /** The part's amount in minor units. It is always positive. */
   amount: number;
-  /** What it pays before the account's oldest debts. */
+  /** The invoices that this part pays first. Any remainder pays the account's oldest debts. */
   invoiceIds: string[];
 }
 
-export interface Clues {
-  /** The invoices whose reference or number is in the text, in its order; also paid and void ones. */
+export interface SplitInput {
+  /**
+   * The invoices whose reference or number is in the transfer's text, including paid and void invoices. Those named by
+   * a reference come first.
+   */
   named: readonly Debt[];
-  /** The accounts that the evidence points to. */
+  /** The ids of the payer accounts that the transfer's details point to. */
   accountIds: readonly string[];
-  /** The open debts of those accounts. */
+  /** The open debts of the payer account that the transfer points to. */
   debts: readonly Debt[];
 }
 
-export const openOf = (debts: readonly Debt[]): number =>
+export const sumOpen = (debts: readonly Debt[]): number =>
   debts.reduce((sum, { open }) => sum + Math.max(0, open), 0);
-const idsOf = (debts: readonly Debt[]): string[] => debts.map(({ target }) => target.id);
+const listDebtIds = (debts: readonly Debt[]): string[] =>
+  debts.map(({ target }) => target.id);
 
 /**
- * By the invoices in the text, else by a known IBAN. An invoice that the amount fits exactly is paid first. A transfer
- * that names invoices of several payers is divided only if it pays exactly those.
+ * Divides a transfer among payer accounts: by the invoices that its text names, or else to the only account that it
+ * points to. If exactly one invoice has the transfer's amount left to pay, that invoice is paid first. A transfer that
+ * names invoices of several payers is divided only if its amount is exactly their sum.
+ * @returns undefined if a manager has to decide
  */
-export function partsOf(
+export function splitTransfer(
   amount: number,
-  { named, accountIds, debts }: Clues,
-): Part[] | undefined {
-  const fitting = (named.length > 0 ? named : debts).filter(
+  { named: namedInvoices, accountIds, debts }: SplitInput,
+): TransferPart[] | undefined {
+  const exactInvoices = (namedInvoices.length > 0 ? namedInvoices : debts).filter(
     ({ open, target }) => open === amount && target.type === "invoice",
   );
-  const first = fitting.length === 1 ? fitting : [];
-  if (named.length === 0) {
-    const [accountId, ...others] = accountIds;
-    return accountId && others.length === 0
-      ? [{ accountId, amount, invoiceIds: idsOf(first) }]
+  const preferredInvoices = exactInvoices.length === 1 ? exactInvoices : [];
+  if (namedInvoices.length === 0) {
+    const [accountId, ...otherAccountIds] = accountIds;
+    return accountId && otherAccountIds.length === 0
+      ? [{ accountId, amount, invoiceIds: listDebtIds(preferredInvoices) }]
       : undefined;
   }
   const parts = [
-    ...Map.groupBy([...new Set([...first, ...named])], (one) => one.accountId),
-  ].map(([accountId = "", some]) => ({
+    ...Map.groupBy(
+      [...new Set([...preferredInvoices, ...namedInvoices])],
+      (debt) => debt.accountId,
+    ),
+  ].map(([accountId = "", accountDebts]) => ({
     accountId,
-    amount: openOf(some),
-    invoiceIds: idsOf(some),
+    amount: sumOpen(accountDebts),
+    invoiceIds: listDebtIds(accountDebts),
   }));
   if (parts.length === 1) return parts.map((part) => ({ ...part, amount }));
-  return openOf(named) === amount ? parts.filter((part) => part.amount > 0) : undefined;
+  return sumOpen(namedInvoices) === amount
+    ? parts.filter((part) => part.amount > 0)
+    : undefined;
 }
 
-/** `same`: the ledger has the transfer already. `unsure`: it may have. undefined: it is other money. */
-export type Twin = { same: Expected } | "unsure" | undefined;
+/**
+ * Says whether a transfer duplicates a payment that was recorded earlier: `{ samePayment }` if it does, "unsure" if it
+ * may, and undefined if it does not.
+ */
+export type DuplicateCheck = { same: RecordedPayment } | "unsure" | undefined;
 
-/** Compares a credit with the receipts that a manager has recorded for its payers. */
-export function twinOfCredit(
+/** Checks whether a credit is the same money as a receipt that a manager has recorded for one of the credit's payers. */
+export function findRecordedCredit(
   transfer: TransferDoc,
-  parts: readonly Part[],
-  named: readonly Debt[],
-  expected: readonly Expected[],
-): Twin {
+  parts: readonly TransferPart[],
+  namedInvoices: readonly Debt[],
+  recordedPayments: readonly RecordedPayment[],
+): DuplicateCheck {
   const { amount } = transfer;
-  const near = nearTo(transfer, expected).filter((one) =>
-    parts.some(({ accountId }) => accountId === one.accountId),
+  const nearbyPayments = filterNearby(transfer, recordedPayments).filter((payment) =>
+    parts.some(({ accountId }) => accountId === payment.accountId),
   );
-  const close = near.filter(
-    ({ day }) => Math.abs(daysFrom(day, transfer.day)) <= SAME_DAYS,
+  const closestPayments = nearbyPayments.filter(
+    ({ day }) => Math.abs(daysFrom(day, transfer.day)) <= SAME_PAYMENT_DAYS,
   );
-  const same = close.find((one) => one.amount === amount && one.isTransfer);
-  // If the invoices that it names still lack that much, it may be a second payment.
-  if (same && parts.length === 1 && openOf(named) < amount) return { same };
-  const sums = [
-    near.reduce((sum, one) => sum + one.amount, 0),
-    ...near.map((one) => one.amount),
+  const samePayment = closestPayments.find(
+    (payment) => payment.amount === amount && payment.isTransfer,
+  );
+  // If the named invoices still have at least this amount left to pay, the transfer may be a second payment, so it does
+  // not count as a certain duplicate.
+  if (samePayment && parts.length === 1 && sumOpen(namedInvoices) < amount)
+    return { same: samePayment };
+  const candidateAmounts = [
+    nearbyPayments.reduce((sum, payment) => sum + payment.amount, 0),
+    ...nearbyPayments.map((payment) => payment.amount),
   ];
-  return close.length > 0 || sums.includes(amount) ? "unsure" : undefined;
+  return closestPayments.length > 0 || candidateAmounts.includes(amount)
+    ? "unsure"
+    : undefined;
 }
 
-/** Compares a debit with repayments, payouts and refunds. The amount alone is no proof, except of a whole run. */
-export function twinOfDebit(transfer: TransferDoc, expected: readonly Expected[]): Twin {
+/**
+ * Checks whether a debit is the same money as a recorded repayment, payout or refund. Both the amount and the IBAN must
+ * match. Only for the total of a payout run, which has no single IBAN, is the amount enough.
+ */
+export function findRecordedDebit(
+  transfer: TransferDoc,
+  recordedPayments: readonly RecordedPayment[],
+): DuplicateCheck {
   const { amount, iban } = transfer;
-  const equal = nearTo(transfer, expected).filter((one) => one.amount === amount);
-  const same = equal.find(({ kind, ibans }) =>
+  const equalPayments = filterNearby(transfer, recordedPayments).filter(
+    (payment) => payment.amount === amount,
+  );
+  const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
   );
-  if (same) return { same };
-  // A payout went to the account that its run names; a payer may have another one.
-  return equal.some(({ kind }) => iban === null || kind !== "payout")
+  if (samePayment) return { same: samePayment };
+  // A different IBAN rules out a payout, because a payout always goes to the IBAN in its run. It doesn't rule out other
+  // payments, because a payer may have a second bank account.
+  return equalPayments.some(({ kind }) => iban === null || kind !== "payout")
     ? "unsure"
     : undefined;
 }

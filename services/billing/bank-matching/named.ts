@@ -1,109 +1,152 @@
-/** Finds the invoices that a transfer's text names. Pure. */
+/**
+ * Finds the invoices that a bank transfer's text mentions by payment reference or invoice number. The functions are
+ * pure.
+ */
 import { nameKey } from "#shared/text/name-key";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { type InvoiceDoc, restOf } from "../invoices/model.ts";
 
-/** More than fit into the text that banks pass on. */
-const MAX_NAMED = 50;
+/**
+ * The maximum number of references or invoice numbers that are read from one transfer. It is more than fit into the
+ * text that banks pass on.
+ */
+const MAX_MENTIONS = 50;
 
-/** Invoice numbers as they are issued, also if they were typed in lower case or with other separators. */
-export const numbersIn = (text: string): string[] =>
+/**
+ * Returns the invoice numbers in a text, in the form in which they are issued. Lower case and other separators are
+ * accepted, so `lime 2026/17` gives `LIME-2026-17`.
+ */
+export const parseInvoiceNumbers = (text: string): string[] =>
   [...text.matchAll(/\b([A-Z]{1,8})[-/ ]?(\d{4})[-/ ](\d{1,9})\b/gi)]
-    .slice(0, MAX_NAMED)
+    .slice(0, MAX_MENTIONS)
     .map(([, prefix = "", year, count]) => `${prefix.toUpperCase()}-${year}-${count}`);
 
-/** Some banks put a blank where a line of the text ends, so `LIME-2026-1 7` may be `LIME-2026-17`. */
+/**
+ * Removes a space inside an invoice number, so that `LIME-2026-1 7` becomes `LIME-2026-17`. Some banks insert a space
+ * where a line of the text ends.
+ */
 const joinDigits = (text: string): string =>
   text.replace(/(?<=\d{4}[-/]\d{1,8})\s(?=\d{1,8}(?![.,/-]?\d))/g, "");
 
-/** With both readings of a number that a blank may have cut. */
-export const findNumbers = (text: string): string[] => [
-  ...new Set([text, joinDigits(text)].flatMap(numbersIn)),
+/**
+ * Returns the invoice numbers that a text may contain. A number with a space in it, such as `LIME-2026-1 7`, is
+ * returned in both readings: `LIME-2026-1` and `LIME-2026-17`.
+ */
+export const listPossibleNumbers = (text: string): string[] => [
+  ...new Set([text, joinDigits(text)].flatMap(parseInvoiceNumbers)),
 ];
 
-export const referencesOf = ({ references }: TransferDoc): string[] =>
-  references.slice(0, MAX_NAMED);
+export const listReferences = ({ references }: TransferDoc): string[] =>
+  references.slice(0, MAX_MENTIONS);
 
-/** The beginning of a reference can be another one: the one that ends with a word is meant, else the longer. */
-function meant(references: readonly string[], text: string): string[] {
+/**
+ * Resolves the case that one valid payment reference is the beginning of another. The shorter reference is kept if the
+ * text has it as a whole word. Otherwise the longer reference is kept.
+ */
+function dropOverlappingReferences(
+  references: readonly string[],
+  text: string,
+): string[] {
   const words = text.toUpperCase().split(/[^0-9A-Z]/);
-  const beats = (a: string, b: string): boolean =>
+  const isPreferred = (a: string, b: string): boolean =>
     a !== b &&
     (a.startsWith(b)
       ? !words.includes(b)
       : b.startsWith(a) && words.includes(a) && !words.includes(b));
-  return references.filter((one) => !references.some((other) => beats(other, one)));
+  return references.filter(
+    (reference) =>
+      !references.some((otherReference) => isPreferred(otherReference, reference)),
+  );
 }
 
-export interface Named {
+/** The invoices and payer accounts that a transfer refers to. */
+export interface Mentions {
+  /** The invoices of the transfer's own building that its text mentions. */
   own: InvoiceDoc[];
-  /** Those of `own` that it names by their reference. */
+  /** The part of `ownInvoices` that the text mentions by payment reference, and not only by number. */
   checked: InvoiceDoc[];
-  /** What it names instead if a blank has cut a number. */
+  /** The further invoices that the text mentions if a space inside an invoice number is ignored. */
   joined: InvoiceDoc[];
-  /** The accounts whose own reference it quotes, if it names no invoice. */
+  /**
+   * The ids of the payer accounts whose account reference is in the text. It is set only if the text mentions no
+   * invoice.
+   */
   quoted?: string[];
-  /** It names an invoice or an account that only another building has. */
+  /** True if the text mentions an invoice or a payer account that belongs to another building. */
   isElsewhere: boolean;
-  /** The accounts that have its IBAN, in all buildings of the bank account. */
+  /** The ids of the payer accounts that have the sender's IBAN, in all buildings that share the bank account. */
   accountIds: readonly string[];
 }
 
-export interface Known {
-  /** Invoices of all buildings by reference, and by number those of this building and of the ones with its IBAN. */
+export interface MentionLookup {
+  /**
+   * Invoices by payment reference and by invoice number. References are looked up in all buildings, and numbers only in
+   * the buildings that share this bank account.
+   */
   invoices: ReadonlyMap<string, readonly InvoiceDoc[]>;
-  /** The other buildings with the same IBAN. */
+  /** The ids of the other buildings that share this bank account. */
   neighbours: readonly string[];
-  /** The accounts that have the transfer's IBAN. */
+  /** The ids of the payer accounts that have the sender's IBAN. */
   accountIds: readonly string[];
 }
 
-/** Buildings with one bank account and one prefix have the same numbers, so something else must tell their invoices apart. */
-function narrow(
-  rivals: readonly InvoiceDoc[],
+/**
+ * Narrows down invoices with the same number, first by the sender's IBAN or name, and then by the amount. Buildings
+ * that share a bank account have the same invoice numbers if they use the same prefix.
+ */
+function narrowCandidates(
+  candidates: readonly InvoiceDoc[],
   { name, amount }: TransferDoc,
   accountIds: readonly string[],
 ): readonly InvoiceDoc[] {
-  if (rivals.length < 2) return rivals;
-  const signs: ((invoice: InvoiceDoc) => boolean)[] = [
+  if (candidates.length < 2) return candidates;
+  const criteria: ((invoice: InvoiceDoc) => boolean)[] = [
     ({ buyer, accountId }) =>
       accountIds.includes(accountId ?? "") || nameKey(name ?? "") === nameKey(buyer.name),
     (invoice) => restOf(invoice) === amount || invoice.total === amount,
   ];
-  return signs.reduce(
-    (left, fits) => (left.some(fits) ? left.filter(fits) : left),
-    rivals,
+  return criteria.reduce(
+    (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),
+    candidates,
   );
 }
 
-export function namedBy(transfer: TransferDoc, known: Known): Named {
+export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Mentions {
   const { buildingId, text } = transfer;
-  const { invoices, neighbours, accountIds } = known;
-  const references = meant(
-    referencesOf(transfer).filter((one) => invoices.has(one)),
+  const { invoices, neighbours, accountIds } = lookup;
+  const references = dropOverlappingReferences(
+    listReferences(transfer).filter((reference) => invoices.has(reference)),
     text,
   );
-  // A reference in groups of four can look like the number of another invoice.
-  const numbers = numbersIn(text).filter(
-    (number) => !references.some((one) => one.includes(number.replaceAll("-", ""))),
+  // Drop the numbers that are part of a payment reference. Written in groups of four characters, a reference can look
+  // like the number of another invoice.
+  const numbers = parseInvoiceNumbers(text).filter(
+    (number) =>
+      !references.some((reference) => reference.includes(number.replaceAll("-", ""))),
   );
-  const own = new Set<InvoiceDoc>();
+  const ownInvoices = new Set<InvoiceDoc>();
   let isElsewhere = false;
-  for (const word of [...references, ...numbers]) {
-    const all = invoices.get(word) ?? [];
-    const near = all.filter((one) =>
-      [buildingId, ...neighbours].includes(one.buildingId),
+  for (const key of [...references, ...numbers]) {
+    const matches = invoices.get(key) ?? [];
+    const sameAccountMatches = matches.filter((invoice) =>
+      [buildingId, ...neighbours].includes(invoice.buildingId),
     );
-    const left = narrow(near, transfer, accountIds);
-    const ours = left.find((one) => one.buildingId === buildingId);
-    isElsewhere ||= !ours && all.length > 0;
-    if (ours && left.length === 1) own.add(ours);
+    const remaining = narrowCandidates(sameAccountMatches, transfer, accountIds);
+    const ownMatch = remaining.find((invoice) => invoice.buildingId === buildingId);
+    isElsewhere ||= !ownMatch && matches.length > 0;
+    if (ownMatch && remaining.length === 1) ownInvoices.add(ownMatch);
   }
-  const checked = [...own].filter(({ reference }) =>
+  const referencedInvoices = [...ownInvoices].filter(({ reference }) =>
     references.includes(reference ?? ""),
   );
-  const joined = numbersIn(joinDigits(text))
+  const joinedInvoices = parseInvoiceNumbers(joinDigits(text))
     .flatMap((number) => invoices.get(number) ?? [])
-    .filter((one) => one.buildingId === buildingId && !own.has(one));
-  return { own: [...own], checked, joined, isElsewhere, accountIds };
+    .filter((invoice) => invoice.buildingId === buildingId && !ownInvoices.has(invoice));
+  return {
+    own: [...ownInvoices],
+    checked: referencedInvoices,
+    joined: joinedInvoices,
+    isElsewhere,
+    accountIds,
+  };
 }

@@ -1,29 +1,37 @@
-/** Finds the payer accounts whose own reference a transfer quotes, as a reminder asks for. */
+/**
+ * Finds the payer accounts whose account reference appears in a transfer. A reminder asks the payer to quote this
+ * reference if the debts have no invoice. It contains the last characters of the account's id.
+ */
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { parseAccountReferences } from "../payers/reference.ts";
 import { accounts, type Writer } from "../payers/repository.ts";
-import { referencesOf } from "./named.ts";
+import { listReferences } from "./named.ts";
 
-const listEnds = (credit: TransferDoc): string[] =>
-  parseAccountReferences(referencesOf(credit));
+const listIdSuffixes = (credit: TransferDoc): string[] =>
+  parseAccountReferences(listReferences(credit));
 
-/** @returns a function that lists the accounts for one of these credits */
+/**
+ * Loads the payer accounts of the buildings if any credit quotes an account reference.
+ * @returns a function that lists the accounts that one of these credits quotes
+ */
 export async function loadQuotedAccounts(
   tx: Writer,
   buildingIds: readonly string[],
   credits: readonly TransferDoc[],
 ): Promise<(credit: TransferDoc) => Pick<AccountDoc, "_id" | "buildingId">[]> {
-  if (credits.flatMap(listEnds).length === 0) return () => [];
-  const all = await accounts(tx)
+  if (credits.flatMap(listIdSuffixes).length === 0) return () => [];
+  const payerAccounts = await accounts(tx)
     .find(
       { buildingId: { $in: [...buildingIds] } },
       { projection: { buildingId: 1, ledgers: 1 } },
     )
     .toArray();
-  // An account that was merged into another has left its id in the ledgers of that one.
+  // Search `ledgers` too, because it keeps the ids of the accounts that were merged into this account.
   return (credit) =>
-    listEnds(credit).flatMap((end) =>
-      all.filter(({ _id, ledgers }) => [_id, ...ledgers].some((id) => id.endsWith(end))),
+    listIdSuffixes(credit).flatMap((suffix) =>
+      payerAccounts.filter(({ _id, ledgers }) =>
+        [_id, ...ledgers].some((id) => id.endsWith(suffix)),
+      ),
     );
 }

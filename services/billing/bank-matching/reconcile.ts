@@ -1,4 +1,4 @@
-/** Proves the ledger's bank account by the balances of the bank's files. */
+/** Reconciles the ledger's bank account with the balances in the imported bank files. */
 import type { Document } from "mongodb";
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
@@ -6,13 +6,13 @@ import {
   type BankDay,
   type DaySum,
   type Difference,
-  dropSettled,
-  findBreaks,
+  dropOffsetting,
+  findChainBreaks,
   mergeBankDays,
   sumByDay,
 } from "../bank-files/chain.ts";
 import type { ReconciliationSchema } from "../bank-files/contract.ts";
-import { sumOf } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/credit.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { bankAccounts, statements, TRANSFERS } from "../bank-files/repository.ts";
 import { findSettings } from "../invoices/repository.ts";
@@ -23,8 +23,11 @@ export type Reconciliation = Static<typeof ReconciliationSchema>;
 
 export const MAX_DIFFERENCES = 100;
 
-/** A late posting counts on the day on which the money moved, as it does at the bank. */
-const loadSums = (
+/**
+ * Sums the amounts of a collection's documents by day. A posting that was moved out of a closed period counts on the
+ * day on which the money really moved (`movedOn`), as it does at the bank.
+ */
+const loadDailySums = (
   { db, session }: Tx<"billing">,
   collection: string,
   filter: Document,
@@ -43,8 +46,12 @@ const loadSums = (
     )
     .toArray();
 
-export interface Chain {
-  /** The building's. Money in any other is left out. */
+/**
+ * The daily balances and transfers of all of a building's statements, and the places (`breaks`) where they don't fit
+ * together.
+ */
+export interface StatementChain {
+  /** The building's currency. Transfers in any other currency are left out. */
   currency: string | null;
   opening: DaySum | undefined;
   bankDays: BankDay[];
@@ -52,108 +59,129 @@ export interface Chain {
   breaks: Difference[];
 }
 
-/** @param unsaved what a file that is being imported adds */
-export async function loadChain(
+/**
+ * Loads the daily balances and transfers of all of a building's statements, and finds the places where they don't fit
+ * together.
+ * @param unsaved the balances and new transfers of a file that is being imported, which are treated as if they were
+ * stored
+ */
+export async function loadStatementChain(
   tx: Tx<"billing">,
   buildingId: string,
   unsaved: { bankDays: readonly BankDay[]; fresh: readonly TransferDoc[] } = {
     bankDays: [],
     fresh: [],
   },
-): Promise<Chain> {
+): Promise<StatementChain> {
   const { currency } = await findSettings(tx, buildingId);
   const { opening } = (await bankAccounts(tx).findOne({ _id: buildingId })) ?? {};
-  const found = await statements(tx)
+  const storedStatements = await statements(tx)
     .find(
       { buildingId, withdrawal: { $exists: false } },
       { projection: { bankDays: 1 }, sort: { _id: 1 } },
     )
     .toArray();
   const bankDays = mergeBankDays(
-    [...found, unsaved]
-      .flatMap((one) => one.bankDays ?? [])
+    [...storedStatements, unsaved]
+      .flatMap((statement) => statement.bankDays ?? [])
       .filter(({ day }) => currency !== null && day >= (opening?.day ?? "")),
   );
   const transfers = sumByDay([
-    ...(await loadSums(tx, TRANSFERS, { buildingId, currency })),
-    ...unsaved.fresh.filter((one) => one.currency === currency),
+    ...(await loadDailySums(tx, TRANSFERS, { buildingId, currency })),
+    ...unsaved.fresh.filter((transfer) => transfer.currency === currency),
   ]);
   return {
     currency,
     opening,
     bankDays,
     transfers,
-    breaks: findBreaks(bankDays, transfers, opening),
+    breaks: findChainBreaks(bankDays, transfers, opening),
   };
 }
 
-/** Where a file that is not stored yet does not fit the others. */
+/** Returns the gaps and differences between a new file, which is not stored yet, and the building's other statements. */
 export async function checkChain(
   tx: Tx<"billing">,
   { buildingId, bankDays = [] }: StatementDoc,
-  fresh: readonly TransferDoc[],
+  newTransfers: readonly TransferDoc[],
 ): Promise<Difference[]> {
   const [first, last] = [bankDays[0], bankDays.at(-1)];
   if (!first || !last) return [];
-  const { breaks } = await loadChain(tx, buildingId, { bankDays, fresh });
+  const { breaks } = await loadStatementChain(tx, buildingId, {
+    bankDays,
+    fresh: newTransfers,
+  });
   return breaks
     .filter(({ from, to }) => to >= first.day && (from ?? "") <= last.day)
     .slice(0, MAX_DIFFERENCES);
 }
 
-/** The bank's balance at the end of `until`, or else the last one that is known before it. */
+/**
+ * Returns the bank's balance at the end of the day `until`. If the statements don't cover that day, it returns the last
+ * known balance before it, with that balance's day.
+ */
 function findBalance(
-  { bankDays, breaks, transfers, opening }: Chain,
+  { bankDays, breaks, transfers, opening }: StatementChain,
   until: string,
 ): DaySum | undefined {
-  const last = bankDays.findLast(({ day }) => day <= until);
-  const next = bankDays.find(({ day }) => day > until);
-  const isBridged =
-    next &&
-    (last || (opening && opening.day <= until)) &&
-    !breaks.some(({ kind, to }) => to === next.day && kind !== "entries");
-  if (!isBridged) return last && { day: last.day, amount: last.closing };
-  const since = transfers.filter(({ day }) => day > (last?.day ?? "") && day <= until);
-  return { day: until, amount: (last?.closing ?? opening?.amount ?? 0) + sumOf(since) };
+  const previousDay = bankDays.findLast(({ day }) => day <= until);
+  const nextDay = bankDays.find(({ day }) => day > until);
+  const hasNoGap =
+    nextDay &&
+    (previousDay || (opening && opening.day <= until)) &&
+    !breaks.some(({ kind, to }) => to === nextDay.day && kind !== "entries");
+  if (!hasNoGap)
+    return previousDay && { day: previousDay.day, amount: previousDay.closing };
+  const laterTransfers = transfers.filter(
+    ({ day }) => day > (previousDay?.day ?? "") && day <= until,
+  );
+  return {
+    day: until,
+    amount: (previousDay?.closing ?? opening?.amount ?? 0) + sumAmounts(laterTransfers),
+  };
 }
 
-/** @param closedUntil differences up to this day are listed only if they still count @returns null without a currency */
+/**
+ * Compares the ledger's bank account with the bank's balance at the end of the day `until`, and lists the differences.
+ * @param closedUntil the last closed day. Differences up to this day are left out if they cancel each other.
+ * @returns null if the building has no currency
+ */
 export async function reconcile(
   tx: Tx<"billing">,
   buildingId: string,
   until: string,
   closedUntil: string,
 ): Promise<Reconciliation | null> {
-  const chain = await loadChain(tx, buildingId);
+  const chain = await loadStatementChain(tx, buildingId);
   const { currency, opening, transfers } = chain;
   if (currency === null) return null;
-  const known = findBalance(chain, until);
-  const day = known?.day ?? until;
-  const posted = [
-    ...(await loadSums(tx, POSTINGS, { account: bank(buildingId), currency })),
-    ...(await loadSums(tx, TRANSFERS, { buildingId, currency, status: "new" })),
-  ].filter((one) => one.day <= day);
-  const recorded = sumByDay([
-    ...transfers.concat(opening ?? []).filter((one) => one.day <= day),
-    ...posted.map((one) => ({ ...one, amount: -one.amount })),
+  const bankBalance = findBalance(chain, until);
+  const day = bankBalance?.day ?? until;
+  const ledgerSums = [
+    ...(await loadDailySums(tx, POSTINGS, { account: bank(buildingId), currency })),
+    ...(await loadDailySums(tx, TRANSFERS, { buildingId, currency, status: "new" })),
+  ].filter((daySum) => daySum.day <= day);
+  const unconfirmed = sumByDay([
+    ...transfers.concat(opening ?? []).filter((daySum) => daySum.day <= day),
+    ...ledgerSums.map((daySum) => ({ ...daySum, amount: -daySum.amount })),
   ]).map(
     ({ day: to, amount }): Difference => ({ kind: "recorded", from: to, to, amount }),
   );
-  const { closed = [], open = [] } = Object.groupBy(
+  const { closed: closedBreaks = [], open: openBreaks = [] } = Object.groupBy(
     chain.breaks.filter(({ from, to }) => to <= until || (from !== null && from < until)),
     ({ to }) => (to <= closedUntil ? "closed" : "open"),
   );
-  const ledger = sumOf(posted);
+  const ledger = sumAmounts(ledgerSums);
   return {
     day,
     currency,
     ledger,
-    balance: known?.amount ?? null,
-    difference: known ? known.amount - ledger : null,
+    balance: bankBalance?.amount ?? null,
+    difference: bankBalance ? bankBalance.amount - ledger : null,
     differences: [
-      ...dropSettled(closed),
-      ...open,
-      ...(known ? dropSettled(recorded) : []),
+      ...dropOffsetting(closedBreaks),
+      ...openBreaks,
+      ...(bankBalance ? dropOffsetting(unconfirmed) : []),
     ].slice(0, MAX_DIFFERENCES),
   };
 }

@@ -1,71 +1,99 @@
-/** Finds the credit that a debit takes back. The bank may have added its fee to the debit. */
+/**
+ * Finds the credit (incoming transfer) that a debit reverses. The debit may be larger than the credit, because the bank
+ * may have added its fee.
+ */
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import type { Writer } from "../payers/repository.ts";
 
-/** Bounds the work for a reversal of an amount that thousands have paid. */
-const MAX_RETURNABLE = 50;
-const RETURNABLE: TransferDoc["status"][] = ["open", "matched", "ignored"];
-/** Minor units. A fee is a fixed sum, so it can be a large part of a small debit. */
-const FLAT_FEE = 2_500;
+/**
+ * The maximum number of credits that one query loads. This limits the work if thousands of payers have paid the
+ * reversed amount.
+ */
+const MAX_CANDIDATES = 50;
+const RETURNABLE_STATUSES: TransferDoc["status"][] = ["open", "matched", "ignored"];
+/**
+ * The bank fee that is accepted in any reversal, in minor units. A larger debit may include up to a tenth of its
+ * amount. Fees are fixed sums, so they can be a large part of a small debit.
+ */
+const MAX_FLAT_FEE = 2_500;
 
-const tenth = ({ amount }: TransferDoc): number => Math.floor(-amount / 10);
-const maxFee = (debit: TransferDoc): number => Math.max(FLAT_FEE, tenth(debit));
+const computeTenth = ({ amount }: TransferDoc): number => Math.floor(-amount / 10);
+const computeMaxFee = (debit: TransferDoc): number =>
+  Math.max(MAX_FLAT_FEE, computeTenth(debit));
 
-/** What the debit takes beyond the credit. */
-export const feeBetween = (debit: TransferDoc, credit: TransferDoc): number =>
+/** Returns the bank's fee in a reversal, which is the amount by which the debit exceeds the credit. */
+export const computeReturnFee = (debit: TransferDoc, credit: TransferDoc): number =>
   Math.abs(debit.amount) - credit.amount;
 
-/** Whether a debit can be the return of a credit. */
+/** Returns true if the debit could be the reversal of the credit. */
 export const canReturn = (debit: TransferDoc, credit: TransferDoc): boolean =>
   debit.amount < 0 &&
   credit.amount > 0 &&
-  feeBetween(debit, credit) >= 0 &&
-  feeBetween(debit, credit) <= maxFee(debit) &&
+  computeReturnFee(debit, credit) >= 0 &&
+  computeReturnFee(debit, credit) <= computeMaxFee(debit) &&
   credit.currency === debit.currency &&
   credit.buildingId === debit.buildingId &&
   !credit.isCash &&
-  RETURNABLE.includes(credit.status);
+  RETURNABLE_STATUSES.includes(credit.status);
 
-/** 0: nothing shows that the two belong together. With a fee, the amount is no evidence, so one weak sign is not enough. */
-function rateLikeness(debit: TransferDoc, credit: TransferDoc): number {
+/**
+ * Scores how strongly a debit resembles a credit. The score is 0 if nothing shows that the two belong together. If the
+ * debit includes a fee, the amounts are no evidence, so the same IBAN alone or the same text alone is not enough.
+ */
+function scoreSimilarity(debit: TransferDoc, credit: TransferDoc): number {
   const { iban, text, references, booking } = credit;
   if (iban && debit.iban && iban !== debit.iban) return 0;
-  const signs =
+  const score =
     8 * Number(!!booking?.reference && booking.reference === debit.booking?.reference) +
-    4 * Number(references.some((one) => debit.references.includes(one))) +
+    4 * Number(references.some((reference) => debit.references.includes(reference))) +
     2 * Number(iban !== null && iban === debit.iban) +
     Number(text !== "" && text === debit.text);
-  const fee = feeBetween(debit, credit);
-  if (fee === 0) return 2 * signs;
-  return signs > 2 && fee <= tenth(debit) ? 2 * signs - 1 : 0;
+  const fee = computeReturnFee(debit, credit);
+  if (fee === 0) return 2 * score;
+  return score > 2 && fee <= computeTenth(debit) ? 2 * score - 1 : 0;
 }
 
-/** The credit that a reversal takes back: the newest of those that resemble it most, if they agree in payer and amount. */
-export function returnedBy(
+/**
+ * Picks the credit that a debit reverses: the newest of the credits that resemble the debit most. Returns undefined if
+ * no credit resembles it, or if the best candidates differ in payer or amount.
+ */
+export function pickReturnedCredit(
   debit: TransferDoc,
   credits: readonly TransferDoc[],
 ): TransferDoc | undefined {
-  const possible = credits.filter((one) => canReturn(debit, one) && one.day <= debit.day);
-  const most = Math.max(1, ...possible.map((one) => rateLikeness(debit, one)));
-  const best = possible.filter((one) => rateLikeness(debit, one) === most);
-  const payerOf = ({ parts, invoiceId, iban, name }: TransferDoc) =>
+  const candidates = credits.filter(
+    (credit) => canReturn(debit, credit) && credit.day <= debit.day,
+  );
+  const bestScore = Math.max(
+    1,
+    ...candidates.map((credit) => scoreSimilarity(debit, credit)),
+  );
+  const bestCredits = candidates.filter(
+    (credit) => scoreSimilarity(debit, credit) === bestScore,
+  );
+  const getPayerKey = ({ parts, invoiceId, iban, name }: TransferDoc) =>
     parts?.map(({ accountId }) => accountId).join() || (invoiceId ?? iban ?? name);
-  const ageOf = ({ day, _id }: TransferDoc): string => day + _id;
-  return new Set(best.map((one) => `${one.amount} ${payerOf(one)}`)).size === 1
-    ? best.sort((a, b) => (ageOf(a) < ageOf(b) ? 1 : -1))[0]
+  const getSortKey = ({ day, _id }: TransferDoc): string => day + _id;
+  return new Set(bestCredits.map((credit) => `${credit.amount} ${getPayerKey(credit)}`))
+    .size === 1
+    ? bestCredits.sort((a, b) => (getSortKey(a) < getSortKey(b) ? 1 : -1))[0]
     : undefined;
 }
 
-/** The credits nearest to a debit's amount, the newest first. @param isAlike only those that have more in common with it */
-export function findReturnable(
+/**
+ * Loads the credits that a debit could reverse, sorted by how close their amount is to the debit's, and then newest
+ * first.
+ * @param onlySimilar if true, a credit must also share a reference, the IBAN or the text with the debit
+ */
+export function findReturnableCredits(
   tx: Writer,
   debit: TransferDoc,
-  isAlike: boolean,
+  onlySimilar: boolean,
 ): Promise<TransferDoc[]> {
   const { buildingId, amount, currency, day, iban, text, references, booking } = debit;
-  const alike = [
+  const similarityFilters = [
     { references: { $in: references } },
     ...(iban ? [{ iban }] : []),
     ...(text ? [{ text, amount: -amount }] : []),
@@ -77,24 +105,27 @@ export function findReturnable(
         buildingId,
         currency,
         day: { $lte: day },
-        amount: { $lte: -amount, $gte: Math.max(1, -amount - maxFee(debit)) },
-        status: { $in: RETURNABLE },
+        amount: { $lte: -amount, $gte: Math.max(1, -amount - computeMaxFee(debit)) },
+        status: { $in: RETURNABLE_STATUSES },
         isCash: { $ne: true },
-        ...(isAlike && { $or: alike }),
+        ...(onlySimilar && { $or: similarityFilters }),
       },
-      { sort: { amount: -1, day: -1 }, limit: MAX_RETURNABLE },
+      { sort: { amount: -1, day: -1 }, limit: MAX_CANDIDATES },
     )
     .toArray();
 }
 
-/** For a person to choose from. Those that resemble the debit come first. */
+/**
+ * Returns the credits that a debit may reverse, for a manager to choose from. Credits that resemble the debit come
+ * first.
+ */
 export async function suggestReturns(
   tx: Writer,
   debit: TransferDoc,
 ): Promise<TransferDoc[]> {
-  const all = [
-    ...(await findReturnable(tx, debit, true)),
-    ...(await findReturnable(tx, debit, false)),
+  const credits = [
+    ...(await findReturnableCredits(tx, debit, true)),
+    ...(await findReturnableCredits(tx, debit, false)),
   ];
-  return [...new Map(all.map((one) => [one._id, one])).values()];
+  return [...new Map(credits.map((credit) => [credit._id, credit])).values()];
 }

@@ -1,18 +1,19 @@
 /**
- * A migration. Up to release 1.2.0, each building of a shared bank account decided its copy of an entry by itself. A copy
- * that another building has booked stops waiting, which posts nothing. What may be booked wrongly gets a `doubt`.
+ * A migration for buildings that share a bank account. Up to release 1.2.0, each building decided about its copy of a
+ * transfer independently. An open copy that another building has booked becomes `ignored`, which posts nothing to the
+ * ledger. A transfer that may be booked wrongly is flagged with a `doubt`.
  */
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import {
+  assignEntryKeys,
+  getBookedAmount,
   getEntryKey,
   lockSharedAccount,
   type Neighbour,
-  pairEntries,
-  sumAllBooked,
-  sumBooked,
+  sumBookedAmounts,
 } from "../bank-files/shared-account.ts";
 import { invoices, settingsOf } from "../invoices/repository.ts";
 import { inTransaction } from "../ledger/migration-transaction.ts";
@@ -29,71 +30,86 @@ export async function settleSharedEntries(
   db: Db,
   logger: Pick<Logger, "info">,
 ): Promise<void> {
-  const all = await settingsOf(db)
+  const allSettings = await settingsOf(db)
     .find({ iban: { $gt: "" } }, { projection: { iban: 1, house: 1 } })
     .toArray();
-  let changed = 0;
-  for (const buildings of Map.groupBy(all, ({ iban }) => iban).values()) {
+  let changedCount = 0;
+  for (const buildings of Map.groupBy(allSettings, ({ iban }) => iban).values()) {
     if (buildings.length < 2) continue;
     const buildingId = { $in: buildings.map(({ _id }) => _id) };
     const payers = await accounts(db).find({ buildingId }).toArray();
     for (const day of await transfers(db).distinct("day", { buildingId }))
-      changed += await inTransaction(db, (tx) =>
+      changedCount += await inTransaction(db, (tx) =>
         settleDay(tx, { buildings, payers }, day),
       );
   }
-  if (changed > 0)
-    logger.info(`${changed} transfers of shared bank accounts settled or listed`);
+  if (changedCount > 0)
+    logger.info(`${changedCount} transfers of shared bank accounts settled or listed`);
 }
 
-/** @returns how many transfers it has changed */
+/**
+ * Migrates one day's transfers of a shared bank account.
+ * @returns the number of changed transfers
+ */
 async function settleDay(
   tx: Writer,
   account: SharedAccount,
   day: string,
 ): Promise<number> {
   const $in = account.buildings.map(({ _id }) => _id);
-  const stored = await transfers(tx).find({ buildingId: { $in }, day }).toArray();
-  const linked = await linkCopies(stored, $in);
-  const byEntry = Map.groupBy(linked, getEntryKey);
-  const before = new Set(stored);
-  let changed = 0;
-  for (const transfer of linked) {
+  const storedTransfers = await transfers(tx)
+    .find({ buildingId: { $in }, day })
+    .toArray();
+  const linkedTransfers = await linkCopies(storedTransfers, $in);
+  const byEntry = Map.groupBy(linkedTransfers, getEntryKey);
+  const unchangedTransfers = new Set(storedTransfers);
+  let changedCount = 0;
+  for (const transfer of linkedTransfers) {
     const { _id, amount, status, held, entryKey, doubt } = transfer;
     const copies = (byEntry.get(getEntryKey(transfer)) ?? []).filter(
-      (one) => one !== transfer,
+      (copy) => copy !== transfer,
     );
-    const booked = amount > 0 && status === "open" ? sumAllBooked(copies) : 0;
-    const found = doubt === undefined && (await findDoubt(tx, account, transfer, copies));
+    const bookedAmount = amount > 0 && status === "open" ? sumBookedAmounts(copies) : 0;
+    const newDoubt =
+      doubt === undefined && (await findDoubt(tx, account, transfer, copies));
     const changes: Partial<TransferDoc> = {
-      ...(entryKey && !before.has(transfer) && { entryKey }),
-      ...(booked > 0 && held !== "elsewhere" && { held: "elsewhere" }),
-      ...(booked > 0 && booked >= amount && { status: "ignored" }),
-      ...(found && { doubt: found }),
+      ...(entryKey && !unchangedTransfers.has(transfer) && { entryKey }),
+      ...(bookedAmount > 0 && held !== "elsewhere" && { held: "elsewhere" }),
+      ...(bookedAmount > 0 && bookedAmount >= amount && { status: "ignored" }),
+      ...(newDoubt && { doubt: newDoubt }),
     };
     if (Object.keys(changes).length === 0) continue;
-    if (changed++ === 0) await lockSharedAccount(tx, $in);
+    if (changedCount++ === 0) await lockSharedAccount(tx, $in);
     await transfers(tx).updateOne({ _id }, { $set: changes, $inc: { version: 1 } });
   }
-  return changed;
+  return changedCount;
 }
 
-/** Copies that came in different forms of file have different keys. */
+/**
+ * Links the buildings' copies of the same transfer by `entryKey`. This is needed for copies that were imported from
+ * different file formats, because their keys differ.
+ */
 async function linkCopies(
-  stored: readonly TransferDoc[],
+  storedTransfers: readonly TransferDoc[],
   buildingIds: readonly string[],
 ): Promise<readonly TransferDoc[]> {
-  let all = stored;
+  let dayTransfers = storedTransfers;
   for (const id of buildingIds) {
-    const byEntry = Map.groupBy(all, getEntryKey);
-    const { single = [], others = [] } = Object.groupBy(all, (one) =>
-      one.buildingId === id && !one.entryKey && byEntry.get(one.key)?.length === 1
-        ? "single"
-        : "others",
-    );
-    all = [...others, ...(await pairEntries(single, others))];
+    const byEntry = Map.groupBy(dayTransfers, getEntryKey);
+    const { single: unlinkedTransfers = [], others: otherTransfers = [] } =
+      Object.groupBy(dayTransfers, (transfer) =>
+        transfer.buildingId === id &&
+        !transfer.entryKey &&
+        byEntry.get(transfer.key)?.length === 1
+          ? "single"
+          : "others",
+      );
+    dayTransfers = [
+      ...otherTransfers,
+      ...(await assignEntryKeys(unlinkedTransfers, otherTransfers)),
+    ];
   }
-  return all;
+  return dayTransfers;
 }
 
 async function findDoubt(
@@ -102,26 +118,31 @@ async function findDoubt(
   transfer: TransferDoc,
   copies: readonly TransferDoc[],
 ): Promise<TransferDoc["doubt"]> {
-  if (transfer.payoutId || sumBooked(transfer) === 0) return undefined;
-  const isTwice = sumAllBooked([transfer, ...copies]) > Math.abs(transfer.amount);
-  const rivalId = copies.find(sumBooked)?.buildingId;
-  // Whoever has divided an entry between buildings has decided where it belongs.
-  if (rivalId && !isTwice) return undefined;
-  const otherId = rivalId ?? (await findFitting(tx, account, transfer));
-  const other = account.buildings.find(({ _id }) => _id === otherId);
+  if (transfer.payoutId || getBookedAmount(transfer) === 0) return undefined;
+  const isBookedTwice =
+    sumBookedAmounts([transfer, ...copies]) > Math.abs(transfer.amount);
+  const bookingBuildingId = copies.find(getBookedAmount)?.buildingId;
+  // If the buildings have divided the transfer without exceeding its amount, somebody has decided that deliberately, so
+  // there is no doubt.
+  if (bookingBuildingId && !isBookedTwice) return undefined;
+  const otherId =
+    bookingBuildingId ?? (await findLikelierBuilding(tx, account, transfer));
+  const otherBuilding = account.buildings.find(({ _id }) => _id === otherId);
   return (
-    other && {
-      reason: isTwice ? "booked_twice" : "fits_other",
-      buildingName: other.house.name,
+    otherBuilding && {
+      reason: isBookedTwice ? "booked_twice" : "fits_other",
+      buildingName: otherBuilding.house.name,
     }
   );
 }
 
 /**
- * The other building in which its sender still owes an invoice of this amount, or whose invoice it quotes. It belongs
- * where it is if it quotes an invoice there, or if it has that payer's usual amount and has left them no credit.
+ * Returns the id of another building that a matched credit probably belongs to. That is a building with an unpaid
+ * invoice that the credit quotes, or that is addressed to the sender and has the credit's amount.
+ * The credit is considered correctly booked if it quotes an invoice of its own building. A match by amount alone is
+ * also ignored if the current payer has an invoice of that amount and no unused credit.
  */
-async function findFitting(
+async function findLikelierBuilding(
   tx: Writer,
   { buildings, payers }: SharedAccount,
   { buildingId, status, amount: total, name, iban, references, parts = [] }: TransferDoc,
@@ -130,18 +151,18 @@ async function findFitting(
   const reference = { $in: references };
   if (await invoices(tx).findOne({ buildingId, reference })) return undefined;
   const senders = payers.filter(
-    (one) => one.ibans.includes(iban ?? "") || (name && isSameName(name, one.name)),
+    (payer) => payer.ibans.includes(iban ?? "") || (name && isSameName(name, payer.name)),
   );
-  const fitting = await invoices(tx).findOne({
+  const matchingInvoice = await invoices(tx).findOne({
     buildingId: { $in: buildings.flatMap(({ _id }) => (_id === buildingId ? [] : _id)) },
     ...OWED,
     $or: [{ reference }, { accountId: { $in: senders.map(({ _id }) => _id) }, total }],
   });
-  if (!fitting || references.includes(fitting.reference ?? ""))
-    return fitting?.buildingId;
+  if (!matchingInvoice || references.includes(matchingInvoice.reference ?? ""))
+    return matchingInvoice?.buildingId;
   const accountId = { $in: parts.map((part) => part.accountId) };
-  const isRight =
+  const belongsHere =
     (await invoices(tx).findOne({ accountId, kind: "invoice", total })) &&
     !(await items(tx).findOne({ accountId, side: "credit", ...IS_OPEN }));
-  return isRight ? undefined : fitting.buildingId;
+  return belongsHere ? undefined : matchingInvoice.buildingId;
 }

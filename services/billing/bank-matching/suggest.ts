@@ -1,70 +1,85 @@
-/** What a transfer that waits might be. */
+/**
+ * Suggests to a manager what an open bank transfer might be: a payer's money, a payment that was already recorded, or
+ * the reversal of a credit.
+ */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { SuggestionsSchema } from "../bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../bank-files/model.ts";
-import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
+import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { Book } from "../payers/book.ts";
 import { splitName } from "../payers/name-words.ts";
 import { accounts, OWED } from "../payers/repository.ts";
 import { standingsOf } from "../payers/standing.ts";
-import { expectedFor, nearTo } from "./expected.ts";
-import { findNumbers, referencesOf } from "./named.ts";
+import { filterNearby, loadRecordedPayments } from "./expected.ts";
+import { listPossibleNumbers, listReferences } from "./named.ts";
 import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;
 type Reason = Suggestions["accounts"][number]["reasons"][number];
 
-const MOST = 10;
-const WEIGHTS: Readonly<Record<Reason, number>> = {
+const MAX_SUGGESTIONS = 10;
+const REASON_WEIGHTS: Readonly<Record<Reason, number>> = {
   invoice: 8,
   iban: 6,
   name: 3,
   amount: 2,
 };
 
-async function accountsFor(
+async function suggestAccounts(
   tx: Tx<"billing">,
   transfer: TransferDoc,
 ): Promise<Suggestions["accounts"]> {
   const { buildingId, amount, currency, iban, text } = transfer;
-  const found = await accounts(tx)
+  const payerAccounts = await accounts(tx)
     .find({ buildingId }, { projection: { name: 1, ibans: 1, unitIds: 1 } })
     .toArray();
   const standings = await standingsOf(tx, { buildingId });
-  // Monthly fees are equal, and a payment is for the oldest of them.
+  // Sort the oldest invoice first, because monthly fees have equal amounts, and a payment is usually meant for the
+  // oldest of them.
   const options = {
     projection: { accountId: 1 },
     sort: { issuedAt: 1, _id: 1 },
   } as const;
-  const words = [
-    { reference: { $in: referencesOf(transfer) } },
-    { number: { $in: findNumbers(text) } },
+  const mentionFilters = [
+    { reference: { $in: listReferences(transfer) } },
+    { number: { $in: listPossibleNumbers(text) } },
   ];
-  const rest = { $eq: ["$total", { $add: ["$paid", "$credited", amount] }] };
-  const [named, fitting] = [
-    await invoices(tx).find({ buildingId, $or: words }, options).toArray(),
+  const hasEqualRest = { $eq: ["$total", { $add: ["$paid", "$credited", amount] }] };
+  const [mentionedInvoices, sameAmountInvoices] = [
+    await invoices(tx).find({ buildingId, $or: mentionFilters }, options).toArray(),
     await invoices(tx)
-      .find({ buildingId, currency, ...OWED, $expr: rest }, options)
+      .find({ buildingId, currency, ...OWED, $expr: hasEqualRest }, options)
       .toArray(),
-  ].map((some) => Map.groupBy(some, ({ accountId }) => accountId));
-  const standingOf = new Map(
-    standings.flatMap((one) => (one.currency === currency ? [[one.accountId, one]] : [])),
+  ].map((invoiceList) => Map.groupBy(invoiceList, ({ accountId }) => accountId));
+  const balanceByAccount = new Map(
+    standings.flatMap((balance) =>
+      balance.currency === currency ? [[balance.accountId, balance]] : [],
+    ),
   );
-  const written = new Set(splitName(`${transfer.name ?? ""} ${text}`));
-  const scored = found.map(({ _id: accountId, name, ibans, unitIds }) => {
-    const { open = 0, credit = 0 } = standingOf.get(accountId) ?? {};
-    const shared = splitName(name).filter((word) => written.has(word)).length;
-    const holds: Record<Reason, boolean | undefined> = {
-      invoice: named?.has(accountId),
+  const transferWords = new Set(splitName(`${transfer.name ?? ""} ${text}`));
+  const scoredAccounts = payerAccounts.map(({ _id: accountId, name, ibans, unitIds }) => {
+    const { open = 0, credit = 0 } = balanceByAccount.get(accountId) ?? {};
+    const commonWordCount = splitName(name).filter((word) =>
+      transferWords.has(word),
+    ).length;
+    const applies: Record<Reason, boolean | undefined> = {
+      invoice: mentionedInvoices?.has(accountId),
       iban: iban !== null && ibans.includes(iban),
-      name: shared > 0,
-      amount: fitting?.has(accountId) || (amount > 0 ? open : -credit) === amount,
+      name: commonWordCount > 0,
+      amount:
+        sameAmountInvoices?.has(accountId) || (amount > 0 ? open : -credit) === amount,
     };
-    const reasons = (Object.keys(holds) as Reason[]).filter((reason) => holds[reason]);
-    const [invoice] = named?.get(accountId) ?? fitting?.get(accountId) ?? [];
-    const score = reasons.reduce((sum, reason) => sum + WEIGHTS[reason], shared);
+    const reasons = (Object.keys(applies) as Reason[]).filter(
+      (reason) => applies[reason],
+    );
+    const [invoice] =
+      mentionedInvoices?.get(accountId) ?? sameAmountInvoices?.get(accountId) ?? [];
+    const score = reasons.reduce(
+      (sum, reason) => sum + REASON_WEIGHTS[reason],
+      commonWordCount,
+    );
     return {
       accountId,
       name,
@@ -75,29 +90,33 @@ async function accountsFor(
       score,
     };
   });
-  return scored
+  return scoredAccounts
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
-    .slice(0, MOST);
+    .slice(0, MAX_SUGGESTIONS);
 }
 
-export async function suggestionsFor(
+export async function loadSuggestions(
   tx: Tx<"billing">,
   transfer: TransferDoc,
 ): Promise<Suggestions> {
   const { amount, buildingId } = transfer;
   const settings = await findSettings(tx, buildingId);
-  const expected = await expectedFor(tx, new Book(tx.now), settings, [transfer]);
+  const recordedPayments = await loadRecordedPayments(tx, new Book(tx.now), settings, [
+    transfer,
+  ]);
   const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
   const neighbours = await loadNeighbours(tx, settings);
-  const rest = (await loadUnbooked(tx, neighbours, [transfer]))(transfer);
-  const left = rest * Math.sign(amount) || amount;
+  const unbookedAmount = (await loadUnbookedAmounts(tx, neighbours, [transfer]))(
+    transfer,
+  );
+  const remainingAmount = unbookedAmount * Math.sign(amount) || amount;
   return {
-    rest,
-    accounts: await accountsFor(tx, { ...transfer, amount: left }),
-    recorded: nearTo(transfer, expected)
+    rest: unbookedAmount,
+    accounts: await suggestAccounts(tx, { ...transfer, amount: remainingAmount }),
+    recorded: filterNearby(transfer, recordedPayments)
       .sort((a, b) => Number(b.amount === amount) - Number(a.amount === amount))
-      .slice(0, MOST),
-    credits: credits.slice(0, MOST).map(viewTransfer),
+      .slice(0, MAX_SUGGESTIONS),
+    credits: credits.slice(0, MAX_SUGGESTIONS).map(viewTransfer),
   };
 }

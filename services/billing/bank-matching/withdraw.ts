@@ -1,22 +1,29 @@
-/** Takes a statement out of the books. The ledger keeps its entries beside their reversals; its transfers are deleted. */
+/**
+ * Withdraws an imported bank statement. Its transfers are deleted, and their ledger entries are reversed by new
+ * entries, because the ledger is append-only.
+ */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { StatementWithdrawnError } from "../bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
 import { releasePayout } from "../connected-accounts/on-statement.ts";
-import { Desk } from "./desk.ts";
+import { TransferBooker } from "./desk.ts";
 import { matchJob } from "./match-job.ts";
 
-const KIND = "withdraw-statement";
-const BATCH = 50;
-const STANDING = { withdrawal: { $exists: false } };
+const JOB_KIND = "withdraw-statement";
+const BATCH_SIZE = 50;
+const NOT_WITHDRAWN = { withdrawal: { $exists: false } };
 
-interface Data {
+interface WithdrawalJobData {
   statementId: string;
   buildingId: string;
 }
 
-/** Undoes the first batch at once, and the others in the background. @throws StatementWithdrawnError, WithdrawalRunningError */
+/**
+ * Marks a statement as withdrawn, and undoes the first batch of its transfers. A background job undoes the remaining
+ * transfers.
+ * @throws StatementWithdrawnError, WithdrawalRunningError
+ */
 export async function withdraw(
   tx: Tx<"billing">,
   statement: StatementDoc,
@@ -33,17 +40,18 @@ export async function withdraw(
         sha256: `${sha256}/${statementId}`,
         updatedAt: tx.now,
       },
-      // The mapping of its columns may have been the mistake.
+      // Forget the manager's column mapping, because it may have been the mistake.
       $unset: { mapping: "", uploadAgain: "" },
       $inc: { version: 1 },
     },
   );
-  // Earlier releases did not note which entries a file shared with the files before it.
+  // Earlier releases did not record which transfers a file shared with previous files. So mark their later statements
+  // that skipped any duplicates as `uploadAgain`, because the withdrawal may delete those transfers.
   await statements(tx).updateMany(
     {
       buildingId,
       _id: { $gt: statementId },
-      ...STANDING,
+      ...NOT_WITHDRAWN,
       marksOverlaps: { $exists: false },
       $expr: {
         $or: [
@@ -58,66 +66,82 @@ export async function withdraw(
   await withdrawBatch(tx, { statementId, buildingId });
 }
 
-/** Moves transfers to the first other statement that has them. @returns those that no other has */
-async function handOver(
+/**
+ * Moves each transfer that another statement also contains to the first such statement that is not withdrawn, so that
+ * the transfer stays booked.
+ * @returns the transfers that no other statement contains
+ */
+async function moveToOtherStatements(
   tx: Tx<"billing">,
-  all: readonly TransferDoc[],
+  batch: readonly TransferDoc[],
 ): Promise<TransferDoc[]> {
-  const others = await statements(tx)
+  const otherStatements = await statements(tx)
     .find(
-      { _id: { $in: all.flatMap(({ alsoIn = [] }) => alsoIn) }, ...STANDING },
+      { _id: { $in: batch.flatMap(({ alsoIn = [] }) => alsoIn) }, ...NOT_WITHDRAWN },
       { projection: { _id: 1 } },
     )
     .toArray();
-  const standing = new Set(others.map(({ _id }) => _id));
-  const groups = Map.groupBy(all, ({ alsoIn }) => alsoIn?.find((id) => standing.has(id)));
-  for (const [statementId, some] of groups) {
+  const activeIds = new Set(otherStatements.map(({ _id }) => _id));
+  const groups = Map.groupBy(batch, ({ alsoIn }) =>
+    alsoIn?.find((id) => activeIds.has(id)),
+  );
+  for (const [statementId, group] of groups) {
     if (statementId === undefined) continue;
     await transfers(tx).updateMany(
-      { _id: { $in: some.map(({ _id }) => _id) } },
+      { _id: { $in: group.map(({ _id }) => _id) } },
       { $set: { statementId, updatedAt: tx.now }, $inc: { version: 1 } },
     );
-    const fresh = some.filter(({ amount }) => amount > 0).length;
+    const creditCount = group.filter(({ amount }) => amount > 0).length;
     await statements(tx).updateOne(
       { _id: statementId },
       {
         $set: { updatedAt: tx.now },
-        $inc: { fresh, freshDebits: some.length - fresh, version: 1 },
+        $inc: { fresh: creditCount, freshDebits: group.length - creditCount, version: 1 },
       },
     );
-    if (some.some(({ status }) => status === "new"))
+    if (group.some(({ status }) => status === "new"))
       await tx.reschedule(matchJob(statementId));
   }
   return groups.get(undefined) ?? [];
 }
 
-async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
+async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promise<void> {
   const { statementId } = data;
-  const batch = await transfers(tx).find({ statementId }, { limit: BATCH }).toArray();
-  const own = await handOver(tx, batch);
+  const batch = await transfers(tx)
+    .find({ statementId }, { limit: BATCH_SIZE })
+    .toArray();
+  const transfersToDelete = await moveToOtherStatements(tx, batch);
   await statements(tx).updateMany(
-    { _id: { $in: own.flatMap(({ rereadIn = [] }) => rereadIn) }, ...STANDING },
+    {
+      _id: { $in: transfersToDelete.flatMap(({ rereadIn = [] }) => rereadIn) },
+      ...NOT_WITHDRAWN,
+    },
     { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
   );
-  const desk = new Desk(tx);
-  desk.transfers.load(own);
-  for (const transfer of own) {
+  const booker = new TransferBooker(tx);
+  booker.transfers.load(transfersToDelete);
+  for (const transfer of transfersToDelete) {
     if (transfer.payoutId) await releasePayout(tx, transfer.payoutId, transfer);
-    await desk.withdraw(transfer._id);
+    await booker.withdraw(transfer._id);
   }
-  await desk.close();
-  const ids = own.map(({ _id }) => _id);
+  await booker.close();
+  const ids = transfersToDelete.map(({ _id }) => _id);
   await transfers(tx).deleteMany({ _id: { $in: ids } });
-  const last = batch[BATCH - 1];
-  if (last) return tx.schedule({ kind: KIND, key: `${statementId}/${last._id}`, data });
+  const lastTransfer = batch[BATCH_SIZE - 1];
+  if (lastTransfer)
+    return tx.schedule({
+      kind: JOB_KIND,
+      key: `${statementId}/${lastTransfer._id}`,
+      data,
+    });
   await statements(tx).updateOne(
     { _id: statementId },
     { $set: { "withdrawal.isDone": true, updatedAt: tx.now }, $inc: { version: 1 } },
   );
 }
 
-export const finishWithdrawal: JobKind<"billing", Data> = {
-  kind: KIND,
+export const finishWithdrawal: JobKind<"billing", WithdrawalJobData> = {
+  kind: JOB_KIND,
   run:
     async ({ data }): Promise<Settle<"billing">> =>
     (tx) =>

@@ -10,7 +10,7 @@ import type { Chargeback, PaymentDoc, Purse } from "../card-payments/model.ts";
 import type { SeenDispute } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { disputeReserve, fees, receivable, refundsPending } from "../ledger/accounts.ts";
-import { clearingOf, entryOf } from "../ledger/card-entries.ts";
+import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries, postEntry } from "../ledger/postings.ts";
 import { returnCard } from "./payer-items.ts";
 import { OFFSET, refundAsPromised, restOf } from "./refund.ts";
@@ -82,8 +82,11 @@ const postFees = (
   postEntries(
     tx,
     changes.map(({ ref, fee, at }) => {
-      const lines = [debit(fees(purse.name), fee), credit(clearingOf(purse), fee)];
-      return entryOf(payment, `dispute.fee/${ref}`, lines, at);
+      const lines = [
+        debit(fees(purse.name), fee),
+        credit(getClearingAccount(purse), fee),
+      ];
+      return buildCardEntry(payment, `dispute.fee/${ref}`, lines, at);
     }),
   );
 
@@ -96,14 +99,14 @@ function postChanges(
   const { _id, dispute, chargeback, disputedAmount = 0 } = payment;
   const reserved = !chargeback && dispute === "opened" ? disputedAmount : 0;
   const back = (amount: number) => [
-    debit(clearingOf(purse), amount),
+    debit(getClearingAccount(purse), amount),
     credit(disputeReserve, amount),
   ];
   return postEntries(tx, [
     // An earlier release has reserved an amount of its own, which the provider's figures replace.
-    entryOf(payment, `dispute.restated/${_id}`, back(reserved)),
+    buildCardEntry(payment, `dispute.restated/${_id}`, back(reserved)),
     ...changes.map(({ ref, amount, at }) =>
-      entryOf(
+      buildCardEntry(
         payment,
         `dispute.${amount < 0 ? "taken" : "given_back"}/${ref}`,
         back(amount),
@@ -138,7 +141,7 @@ async function decide(
   const what = returned + writtenOff > 0 ? "returned" : "reinstated";
   await postEntry(
     tx,
-    entryOf(after, `payment.${what}/${after._id}/${after.version}`, lines),
+    buildCardEntry(after, `payment.${what}/${after._id}/${after.version}`, lines),
   );
   if (returned !== 0) await returnCard(tx, after, returned);
   if (toSend > 0) await sendOffsets(tx, after);

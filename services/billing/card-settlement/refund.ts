@@ -11,7 +11,7 @@ import {
 import type { PaymentDoc, RefundDoc, RefundReason } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { receivable, refundsPending } from "../ledger/accounts.ts";
-import { entryOf } from "../ledger/card-entries.ts";
+import { buildCardEntry } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { reduceEarning } from "../payouts/reduce-earning.ts";
 import { creditJob } from "./credit-refund.ts";
@@ -106,7 +106,7 @@ export async function acceptRefund(
     debit(receivable(payment.account), amount),
     credit(refundsPending, amount),
   ];
-  await postEntry(tx, entryOf(payment, `refund.accepted/${_id}`, lines));
+  await postEntry(tx, buildCardEntry(payment, `refund.accepted/${_id}`, lines));
   await tx.schedule(creditJob(after, refund));
   await reduceEarning(tx, after, refund);
   return after;
@@ -147,7 +147,7 @@ async function offsetRefund(
     debit(refundsPending, amount),
     credit(receivable(before.account), amount),
   ];
-  await postEntry(tx, entryOf(freed, `refund.offset/${key}`, lines));
+  await postEntry(tx, buildCardEntry(freed, `refund.offset/${key}`, lines));
   await returnCard(tx, freed, -amount);
   const asked = { key: key + OFFSET, amount, reason: "cancellation" as const };
   return (await recordRefund(tx, freed, asked, "succeeded")).payment;

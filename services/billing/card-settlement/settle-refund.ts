@@ -7,7 +7,7 @@ import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { refundsPending } from "../ledger/accounts.ts";
-import { clearingOf, entryOf } from "../ledger/card-entries.ts";
+import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 
 export interface SendRefundData {
@@ -49,14 +49,17 @@ export async function settleRefund(
   if (sent.status === "pending")
     return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));
   if (!hasChanged) return;
-  const clearing = clearingOf(payment.provider);
+  const clearing = getClearingAccount(payment.provider);
   if (sent.status === "succeeded") {
     const lines = [debit(refundsPending, amount), credit(clearing, amount)];
     const cause = `refund.succeeded/${_id}/${attempt}`;
-    await postEntry(tx, entryOf(payment, cause, lines, sent.at));
+    await postEntry(tx, buildCardEntry(payment, cause, lines, sent.at));
     publishRefunded(tx, payment, before);
   } else if (status === "succeeded") {
     const lines = [debit(clearing, amount), credit(refundsPending, amount)];
-    await postEntry(tx, entryOf(payment, `refund.returned/${_id}/${attempt}`, lines));
+    await postEntry(
+      tx,
+      buildCardEntry(payment, `refund.returned/${_id}/${attempt}`, lines),
+    );
   }
 }

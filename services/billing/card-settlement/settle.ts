@@ -6,7 +6,7 @@ import { publishFailed, publishSucceeded } from "../card-payments/events.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
 import { fees, receivable } from "../ledger/accounts.ts";
-import { clearingOf, entryOf, feeCause } from "../ledger/card-entries.ts";
+import { buildCardEntry, feeCause, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { invoiceJob } from "./invoice-payment.ts";
 import { receiveCard } from "./payer-items.ts";
@@ -46,10 +46,10 @@ export async function settle(
   const { _id, status, amount, account, provider, failure, paidAt } = after;
   if (status === "succeeded" && provider && paidAt) {
     const lines = [
-      debit(clearingOf(provider), amount),
+      debit(getClearingAccount(provider), amount),
       credit(receivable(account), amount),
     ];
-    await postEntry(tx, entryOf(after, `payment.succeeded/${_id}`, lines, paidAt));
+    await postEntry(tx, buildCardEntry(after, `payment.succeeded/${_id}`, lines, paidAt));
     // A marketplace job is invoiced on completion instead.
     if (after.subject.type === "booking") await tx.schedule(invoiceJob(_id));
     if (after.subject.type === "invoice") await receiveCard(tx, after);
@@ -72,6 +72,9 @@ export async function settleFee(
 ): Promise<void> {
   const { _id, status, provider, paidAt } = payment;
   if (status !== "succeeded" || !provider || !fee) return;
-  const lines = [debit(fees(provider.name), fee), credit(clearingOf(provider), fee)];
-  await postEntry(tx, entryOf(payment, feeCause(_id), lines, paidAt ?? undefined));
+  const lines = [
+    debit(fees(provider.name), fee),
+    credit(getClearingAccount(provider), fee),
+  ];
+  await postEntry(tx, buildCardEntry(payment, feeCause(_id), lines, paidAt ?? undefined));
 }

@@ -1,7 +1,10 @@
-/** Compares the invoices of the open days with the plans: what is not issued, and what is issued wrongly. */
+/**
+ * Before the books are closed, this check compares the invoices for the open days with the fee plans. It finds fees
+ * that are not issued, and invoices with a wrong amount or payer.
+ */
 import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { sumOf } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/credit.ts";
 import { without } from "../house-fees/calendar.ts";
 import { type Comparison, compareRun } from "../house-fees/compare-run.ts";
 import { checkPayers } from "../house-fees/differences.ts";
@@ -12,7 +15,7 @@ import type { Standing } from "../house-fees/unit-history.ts";
 import { occupancyOf } from "../house-fees/units.ts";
 import type { Asking } from "../invoices/load-settings.ts";
 import { invoices } from "../invoices/repository.ts";
-import { type Calendar, dayIn } from "../ledger/calendar.ts";
+import { type Calendar, toLocalDay } from "../ledger/calendar.ts";
 import { readCalendar } from "../ledger/periods.ts";
 import type { PeriodCheck } from "./contract.ts";
 
@@ -20,12 +23,15 @@ export type FeeCheck = Pick<
   PeriodCheck,
   "unchargedFees" | "mispricedFees" | "feeCorrections"
 >;
-type Uncharged = PeriodCheck["unchargedFees"];
+type UnchargedFees = PeriodCheck["unchargedFees"];
 
-/** @returns null if the plan can't be charged, as when a flat lacks its area */
-function tryToCompare(...what: Parameters<typeof compareRun>): Comparison | null {
+/**
+ * Compares a period's invoices with its fee plan.
+ * @returns null if the plan's fees can't be calculated, for example because a unit has no area
+ */
+function tryToCompare(...args: Parameters<typeof compareRun>): Comparison | null {
   try {
-    return compareRun(...what);
+    return compareRun(...args);
   } catch (error) {
     if (isAppError(error)) return null;
     throw error;
@@ -33,25 +39,28 @@ function tryToCompare(...what: Parameters<typeof compareRun>): Comparison | null
 }
 
 function sumMissing(
-  compared: Comparison | null,
-  issued: readonly Standing[],
-): Pick<Uncharged[number], "amount" | "withoutPayer"> {
-  if (!compared) return { amount: null };
-  const { missing, open, openDays, priceOf } = compared;
-  const covered = Map.groupBy(issued, ({ unitId }) => unitId);
-  const unowed = open
+  comparison: Comparison | null,
+  issuedInvoices: readonly Standing[],
+): Pick<UnchargedFees[number], "amount" | "withoutPayer"> {
+  if (!comparison) return { amount: null };
+  const { missing, open, openDays, priceOf } = comparison;
+  const invoicesByUnit = Map.groupBy(issuedInvoices, ({ unitId }) => unitId);
+  const feesWithoutPayer = open
     .flatMap((unit) =>
       (openDays.get(unit.unitId) ?? [])
         .flatMap((days) =>
-          without(days, covered.get(unit.unitId)?.map(({ period }) => period) ?? []),
+          without(
+            days,
+            invoicesByUnit.get(unit.unitId)?.map(({ period }) => period) ?? [],
+          ),
         )
         .map((days) => ({ unit, amount: priceOf(unit.unitId, days) })),
     )
     .filter(({ amount }) => amount > 0);
   return {
-    amount: sumOf(missing) + sumOf(unowed),
-    ...(unowed.length > 0 && {
-      withoutPayer: [...new Set(unowed.map(({ unit }) => unit))],
+    amount: sumAmounts(missing) + sumAmounts(feesWithoutPayer),
+    ...(feesWithoutPayer.length > 0 && {
+      withoutPayer: [...new Set(feesWithoutPayer.map(({ unit }) => unit))],
     }),
   };
 }
@@ -61,14 +70,17 @@ async function findDraftedImports(
   buildingId: string,
   { timeZone }: Calendar,
   until: string,
-): Promise<Uncharged> {
-  const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
-  const withDrafts = await runs(db)
-    .find({ _id: { $in: drafted.flatMap((id) => id ?? []) } })
+): Promise<UnchargedFees> {
+  const draftRunIds = await invoices(db).distinct("runId", {
+    buildingId,
+    status: "draft",
+  });
+  const draftRuns = await runs(db)
+    .find({ _id: { $in: draftRunIds.flatMap((id) => id ?? []) } })
     .toArray();
-  return withDrafts
+  return draftRuns
     .filter(({ imported }) => imported)
-    .filter(({ createdAt }) => dayIn(createdAt, timeZone) <= until)
+    .filter(({ createdAt }) => toLocalDay(createdAt, timeZone) <= until)
     .map(({ _id, period }) => ({
       planId: null,
       name: null,
@@ -80,7 +92,10 @@ async function findDraftedImports(
 
 const isIssued = ({ number }: Standing): boolean => number !== null;
 
-/** Call this outside a transaction. */
+/**
+ * Finds the fees up to the day `until` that are not issued, or that were issued with a wrong amount or payer. Call it
+ * outside a transaction, because it calls another service.
+ */
 export async function checkFees(
   { db, call }: Asking,
   buildingId: string,
@@ -89,33 +104,39 @@ export async function checkFees(
   const calendar = await readCalendar(db, buildingId);
   const unchargedFees = await findDraftedImports(db, buildingId, calendar, until);
   const mispricedFees: FeeCheck["mispricedFees"] = [];
-  const all = await plans(db).find({ buildingId }).toArray();
-  if (all.length === 0) return { unchargedFees, mispricedFees, feeCorrections: 0 };
+  const chargePlans = await plans(db).find({ buildingId }).toArray();
+  if (chargePlans.length === 0)
+    return { unchargedFees, mispricedFees, feeCorrections: 0 };
   const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
   const hasOpenDay = ({ period: { from, to } }: Standing): boolean =>
     from <= until && to > (calendar.closedUntil ?? "");
   let feeCorrections = 0;
-  for (const plan of all) {
+  for (const plan of chargePlans) {
     const { _id: planId, name } = plan;
     const units = occupancy.unitsFor(plan.payer);
-    const due = listPeriods(plan, calendar, until);
-    // A plan may have been ended after its later periods were issued.
-    const recent = listPeriods({ ...plan, to: null }, calendar, until);
-    for (const period of new Set([...due, ...recent])) {
+    const duePeriods = listPeriods(plan, calendar, until);
+    // Also check the periods after the plan's end, because the end may have been set after those periods were invoiced.
+    const recentPeriods = listPeriods({ ...plan, to: null }, calendar, until);
+    for (const period of new Set([...duePeriods, ...recentPeriods])) {
       const run = await runs(db).findOne({ planId, period });
-      const issued = (await standingIn(invoices(db), run)).filter(isIssued);
+      const issuedInvoices = (await standingIn(invoices(db), run)).filter(isIssued);
       feeCorrections += checkPayers(
-        pricePeriod(plan, period, units, issued),
-        issued.filter(hasOpenDay),
+        pricePeriod(plan, period, units, issuedInvoices),
+        issuedInvoices.filter(hasOpenDay),
       ).filter(({ isWrong }) => isWrong).length;
-      if (!due.includes(period)) continue;
+      if (!duePeriods.includes(period)) continue;
       const replaced = await loadReplaced(invoices(db), run);
-      const compared = tryToCompare({ plan, period, units }, issued, replaced);
-      const missing = sumMissing(compared, issued);
+      const comparison = tryToCompare({ plan, period, units }, issuedInvoices, replaced);
+      const missing = sumMissing(comparison, issuedInvoices);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
-      if (compared?.mispriced.length)
-        mispricedFees.push({ planId, name, period, invoices: compared.mispriced.length });
+      if (comparison?.mispriced.length)
+        mispricedFees.push({
+          planId,
+          name,
+          period,
+          invoices: comparison.mispriced.length,
+        });
     }
   }
   return { unchargedFees, mispricedFees, feeCorrections };

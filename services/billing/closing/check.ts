@@ -1,4 +1,4 @@
-/** What a manager should know before closing the books. None of it prevents the close. */
+/** Collects the warnings that a manager should see before closing the books. None of them prevents the close. */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
 import { reconcile } from "../bank-matching/reconcile.ts";
@@ -7,19 +7,24 @@ import { periods } from "../ledger/periods.ts";
 import type { FeeCheck } from "./check-fees.ts";
 import type { PeriodCheck } from "./contract.ts";
 
-/** @param fees found beforehand, because that asks another service */
-export async function checkUntil(
+/**
+ * Checks the books up to the day `until` for differences from the bank, open transfers, and missing or wrong fees.
+ * @param feeCheck the result of `checkFees`, which must run before the transaction because it calls another service
+ */
+export async function checkBeforeClose(
   tx: Tx<"billing">,
   buildingId: string,
   until: string,
-  fees: FeeCheck,
+  feeCheck: FeeCheck,
 ): Promise<PeriodCheck> {
   const { iban } = await findSettings(tx, buildingId);
-  const last = await periods(tx).findOne(
+  const previousPeriod = await periods(tx).findOne(
     { buildingId, until: { $lt: until } },
     { sort: { until: -1 } },
   );
-  const bank = iban ? await reconcile(tx, buildingId, until, last?.until ?? "") : null;
+  const bank = iban
+    ? await reconcile(tx, buildingId, until, previousPeriod?.until ?? "")
+    : null;
   const waitingTransfers = await transfers(tx).countDocuments({
     buildingId,
     status: { $in: ["new", "open"] },
@@ -29,7 +34,8 @@ export async function checkUntil(
   if (bank && bank.differences.length > 0) warnings.push("bank_difference");
   if (bank && (bank.balance === null || bank.day < until)) warnings.push("bank_unproven");
   if (waitingTransfers > 0) warnings.push("transfers_waiting");
-  if (fees.unchargedFees.length > 0) warnings.push("fees_uncharged");
-  if (fees.feeCorrections + fees.mispricedFees.length > 0) warnings.push("fees_wrong");
-  return { warnings, bank, waitingTransfers, ...fees };
+  if (feeCheck.unchargedFees.length > 0) warnings.push("fees_uncharged");
+  if (feeCheck.feeCorrections + feeCheck.mispricedFees.length > 0)
+    warnings.push("fees_wrong");
+  return { warnings, bank, waitingTransfers, ...feeCheck };
 }

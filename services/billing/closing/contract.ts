@@ -1,4 +1,4 @@
-/** The part of billing's contract for closing the books. */
+/** The part of the billing service's contract that declares the closing of accounting periods. */
 
 import Type, { type Static } from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -71,7 +71,7 @@ export const PeriodSchema = Type.Object({
   from: nullable(described(Day, "Its first day. null: it covers all earlier days.")),
   until: described(Day, "Its last day."),
   accountNumbers: AccountNumbersSchema,
-  // What the check found at the close. Periods that earlier releases have closed lack it.
+  // The result of the check at the time of the close. It is absent in periods that earlier releases have closed.
   ...Type.Partial(PeriodCheckSchema).properties,
   misdated: Type.Optional(MisdatedSchema),
 });

@@ -10,7 +10,7 @@ import type { Purse } from "../card-payments/model.ts";
 import type { Movement, SeenPayout } from "../card-payments/provider.ts";
 import { untilRefused } from "../card-payments/retries.ts";
 import { payoutsInTransit } from "../ledger/accounts.ts";
-import { clearingOf } from "../ledger/card-entries.ts";
+import { getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries } from "../ledger/postings.ts";
 import { arrivalJob } from "./arrival.ts";
 import type { Share } from "./model.ts";
@@ -114,7 +114,7 @@ async function book(
     tx,
     (isBack ? negated(shares) : shares).map(({ buildingId, amount: part }) => ({
       cause: `provider.${isBack ? "payout_failed" : "payout"}/${ref}/${buildingId}`,
-      lines: [debit(payoutsInTransit, part), credit(clearingOf(purse), part)],
+      lines: [debit(payoutsInTransit, part), credit(getClearingAccount(purse), part)],
       subject: { type: "provider" as const, id: buildingId },
       currency,
       buildingId,

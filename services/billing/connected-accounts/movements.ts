@@ -5,7 +5,7 @@ import type { PaymentDoc, Purse } from "../card-payments/model.ts";
 import type { Movement } from "../card-payments/provider.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";
-import { clearingOf, feeCause } from "../ledger/card-entries.ts";
+import { feeCause, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, type Entry, postEntries } from "../ledger/postings.ts";
 import type { ProviderTransferDoc } from "./model.ts";
 import { providerTransfers } from "./repository.ts";
@@ -50,7 +50,7 @@ export function entriesOf(purse: Purse, home: string, owned: Owned): Entry[] {
   const subject = payment?.subject ?? { type: "provider" as const, id: buildingId };
   const taken = (cause: string, to: Account, sum: number): Entry => ({
     cause,
-    lines: [debit(to, sum), credit(clearingOf(purse), sum)],
+    lines: [debit(to, sum), credit(getClearingAccount(purse), sum)],
     subject,
     currency,
     buildingId,

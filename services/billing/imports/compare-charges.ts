@@ -1,4 +1,4 @@
-/** Tells the new rows of a file from those that were imported before. Pure. */
+/** Separates the new rows in a spreadsheet of charges from the rows that were imported before. The functions are pure. */
 
 import type { FieldError } from "#backbone/basics";
 import { type Finding, finding } from "#shared/tables/findings";
@@ -6,70 +6,78 @@ import type { Holder } from "../house-fees/holders.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { ChargeRow } from "./read-charges.ts";
 
-export type Imported = Pick<
+export type ImportedInvoice = Pick<
   InvoiceDoc,
   "kind" | "source" | "status" | "total" | "number"
 >;
 
 export interface NewCharge extends ChargeRow {
   holder: Holder;
-  /** The idempotency key of its invoice. */
+  /** The idempotency key of the invoice that is created for this charge. */
   source: string;
 }
 
-export interface Compared {
+export interface ChargeComparison {
   added: NewCharge[];
   unchanged: number;
   faults: FieldError[];
 }
 
-/** The beginning of the `source` of a row's invoices. A count follows it. */
-export const sourceOf = (buildingId: string, key: string): string =>
+/**
+ * Builds the prefix of `source`, the idempotency key of a row's invoice. A counter is appended to it, which
+ * distinguishes rows with the same key.
+ */
+export const buildSourcePrefix = (buildingId: string, key: string): string =>
   `import/${buildingId}/${key}/`;
 
 /**
- * Equal rows of one file are several charges. A discarded or fully credited one is missing again. Another amount for the
- * same unit, text and day is more likely a correction than a second charge, so it is refused.
+ * Compares the rows with the invoices of earlier imports. Identical rows in one file are separate charges. A row whose
+ * invoice was discarded or fully credited counts as new again. A row with the unit, text and day of an earlier invoice
+ * but another amount is rejected, because it is more likely a correction than a second charge.
  */
-export function compare(
+export function compareCharges(
   buildingId: string,
   rows: readonly ChargeRow[],
-  imported: readonly Imported[],
-): Compared {
-  const earlier = Map.groupBy(imported, ({ source = "" }) =>
+  importedInvoices: readonly ImportedInvoice[],
+): ChargeComparison {
+  const invoicesByPrefix = Map.groupBy(importedInvoices, ({ source = "" }) =>
     source.slice(0, source.lastIndexOf("/") + 1),
   );
-  const result: Compared = { added: [], unchanged: 0, faults: [] };
-  for (const [prefix, alike] of Map.groupBy(rows, ({ key }) =>
-    sourceOf(buildingId, key),
+  const result: ChargeComparison = { added: [], unchanged: 0, faults: [] };
+  for (const [prefix, sameKeyRows] of Map.groupBy(rows, ({ key }) =>
+    buildSourcePrefix(buildingId, key),
   )) {
-    const all = earlier.get(prefix) ?? [];
-    const unmatched = all.filter(({ status }) => status !== "void");
-    const fresh = alike.filter(({ amount }) => {
-      const at = unmatched.findIndex(
+    const earlierInvoices = invoicesByPrefix.get(prefix) ?? [];
+    const unmatchedInvoices = earlierInvoices.filter(({ status }) => status !== "void");
+    const newRows = sameKeyRows.filter(({ amount }) => {
+      const matchIndex = unmatchedInvoices.findIndex(
         ({ kind, total }) => (kind === "invoice" ? total : -total) === amount,
       );
-      if (at >= 0) unmatched.splice(at, 1);
-      return at < 0;
+      if (matchIndex >= 0) unmatchedInvoices.splice(matchIndex, 1);
+      return matchIndex < 0;
     });
-    result.unchanged += alike.length - fresh.length;
-    const [other] = unmatched;
-    fresh.forEach(({ holder, ...row }, index) => {
-      const refuse = (column: string, fault: Finding) =>
+    result.unchanged += sameKeyRows.length - newRows.length;
+    const [conflictingInvoice] = unmatchedInvoices;
+    newRows.forEach(({ holder, ...row }, index) => {
+      const reject = (column: string, fault: Finding) =>
         result.faults.push({ path: `line ${row.line}, column ${column}`, ...fault });
-      if (other)
-        refuse(
+      if (conflictingInvoice)
+        reject(
           "amount",
           finding(
             "CHARGE_DIFFERS",
-            `differs from an earlier import of this unit, text and day; ${other.number ? `credit invoice ${other.number}` : "discard that draft"} first, or use another text`,
-            { invoice: other.number ?? "draft" },
+            `differs from an earlier import of this unit, text and day; ${conflictingInvoice.number ? `credit invoice ${conflictingInvoice.number}` : "discard that draft"} first, or use another text`,
+            { invoice: conflictingInvoice.number ?? "draft" },
           ),
         );
       else if (!holder)
-        refuse("unit", finding("PAYER_UNKNOWN", `has no known payer on ${row.due}`));
+        reject("unit", finding("PAYER_UNKNOWN", `has no known payer on ${row.due}`));
       else
-        result.added.push({ ...row, holder, source: `${prefix}${all.length + index}` });
+        result.added.push({
+          ...row,
+          holder,
+          source: `${prefix}${earlierInvoices.length + index}`,
+        });
     });
   }
   result.added.sort((a, b) => a.line - b.line);

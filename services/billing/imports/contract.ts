@@ -1,4 +1,7 @@
-/** The imports of charges, opening balances and units' own amounts in billing's contract. */
+/**
+ * The part of the billing service's contract that declares the spreadsheet imports: charges, opening balances and
+ * individual fee amounts of units.
+ */
 import Type, { type TProperties } from "typebox";
 import { action } from "#shared/contract";
 import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
@@ -21,20 +24,23 @@ import {
   MAX_SIGN_WORD,
 } from "./schemas.ts";
 
-const options = {
+const commonOptions = {
   dryRun: Type.Optional(
     described(Type.Boolean(), "Return the changes and errors without writing anything."),
   ),
   ...tableOptions,
 };
-const signWord = (side: string) =>
+const signWordOption = (side: string) =>
   Type.Optional(
     described(
       line(MAX_SIGN_WORD),
       `What the column \`direction\` says for ${side}. If only the other word is sent, a blank does. Default: as in the last import with these headings.`,
     ),
   );
-const signOptions = { debtWord: signWord("a debt"), creditWord: signWord("credit") };
+const signOptions = {
+  debtWord: signWordOption("a debt"),
+  creditWord: signWordOption("credit"),
+};
 const warnings = Type.Optional(
   described(RejectedSchema, "Columns that may say which amounts are credit."),
 );
@@ -52,12 +58,12 @@ const balanceOptions = {
       "Reverse a payer's opening balance that differs, instead of refusing the file.",
     ),
   ),
-  ...options,
+  ...commonOptions,
   ...signOptions,
 };
 const amountOptions = {
   period: described(Period, "The first period of the amounts."),
-  ...options,
+  ...commonOptions,
 };
 
 const minorUnits = (minimum: number) =>
@@ -68,13 +74,13 @@ const rowsOrFile = <P extends TProperties>(row: P) => ({
   ),
   ...tableFile(MAX_FILE_BYTES),
 });
-const report = {
+const reportFields = {
   dryRun: Type.Boolean(),
   unchanged: Type.Integer(),
   rejected: RejectedSchema,
   ...tableResult,
 };
-const upload = {
+const uploadRoute = {
   method: "POST",
   textBody: tableBody(MAX_FILE_BYTES),
   perMinute: 20,
@@ -110,10 +116,10 @@ export const sheetActions = {
         { description: "By payer. An amount below 0 is credit." },
       ),
       warnings,
-      ...report,
+      ...reportFields,
     }),
     rest: {
-      ...upload,
+      ...uploadRoute,
       path: "/buildings/{id}/opening-balances/import",
       query: Object.keys(balanceOptions),
     },
@@ -143,10 +149,10 @@ export const sheetActions = {
           amount: Amount,
         }),
       ),
-      ...report,
+      ...reportFields,
     }),
     rest: {
-      ...upload,
+      ...uploadRoute,
       path: "/charge-plans/{id}/unit-amounts/import",
       query: Object.keys(amountOptions),
     },

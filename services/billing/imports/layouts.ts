@@ -1,4 +1,7 @@
-/** The layouts of the tables that a building has imported, so that it is asked about each only once. */
+/**
+ * Stores the column layouts of the spreadsheets that a building has imported, so that a manager has to explain each
+ * layout only once.
+ */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
@@ -7,25 +10,32 @@ import type { Layout } from "#shared/tables/layout";
 
 const layouts = declareCollection<LayoutDoc>("table_layouts");
 
-type Kind = "charges" | "balances" | "amounts";
+type ImportKind = "charges" | "balances" | "amounts";
 
-/** `_id` is `{building}/{kind}/{checksum of the headings}`. */
+/** The remembered layout of a spreadsheet. `_id` is `{building}/{kind}/{checksum of the headings}`. */
 interface LayoutDoc extends Layout {
   _id: string;
 }
 
-export function loadLayouts(db: Db, buildingId: string, kind: Kind): Promise<Layout[]> {
+export function loadLayouts(
+  db: Db,
+  buildingId: string,
+  kind: ImportKind,
+): Promise<Layout[]> {
   const prefix = `${buildingId}/${kind}/`;
   return layouts(db)
     .find({ _id: { $gt: prefix, $lt: `${prefix}~` } })
     .toArray();
 }
 
-/** @param layout undefined for rows that were sent as JSON */
+/**
+ * Remembers a spreadsheet's layout for later imports with the same headings.
+ * @param layout undefined if the rows were sent as JSON, in which case nothing is saved
+ */
 export async function saveLayout(
   tx: Tx<"billing">,
   buildingId: string,
-  kind: Kind,
+  kind: ImportKind,
   layout: Layout | undefined,
 ): Promise<void> {
   if (!layout?.headings) return;

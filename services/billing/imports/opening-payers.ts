@@ -1,4 +1,4 @@
-/** Decides whose opening balance each row is. Pure. */
+/** Decides which payer each row in a spreadsheet of opening balances belongs to. The functions are pure. */
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import type { Holder } from "../house-fees/holders.ts";
 import { within } from "../house-fees/holders.ts";
@@ -16,41 +16,48 @@ export interface PayerRow {
   amount: number;
 }
 
-/** A name keeps a seller's debt from the buyer. That of a joint owner stands for the one who is charged. */
+/**
+ * Returns the holder (the owner or tenant who pays for the unit) whom a row belongs to. Without a name in the row, that
+ * is the holder on `day`. A name can select a former holder, so that a seller's debt doesn't go to the buyer. A joint
+ * owner's name selects the current holder.
+ */
 function findHolder(
   { unit, name }: AmountRow,
   day: string,
   { names }: Billing,
 ): Holder | undefined {
-  const onDay = (holders: readonly Holder[] = []): Holder[] =>
+  const listHoldersOnDay = (holders: readonly Holder[] = []): Holder[] =>
     within(holders, { from: day, to: day }).map(({ holder }) => holder);
-  const [current] = onDay(unit.holders);
-  if (name === undefined) return current;
+  const [currentHolder] = listHoldersOnDay(unit.holders);
+  if (name === undefined) return currentHolder;
   const isNamed = (holder: Holder): boolean =>
     [...listNames(holder), names.get(holder.payerId ?? "")].some(
-      (one) => one && isSameName(one, name),
+      (holderName) => holderName && isSameName(holderName, name),
     );
-  const [only, other] = unit.holders.filter(isNamed);
-  if (other) return undefined;
-  return only ?? (onDay(unit.joint).some(isNamed) ? current : undefined);
+  const [namedHolder, secondHolder] = unit.holders.filter(isNamed);
+  if (secondHolder) return undefined;
+  return (
+    namedHolder ??
+    (listHoldersOnDay(unit.joint).some(isNamed) ? currentHolder : undefined)
+  );
 }
 
-export function findPayers(
+export function assignPayers(
   sheet: Sheet<AmountRow>,
   day: string,
-  known: Billing,
+  billing: Billing,
 ): Sheet<PayerRow> {
   const [faults, leftOut] = [[...sheet.faults], [...sheet.leftOut]];
   const rows = new Map<Holder, PayerRow>();
   for (const row of sheet.rows) {
     const { line, unit, amount } = row;
-    const holder = findHolder(row, day, known);
-    const refuse = (column: string, fault: Finding): number =>
+    const holder = findHolder(row, day, billing);
+    const reject = (column: string, fault: Finding): number =>
       faults.push({ path: `line ${line}, column ${column}`, ...fault });
     if (amount === null || (amount === 0 && !holder))
       leftOut.push(toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")));
     else if (!holder && row.name)
-      refuse(
+      reject(
         "name",
         finding(
           "PAYER_AMBIGUOUS",
@@ -58,15 +65,15 @@ export function findPayers(
         ),
       );
     else if (!holder)
-      refuse("unit", finding("PAYER_UNKNOWN", "has no known payer on that day"));
+      reject("unit", finding("PAYER_UNKNOWN", "has no known payer on that day"));
     else if (rows.has(holder))
-      refuse(
+      reject(
         "unit",
         finding("BALANCE_REPEATED", "has a balance of the same payer in an earlier row"),
       );
     else {
       const { payerId } = holder;
-      const { name, address } = toBuyer(known, holder, unit.name);
+      const { name, address } = toBuyer(billing, holder, unit.name);
       const payer = {
         payerId,
         ledger: payerId ?? holder.formerPayerId ?? null,

@@ -1,4 +1,4 @@
-/** Compares the opening balances of a spreadsheet with those in the books, and books the differences. */
+/** Compares the opening balances in a spreadsheet with the stored opening balances, and books the differences. */
 import type { Tx } from "#backbone";
 import { inPieces, newId } from "#backbone/basics";
 import { type Entry, postEntries } from "../ledger/postings.ts";
@@ -9,34 +9,40 @@ import { entryOfManual, type ItemDoc, newItem, signed } from "../payers/item.ts"
 import { loadAllocations, loadItems } from "../payers/load.ts";
 import type { PayerRow } from "./opening-payers.ts";
 
-type About = Pick<ItemDoc, "buildingId" | "day" | "currency">;
+type OpeningFields = Pick<ItemDoc, "buildingId" | "day" | "currency">;
 
-/** An account has one opening balance, so the rows of a payer with several units are added up. */
-export interface Opening {
+/**
+ * The opening balance that a spreadsheet gives for one payer account. An account has only one opening balance, so the
+ * rows of a payer with several units are added up.
+ */
+export interface OpeningBalance {
   accountId: string;
   rows: PayerRow[];
-  /** Above 0 for a debt. */
+  /** The sum of the rows in minor units. It is positive for a debt, and negative for credit. */
   amount: number;
-  /** Several after a merge. */
+  /** The opening balances that the account already has. There can be several after accounts were merged. */
   stored: ItemDoc[];
   isChanged: boolean;
 }
 
-/** Accounts that are missing are opened in the book, and saved only with it. */
+/**
+ * Groups the rows by payer account, and compares each account's total with its stored opening balances. A missing
+ * account is created only in the in-memory `book`, so nothing is stored unless the book is saved.
+ */
 export async function loadOpenings(
   tx: Tx<"billing">,
   book: Book,
-  { buildingId, day }: About,
-  all: readonly PayerRow[],
-): Promise<Opening[]> {
+  { buildingId, day }: OpeningFields,
+  payerRows: readonly PayerRow[],
+): Promise<OpeningBalance[]> {
   await loadPayers(
     tx,
     book,
     buildingId,
-    all.map(({ payer }) => payer),
+    payerRows.map(({ payer }) => payer),
   );
   const byAccount = Map.groupBy(
-    all,
+    payerRows,
     ({ payer }) => accountOf(book, buildingId, payer)._id,
   );
   const items = await loadItems(tx, book, {
@@ -48,58 +54,66 @@ export async function loadOpenings(
   const storedByAccount = Map.groupBy(items, ({ accountId }) => accountId);
   return [...byAccount].map(([accountId, rows]) => {
     const amount = rows.reduce((sum, row) => sum + row.amount, 0);
-    const stored = storedByAccount.get(accountId) ?? [];
-    const isSum =
-      sumBalances(stored) === amount && stored.every((one) => one.day === day);
+    const storedItems = storedByAccount.get(accountId) ?? [];
+    const hasSameSum =
+      sumBalances(storedItems) === amount &&
+      storedItems.every((item) => item.day === day);
     return {
       accountId,
       rows,
       amount,
-      stored,
-      isChanged: !isSum && !hasEach(stored, rows, day),
+      stored: storedItems,
+      isChanged: !hasSameSum && !hasItemForEachRow(storedItems, rows, day),
     };
   });
 }
 
-/** Above 0 for a debt. */
+/** Returns the sum of opening balances, which is positive for a debt. */
 export const sumBalances = (items: readonly ItemDoc[]): number =>
   items.reduce((sum, item) => sum - signed(item), 0);
 
-/** The balances of two accounts that are merged by now may have come in two files. */
-function hasEach(
-  stored: readonly ItemDoc[],
+/**
+ * Returns true if each row has its own stored opening balance with the same amount and day. Such rows are unchanged
+ * even if the totals differ, because the account may have been merged with one whose balance came from another file.
+ */
+function hasItemForEachRow(
+  storedItems: readonly ItemDoc[],
   rows: readonly PayerRow[],
   day: string,
 ): boolean {
-  const left = stored.flatMap((item) => (item.day === day ? -signed(item) : []));
+  const unmatchedAmounts = storedItems.flatMap((item) =>
+    item.day === day ? -signed(item) : [],
+  );
   return rows.every(
-    ({ amount }) => left.includes(amount) && left.splice(left.indexOf(amount), 1),
+    ({ amount }) =>
+      unmatchedAmounts.includes(amount) &&
+      unmatchedAmounts.splice(unmatchedAmounts.indexOf(amount), 1),
   );
 }
 
 export async function bookOpenings(
   tx: Tx<"billing">,
   book: Book,
-  about: About,
-  openings: readonly Opening[],
+  commonFields: OpeningFields,
+  openings: readonly OpeningBalance[],
 ): Promise<void> {
   await loadAllocations(
     tx,
     book,
-    openings.flatMap(({ stored }) => stored.map(({ _id }) => _id)),
+    openings.flatMap(({ stored: storedItems }) => storedItems.map(({ _id }) => _id)),
   );
   const entries: Entry[] = [];
-  for (const { accountId, amount, stored } of openings) {
+  for (const { accountId, amount, stored: storedItems } of openings) {
     const account = book.accounts.get(accountId);
-    for (const old of stored) {
-      book.cancel(old._id);
-      entries.push(entryOfManual(old, account, "reversed"));
+    for (const oldItem of storedItems) {
+      book.cancel(oldItem._id);
+      entries.push(entryOfManual(oldItem, account, "reversed"));
     }
     if (amount === 0) continue;
     const side = amount > 0 ? "debt" : "credit";
     const item = newItem(
       {
-        ...about,
+        ...commonFields,
         _id: newId(),
         accountId,
         kind: "opening",
@@ -113,5 +127,5 @@ export async function bookOpenings(
     entries.push(entryOfManual(item, account, "booked"));
   }
   await closeBook(tx, book);
-  for await (const some of inPieces(entries)) await postEntries(tx, some);
+  for await (const chunk of inPieces(entries)) await postEntries(tx, chunk);
 }

@@ -1,4 +1,7 @@
-/** Reads spreadsheets of opening balances and of units' own amounts. Runs in a worker thread. */
+/**
+ * Reads spreadsheets of opening balances, and spreadsheets of units' individual fee amounts. This code runs in a worker
+ * thread.
+ */
 
 import type { Columns } from "#shared/tables/columns";
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
@@ -6,33 +9,37 @@ import { MAX_AMOUNT } from "../basics/money.ts";
 import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
   applySign,
+  applySignWords,
   checkSigns,
   DIRECTION_COLUMN,
+  findSignWarnings,
   parseSign,
   UNKNOWN_SIDE,
-  warnOfSigns,
-  withSignWords,
 } from "./signs.ts";
 import {
+  AMBIGUOUS_AMOUNT_COLUMN,
+  type BuildingInfo,
   createUnitFinder,
-  type House,
-  type Opened,
+  type OpenedSheet,
   openSheet,
-  refuseAmounts,
-  SEVERAL_AMOUNTS,
-  type Sent,
+  rejectAmountColumn,
   type Sheet,
+  type SheetInput,
   UNIT_COLUMN,
   type Unit,
 } from "./unit-sheet.ts";
 
 const isSideWord = (text = ""): boolean => /\p{L}/u.test(text) && parseSign(text) !== 0;
 
-/** A word names the side, but a plus only says that the number is positive. @param positive the side of such a number */
-const parseSide = (text: string | undefined, positive: number): number =>
-  parseSign(text) * (isSideWord(text) ? 1 : positive);
+/**
+ * Reads a direction cell, and returns 1 for a debt, -1 for credit, or 0 if the text is unknown. A word such as "credit"
+ * names the side itself, but a plus or minus only gives the sign of the number.
+ * @param positiveSide the result for a plus, which is 1 if positive numbers are debts and -1 if they are credit
+ */
+const parseSide = (text: string | undefined, positiveSide: number): number =>
+  parseSign(text) * (isSideWord(text) ? 1 : positiveSide);
 
-const BALANCES = {
+const BALANCE_COLUMNS = {
   unit: UNIT_COLUMN,
   name: {
     type: "text",
@@ -67,7 +74,7 @@ const BALANCES = {
   },
 } as const satisfies Columns;
 
-const AMOUNTS = {
+const AMOUNT_COLUMNS = {
   unit: UNIT_COLUMN,
   amount: {
     type: "amount",
@@ -78,7 +85,7 @@ const AMOUNTS = {
   direction: DIRECTION_COLUMN,
 } as const satisfies Columns;
 
-interface Cells {
+interface ParsedRow {
   line: number;
   values: {
     unit?: string;
@@ -95,17 +102,20 @@ export interface AmountRow {
   line: number;
   unit: Unit;
   name: string | undefined;
-  /** null: its cell is blank. */
+  /** The amount in minor units, or null if the cell is empty. */
   amount: number | null;
 }
 
-/** @param toAmount answers null for a blank, and undefined if the direction does not fit */
-function findUnits(
-  opened: Opened<Cells>,
-  { units, day = "" }: House,
-  toAmount: (values: Cells["values"]) => number | null | undefined,
+/**
+ * Finds the unit and the amount of each row. Invalid rows are reported in the sheet's `faults`.
+ * @param toAmount returns a row's amount, null if the amount is empty, or undefined if the row's direction is invalid
+ */
+function resolveUnits(
+  openedSheet: OpenedSheet<ParsedRow>,
+  { units, day = "" }: BuildingInfo,
+  toAmount: (values: ParsedRow["values"]) => number | null | undefined,
 ): Sheet<AmountRow> {
-  const { lines: _, ...sheet } = opened;
+  const { lines: _, ...sheet } = openedSheet;
   const findUnit = createUnitFinder(units);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
     const { unit, fault: unitFault } = findUnit(values.unit, day);
@@ -116,7 +126,7 @@ function findUnits(
       );
       return [];
     }
-    const wrong = Object.entries({
+    const rowFaults = Object.entries({
       ...(unitFault && { unit: unitFault }),
       ...(Math.abs(amount ?? 0) > MAX_AMOUNT && {
         amount: finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
@@ -124,18 +134,21 @@ function findUnits(
       ...(amount === undefined && { direction: UNKNOWN_SIDE }),
       ...faults,
     });
-    for (const [column, fault] of wrong)
+    for (const [column, fault] of rowFaults)
       sheet.faults.push({ path: `line ${line}, column ${column}`, ...fault });
-    return unit && wrong.length === 0
+    return unit && rowFaults.length === 0
       ? [{ line, unit, name: values.name, amount: amount ?? null }]
       : [];
   });
-  checkSigns(opened, rows);
+  checkSigns(openedSheet, rows);
   return { ...sheet, rows };
 }
 
-/** Beside debit and credit, a balance is their difference, either way round. @returns what it is above 0 */
-function provePositive(sheet: Sheet<Cells>): "debt" | "credit" {
+/**
+ * Returns what a positive amount means in a sheet that has the columns debt, credit and amount. The amount must be debt
+ * minus credit in every row ("debt"), or credit minus debt in every row ("credit"). Any other sheet is rejected.
+ */
+function detectPositiveSide(sheet: Sheet<ParsedRow>): "debt" | "credit" {
   const fits = (sign: number): boolean =>
     sheet.rows.every(
       ({ values: { amount, debt = 0, credit = 0 }, faults }) =>
@@ -143,41 +156,56 @@ function provePositive(sheet: Sheet<Cells>): "debt" | "credit" {
     );
   if (fits(1)) return "debt";
   if (fits(-1)) return "credit";
-  return refuseAmounts(sheet.table, SEVERAL_AMOUNTS);
+  return rejectAmountColumn(sheet.table, AMBIGUOUS_AMOUNT_COLUMN);
 }
 
-/** An amount above 0 is a debt. @param positive what that is in a file that does not prove it @throws as `openSheet` */
+/**
+ * Reads a spreadsheet of opening balances. In the result, a positive amount is a debt.
+ * @param positiveMeans what a positive amount in the file means, unless the file's other columns show it
+ * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
+ */
 export async function readBalances(
-  sent: Sent<typeof BALANCES>,
-  house: House,
-  positive: "debt" | "credit",
+  input: SheetInput<typeof BALANCE_COLUMNS>,
+  building: BuildingInfo,
+  positiveMeans: "debt" | "credit",
 ): Promise<Sheet<AmountRow>> {
-  const opened = await openSheet(sent, house, {
-    columns: BALANCES,
+  const openedSheet = await openSheet(input, building, {
+    columns: BALANCE_COLUMNS,
     required: ["unit"],
     money: { names: ["amount", "debt", "credit"] },
     maxRows: MAX_SHEET_ROWS,
   });
-  const sheet = withSignWords(opened, sent, house);
-  const read = sheet.table?.columns.map(({ readAs }) => readAs) ?? ["amount"];
-  if (!["amount", "debt", "credit"].some((name) => read.includes(name)))
-    refuseAmounts(sheet.table, finding("COLUMN_MISSING", "is missing"));
-  if (read.includes("amount") && read.includes("debt") !== read.includes("credit"))
-    refuseAmounts(sheet.table, SEVERAL_AMOUNTS);
-  const hasBothSides = read.includes("debt") && read.includes("credit");
-  const hasDirection = read.includes("direction");
-  // Beside a column of debts, credit may have a minus or not. A single column needs it for debts.
-  const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
-  const hasSides = read.includes("debt") && !hasDirection;
-  const sign = { debt: 1, credit: -1 }[hasSides ? provePositive(sheet) : positive];
-  function sumSides({ debt, credit, direction }: Cells["values"]): number | null {
+  const sheet = applySignWords(openedSheet, input, building);
+  const recognisedColumns = sheet.table?.columns.map(({ readAs }) => readAs) ?? [
+    "amount",
+  ];
+  if (!["amount", "debt", "credit"].some((name) => recognisedColumns.includes(name)))
+    rejectAmountColumn(sheet.table, finding("COLUMN_MISSING", "is missing"));
+  if (
+    recognisedColumns.includes("amount") &&
+    recognisedColumns.includes("debt") !== recognisedColumns.includes("credit")
+  )
+    rejectAmountColumn(sheet.table, AMBIGUOUS_AMOUNT_COLUMN);
+  const hasBothSides =
+    recognisedColumns.includes("debt") && recognisedColumns.includes("credit");
+  const hasDirection = recognisedColumns.includes("direction");
+  // If there is a debt column, the sign in the credit column is ignored, because files write credit with or without a
+  // minus. If credit is the only column, a minus in it marks a debt.
+  const normalizeCredit = recognisedColumns.includes("debt")
+    ? Math.abs
+    : (credit: number): number => credit;
+  const hasSides = recognisedColumns.includes("debt") && !hasDirection;
+  const sign = { debt: 1, credit: -1 }[
+    hasSides ? detectPositiveSide(sheet) : positiveMeans
+  ];
+  function sumSides({ debt, credit, direction }: ParsedRow["values"]): number | null {
     if (debt === undefined && credit === undefined) return null;
-    const net = (debt ?? 0) - size(credit ?? 0);
+    const net = (debt ?? 0) - normalizeCredit(credit ?? 0);
     const side = hasBothSides ? 0 : parseSide(direction, debt === undefined ? -1 : 1);
     return Math.abs(net) * side || net;
   }
-  const warnings = warnOfSigns(sheet);
-  return findUnits({ ...sheet, warnings }, house, (values) => {
+  const warnings = findSignWarnings(sheet);
+  return resolveUnits({ ...sheet, warnings }, building, (values) => {
     const { amount, direction } = values;
     if (amount === undefined) return sumSides(values);
     if (amount === 0 || !hasDirection) return sign * amount;
@@ -185,30 +213,34 @@ export async function readBalances(
   });
 }
 
-/** @throws as `openSheet` */
+/**
+ * Reads a spreadsheet of units' individual fee amounts, and returns at most one row for each unit.
+ * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
+ */
 export async function readAmounts(
-  sent: Sent<typeof AMOUNTS>,
-  house: House,
+  input: SheetInput<typeof AMOUNT_COLUMNS>,
+  building: BuildingInfo,
 ): Promise<Sheet<AmountRow>> {
-  const opened = await openSheet(sent, house, {
-    columns: AMOUNTS,
+  const openedSheet = await openSheet(input, building, {
+    columns: AMOUNT_COLUMNS,
     required: ["unit", "amount"],
     money: { names: ["amount"] },
     maxRows: MAX_SHEET_ROWS,
   });
-  const sheet = findUnits(opened, house, ({ amount, direction }) =>
+  const sheet = resolveUnits(openedSheet, building, ({ amount, direction }) =>
     amount === undefined ? null : applySign(amount, direction),
   );
   const rows = new Map<Unit, AmountRow>();
   for (const row of sheet.rows) {
     const { line, unit, amount } = row;
     const path = `line ${line}, column amount`;
-    // A list of owners has a second row for a joint owner, with the same amount or none.
-    const earlier = rows.get(unit)?.amount ?? null;
+    // A unit may have a second row with the same amount or no amount, because lists of owners have a row for each joint
+    // owner.
+    const earlierAmount = rows.get(unit)?.amount ?? null;
     if ((amount ?? 0) < 0)
       sheet.faults.push({ path, ...finding("AMOUNT_NEGATIVE", "must not be below 0") });
-    else if (earlier === null) rows.set(unit, row);
-    else if ((amount ?? earlier) !== earlier)
+    else if (earlierAmount === null) rows.set(unit, row);
+    else if ((amount ?? earlierAmount) !== earlierAmount)
       sheet.faults.push({
         path,
         ...finding("VALUE_CONFLICT", "differs from an earlier row"),

@@ -1,4 +1,4 @@
-/** Reads a spreadsheet of charges, and finds the unit and the payer of each. Runs in a worker thread. */
+/** Reads a spreadsheet of charges, and finds the unit and the payer of each charge. This code runs in a worker thread. */
 
 import { createHash } from "node:crypto";
 import { type FieldError, tidyLine } from "#backbone/basics";
@@ -12,23 +12,23 @@ import { type Holder, within } from "../house-fees/holders.ts";
 import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
 import {
   applySign,
+  applySignWords,
   checkSigns,
   DIRECTION_COLUMN,
+  findSignWarnings,
   UNKNOWN_SIDE,
-  warnOfSigns,
-  withSignWords,
 } from "./signs.ts";
 import {
+  type BuildingInfo,
   createUnitFinder,
-  type House,
   openSheet,
-  type Sent,
   type Sheet,
+  type SheetInput,
   UNIT_COLUMN,
   type Unit,
 } from "./unit-sheet.ts";
 
-const CHARGES = {
+const CHARGE_COLUMNS = {
   unit: UNIT_COLUMN,
   text: {
     type: "text",
@@ -50,73 +50,80 @@ const CHARGES = {
   },
   direction: DIRECTION_COLUMN,
 } as const satisfies Columns;
-const REQUIRED = ["unit", "text", "amount", "due"] as const;
-type Column = (typeof REQUIRED)[number];
+const REQUIRED_COLUMNS = ["unit", "text", "amount", "due"] as const;
+type Column = (typeof REQUIRED_COLUMNS)[number];
 
 export interface ChargeRow {
   line: number;
   unitId: string;
   unitName: string;
-  /** undefined: nobody is known for the due day. */
+  /** The owner or tenant who pays for the unit on the due day, or undefined if nobody is known for that day. */
   holder: Holder | undefined;
   text: string;
-  /** Below 0 for a refund. */
+  /** The amount in minor units. It is negative for a refund. */
   amount: number;
   due: string;
-  /** The same for equal due days, units and texts. It begins with the due day. */
+  /** Identifies the charge across imports, as `{due day}/{unit id}/{hash of the text}`. */
   key: string;
 }
 
-/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
+/**
+ * Reads a spreadsheet of charges. Invalid rows are reported in the result's `faults`.
+ * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
+ */
 export async function readCharges(
-  sent: Sent<typeof CHARGES>,
-  house: House,
+  input: SheetInput<typeof CHARGE_COLUMNS>,
+  building: BuildingInfo,
 ): Promise<Sheet<ChargeRow>> {
-  const written = await openSheet(sent, house, {
-    columns: CHARGES,
-    required: REQUIRED,
+  const rawSheet = await openSheet(input, building, {
+    columns: CHARGE_COLUMNS,
+    required: REQUIRED_COLUMNS,
     money: { names: ["amount"] },
     maxRows: MAX_CHARGES,
   });
-  const opened = withSignWords(written, sent, house);
-  const { rows, lines: _, ...sheet } = opened;
-  const findUnit = createUnitFinder(house.units);
-  const read: Sheet<ChargeRow> = { ...sheet, rows: [], warnings: warnOfSigns(opened) };
+  const openedSheet = applySignWords(rawSheet, input, building);
+  const { rows, lines: _, ...sheet } = openedSheet;
+  const findUnit = createUnitFinder(building.units);
+  const result: Sheet<ChargeRow> = {
+    ...sheet,
+    rows: [],
+    warnings: findSignWarnings(openedSheet),
+  };
   for (const row of rows) {
     const { line, values } = row;
     if (values.amount === 0) {
-      read.leftOut.push(
+      result.leftOut.push(
         toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has the amount 0")),
       );
       continue;
     }
     const { unit, fault } = findUnit(values.unit, values.due ?? "");
-    const faults = faultsOf(row, fault, house.now);
+    const faults = findRowFaults(row, fault, building.now);
     const amount = applySign(values.amount ?? 0, values.direction);
     if (amount === undefined)
       faults.push({ path: `line ${line}, column direction`, ...UNKNOWN_SIDE });
-    read.faults.push(...faults);
+    result.faults.push(...faults);
     if (unit && amount && faults.length === 0)
-      read.rows.push(chargeOf(row, unit, amount));
+      result.rows.push(buildChargeRow(row, unit, amount));
   }
-  checkSigns(opened, read.rows);
-  return read;
+  checkSigns(openedSheet, result.rows);
+  return result;
 }
 
-function faultsOf(
-  { line, values, faults }: Row<typeof CHARGES>,
+function findRowFaults(
+  { line, values, faults }: Row<typeof CHARGE_COLUMNS>,
   unitFault: Finding | undefined,
   now: Date,
 ): FieldError[] {
   const { text = "", amount = 1, due = "" } = values;
-  const wrong: Partial<Record<Column, Finding | false | undefined>> = {
+  const valueFaults: Partial<Record<Column, Finding | false | undefined>> = {
     unit: unitFault,
     text:
       text.length > MAX_CHARGE_TEXT
         ? finding("TEXT_TOO_LONG", `must have at most ${MAX_CHARGE_TEXT} characters`, {
             max: MAX_CHARGE_TEXT,
           })
-        : findTextFault(oneLine(text)),
+        : findTextFault(joinLines(text)),
     amount:
       Math.abs(amount) > MAX_AMOUNT &&
       finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
@@ -127,24 +134,24 @@ function faultsOf(
         `must be in the years ${plausibleYears(now).join(" to ")}`,
       ),
   };
-  return REQUIRED.flatMap((column) => {
+  return REQUIRED_COLUMNS.flatMap((column) => {
     const fault =
       faults?.[column] ??
-      (column in values ? wrong[column] : finding("VALUE_MISSING", "is required"));
+      (column in values ? valueFaults[column] : finding("VALUE_MISSING", "is required"));
     return fault ? { path: `line ${line}, column ${column}`, ...fault } : [];
   });
 }
 
-/** A cell may have line breaks. */
-const oneLine = (text: string): string => tidyLine(text.replace(/\s+/g, " "));
+/** Converts a cell's text, which may contain line breaks, into a single line. */
+const joinLines = (text: string): string => tidyLine(text.replace(/\s+/g, " "));
 
-function chargeOf(
-  { line, values }: Row<typeof CHARGES>,
+function buildChargeRow(
+  { line, values }: Row<typeof CHARGE_COLUMNS>,
   { unitId, name: unitName, holders }: Unit,
   amount: number,
 ): ChargeRow {
   const { due = "" } = values;
-  const text = oneLine(values.text ?? "");
+  const text = joinLines(values.text ?? "");
   const holder = within(holders, { from: due, to: due })[0]?.holder;
   const hash = createHash("sha256")
     .update(nameKey(text))

@@ -2,8 +2,11 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import { AmountsInvalidError } from "./errors.ts";
 import type { Sheet } from "./unit-sheet.ts";
 
-/** The part of an answer that says how the file was read. @throws AmountsInvalidError for any fault, unless it is a dry run */
-export function reportOrRefuse(
+/**
+ * Builds the part of an import's response that says how the file was read.
+ * @throws AmountsInvalidError if any row is invalid, unless this is a dry run
+ */
+export function buildReportOrThrow(
   { faults, leftOut, table, warnings }: Sheet<unknown>,
   dryRun: boolean,
 ) {

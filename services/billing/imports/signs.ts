@@ -1,4 +1,7 @@
-/** A column may say whether an amount is a debt or credit. It is honoured if it is read, and asked about if not. Pure. */
+/**
+ * Handles spreadsheet columns that say whether an amount is a debt or credit. A recognised column determines the
+ * amount's sign. An unrecognised column that looks like one causes an error or a warning. The functions are pure.
+ */
 import { excerpt, InvalidInputError } from "#backbone/basics";
 import { isNothing } from "#shared/tables/cells";
 import type { ColumnDef } from "#shared/tables/columns";
@@ -7,16 +10,16 @@ import { indexOfLetter } from "#shared/tables/grid";
 import type { SignWords } from "#shared/tables/layout";
 import { nameKey } from "#shared/text/name-key";
 import { MAX_SIGN_WORD } from "./schemas.ts";
-import type { House, Opened, Sheet } from "./unit-sheet.ts";
+import type { BuildingInfo, OpenedSheet, Sheet } from "./unit-sheet.ts";
 
-const DEBT =
+const DEBT_WORDS =
   /^(?:\+|s|d|dr|soll|debit|debt|charge|arrears|rückstand|forderung|nachzahlung|belastung|борг|дебет)$/i;
-const CREDIT =
+const CREDIT_WORDS =
   /^(?:[-–−]|h|c|cr|haben|credit|credit note|refund|guthaben|gutschrift|(?:rück)?erstattung|переплата|повернення|кредит)$/i;
 
-/** @returns 1 for a debt, -1 for credit, and 0 for any other text */
+/** Returns 1 if the text means a debt, -1 if it means credit, and 0 for any other text. */
 export const parseSign = (text = ""): number =>
-  Number(DEBT.test(text)) - Number(CREDIT.test(text));
+  Number(DEBT_WORDS.test(text)) - Number(CREDIT_WORDS.test(text));
 
 export const DIRECTION_COLUMN = {
   type: "text",
@@ -27,53 +30,62 @@ export const UNKNOWN_SIDE = finding("BALANCE_SIDE_INVALID", "must be debt or cre
 
 const isBlank = (text = ""): boolean => text === "" || isNothing({ text });
 
-/** Puts a word that `parseSign` knows in place of the sender's. If they have named one side, a blank is the other. */
+/**
+ * Replaces the user's own word for a debt or for credit with "debt" or "credit". If the user has given a word for only
+ * one side, an empty cell means the other side.
+ */
 function translateSign(
   text: string | undefined,
   { debtWord, creditWord }: SignWords,
 ): string | undefined {
-  const says = (word = ""): boolean =>
+  const matchesWord = (word = ""): boolean =>
     text === undefined ? isBlank(word) : nameKey(word) === nameKey(text);
-  if (says(debtWord)) return "debt";
-  return says(creditWord) ? "credit" : text;
+  if (matchesWord(debtWord)) return "debt";
+  return matchesWord(creditWord) ? "credit" : text;
 }
 
-/** Reads the column `direction` by the words that were sent now or earlier, and has the layout remember them. */
-export function withSignWords<R extends { values: object }>(
-  opened: Opened<R>,
+/**
+ * Translates the column `direction` with the user's own words for debt and credit. The words come from this request, or
+ * else from an earlier import with the same headings. They are added to the layout, so that they are remembered.
+ */
+export function applySignWords<R extends { values: object }>(
+  sheet: OpenedSheet<R>,
   { debtWord, creditWord }: SignWords,
-  { layouts = [] }: House,
-): Opened<R> {
-  const { rows, table, layout } = opened;
+  { layouts = [] }: BuildingInfo,
+): OpenedSheet<R> {
+  const { rows, table, layout } = sheet;
   const signWords =
     (debtWord ?? creditWord)
       ? { ...(debtWord && { debtWord }), ...(creditWord && { creditWord }) }
       : layouts.find(({ headings }) => headings === layout?.headings)?.signWords;
   const hasColumn = table?.columns.some(({ readAs }) => readAs === "direction");
-  if (!signWords || !layout || !hasColumn) return opened;
-  // Where the sender's word marks credit, a dash stands for an empty cell, not for a minus.
+  if (!signWords || !layout || !hasColumn) return sheet;
+  // If any row has the user's word for credit, a dash in this column is treated as an empty cell and not as a minus.
   const hasCreditWord = rows.some(({ values }) => {
-    const { direction } = values as Unsigned["values"];
+    const { direction } = values as UnsignedRow["values"];
     return (
       !isBlank(direction) &&
       nameKey(direction ?? "") === nameKey(signWords.creditWord ?? "")
     );
   });
-  const translate = ({ direction, ...others }: Unsigned["values"]) => ({
-    ...others,
+  const translate = ({ direction, ...otherValues }: UnsignedRow["values"]) => ({
+    ...otherValues,
     direction: translateSign(
       hasCreditWord && isBlank(direction) ? undefined : direction,
       signWords,
     ),
   });
   return {
-    ...opened,
+    ...sheet,
     rows: rows.map((row) => ({ ...row, values: translate(row.values) })),
     layout: { ...layout, signWords },
   };
 }
 
-/** Beside a blank, the amount keeps its own sign. @returns undefined if the direction is unknown or contradicts a minus */
+/**
+ * Gives an amount the sign that its direction cell states. Without a direction, the amount keeps its own sign.
+ * @returns undefined if the direction is unknown, or if it says "debt" for a negative amount
+ */
 export function applySign(
   amount: number,
   direction: string | undefined,
@@ -83,24 +95,36 @@ export function applySign(
   return sign === 0 || (amount < 0 && sign > 0) ? undefined : Math.abs(amount) * sign;
 }
 
-/** A letter may be a staircase, and a dash a blank. They count only in a column that has nothing but signs. */
+/**
+ * Returns the sign that each cell of a column states, or 0 for none. Texts of one or two characters count only if the
+ * whole column consists of signs, because a letter may also name a staircase, and a dash may mark an empty cell.
+ */
 function listSigns(texts: readonly (string | undefined)[]): number[] {
-  const filled = texts.filter((text) => text !== undefined);
-  const isPure = filled.every(parseSign) && filled.some((text) => /[+\p{L}]/u.test(text));
-  return texts.map((text = "") => (isPure || text.length > 2 ? parseSign(text) : 0));
+  const filledTexts = texts.filter((text) => text !== undefined);
+  const hasOnlySigns =
+    filledTexts.every(parseSign) && filledTexts.some((text) => /[+\p{L}]/u.test(text));
+  return texts.map((text = "") =>
+    hasOnlySigns || text.length > 2 ? parseSign(text) : 0,
+  );
 }
 
-/** @param rows with their amounts as they were read @throws InvalidInputError if a column that is not read contradicts one */
+/**
+ * Rejects a sheet without a `direction` column if an unrecognised column contradicts the sign of an amount.
+ * @param rows the rows with their parsed amounts
+ * @throws InvalidInputError
+ */
 export function checkSigns(
-  { table, lines }: Opened<unknown>,
+  { table, lines }: OpenedSheet<unknown>,
   rows: readonly { line: number; amount: number | null }[],
 ): void {
   if (!table || table.columns.some(({ readAs }) => readAs === "direction")) return;
   const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
   for (const { column, heading, readAs, code } of table.columns) {
     if (readAs !== null || code === "COLUMN_IGNORED") continue;
-    const at = indexOfLetter(column);
-    const signs = listSigns(rows.map(({ line }) => cellsByLine.get(line)?.[at]?.text));
+    const columnIndex = indexOfLetter(column);
+    const signs = listSigns(
+      rows.map(({ line }) => cellsByLine.get(line)?.[columnIndex]?.text),
+    );
     const row = rows.find(({ amount }, index) => (amount ?? 0) * (signs[index] ?? 0) < 0);
     if (!row) continue;
     const columns = `${column} (${excerpt(heading, 40)})`;
@@ -116,40 +140,47 @@ export function checkSigns(
   }
 }
 
-interface Unsigned {
+interface UnsignedRow {
   line: number;
   values: { amount?: number; debt?: number; direction?: string };
 }
 
 /**
- * No list has all words for credit. So if no amount has a minus, any column with two values may say which are credit,
- * unless the sender has decided about it.
+ * Warns of columns that may say which amounts are credit, because no list of words can recognise them all. If no amount
+ * is negative, any unrecognised column with exactly two distinct values gets a warning, unless the user has ignored or
+ * explained it.
  */
-export function warnOfSigns({
+export function findSignWarnings({
   table,
   lines,
   rows,
-}: Opened<Unsigned>): Sheet<unknown>["faults"] {
-  const getAmount = ({ values }: Unsigned): number => values.amount ?? values.debt ?? 0;
-  const counted = rows.filter(getAmount);
+}: OpenedSheet<UnsignedRow>): Sheet<unknown>["faults"] {
+  const getAmount = ({ values }: UnsignedRow): number =>
+    values.amount ?? values.debt ?? 0;
+  const rowsWithAmount = rows.filter(getAmount);
   const isRead = (name: string) => table?.columns.some(({ readAs }) => readAs === name);
-  if (!table || isRead("credit") || counted.some((row) => getAmount(row) < 0)) return [];
+  if (!table || isRead("credit") || rowsWithAmount.some((row) => getAmount(row) < 0))
+    return [];
   const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
   return table.columns.flatMap(({ column, heading, readAs, code }) => {
-    const isOpen = isRead("direction")
+    const isCandidate = isRead("direction")
       ? readAs === "direction"
       : readAs === null && code !== "COLUMN_IGNORED";
-    const at = indexOfLetter(column);
-    const texts = counted.map(({ line }) => cellsByLine.get(line)?.[at]?.text ?? "");
-    const distinct = Map.groupBy(isOpen ? texts : [], nameKey);
-    const all = [...distinct.values()].map(([text = ""]) => text);
-    // An empty cell or a dash may be one of the two values, but is never a third.
-    const words = [all, all.filter(Boolean), all.filter((text) => !isBlank(text))].find(
-      ({ length }) => length === 2,
+    const columnIndex = indexOfLetter(column);
+    const texts = rowsWithAmount.map(
+      ({ line }) => cellsByLine.get(line)?.[columnIndex]?.text ?? "",
     );
+    const textsByKey = Map.groupBy(isCandidate ? texts : [], nameKey);
+    const distinctTexts = [...textsByKey.values()].map(([text = ""]) => text);
+    // An empty cell or a dash may be one of the two values, but is not counted as a third value.
+    const words = [
+      distinctTexts,
+      distinctTexts.filter(Boolean),
+      distinctTexts.filter((text) => !isBlank(text)),
+    ].find(({ length }) => length === 2);
     if (!words || words.some(({ length }) => length > MAX_SIGN_WORD)) return [];
     const isUnderstood = (word: string) =>
-      parseSign(counted[texts.indexOf(word)]?.values.direction);
+      parseSign(rowsWithAmount[texts.indexOf(word)]?.values.direction);
     if (words.every(isUnderstood)) return [];
     return {
       path: `line ${table.headerLine}, column ${column}`,

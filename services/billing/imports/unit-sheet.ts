@@ -1,4 +1,4 @@
-/** What the spreadsheets with a row for each unit have in common. Runs in a worker thread. */
+/** The code that all imports of spreadsheets with a row for each unit (flat) share. It runs in a worker thread. */
 
 import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
@@ -27,10 +27,10 @@ export const UNIT_COLUMN = {
 } as const satisfies ColumnDef;
 const UNKNOWN_UNIT = finding("UNIT_UNKNOWN", "does not name one unit of this building");
 
-export interface Sent<C extends Columns> extends TableOptions, SignWords {
+export interface SheetInput<C extends Columns> extends TableOptions, SignWords {
   rows?: readonly Row<C>["values"][] | undefined;
   csv?: string | undefined;
-  /** In base64. */
+  /** The content of the uploaded file, encoded in base64. */
   file?: string | undefined;
 }
 
@@ -38,12 +38,12 @@ export type Unit = Pick<
   UnitFacts,
   "unitId" | "name" | "holders" | "joint" | "isRetired" | "firstDay" | "lastDay"
 >;
-export interface House {
+export interface BuildingInfo {
   units: readonly Unit[];
   currency: string;
   timeZone: string;
   now: Date;
-  /** The day of the rows, if they have none of their own. */
+  /** The day to which the rows apply, for sheets that have no date column. */
   day?: string;
   layouts?: readonly Layout[];
 }
@@ -57,12 +57,15 @@ export interface Sheet<R> {
   layout?: Layout;
 }
 
-export interface Opened<R> extends Sheet<R> {
-  /** The whole file. It stays in the worker. */
+export interface OpenedSheet<R> extends Sheet<R> {
+  /** All lines of the file. They are used only inside the worker thread, and are not returned from it. */
   lines: Line[];
 }
 
-export function refuseAmounts(table: TableReport | undefined, fault: Finding): never {
+export function rejectAmountColumn(
+  table: TableReport | undefined,
+  fault: Finding,
+): never {
   throw new InvalidInputError(
     `The column of amounts ${fault.message}. Name it like this: columns=amount:C,ignore:D.`,
     {
@@ -71,30 +74,36 @@ export function refuseAmounts(table: TableReport | undefined, fault: Finding): n
     },
   );
 }
-export const SEVERAL_AMOUNTS = finding("COLUMN_AMBIGUOUS", "may be one of several");
+export const AMBIGUOUS_AMOUNT_COLUMN = finding(
+  "COLUMN_AMBIGUOUS",
+  "may be one of several",
+);
 
-/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
+/**
+ * Reads the rows of an import, which were sent as JSON, as CSV text or as a file.
+ * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
+ */
 export async function openSheet<C extends Columns>(
-  { rows, csv, file, ...options }: Sent<C>,
-  { currency, timeZone, now, layouts }: House,
+  { rows, csv, file, ...options }: SheetInput<C>,
+  { currency, timeZone, now, layouts }: BuildingInfo,
   {
     maxRows,
-    ...def
+    ...definition
   }: Pick<TableDef<C>, "columns" | "required"> & { money: MoneyRule; maxRows: number },
-): Promise<Opened<Row<C>>> {
+): Promise<OpenedSheet<Row<C>>> {
   const content = file === undefined ? csv : Buffer.from(file, "base64");
   if (content !== undefined) {
     const country = options.country ?? countryOfZone(timeZone);
-    const read = await readTable(
+    const parsedTable = await readTable(
       content,
-      { ...def, now, currency, layouts },
+      { ...definition, now, currency, layouts },
       { ...options, country },
     );
-    if (read.rows.length > maxRows) throw new TooMuchWorkError(`${maxRows} rows`);
-    const { leftOut, report: table, layout, lines } = read;
-    if (def.money.names.some((name) => hasSecondValue(leftOut, name)))
-      refuseAmounts(table, SEVERAL_AMOUNTS);
-    return { rows: read.rows, faults: [], leftOut, table, layout, lines };
+    if (parsedTable.rows.length > maxRows) throw new TooMuchWorkError(`${maxRows} rows`);
+    const { leftOut, report: table, layout, lines } = parsedTable;
+    if (definition.money.names.some((name) => hasSecondValue(leftOut, name)))
+      rejectAmountColumn(table, AMBIGUOUS_AMOUNT_COLUMN);
+    return { rows: parsedTable.rows, faults: [], leftOut, table, layout, lines };
   }
   if (rows)
     return {
@@ -108,25 +117,29 @@ export async function openSheet<C extends Columns>(
   });
 }
 
-/** Older units may share a key; then the exact spelling decides. A removed unit's name is its successor's from the day on which that begins. */
+/**
+ * Creates a function that finds the unit with a given name on a given day. Several units can have the same normalised
+ * name, such as a removed unit and its successor. The function then prefers a unit whose dates include that day, then a
+ * unit that was not removed, and then the exact spelling.
+ */
 export function createUnitFinder(
   units: readonly Unit[],
-): (written: string | undefined, day: string) => { unit?: Unit; fault?: Finding } {
+): (unitName: string | undefined, day: string) => { unit?: Unit; fault?: Finding } {
   const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
-  return (written = "", day) => {
-    const named = byKey.get(unitKey(written)) ?? [];
-    const signs: ((unit: Unit) => boolean)[] = [
+  return (unitName = "", day) => {
+    const candidates = byKey.get(unitKey(unitName)) ?? [];
+    const criteria: ((unit: Unit) => boolean)[] = [
       ({ firstDay, lastDay }) => (firstDay ?? day) <= day && day <= (lastDay ?? day),
       ({ lastDay }) => !lastDay,
-      ({ name }) => name === written,
+      ({ name }) => name === unitName,
     ];
-    const [unit, twin] = signs.reduce(
-      (left, fits) => (left.some(fits) ? left.filter(fits) : left),
-      named.filter((one) => existsOn(one, day)),
+    const [unit, secondUnit] = criteria.reduce(
+      (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),
+      candidates.filter((candidate) => existsOn(candidate, day)),
     );
-    if (twin || named.length === 0) return { fault: UNKNOWN_UNIT };
+    if (secondUnit || candidates.length === 0) return { fault: UNKNOWN_UNIT };
     return unit
       ? { unit }
-      : { fault: explainRemovedUnit(named.map(({ lastDay }) => lastDay)) };
+      : { fault: explainRemovedUnit(candidates.map(({ lastDay }) => lastDay)) };
   };
 }

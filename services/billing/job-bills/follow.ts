@@ -1,7 +1,7 @@
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { settingsOf } from "../invoices/repository.ts";
-import { dayIn } from "../ledger/calendar.ts";
+import { toLocalDay } from "../ledger/calendar.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { pairJob } from "./debits.ts";
 import { billAfter, entryOfCost } from "./model.ts";
@@ -15,7 +15,7 @@ export async function followBill(
   const { jobId, buildingId, version } = step;
   const before = await jobBills(tx).findOne({ _id: jobId });
   const settings = await settingsOf(tx).findOne({ _id: buildingId });
-  const today = dayIn(tx.now, settings?.house.timeZone ?? "UTC");
+  const today = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
   const bill = billAfter(before, step, tx.now, today);
   if (!bill) return;
   await saveBill(tx, bill);

@@ -1,7 +1,7 @@
 /** Finds the payment of a bill among the debits of the building's bank account. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { revise } from "#shared/revise";
-import { sumOf } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/credit.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
 import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
@@ -21,7 +21,7 @@ const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
 });
 
 const sumSpent = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
-  sumOf(
+  sumAmounts(
     await postings(tx)
       .find(spentSince(bill), { projection: { amount: 1 } })
       .toArray(),

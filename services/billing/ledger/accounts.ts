@@ -1,4 +1,7 @@
-/** Ledger account names, built only by these functions. Debits are positive, credits negative. Pure. */
+/**
+ * The names of the ledger's accounts. Only the functions in this file build them. Debits are positive, and credits are
+ * negative.
+ */
 export type Account =
   | `receivable:${string}`
   | `provider_clearing:${string}`
@@ -23,40 +26,49 @@ export interface Line {
   amount: number;
 }
 
-/** What a person owes. */
+/** The account for what a payer owes. */
 export const receivable = (payerId: string): Account => `receivable:${payerId}`;
-/** Funds held by a payment provider. */
+/** The account for the money that a payment provider, such as Stripe, holds. */
 export const providerClearing = (provider: string): Account =>
   `provider_clearing:${provider}`;
-/** What has moved at a payment provider and belongs to none of our payments. */
+/** The account for movements at a payment provider that belong to none of our payments. */
 export const providerOther = (provider: string): Account => `provider_other:${provider}`;
-/** Paid out by a payment provider, and not on a bank statement yet. */
+/** The account for money that a payment provider has paid out, but that is not on a bank statement yet. */
 export const payoutsInTransit: Account = "payouts_in_transit";
 export const bank = (buildingId: string): Account => `bank:${buildingId}`;
-/** Cash received by managers. */
+/** The account for the cash that a building's managers have received. */
 export const cash = (buildingId: string): Account => `cash:${buildingId}`;
 export const revenue = (buildingId: string): Account => `revenue:${buildingId}`;
-/** What is owed to a service provider. */
+/** The account for what is owed to a service provider, such as a tradesperson. */
 export const payable = (providerId: string): Account => `payable:${providerId}`;
 export const commission: Account = "commission";
-/** @param rate basis points */
+/**
+ * The account for the tax that a building has invoiced at one rate.
+ * @param rate the tax rate in basis points, so 1900 is 19 %
+ */
 export const tax = (buildingId: string, rate: number): Account =>
   `tax:${buildingId}:${rate}`;
-/** Refunds that were accepted but not yet sent. */
+/** The account for refunds that were accepted, but not sent yet. */
 export const refundsPending: Account = "refunds_pending";
-/** Held back by a payment provider until a dispute is decided. */
+/** The account for money that a payment provider holds back until a dispute is decided. */
 export const disputeReserve: Account = "dispute_reserve";
-/** Fees charged by a payment provider. */
+/** The account for the fees that a payment provider has charged. */
 export const fees = (provider: string): Account => `fees:${provider}`;
-/** The other side of payers' balances from an earlier system. */
+/** The contra account for opening balances, which were taken over from an earlier bookkeeping system. */
 export const opening = (buildingId: string): Account => `opening:${buildingId}`;
-/** Debts that will not be collected, with their tax. */
+/** The account for debts that will not be collected, including their tax. */
 export const writtenOff = (buildingId: string): Account => `written_off:${buildingId}`;
-/** Entries of bank statements that belong to no payer yet. */
+/** The account for money on bank statements that is not assigned to a payer. */
 export const unallocated = (buildingId: string): Account => `unallocated:${buildingId}`;
-/** What the building has spent: debits of its bank account that are no returns, and its own repairs. */
+/**
+ * The account for what the building has spent: the debits on its bank account other than returned payments, and the
+ * cost of its own repairs.
+ */
 export const outgoing = (buildingId: string): Account => `outgoing:${buildingId}`;
 
-/** Groups per-person accounts into one line of the trial balance. */
-export const groupOf = (account: Account): string =>
+/**
+ * Returns the name under which an account appears in the trial balance. Per-person accounts are grouped, so
+ * `receivable:123` becomes `receivable`.
+ */
+export const toAccountGroup = (account: Account): string =>
   account.replace(/^(receivable|payable):.*$/, "$1");

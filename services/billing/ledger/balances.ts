@@ -1,54 +1,54 @@
 /**
- * Account balances per building, daily and all-time: a projection updated with every ledger entry. Each balance is
- * sharded over several documents, so that concurrent postings to a busy account don't contend for one.
+ * Keeps the daily and all-time balances of each building's ledger accounts, and updates them with every ledger entry.
+ * Each balance is split over several documents (slots), so that concurrent postings to a busy account seldom conflict.
  */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { WITHOUT_DEADLINE } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
-import { groupOf, type Line } from "./accounts.ts";
+import { type Line, toAccountGroup } from "./accounts.ts";
 
 export const BALANCES = "balances";
 export const balances = declareCollection<BalanceDoc>(BALANCES);
-export const SLOTS = 16;
+export const SLOT_COUNT = 16;
 
-export const slotOf = (entryId: string): number =>
-  Number.parseInt(entryId.slice(-4), 16) % SLOTS;
+export const pickSlot = (entryId: string): number =>
+  Number.parseInt(entryId.slice(-4), 16) % SLOT_COUNT;
 
 export interface BalanceDoc {
-  /** `{building}/{account}/{currency}/{day}/{slot}` */
+  /** The id has the form `{building}/{account}/{currency}/{day}/{slot}`. */
   _id: string;
   buildingId: string;
-  /** Per-person accounts are grouped as `receivable` and `payable`. */
+  /** The ledger account. All per-person accounts are grouped under `receivable` and `payable`. */
   account: string;
   currency: string;
-  /** The day of the journal, or `ALWAYS` for the all-time balance. */
+  /** The day whose postings this document sums, or `ALL_TIME` (an empty string) for the all-time balance. */
   day: string;
   amount: number;
 }
 
-/** The `day` of an all-time balance. It sorts before every date. */
-export const ALWAYS = "";
+/** The value of `day` in an all-time balance. It sorts before every date. */
+export const ALL_TIME = "";
 
-export interface Posted {
+export interface PostedEntry {
   entry: { buildingId: string; currency: string };
   entryId: string;
   day: string;
   lines: readonly Line[];
 }
 
-/** Adds any number of entries in one bulk write. */
+/** Adds the amounts of ledger entries to the daily and all-time balances, in one bulk write. */
 export async function addToBalances(
   tx: Pick<Tx<"billing">, "collection">,
-  posted: readonly Posted[],
+  postedEntries: readonly PostedEntry[],
 ): Promise<void> {
   const sums = new Map<string, BalanceDoc>();
-  for (const { entry, entryId, day: bookedOn, lines } of posted) {
+  for (const { entry, entryId, day: bookedOn, lines } of postedEntries) {
     const { buildingId, currency } = entry;
-    const slot = slotOf(entryId);
+    const slot = pickSlot(entryId);
     for (const line of lines)
-      for (const day of [ALWAYS, bookedOn]) {
-        const account = groupOf(line.account);
+      for (const day of [ALL_TIME, bookedOn]) {
+        const account = toAccountGroup(line.account);
         const _id = `${buildingId}/${account}/${currency}/${day}/${slot}`;
         const sum = sums.get(_id) ?? {
           _id,
@@ -62,10 +62,10 @@ export async function addToBalances(
       }
   }
   await balances(tx).bulkWrite(
-    [...sums.values()].map(({ _id, amount, ...about }) => ({
+    [...sums.values()].map(({ _id, amount, ...keyFields }) => ({
       updateOne: {
         filter: { _id },
-        update: { $inc: { amount }, $setOnInsert: about },
+        update: { $inc: { amount }, $setOnInsert: keyFields },
         upsert: true,
       },
     })),
@@ -77,16 +77,23 @@ export async function ensureBalanceIndexes(db: Db): Promise<void> {
     { key: { buildingId: 1, day: 1 } },
     { key: { day: 1 } },
   ]);
-  if ((await balances(db).findOne({ day: ALWAYS })) === null)
-    await balances(db).aggregate(SUMMED_UP, WITHOUT_DEADLINE).toArray();
+  if ((await balances(db).findOne({ day: ALL_TIME })) === null)
+    await balances(db).aggregate(BACKFILL_PIPELINE, WITHOUT_DEADLINE).toArray();
 }
 
-/** Backfills all-time balances in a database that has only daily ones. */
-const SUMMED_UP = [
+/** The aggregation that backfills the all-time balances in a database that has only daily balances. */
+const BACKFILL_PIPELINE = [
   {
     $group: {
       _id: {
-        $concat: ["$buildingId", "/", "$account", "/", "$currency", `/${ALWAYS}/earlier`],
+        $concat: [
+          "$buildingId",
+          "/",
+          "$account",
+          "/",
+          "$currency",
+          `/${ALL_TIME}/earlier`,
+        ],
       },
       buildingId: { $first: "$buildingId" },
       account: { $first: "$account" },
@@ -94,6 +101,6 @@ const SUMMED_UP = [
       amount: { $sum: "$amount" },
     },
   },
-  { $set: { day: ALWAYS } },
+  { $set: { day: ALL_TIME } },
   { $merge: { into: BALANCES, whenMatched: "keepExisting" } },
 ];

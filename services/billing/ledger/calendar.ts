@@ -1,27 +1,40 @@
-/** Decides the day on which an entry is booked. Pure. */
+/** Decides on which day a ledger entry is booked. The functions are pure. */
 import { DateTime } from "luxon";
 
 export interface Calendar {
   timeZone: string;
-  /** The last closed day; null if none is closed. */
+  /**
+   * The last day of the building's closed periods, or null if no period is closed. Nothing can be booked on or before
+   * this day.
+   */
   closedUntil: string | null;
 }
 
-export interface Dated {
-  /** The day of the journal, in the building's time zone. */
+export interface PostingDays {
+  /** The day on which the entry is booked, in the building's time zone. */
   day: string;
-  /** The day on which the money moved. Only if that was closed when the entry arrived. */
+  /**
+   * The day on which the money really moved. It is set only if that day was already closed, so that the entry was
+   * booked on a later day.
+   */
   movedOn?: string;
 }
 
-export const dayIn = (time: Date, zone: string): string =>
+export const toLocalDay = (time: Date, zone: string): string =>
   DateTime.fromJSDate(time, { zone }).toISODate() as string;
 
 export const dayAfter = (day: string): string =>
   DateTime.fromISO(day, { zone: "UTC" }).plus({ days: 1 }).toISODate() as string;
 
-export function dated(moved: string | Date, { timeZone, closedUntil }: Calendar): Dated {
-  const day = typeof moved === "string" ? moved : dayIn(moved, timeZone);
+/**
+ * Returns the day on which an entry is booked: the day on which the money moved, or the first open day if that day is
+ * closed.
+ */
+export function choosePostingDays(
+  movedAt: string | Date,
+  { timeZone, closedUntil }: Calendar,
+): PostingDays {
+  const day = typeof movedAt === "string" ? movedAt : toLocalDay(movedAt, timeZone);
   return closedUntil !== null && day <= closedUntil
     ? { day: dayAfter(closedUntil), movedOn: day }
     : { day };

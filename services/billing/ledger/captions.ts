@@ -1,6 +1,7 @@
 /**
- * Finds what the journal says about an entry. It copies only from issued invoices and bank transfers, which the law keeps
- * after a person's erasure too, and never from a draft. The caller may add the name of a payer account.
+ * Builds the caption of a ledger entry, which is the descriptive text that the journal shows for it. A caption is
+ * copied only from issued invoices and bank transfers, which the law requires us to keep even after a person's data are
+ * erased, and never from a draft. The caller may add the name of a payer account.
  */
 
 import type { ClientSession, Db, Document } from "mongodb";
@@ -11,19 +12,19 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices, settingsOf } from "../invoices/repository.ts";
 import type { Line } from "./accounts.ts";
 import { parseCause } from "./cause.ts";
-import { labelOf } from "./labels.ts";
+import { findLabel } from "./labels.ts";
 
-/** What is not known is empty. */
+/** The descriptive fields that the journal shows for a ledger entry. A field that is unknown is an empty string. */
 export interface Caption {
   /** The number of an invoice or credit note. */
   document: string;
-  /** The payer, the other side of a bank transfer, or the payment provider. */
+  /** The name of the payer, of the other party of a bank transfer, or of the payment provider. */
   name: string;
   flat: string;
   text: string;
 }
 
-interface Captioned {
+interface CaptionSource {
   cause: string;
   subject: { type: string; id: string };
   lines: readonly Line[];
@@ -31,20 +32,20 @@ interface Captioned {
   caption?: Partial<Caption>;
 }
 
-interface Reading {
+interface ReadContext {
   db: Db;
   session?: ClientSession;
 }
 
-/** Characters: the length of a bank transfer's text. */
-const MAX_TEXT = 140;
+/** The number of characters after which a caption's text is cut. It is the maximum length of a bank transfer's text. */
+const MAX_TEXT_LENGTH = 140;
 
-/** `invoice.issued/{id}` names its own document. */
-const idIn = ({ cause }: Captioned): string => parseCause(cause).id;
-const holderOf = ({ lines }: Captioned, kind: string): string | undefined =>
+/** Returns the id of the record that caused an entry, such as the invoice id in `invoice.issued/{id}`. */
+const getCauseId = ({ cause }: CaptionSource): string => parseCause(cause).id;
+const findAccountHolder = ({ lines }: CaptionSource, kind: string): string | undefined =>
   lines.find(({ account }) => account.startsWith(`${kind}:`))?.account.split(":")[1];
-const payerOf = (entry: Captioned): string | undefined =>
-  entry.payer ?? holderOf(entry, "receivable");
+const findPayer = (entry: CaptionSource): string | undefined =>
+  entry.payer ?? findAccountHolder(entry, "receivable");
 
 const projection = {
   kind: 1,
@@ -57,148 +58,184 @@ const projection = {
   lines: { $slice: 1 },
 };
 
-/** An invoice prints its flat after the building's address, and a house fee also at the end of its line. */
-function flatOf(invoice: InvoiceDoc | undefined, houseAddress: string): string {
+/**
+ * Extracts the name of the flat from an invoice. The buyer's address has it after the building's address. If the buyer
+ * lives elsewhere, an invoice for a house fee still has it at the end of its first line.
+ */
+function extractFlatName(invoice: InvoiceDoc | undefined, houseAddress: string): string {
   if (!invoice?.unitId) return "";
   const { buyer, lines, runId } = invoice;
   const prefix = `${houseAddress}, `;
   if (buyer.address.startsWith(prefix)) return buyer.address.slice(prefix.length);
-  const [, ...rest] = lines[0]?.text.split(", ") ?? [];
-  return (runId && rest.at(-1)) || "";
+  const [, ...textParts] = lines[0]?.text.split(", ") ?? [];
+  return (runId && textParts.at(-1)) || "";
 }
 
-/** @param entries of one building @returns the caption of each of them */
-export async function captionsOf(
-  reading: Reading,
+/**
+ * Loads the invoices and bank transfers from which the captions (the journal's descriptive fields) of ledger entries
+ * are copied.
+ * @param entries entries of one building
+ * @returns a function that builds the caption of one of these entries
+ */
+export async function loadCaptions(
+  readContext: ReadContext,
   buildingId: string,
-  entries: readonly Captioned[],
-): Promise<(entry: Captioned) => Caption> {
-  const { db, session } = reading;
+  entries: readonly CaptionSource[],
+): Promise<(entry: CaptionSource) => Caption> {
+  const { db, session } = readContext;
   const options = session ? { session } : {};
   const subjectIds = entries.map(({ subject }) => subject.id);
-  const ids = [...new Set([...subjectIds, ...entries.map(idIn)])];
-  // Without the building, so that no index of all its invoices is chosen.
-  const found = await invoices(db)
+  const ids = [...new Set([...subjectIds, ...entries.map(getCauseId)])];
+  // The filter leaves out `buildingId`, so that MongoDB doesn't choose an index that scans all of the building's
+  // invoices.
+  const foundInvoices = await invoices(db)
     .find(
       { $or: [{ _id: { $in: ids } }, { "subject.id": { $in: subjectIds } }] },
       { ...options, projection },
     )
     .toArray();
-  const issued = found
+  const issuedInvoices = foundInvoices
     .filter(({ number }) => number !== null)
     .sort((a, b) => (a._id < b._id ? -1 : 1));
-  const byId = new Map(issued.map((one) => [one._id, one]));
+  const byId = new Map(issuedInvoices.map((invoice) => [invoice._id, invoice]));
   const bySubject = new Map(
-    issued.filter(({ kind }) => kind === "invoice").map((one) => [one.subject.id, one]),
+    issuedInvoices
+      .filter(({ kind }) => kind === "invoice")
+      .map((invoice) => [invoice.subject.id, invoice]),
   );
-  const documentOf = (entry: Captioned): InvoiceDoc | undefined =>
-    byId.get(idIn(entry)) ??
+  const findDocument = (entry: CaptionSource): InvoiceDoc | undefined =>
+    byId.get(getCauseId(entry)) ??
     bySubject.get(entry.subject.id) ??
     byId.get(entry.subject.id);
 
-  const bare = entries.filter((entry) => !documentOf(entry));
-  const sent = await transfersOf(reading, bare);
-  const names = await namesOf(reading, buildingId, payersOf(bare));
-  const placeless = entries.filter(({ subject }) => !bySubject.get(subject.id)?.unitId);
-  const homes = await homesOf(reading, buildingId, payersOf(placeless));
+  const entriesWithoutDocument = entries.filter((entry) => !findDocument(entry));
+  const transfersById = await loadTransfers(readContext, entriesWithoutDocument);
+  const names = await loadPayerNames(
+    readContext,
+    buildingId,
+    listPayers(entriesWithoutDocument),
+  );
+  const entriesWithoutFlat = entries.filter(
+    ({ subject }) => !bySubject.get(subject.id)?.unitId,
+  );
+  const flatInvoices = await loadFlatInvoices(
+    readContext,
+    buildingId,
+    listPayers(entriesWithoutFlat),
+  );
   const settings =
-    homes.size > 0 ||
-    placeless.length < entries.length ||
-    entries.some(({ cause }) => labelOf(cause))
+    flatInvoices.size > 0 ||
+    entriesWithoutFlat.length < entries.length ||
+    entries.some(({ cause }) => findLabel(cause))
       ? await settingsOf(db).findOne({ _id: buildingId }, options)
       : null;
 
   return (entry) => {
-    const document = documentOf(entry);
-    const transfer = sent.get(entry.subject.id) ?? sent.get(idIn(entry));
-    const payer = payerOf(entry) ?? "";
-    const charged = bySubject.get(entry.subject.id);
-    const home = charged?.unitId ? charged : homes.get(payer);
-    const provider = payer ? undefined : holderOf(entry, "provider_clearing");
-    const key = labelOf(entry.cause);
+    const document = findDocument(entry);
+    const transfer =
+      transfersById.get(entry.subject.id) ?? transfersById.get(getCauseId(entry));
+    const payer = findPayer(entry) ?? "";
+    const subjectInvoice = bySubject.get(entry.subject.id);
+    const flatInvoice = subjectInvoice?.unitId ? subjectInvoice : flatInvoices.get(payer);
+    const provider = payer ? undefined : findAccountHolder(entry, "provider_clearing");
+    const key = findLabel(entry.cause);
     const label = key && messages(settings?.language).journal[key];
     const caption = {
       document: document?.number ?? "",
       name: document?.buyer.name ?? names.get(payer) ?? transfer?.name ?? provider ?? "",
-      flat: flatOf(home, settings?.house.address ?? ""),
+      flat: extractFlatName(flatInvoice, settings?.house.address ?? ""),
       text: [label, document?.lines[0]?.text ?? transfer?.text]
         .filter(Boolean)
         .join(": "),
       ...entry.caption,
     };
-    return { ...caption, text: excerpt(caption.text, MAX_TEXT) };
+    return { ...caption, text: excerpt(caption.text, MAX_TEXT_LENGTH) };
   };
 }
 
-const payersOf = (entries: readonly Captioned[]): string[] => [
-  ...new Set(entries.flatMap((entry) => payerOf(entry) ?? [])),
+const listPayers = (entries: readonly CaptionSource[]): string[] => [
+  ...new Set(entries.flatMap((entry) => findPayer(entry) ?? [])),
 ];
 
-async function transfersOf({ db, session }: Reading, entries: readonly Captioned[]) {
-  const ids = entries.flatMap((entry) => [entry.subject.id, idIn(entry)]);
+async function loadTransfers(
+  { db, session }: ReadContext,
+  entries: readonly CaptionSource[],
+) {
+  const ids = entries.flatMap((entry) => [entry.subject.id, getCauseId(entry)]);
   const options = { ...(session && { session }), projection: { name: 1, text: 1 } };
-  const found =
+  const foundTransfers =
     ids.length === 0
       ? []
       : await transfers(db)
           .find({ _id: { $in: ids } }, options)
           .toArray();
-  return new Map(found.map((transfer) => [transfer._id, transfer]));
+  return new Map(foundTransfers.map((transfer) => [transfer._id, transfer]));
 }
 
-const gather = <T extends Document>({ db, session }: Reading, pipeline: Document[]) =>
+const aggregateInvoices = <T extends Document>(
+  { db, session }: ReadContext,
+  pipeline: Document[],
+) =>
   invoices(db)
     .aggregate<T>(pipeline, session ? { session } : {})
     .toArray();
 
-/** The name on each payer's newest invoice. */
-async function namesOf(
-  reading: Reading,
+/** Loads the buyer's name on each payer's newest issued invoice. */
+async function loadPayerNames(
+  readContext: ReadContext,
   buildingId: string,
   payers: readonly string[],
 ): Promise<Map<string, string>> {
   if (payers.length === 0) return new Map();
-  // Drafts sort last. A filter on them would keep MongoDB from reading only one invoice per payer.
-  const found = await gather<{ _id: string; name: string; number: string | null }>(
-    reading,
-    [
-      { $match: { buildingId, account: { $in: payers } } },
-      { $sort: { account: 1, issuedAt: -1 } },
-      {
-        $group: {
-          _id: "$account",
-          name: { $first: "$buyer.name" },
-          number: { $first: "$number" },
-        },
+  // Drafts are filtered out afterwards. They sort last, and a filter in the query would keep MongoDB from reading only
+  // one invoice per payer.
+  const newestInvoices = await aggregateInvoices<{
+    _id: string;
+    name: string;
+    number: string | null;
+  }>(readContext, [
+    { $match: { buildingId, account: { $in: payers } } },
+    { $sort: { account: 1, issuedAt: -1 } },
+    {
+      $group: {
+        _id: "$account",
+        name: { $first: "$buyer.name" },
+        number: { $first: "$number" },
       },
-    ],
-  );
+    },
+  ]);
   return new Map(
-    found.filter(({ number }) => number).map(({ _id, name }) => [_id, name]),
+    newestInvoices.filter(({ number }) => number).map(({ _id, name }) => [_id, name]),
   );
 }
 
-/** The newest invoice for a flat, of each payer who has been charged for only one. */
-async function homesOf(
-  reading: Reading,
+/**
+ * Loads each payer's newest invoice for a flat. Payers who were charged for several flats are left out, because it is
+ * unclear which flat their entries concern.
+ */
+async function loadFlatInvoices(
+  readContext: ReadContext,
   buildingId: string,
   payers: readonly string[],
 ): Promise<Map<string, InvoiceDoc>> {
   if (payers.length === 0) return new Map();
-  const charged = { unitId: { $gt: "" }, number: { $ne: null } };
-  const found = await gather<{ _id: string; newest: InvoiceDoc }>(reading, [
-    { $match: { account: { $in: payers }, buildingId, ...charged } },
-    { $project: { ...projection, lines: { $slice: ["$lines", 1] } } },
-    {
-      $group: {
-        _id: "$account",
-        units: { $addToSet: "$unitId" },
-        newest: { $top: { sortBy: { _id: -1 }, output: "$$ROOT" } },
+  const issuedForFlat = { unitId: { $gt: "" }, number: { $ne: null } };
+  const payerGroups = await aggregateInvoices<{ _id: string; newest: InvoiceDoc }>(
+    readContext,
+    [
+      { $match: { account: { $in: payers }, buildingId, ...issuedForFlat } },
+      { $project: { ...projection, lines: { $slice: ["$lines", 1] } } },
+      {
+        $group: {
+          _id: "$account",
+          units: { $addToSet: "$unitId" },
+          newest: { $top: { sortBy: { _id: -1 }, output: "$$ROOT" } },
+        },
       },
-    },
-    { $match: { units: { $size: 1 } } },
-  ]);
-  return new Map(found.map(({ _id, newest }) => [_id, newest]));
+      { $match: { units: { $size: 1 } } },
+    ],
+  );
+  return new Map(payerGroups.map(({ _id, newest }) => [_id, newest]));
 }
 
 export async function ensureCaptionIndexes(db: Db): Promise<void> {

@@ -1,14 +1,17 @@
-/** What the entries about card payments share. Pure. */
+/** Helpers for building the ledger entries of card payments. The functions are pure. */
 
 import type { PaymentDoc, Purse } from "../card-payments/model.ts";
 import { type Account, providerClearing } from "./accounts.ts";
 import type { Entry } from "./postings.ts";
 
-/** What the provider holds. A building's own money is kept apart from what the installation's account holds for it. */
-export const clearingOf = ({ name, account }: Purse): Account =>
+/**
+ * Returns the ledger account for the money that a payment provider holds. Money in a building's own (connected) account
+ * at the provider is kept separate from money in the platform's account.
+ */
+export const getClearingAccount = ({ name, account }: Purse): Account =>
   providerClearing(account === undefined ? name : `${name}:connected`);
 
-export const entryOf = (
+export const buildCardEntry = (
   { subject, currency, buildingId, account }: PaymentDoc,
   cause: string,
   lines: Entry["lines"],

@@ -1,13 +1,14 @@
 /**
- * The `cause` of a ledger entry says what has happened, and to which record: `invoice.issued/{invoiceId}`. A decision about a
- * bank transfer adds the transfer's version and, if it was split, the part: `transfer.matched/{transferId}/3/1`.
+ * Formats and parses the `cause` of a ledger entry, which says what has happened to which record, as in
+ * `invoice.issued/{invoiceId}`. For a decision about a bank transfer, the transfer's version and the index of the part
+ * follow, as in `transfer.matched/{transferId}/3/1`.
  */
 
 interface Cause {
-  /** Such as `invoice.issued`. */
+  /** What has happened, such as `invoice.issued`. */
   step: string;
   id: string;
-  /** Only meaningful for a decision about a transfer. */
+  /** The version of the bank transfer. It is meaningful only in the cause of a decision about a transfer. */
   version: number | undefined;
   part: number;
 }

@@ -1,27 +1,41 @@
-/** Gives the postings of earlier releases their day and caption. They keep the day on which they were posted. */
+/**
+ * A migration that adds the day and the caption (the journal's descriptive fields) to postings from earlier releases.
+ * Such a posting stays on the day on which it was posted.
+ */
 import type { Db, Filter } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { dated, dayIn } from "./calendar.ts";
-import { captionsOf } from "./captions.ts";
+import { choosePostingDays, toLocalDay } from "./calendar.ts";
+import { loadCaptions } from "./captions.ts";
 import { readCalendar } from "./periods.ts";
 import { type PostingDoc, postings } from "./postings.ts";
 
 const INCOMPLETE = { day: { $exists: false } };
 
-async function complete(db: Db, old: readonly PostingDoc[]): Promise<void> {
-  for (const [buildingId, some] of Map.groupBy(old, (one) => one.buildingId)) {
+async function backfillBatch(db: Db, oldPostings: readonly PostingDoc[]): Promise<void> {
+  for (const [buildingId, buildingPostings] of Map.groupBy(
+    oldPostings,
+    (posting) => posting.buildingId,
+  )) {
     const calendar = await readCalendar(db, buildingId);
-    // Without its account, so that all postings of an entry get the same caption.
-    const entryOf = ({ cause, subject }: PostingDoc) => ({ cause, subject, lines: [] });
-    const captionOf = await captionsOf({ db }, buildingId, some.map(entryOf));
+    // The posting's account is left out, so that all postings of one entry get the same caption.
+    const toCaptionSource = ({ cause, subject }: PostingDoc) => ({
+      cause,
+      subject,
+      lines: [],
+    });
+    const buildCaption = await loadCaptions(
+      { db },
+      buildingId,
+      buildingPostings.map(toCaptionSource),
+    );
     await postings(db).bulkWrite(
-      some.map((posting) => {
-        const days = dated(posting.at, calendar);
-        const countedOn = dayIn(posting.at, "UTC");
+      buildingPostings.map((posting) => {
+        const days = choosePostingDays(posting.at, calendar);
+        const countedOn = toLocalDay(posting.at, "UTC");
         const $set = {
           ...days,
-          ...captionOf(entryOf(posting)),
+          ...buildCaption(toCaptionSource(posting)),
           ...(countedOn !== days.day && { countedOn }),
         };
         return {
@@ -35,15 +49,18 @@ async function complete(db: Db, old: readonly PostingDoc[]): Promise<void> {
 export async function completePostings(
   db: Db,
   logger: Pick<Logger, "info">,
-  only: Filter<PostingDoc> = {},
+  filter: Filter<PostingDoc> = {},
 ): Promise<void> {
   await upgradeDocuments(
-    postings(db).find({ ...only, ...INCOMPLETE }, WITHOUT_DEADLINE),
-    (old) => complete(db, old),
+    postings(db).find({ ...filter, ...INCOMPLETE }, WITHOUT_DEADLINE),
+    (oldPostings) => backfillBatch(db, oldPostings),
     logger,
   );
 }
 
-/** During an upgrade, nodes of the earlier release go on posting after the migration has run. */
-export const completePostingsOf = (db: Db, buildingId: string): Promise<void> =>
+/**
+ * Adds the missing day and caption to one building's postings from earlier releases. Running the migration once is not
+ * enough, because nodes of the earlier release keep posting during an upgrade.
+ */
+export const completeBuildingPostings = (db: Db, buildingId: string): Promise<void> =>
   completePostings(db, { info() {} }, { buildingId });

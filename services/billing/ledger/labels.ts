@@ -1,9 +1,12 @@
-/** What the journal calls the entries that no document of their own explains. Pure. */
+/**
+ * Chooses the label that the journal shows for ledger entries that have no document of their own, such as opening
+ * balances. The code is pure.
+ */
 import type { Messages } from "#shared/messages";
 
 type Label = keyof Messages["journal"];
 
-/** By the beginning of an entry's cause; the first that fits counts. */
+/** Maps prefixes of an entry's `cause` to the translation key of its label. The first matching row is used. */
 const LABELS: readonly (readonly [starts: readonly string[], Label])[] = [
   [["opening."], "opening"],
   [["write_off."], "writeOff"],
@@ -19,5 +22,5 @@ const LABELS: readonly (readonly [starts: readonly string[], Label])[] = [
   [["provider.other"], "providerOther"],
 ];
 
-export const labelOf = (cause: string): Label | undefined =>
-  LABELS.find(([starts]) => starts.some((start) => cause.startsWith(start)))?.[1];
+export const findLabel = (cause: string): Label | undefined =>
+  LABELS.find(([prefixes]) => prefixes.some((prefix) => cause.startsWith(prefix)))?.[1];

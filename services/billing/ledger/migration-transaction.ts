@@ -2,7 +2,10 @@ import type { Db } from "mongodb";
 import { SessionCollection } from "#backbone/support";
 import type { LedgerWriter } from "./postings.ts";
 
-/** A migration has a database but no store, so its transactions neither publish events nor schedule jobs. */
+/**
+ * Runs a migration's work in a MongoDB transaction. A migration has only the database and not the service's store, so
+ * this transaction can't publish events or schedule jobs.
+ */
 export const inTransaction = <T>(
   db: Db,
   work: (tx: LedgerWriter) => Promise<T>,

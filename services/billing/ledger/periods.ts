@@ -1,7 +1,8 @@
 /**
- * Closed periods. A transaction reads a snapshot, so reading the last closed day would not keep it from posting into a
- * period that is closed meanwhile. Therefore every posting writes one of the building's gates, and closing writes all of
- * them: one of the two conflicts and runs again. There are several, so that postings seldom conflict with each other.
+ * Stores the closed accounting periods. Reading the last closed day can't prevent a posting into a period that is
+ * closed concurrently, because a transaction reads a snapshot. So every posting writes one of the building's lock
+ * documents, and a close writes all of them, which makes one of the two transactions conflict and retry. There are
+ * several lock documents, so that postings seldom conflict with each other.
  */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
@@ -10,29 +11,33 @@ import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
 import { readSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { SLOTS } from "./balances.ts";
+import { SLOT_COUNT } from "./balances.ts";
 import type { Calendar } from "./calendar.ts";
 import type { MisdatedSchema } from "./schemas.ts";
 
 export interface PeriodDoc extends ResourceDoc {
   buildingId: string;
-  /** Inclusive days. `from` is null in the first period, which covers everything before its end. */
+  /**
+   * `from` and `until` are the first and the last day of the period. `from` is null in a building's first period, which
+   * covers all days up to `until`.
+   */
   from: string | null;
   until: string;
-  /** As they were set when it was closed. */
+  /** The building's own numbers for the ledger accounts, as they were set when the period was closed. */
   accountNumbers: Record<string, string>;
   misdated?: Static<typeof MisdatedSchema>;
 }
 
-interface GateDoc {
-  /** `{building}/{slot}` */
+interface PeriodLockDoc {
+  /** The id has the form `{building}/{slot}`. */
   _id: string;
   closedUntil?: string;
+  /** A counter that each posting increments, so that it conflicts with a concurrent close. */
   passes: number;
 }
 
 export const periods = declareCollection<PeriodDoc>("periods");
-const gates = declareCollection<GateDoc>("period_gates");
+const periodLocks = declareCollection<PeriodLockDoc>("period_gates");
 
 export async function ensurePeriodIndexes(db: Db): Promise<void> {
   await periods(db).createIndexes([
@@ -41,35 +46,41 @@ export async function ensurePeriodIndexes(db: Db): Promise<void> {
   ]);
 }
 
-const calendarOf = (settings: SettingsDoc | null, gate: GateDoc | null): Calendar => ({
+const buildCalendar = (
+  settings: SettingsDoc | null,
+  lock: PeriodLockDoc | null,
+): Calendar => ({
   timeZone: settings?.house.timeZone ?? "UTC",
-  closedUntil: gate?.closedUntil ?? null,
+  closedUntil: lock?.closedUntil ?? null,
 });
 
-/** No period of the building is closed between this call and the end of the transaction. */
-export async function holdCalendar(
+/**
+ * Returns the building's time zone and last closed day, and locks the latter: no period of the building can be closed
+ * until this transaction has ended.
+ */
+export async function lockCalendar(
   tx: Pick<Tx<"billing">, "collection">,
   buildingId: string,
   slot: number,
 ): Promise<Calendar> {
-  const gate = await gates(tx).findOneAndUpdate(
+  const lock = await periodLocks(tx).findOneAndUpdate(
     { _id: `${buildingId}/${slot}` },
     { $inc: { passes: 1 } },
     { upsert: true },
   );
   const settings = await settingsOf(tx).findOne({ _id: buildingId });
-  return calendarOf(settings, gate);
+  return buildCalendar(settings, lock);
 }
 
 export const readCalendar = async (db: Db, buildingId: string): Promise<Calendar> =>
-  calendarOf(
+  buildCalendar(
     await readSettings(db, buildingId),
-    await gates(db).findOne({ _id: `${buildingId}/0` }),
+    await periodLocks(db).findOne({ _id: `${buildingId}/0` }),
   );
 
 export async function savePeriod(tx: Tx<"billing">, period: PeriodDoc): Promise<void> {
-  await gates(tx).bulkWrite(
-    Array.from({ length: SLOTS }, (_, slot) => ({
+  await periodLocks(tx).bulkWrite(
+    Array.from({ length: SLOT_COUNT }, (_, slot) => ({
       updateOne: {
         filter: { _id: `${period.buildingId}/${slot}` },
         update: { $set: { closedUntil: period.until } },

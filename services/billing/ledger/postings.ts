@@ -1,7 +1,8 @@
 /**
- * The ledger: double entry, append-only. Every entry adds up to zero in its one currency; a cause is posted once, by a
- * unique index over (cause, account); balances are kept beside it in the same transaction. Everything that the
- * journal shows of an entry is stored with it, so that it never changes; reports/paid-documents.ts adds what a payment has paid.
+ * The append-only, double-entry ledger. The lines of every entry add up to zero in one currency. A unique index on
+ * (cause, account) ensures that each cause is posted only once, and the balances are updated in the same transaction.
+ * Everything that the journal shows is stored with the entry, so that it never changes. Only the invoices that a
+ * payment has paid are added later, by reports/paid-documents.ts.
  */
 
 import type { Db } from "mongodb";
@@ -10,62 +11,80 @@ import { newId } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import type { Subject } from "../card-payments/model.ts";
 import type { Account, Line } from "./accounts.ts";
-import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
-import { type Dated, dated } from "./calendar.ts";
-import { type Caption, captionsOf, ensureCaptionIndexes } from "./captions.ts";
-import { holdCalendar } from "./periods.ts";
+import { addToBalances, ensureBalanceIndexes, pickSlot } from "./balances.ts";
+import { choosePostingDays, type PostingDays } from "./calendar.ts";
+import { type Caption, ensureCaptionIndexes, loadCaptions } from "./captions.ts";
+import { lockCalendar } from "./periods.ts";
 
 export const POSTINGS = "postings";
 export const postings = declareCollection<PostingDoc>(POSTINGS);
 
-/** The subject of an entry. It is the bank transfer itself until that is matched to an invoice. */
-export interface About {
+/**
+ * The thing that a ledger entry is about, such as an invoice or a booking. For a bank transfer that is not matched to
+ * an invoice, it is the transfer itself.
+ */
+export interface EntrySubject {
   type: Subject["type"] | "transfer" | "provider" | "account";
   id: string;
 }
 
-/** What an earlier release has stored lacks day and caption until `completePostings` has run. */
-export interface PostingDoc extends Partial<Dated>, Partial<Caption> {
+/**
+ * One line of a ledger entry. A posting from an earlier release has no day and no caption until the migration
+ * `completePostings` has run.
+ */
+export interface PostingDoc extends Partial<PostingDays>, Partial<Caption> {
   _id: string;
   entryId: string;
   account: Account;
-  /** Signed minor units: debits are positive. */
+  /** The amount in minor units. It is positive for a debit, and negative for a credit. */
   amount: number;
   currency: string;
   buildingId: string;
-  /** When it was posted. */
+  /** The time at which the posting was written. */
   at: Date;
-  /** The day of its daily balance, if that is not `day`: earlier releases counted by UTC. */
+  /**
+   * The day of the daily balance that includes this posting, if that differs from `day`. It can differ because earlier
+   * releases used days in UTC.
+   */
   countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
-  /** The cause of the entry that it takes back. */
+  /** In a reversal, the `cause` of the entry that is reversed. */
   undoes?: string;
-  subject: About;
-  /** Identifies the originating request. */
+  subject: EntrySubject;
+  /** Identifies the request that led to this posting. */
   correlationId: string | null;
 }
 
 export interface Entry {
   cause: string;
   lines: readonly Line[];
-  subject: About;
+  subject: EntrySubject;
   currency: string;
   buildingId: string;
-  /** When the money moved, if not now: a day (`2026-12-01`) in the building's time zone, or an instant. */
+  /** When the money moved, as a day (`2026-12-01`) in the building's time zone or as an instant. The default is now. */
   movedOn?: string | Date;
   /**
-   * The cause of a mistaken entry that this one takes back. It is dated like that one, whatever `movedOn` says, so that
-   * the two cancel out on every open day.
+   * The `cause` of a mistaken entry that this entry reverses. The reversal then gets the day of that entry instead of
+   * `movedOn`, so that the two cancel out on every day that is not closed.
    */
   undoes?: string;
-  /** The name of the payer's `receivable`, for an entry that concerns them and has no line on it. */
+  /**
+   * The payer's id as it appears in their account `receivable:{id}`. Set it if the entry concerns a payer but has no
+   * line on that account, so that the journal can show the payer's name.
+   */
   payer?: string | undefined;
-  /** Replaces what the ledger finds by the cause, the subject and the payer's account. */
+  /**
+   * Overrides the descriptive fields for the journal, which are otherwise looked up from the cause, the subject and the
+   * payer.
+   */
   caption?: Partial<Caption>;
 }
 
-/** A transaction, or as much of one as a migration has. */
+/**
+ * The part of a transaction that posting needs. A migration can provide it too, although it has no full transaction
+ * object.
+ */
 export type LedgerWriter = Pick<Tx<"billing">, "db" | "session" | "collection" | "now"> &
   Partial<Pick<Tx<"billing">, "cause">>;
 
@@ -75,7 +94,10 @@ export const credit = (account: Account, amount: number): Line => ({
   amount: -amount,
 });
 
-/** A programming error (500), detected before anything is written. */
+/**
+ * Thrown before anything is written if an entry's lines don't add up to zero. This is a programming error, and results
+ * in HTTP status 500.
+ */
 export class UnbalancedEntryError extends Error {
   constructor(cause: string, sum: number) {
     super(`The entry ${cause} adds up to ${sum}, not to 0.`);
@@ -83,85 +105,106 @@ export class UnbalancedEntryError extends Error {
   }
 }
 
-/** Merges lines per account and drops zero amounts. Pure. @throws UnbalancedEntryError, RangeError for a non-integer */
-export function balanced({ cause, lines }: Pick<Entry, "cause" | "lines">): Line[] {
+/**
+ * Merges an entry's lines by account, drops the lines whose amount is zero, and checks that the entry is balanced.
+ * @throws UnbalancedEntryError if the lines don't add up to zero
+ * @throws RangeError if an amount is not an integer
+ */
+export function normalizeLines({ cause, lines }: Pick<Entry, "cause" | "lines">): Line[] {
   const sums = new Map<Account, number>();
   for (const { account, amount } of lines) {
     if (!Number.isSafeInteger(amount))
       throw new RangeError(`${cause}: ${amount} is no whole number of minor units.`);
     sums.set(account, (sums.get(account) ?? 0) + amount);
   }
-  const sum = [...sums.values()].reduce((all, amount) => all + amount, 0);
+  const sum = [...sums.values()].reduce((total, amount) => total + amount, 0);
   if (sum !== 0) throw new UnbalancedEntryError(cause, sum);
   return [...sums]
     .filter(([, amount]) => amount !== 0)
     .map(([account, amount]) => ({ account, amount }));
 }
 
-/** @returns false when the cause was posted before: nothing is written then */
+/**
+ * Posts one entry to the ledger.
+ * @returns false if nothing was written, because the entry's cause was posted before or all its amounts are zero
+ */
 export const postEntry = async (tx: Tx<"billing">, entry: Entry): Promise<boolean> =>
   (await postEntries(tx, [entry])) === 1;
 
-/** Posts any number of entries in as many round trips as one. @returns how many were new */
+/**
+ * Posts entries to the ledger, and skips those whose cause was posted before. The number of database round trips per
+ * building does not depend on the number of entries.
+ * @returns the number of entries that were written
+ */
 export async function postEntries(
   tx: LedgerWriter,
   entries: readonly Entry[],
 ): Promise<number> {
-  const whole = entries.map((entry) => ({
+  const preparedEntries = entries.map((entry) => ({
     entry,
     entryId: newId(),
-    lines: balanced(entry),
+    lines: normalizeLines(entry),
   }));
   const causes = entries.flatMap(({ cause, undoes }) =>
     undoes ? [cause, undoes] : cause,
   );
-  const there = await postings(tx)
+  const existingPostings = await postings(tx)
     .find(
       { cause: { $in: causes } },
       { projection: { cause: 1, movedOn: 1, day: 1, at: 1 } },
     )
     .toArray();
-  const known = new Map(
-    there.map((one) => [one.cause, one.movedOn ?? one.day ?? one.at]),
+  const daysByCause = new Map(
+    existingPostings.map((posting) => [
+      posting.cause,
+      posting.movedOn ?? posting.day ?? posting.at,
+    ]),
   );
-  const fresh = whole.filter(
-    ({ entry, lines }) => lines.length > 0 && !known.has(entry.cause),
+  const newEntries = preparedEntries.filter(
+    ({ entry, lines }) => lines.length > 0 && !daysByCause.has(entry.cause),
   );
-  if (fresh.length === 0) return 0;
+  if (newEntries.length === 0) return 0;
   const correlationId = tx.cause?.correlationId ?? null;
-  for (const [buildingId, some] of Map.groupBy(fresh, ({ entry }) => entry.buildingId)) {
-    const calendar = await holdCalendar(tx, buildingId, slotOf(some[0]?.entryId ?? ""));
-    const captionOf = await captionsOf(
+  for (const [buildingId, buildingEntries] of Map.groupBy(
+    newEntries,
+    ({ entry }) => entry.buildingId,
+  )) {
+    const calendar = await lockCalendar(
       tx,
       buildingId,
-      some.map(({ entry }) => entry),
+      pickSlot(buildingEntries[0]?.entryId ?? ""),
     );
-    const posted = some.map((one) => ({
-      ...one,
-      ...dated(
-        known.get(one.entry.undoes ?? "") ?? one.entry.movedOn ?? tx.now,
+    const buildCaption = await loadCaptions(
+      tx,
+      buildingId,
+      buildingEntries.map(({ entry }) => entry),
+    );
+    const datedEntries = buildingEntries.map((prepared) => ({
+      ...prepared,
+      ...choosePostingDays(
+        daysByCause.get(prepared.entry.undoes ?? "") ?? prepared.entry.movedOn ?? tx.now,
         calendar,
       ),
     }));
     await postings(tx).insertMany(
-      posted.flatMap(({ entry, lines, ...stamp }) => {
+      datedEntries.flatMap(({ entry, lines, ...idAndDays }) => {
         const { cause, subject, currency, undoes } = entry;
-        const about = { cause, subject, currency, buildingId, correlationId };
-        const caption = captionOf(entry);
+        const commonFields = { cause, subject, currency, buildingId, correlationId };
+        const caption = buildCaption(entry);
         return lines.map((line) => ({
           _id: newId(),
           at: tx.now,
-          ...stamp,
-          ...about,
+          ...idAndDays,
+          ...commonFields,
           ...(undoes && { undoes }),
           ...caption,
           ...line,
         }));
       }),
     );
-    await addToBalances(tx, posted);
+    await addToBalances(tx, datedEntries);
   }
-  return fresh.length;
+  return newEntries.length;
 }
 
 export async function ensureLedgerIndexes(db: Db): Promise<void> {
@@ -170,7 +213,7 @@ export async function ensureLedgerIndexes(db: Db): Promise<void> {
       { key: { cause: 1, account: 1 }, unique: true },
       { key: { account: 1, currency: 1, _id: 1 } },
       { key: { "subject.id": 1, _id: 1 } },
-      // The journal of a building.
+      // This index serves the export of a building's journal.
       { key: { buildingId: 1, day: 1, at: 1, _id: 1 } },
     ]),
     ensureCaptionIndexes(db),

@@ -1,14 +1,15 @@
 /**
- * Release 1.0.0 booked a reversal on the day on which it was made, so the days since the mistake kept the wrong amount.
- * Two new entries move it to the day of its original, as far as the days are open. Closed periods get a note of it.
+ * A migration for reversals that release 1.0.0 booked on the day on which they were made, which left wrong balances on
+ * the days since the mistake. Two new entries move each reversal to the day of the entry that it reverses, or to the
+ * first open day. Closed periods can't change, so they only get a note.
  */
 
 import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
-import { type Dated, dated } from "./calendar.ts";
+import { choosePostingDays, type PostingDays } from "./calendar.ts";
 import type { Caption } from "./captions.ts";
 import { parseCause } from "./cause.ts";
 import { inTransaction } from "./migration-transaction.ts";
-import { holdCalendar, periods } from "./periods.ts";
+import { lockCalendar, periods } from "./periods.ts";
 import {
   type Entry,
   type LedgerWriter,
@@ -17,10 +18,13 @@ import {
   postEntries,
 } from "./postings.ts";
 
-type Posting = PostingDoc & Dated & Caption;
+type Posting = PostingDoc & PostingDays & Caption;
 
-/** The steps that each kind of reversal takes back. */
-const ORIGINALS: Readonly<Record<string, readonly string[]>> = {
+/**
+ * For each kind of reversal, the kinds of ledger entry that it can reverse. Both are given as the beginning of an
+ * entry's `cause`.
+ */
+const REVERSED_STEPS: Readonly<Record<string, readonly string[]>> = {
   "receipt.reversed": ["receipt.booked"],
   "repayment.reversed": ["repayment.booked"],
   "opening.reversed": ["opening.booked"],
@@ -33,27 +37,33 @@ const ORIGINALS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** One prefix each, so that the index of causes is used. */
+/**
+ * Builds a filter for causes that begin with one of the steps. Each step gets its own prefix regex, so that MongoDB can
+ * use the index on `cause`.
+ */
 const matchSteps = (steps: readonly string[], id = "") => ({
   $in: steps.map((step) => new RegExp(`^${step.replace(".", "\\.")}/${id}`)),
 });
 
-/** Moves one reversal. @returns the last days of the closed periods whose balances it has left wrong */
+/**
+ * Moves one reversal to the day of the entry that it reverses, as far as the days are open.
+ * @returns the last day of each closed period whose balances remain wrong
+ */
 async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
   const { cause, buildingId, at, day, subject, currency, amount } = reversal;
   const { document, name, flat, text } = reversal;
   const postings = tx.collection<Posting>(POSTINGS);
   const { step, id } = parseCause(cause);
   const original = await postings.findOne(
-    { cause: matchSteps(ORIGINALS[step] ?? [], id), at: { $lte: at } },
+    { cause: matchSteps(REVERSED_STEPS[step] ?? [], id), at: { $lte: at } },
     { sort: { at: -1 } },
   );
   if (!original || original.day >= day) return [];
   if (await postings.findOne({ cause: `${cause}/redated` })) return [];
 
-  if (dated(original.day, await holdCalendar(tx, buildingId, 0)).day < day) {
+  if (choosePostingDays(original.day, await lockCalendar(tx, buildingId, 0)).day < day) {
     const lines = await postings.find({ cause }).toArray();
-    const repeat = (suffix: string, sign: number, undoes: string): Entry => ({
+    const copyEntry = (suffix: string, sign: number, undoes: string): Entry => ({
       cause: `${cause}/${suffix}`,
       undoes,
       lines: lines.map((line) => ({ account: line.account, amount: sign * line.amount })),
@@ -63,13 +73,14 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
       caption: { document, name, flat, text },
     });
     await postEntries(tx, [
-      repeat("misdated", -1, cause),
-      repeat("redated", 1, original.cause),
+      copyEntry("misdated", -1, cause),
+      copyEntry("redated", 1, original.cause),
     ]);
   }
 
-  // A period that was closed before the reversal was made would not have had it anyway.
-  const affected = {
+  // Only periods that were closed after the reversal was made are affected. A period that was closed earlier could not
+  // have included the reversal anyway.
+  const affectedPeriods = {
     buildingId,
     createdAt: { $gte: at },
     until: { $gte: original.day },
@@ -83,15 +94,15 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
     amount,
     currency,
   };
-  await periods(tx).updateMany(affected, { $addToSet: { misdated: note } });
-  return (await periods(tx).find(affected).toArray()).map(({ until }) => until);
+  await periods(tx).updateMany(affectedPeriods, { $addToSet: { misdated: note } });
+  return (await periods(tx).find(affectedPeriods).toArray()).map(({ until }) => until);
 }
 
 export const redateReversals: Migration = async (db, logger) => {
   const reversals = db.collection<Posting>(POSTINGS).find(
     {
-      cause: matchSteps(Object.keys(ORIGINALS)),
-      // One of the two lines of each entry.
+      cause: matchSteps(Object.keys(REVERSED_STEPS)),
+      // Select only the debit line of each entry, so that each reversal is processed once.
       amount: { $gt: 0 },
       undoes: { $exists: false },
       movedOn: { $exists: false },

@@ -1,7 +1,7 @@
-/** Computes the trial balance from the balances projection, and recomputes that projection from the postings. */
+/** Loads the trial balance from the stored account balances, and recomputes those balances from the ledger's postings. */
 import type { ClientSession, Db } from "mongodb";
-import { groupOf } from "./accounts.ts";
-import { ALWAYS, balances } from "./balances.ts";
+import { toAccountGroup } from "./accounts.ts";
+import { ALL_TIME, balances } from "./balances.ts";
 import { type PostingDoc, postings } from "./postings.ts";
 
 export interface AccountBalance {
@@ -10,8 +10,12 @@ export interface AccountBalance {
   balance: number;
 }
 
-/** @param db from `readSnapshot`, or the lines may not add up to 0 */
-export const balancesOf = (
+/**
+ * Loads the balance of each ledger account, either now or at the end of `day`.
+ * @param db a handle from `readSnapshot`. Without a snapshot, a concurrent posting may keep the balances from adding up
+ * to 0.
+ */
+export const loadTrialBalance = (
   db: Db,
   buildingId?: string,
   day?: string,
@@ -21,7 +25,7 @@ export const balancesOf = (
       {
         $match: {
           ...(buildingId !== undefined && { buildingId }),
-          day: day === undefined ? ALWAYS : { $gt: ALWAYS, $lte: day },
+          day: day === undefined ? ALL_TIME : { $gt: ALL_TIME, $lte: day },
         },
       },
       {
@@ -42,8 +46,8 @@ export const balancesOf = (
     ])
     .toArray();
 
-/** The currencies whose accounts don't sum to 0, with the difference. Pure. */
-export function imbalanceOf(
+/** Returns the currencies whose account balances don't add up to 0, each with its difference. */
+export function findImbalances(
   lines: readonly AccountBalance[],
 ): { currency: string; amount: number }[] {
   const sums = new Map<string, number>();
@@ -59,28 +63,28 @@ export interface DayBalance extends AccountBalance {
   day: string;
 }
 
-const keyOf = ({
+const buildBalanceKey = ({
   buildingId,
   account,
   currency,
   day,
 }: Omit<DayBalance, "balance">): string => [buildingId, account, currency, day].join("/");
 
-/** Sums the postings by building, account and currency, both daily and all-time. */
-export async function addedUp(
+/** Sums the ledger's postings by building, account and currency, both for each day and for all time. */
+export async function computeBalancesFromPostings(
   db: Db,
-  only: { buildingId?: string } = {},
+  filter: { buildingId?: string } = {},
   options: { session?: ClientSession } = {},
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
-  const inUtc = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
-  const day = { $ifNull: ["$countedOn", "$day", inUtc] };
+  const utcDay = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
+  const day = { $ifNull: ["$countedOn", "$day", utcDay] };
   const sums = postings(db).aggregate<{
     _id: Pick<PostingDoc, "buildingId" | "account" | "currency"> & { day: string };
     balance: number;
     count: number;
   }>(
     [
-      { $match: only },
+      { $match: filter },
       {
         $group: {
           _id: {
@@ -100,28 +104,34 @@ export async function addedUp(
   let postingCount = 0;
   for await (const { _id, balance, count } of sums) {
     postingCount += count;
-    for (const day of [ALWAYS, _id.day]) {
-      const one = { ..._id, day, account: groupOf(_id.account), balance };
-      const known = balances.get(keyOf(one));
-      balances.set(keyOf(one), { ...one, balance: balance + (known?.balance ?? 0) });
+    for (const day of [ALL_TIME, _id.day]) {
+      const dayBalance = { ..._id, day, account: toAccountGroup(_id.account), balance };
+      const previous = balances.get(buildBalanceKey(dayBalance));
+      balances.set(buildBalanceKey(dayBalance), {
+        ...dayBalance,
+        balance: balance + (previous?.balance ?? 0),
+      });
     }
   }
   return { postings: postingCount, balances };
 }
 
-/** The projection's stored balances, keyed as in `addedUp`. */
-export async function keptBalances(
+/**
+ * Loads the stored account balances, with the documents of each balance added up. The keys of the result are
+ * `{building}/{account}/{currency}/{day}`.
+ */
+export async function loadStoredBalances(
   db: Db,
-  only: { buildingId?: string } = {},
+  filter: { buildingId?: string } = {},
   options: { session?: ClientSession } = {},
 ): Promise<Map<string, DayBalance>> {
   const sums = new Map<string, DayBalance>();
-  const all = balances(db).find(only, options);
-  for await (const { amount, buildingId, account, currency, day } of all) {
-    const one = { buildingId, account, currency, day, balance: amount };
-    sums.set(keyOf(one), {
-      ...one,
-      balance: amount + (sums.get(keyOf(one))?.balance ?? 0),
+  const cursor = balances(db).find(filter, options);
+  for await (const { amount, buildingId, account, currency, day } of cursor) {
+    const dayBalance = { buildingId, account, currency, day, balance: amount };
+    sums.set(buildBalanceKey(dayBalance), {
+      ...dayBalance,
+      balance: amount + (sums.get(buildBalanceKey(dayBalance))?.balance ?? 0),
     });
   }
   return sums;

@@ -1,4 +1,4 @@
-/** The part of billing's contract for what managers book by hand. */
+/** The part of the billing service's contract that declares the payments and corrections that managers record by hand. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -12,7 +12,7 @@ export const manualStateMachines = { "a receipt": receiptStates };
 export const manualSchemas = { Receipt: ReceiptSchema };
 
 export const manualEvents = {
-  /** A manager has corrected the books, or taken another step by hand. */
+  /** A manager has changed the books by hand, for example by reversing a receipt or writing off a debt. */
   "books.corrected": event({
     step: Type.String({
       description: "What was done, such as `item_reversed` or `run_credited`.",

@@ -1,8 +1,11 @@
-/** Books and reverses what a manager records: receipts, repayments, opening balances and write-offs. */
+/**
+ * Books and reverses the items that a manager records on a payer account: receipts, repayments, opening balances and
+ * write-offs.
+ */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
-import { Desk } from "../bank-matching/desk.ts";
-import { SAME_DAYS } from "../bank-matching/expected.ts";
+import { TransferBooker } from "../bank-matching/desk.ts";
+import { SAME_PAYMENT_DAYS } from "../bank-matching/expected.ts";
 import { publishCorrection } from "../basics/audit.ts";
 import { daysAround } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
@@ -21,7 +24,11 @@ import { reverseReceipts } from "../payers/receipts.ts";
 import { items } from "../payers/repository.ts";
 import { debtsOf } from "../payers/sales.ts";
 
-/** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
+/**
+ * Checks that a transfer which a manager records is not already in an imported bank statement, either booked on this
+ * payer's account or as an outgoing transfer to the payer's IBAN.
+ * @throws InStatementError
+ */
 async function checkNotInStatement(
   tx: Tx<"billing">,
   book: Book,
@@ -29,9 +36,9 @@ async function checkNotInStatement(
 ): Promise<void> {
   const { buildingId, accountId, side, amount, currency, way } = item;
   if (way !== "transfer") return;
-  const day = daysAround(item.day, SAME_DAYS);
+  const day = daysAround(item.day, SAME_PAYMENT_DAYS);
   const iban = { $in: book.accounts.get(accountId).ibans };
-  const twin =
+  const duplicate =
     (await items(tx).findOne({
       accountId,
       side,
@@ -50,47 +57,62 @@ async function checkNotInStatement(
       iban,
       status: "outgoing",
     }));
-  if (twin) throw new InStatementError(twin.day);
+  if (duplicate) throw new InStatementError(duplicate.day);
 }
 
 /**
- * @param isOther whether an equal item is known to be other money
- * @throws InStatementError, or RecordedAlreadyError if a colleague may have recorded the same money
+ * Checks that a payment which a manager records is not already in the books. With `separate`, the manager has confirmed
+ * that it is a second payment, and nothing is checked.
+ * @param isSeparatePayment tells whether a similar recorded item is known to be a different payment
+ * @throws InStatementError if a bank statement has the same money
+ * @throws RecordedAlreadyError if a colleague may have recorded the same money
  */
-export async function checkIsNew(
+export async function checkNotDuplicate(
   tx: Tx<"billing">,
   book: Book,
   item: ItemDoc,
   { separate, checkRecorded }: { separate?: boolean; checkRecorded?: boolean },
-  isOther: (twin: ItemDoc) => Promise<boolean> = async () => false,
+  isSeparatePayment: (similarItem: ItemDoc) => Promise<boolean> = async () => false,
 ): Promise<void> {
   if (separate) return;
   await checkNotInStatement(tx, book, item);
-  // Equal instalments are common, so only a caller who can ask a person wants this check.
+  // The comparison with other recorded payments is optional. Equal instalments are common, so it is useful only for a
+  // client that can ask the user to confirm.
   if (!checkRecorded) return;
   const { accountId, kind, amount, currency, way, day } = item;
-  const twins = await items(tx)
+  const similarItems = await items(tx)
     .find({
       accountId,
       kind,
       amount,
       currency,
       way,
-      day: daysAround(day, SAME_DAYS),
+      day: daysAround(day, SAME_PAYMENT_DAYS),
       isManual: true,
       takenBack: 0,
     })
     .toArray();
-  for (const twin of twins)
-    if (!(await isOther(twin))) throw new RecordedAlreadyError(twin.day);
+  for (const similarItem of similarItems)
+    if (!(await isSeparatePayment(similarItem)))
+      throw new RecordedAlreadyError(similarItem.day);
 }
 
-/** The entries about a provider's job are on no account, so a receipt for it is about its invoice, as a card payment is. */
-export const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
+/**
+ * Returns the subject for the ledger entry of a receipt on an invoice, which is normally the invoice's own subject. For
+ * a service provider's sale (`soldBy`), it is the invoice itself, because entries about the provider's job belong to no
+ * payer account.
+ */
+export const getEntrySubject = (
+  invoice?: InvoiceDoc,
+): InvoiceDoc["subject"] | undefined =>
   invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
 
-/** @param invoice what a receipt pays first; the book has it, and the item's account */
-export async function bookManual(
+/**
+ * Adds a manually recorded item to its payer account, and posts it to the ledger. The account must already be loaded
+ * into `book`.
+ * @param invoice the invoice that a receipt pays first. It must be loaded into `book` too.
+ */
+export async function bookManualItem(
   tx: Tx<"billing">,
   book: Book,
   item: ItemDoc,
@@ -99,36 +121,41 @@ export async function bookManual(
   const account = book.accounts.get(item.accountId);
   book.add(item, invoice ? (await debtsOf(tx, book, invoice)).debtIds : []);
   await closeBook(tx, book);
-  await postEntry(tx, entryOfManual(item, account, "booked", subjectOf(invoice)));
+  await postEntry(tx, entryOfManual(item, account, "booked", getEntrySubject(invoice)));
   return book.items.get(item._id);
 }
 
-/** A statement's entry that was taken for this item waits for a decision again. @throws NotManualError, ReceiptReversedError */
-export async function reverseManual(
+/**
+ * Reverses a manually recorded item. If a bank transfer was confirmed as the same money, that transfer becomes open
+ * again.
+ * @throws NotManualError, ReceiptReversedError
+ */
+export async function reverseManualItem(
   tx: Tx<"billing">,
-  stored: ItemDoc,
+  storedItem: ItemDoc,
   note: string,
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
-  const { _id, accountId, transferId, currency, day } = stored;
-  if (!stored.isManual) throw new NotManualError();
-  if (netOf(stored) === 0 && !stored.recovered && !stored.suspended)
+  const { _id, accountId, transferId, currency, day } = storedItem;
+  if (!storedItem.isManual) throw new NotManualError();
+  if (netOf(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
     throw new ReceiptReversedError();
-  if (transferId) await Desk.release(tx, transferId);
+  if (transferId) await TransferBooker.release(tx, transferId);
   const book = new Book(tx.now);
   await loadItems(tx, book, { _id });
   await loadAccounts(tx, book, [accountId]);
   await loadAllocations(tx, book, [_id]);
   const amount = book.cancel(_id);
-  // A write-off that is reversed does not grow back.
-  const { recovered: _, suspended: __, ...cancelled } = book.items.get(_id);
-  const item = book.items.put({ ...cancelled, note });
+  // Drop `recovered` and `suspended`, which record reductions of a write-off that can be undone later. A reversed
+  // write-off must never be restored in that way.
+  const { recovered: _, suspended: __, ...cancelledItem } = book.items.get(_id);
+  const item = book.items.put({ ...cancelledItem, note });
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);
   await postEntry(
     tx,
-    entryOfManual({ ...item, amount }, account, "reversed", subjectOf(invoice)),
+    entryOfManual({ ...item, amount }, account, "reversed", getEntrySubject(invoice)),
   );
   publishCorrection(tx, "item_reversed", item, { amount, currency, day });
   return item;

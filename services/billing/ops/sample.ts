@@ -4,7 +4,7 @@ import { readSnapshot } from "#shared/mongo/read-snapshot";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { unallocated } from "../ledger/accounts.ts";
-import { balancesOf, imbalanceOf } from "../ledger/trial-balance.ts";
+import { findImbalances, loadTrialBalance } from "../ledger/trial-balance.ts";
 import { stuckAt } from "./stuck.ts";
 import { sampleUnreconciled } from "./unreconciled.ts";
 
@@ -14,8 +14,8 @@ export function sampleBilling(db: Db, deps: BillingDeps): void {
   const { metrics, clock } = deps;
   sampleUnreconciled(db, deps);
   metrics.sampleEvery(EVERY_MS, async () => {
-    const lines = await readSnapshot(db, balancesOf);
-    const imbalance = imbalanceOf(lines).reduce(
+    const lines = await readSnapshot(db, loadTrialBalance);
+    const imbalance = findImbalances(lines).reduce(
       (sum, { amount }) => sum + Math.abs(amount),
       0,
     );

@@ -1,11 +1,11 @@
-/** The part of billing's contract for the links between logins and payer accounts. */
+/** The part of the billing service's contract that declares the links between user accounts and payer accounts. */
 import Type from "typebox";
 import { action, event } from "#shared/contract";
 import { byId, command, described, Id, nullable, oneOf } from "#shared/fields";
 import { Amount, Currency, Day } from "../basics/schemas.ts";
 import { AccountSchema, ItemSchema } from "../payers/schemas.ts";
 
-const MAX_MOVED = 1_000;
+const MAX_MOVE_IDS = 1_000;
 
 export const LinkSchema = Type.Object({
   status: described(
@@ -44,14 +44,14 @@ export const MovableSchema = Type.Object({
   ),
 });
 
-const link = { buildingId: Id, accountId: Id, userId: Id };
+const linkFields = { buildingId: Id, accountId: Id, userId: Id };
 
 export const linkEvents = {
-  /** A login has got a payer account, or a manager has confirmed that it has the right one. */
-  "payer_account.linked": event({ ...link, by: oneOf("address", "manager") }),
-  /** A manager has decided that a payer account is not this login's. */
+  /** A user was linked to a payer account, or a manager has confirmed an existing link. */
+  "payer_account.linked": event({ ...linkFields, by: oneOf("address", "manager") }),
+  /** A manager has decided that a payer account does not belong to this user. */
   "payer_account.unlinked": event({
-    ...link,
+    ...linkFields,
     movedTo: nullable(
       described(Id, "The login's new account. null: the link was only suggested."),
     ),
@@ -86,7 +86,7 @@ export const linkActions = {
       payerId: Id,
       moveIds: Type.Optional(
         Type.Array(Id, {
-          maxItems: MAX_MOVED,
+          maxItems: MAX_MOVE_IDS,
           description: "The login's own invoices and items. Default: as in the preview.",
         }),
       ),

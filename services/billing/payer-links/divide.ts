@@ -1,4 +1,7 @@
-/** Decides what of an account is the login's own, and what is the payer's whom it was taken for. Pure. */
+/**
+ * When a wrong link between a user and a payer account is undone, this module decides which invoices and payments
+ * belong to the user, and which stay with the original payer. The functions are pure.
+ */
 
 import type { Static } from "typebox";
 import type { InvoiceDoc } from "../invoices/model.ts";
@@ -10,37 +13,45 @@ import { NotMovableError } from "../payers/errors.ts";
 import { type AllocationDoc, type ItemDoc, signed } from "../payers/item.ts";
 import type { MovableSchema } from "./contract.ts";
 
-/** Everything on an account that was given to the login `userId`. */
-export interface Contents {
+/** All records of a payer account that is linked to the user `userId`. */
+export interface AccountContents {
   account: AccountDoc;
   userId: string;
-  /** Issued ones, and their credit notes. */
+  /** The issued invoices and credit notes. Drafts are left out. */
   invoices: InvoiceDoc[];
   items: ItemDoc[];
   allocations: AllocationDoc[];
   postings: PostingDoc[];
 }
 
-export type Share = Pick<Contents, "invoices" | "items" | "postings">;
-type Movable = Static<typeof MovableSchema>;
+export type MovedRecords = Pick<AccountContents, "invoices" | "items" | "postings">;
+type MovableLine = Static<typeof MovableSchema>;
 
-/** The document that a cause such as `invoice.issued/{id}` names. */
-const causeId = ({ cause }: PostingDoc): string => parseCause(cause).id;
-const causeIds = ({ _id, paymentId, transferId }: ItemDoc): string[] =>
+/** Returns the id of the record that caused a posting, such as the invoice id in `invoice.issued/{id}`. */
+const getCauseId = ({ cause }: PostingDoc): string => parseCause(cause).id;
+const listCauseIds = ({ _id, paymentId, transferId }: ItemDoc): string[] =>
   [_id, paymentId ?? [], transferId ?? []].flat();
 
-/** Only the login itself can have booked, ordered, or paid by card. */
-const isLoginsAct = ({ cause }: PostingDoc): boolean =>
+/**
+ * Returns true for a posting about a card payment, a refund, a dispute or a marketplace job. Only the logged-in user
+ * can have caused such a posting.
+ */
+const isUserAction = ({ cause }: PostingDoc): boolean =>
   /^(?:payment|refund|dispute|job)\./.test(cause);
 
-const postedToLogin = ({ postings, userId }: Contents): PostingDoc[] =>
+const listUserPostings = ({ postings, userId }: AccountContents): PostingDoc[] =>
   postings.filter(({ account }) => account === receivable(userId));
 
-/** What was posted before the link, under the payer's own name in the ledger, is not in doubt. */
-export function listMovable(contents: Contents): Movable[] {
+/**
+ * Lists the invoices and items that can move to the user's new account, newest first. Only records that were posted
+ * under the user's id are listed, because whatever was posted before the link certainly belongs to the original payer.
+ */
+export function listMovable(contents: AccountContents): MovableLine[] {
   const { account, allocations } = contents;
-  const posted = new Map(postedToLogin(contents).map((one) => [causeId(one), one]));
-  const invoices = contents.invoices.flatMap((invoice): Movable[] => {
+  const postingsByCauseId = new Map(
+    listUserPostings(contents).map((posting) => [getCauseId(posting), posting]),
+  );
+  const invoices = contents.invoices.flatMap((invoice): MovableLine[] => {
     const {
       _id: id,
       kind,
@@ -51,7 +62,7 @@ export function listMovable(contents: Contents): Movable[] {
       total: amount,
       currency,
     } = invoice;
-    const posting = posted.get(id);
+    const posting = postingsByCauseId.get(id);
     if (kind !== "invoice" || !posting) return [];
     const guess = account.marks.includes(markOf(buyer.name, buyer.address))
       ? "if_named"
@@ -62,33 +73,43 @@ export function listMovable(contents: Contents): Movable[] {
       { id, kind, day, text: `${number} ${lines[0]?.text}`, amount, currency, moves },
     ];
   });
-  const moving = new Set(
+  const movingInvoiceIds = new Set(
     invoices.flatMap(({ id, moves }) => (moves === "if_named" ? [] : id)),
   );
   const byItem = Map.groupBy(allocations, ({ itemId }) => itemId);
-  // Credit that was there before an invoice was not meant for it. Ids sort by time.
-  const isForLogin = ({ _id, open }: ItemDoc): boolean =>
+  // A payment is the user's if all of it pays the user's invoices. Each invoice must also be older than the payment
+  // (ids sort by time), because an earlier payment can't have been meant for it.
+  const paysOnlyUserInvoices = ({ _id, open }: ItemDoc): boolean =>
     open === 0 &&
-    (byItem.get(_id)?.every(({ target }) => moving.has(target.id) && target.id < _id) ??
+    (byItem
+      .get(_id)
+      ?.every(({ target }) => movingInvoiceIds.has(target.id) && target.id < _id) ??
       false);
-  const items = contents.items.flatMap((item): Movable[] => {
+  const items = contents.items.flatMap((item): MovableLine[] => {
     const { _id: id, kind, day, note, iban, amount, currency } = item;
-    if (!causeIds(item).some((one) => posted.has(one))) return [];
-    const about = { id, kind, day, text: note ?? iban ?? "", amount, currency };
-    if (item.paymentId !== null) return [{ ...about, moves: "always" }];
+    if (!listCauseIds(item).some((causeId) => postingsByCauseId.has(causeId))) return [];
+    const line = { id, kind, day, text: note ?? iban ?? "", amount, currency };
+    if (item.paymentId !== null) return [{ ...line, moves: "always" }];
     if (item.takenBack > 0 || item.offsets) return [];
-    return [{ ...about, moves: isForLogin(item) ? "by_default" : "if_named" }];
+    return [{ ...line, moves: paysOnlyUserInvoices(item) ? "by_default" : "if_named" }];
   });
   return [...invoices, ...items].sort((a, b) => (a.day + a.id < b.day + b.id ? 1 : -1));
 }
 
-/** @param moveIds default: those that move `by_default` @throws NotMovableError */
-export function findLoginsShare(contents: Contents, moveIds?: readonly string[]): Share {
-  const movable = new Map(listMovable(contents).map(({ id, moves }) => [id, moves]));
-  if (moveIds?.some((id) => !movable.has(id))) throw new NotMovableError();
+/**
+ * Returns the invoices, items and postings that move to the user's new account.
+ * @param moveIds the invoices and items that the manager has chosen. The default is the lines that move `by_default`.
+ * @throws NotMovableError
+ */
+export function selectUserRecords(
+  contents: AccountContents,
+  moveIds?: readonly string[],
+): MovedRecords {
+  const movesById = new Map(listMovable(contents).map(({ id, moves }) => [id, moves]));
+  if (moveIds?.some((id) => !movesById.has(id))) throw new NotMovableError();
   const isMoved = (id: string): boolean =>
-    movable.get(id) === "always" ||
-    (moveIds?.includes(id) ?? movable.get(id) === "by_default");
+    movesById.get(id) === "always" ||
+    (moveIds?.includes(id) ?? movesById.get(id) === "by_default");
   const invoices = contents.invoices.filter(({ _id, corrects }) =>
     isMoved(corrects?.id ?? _id),
   );
@@ -96,18 +117,30 @@ export function findLoginsShare(contents: Contents, moveIds?: readonly string[])
     isMoved(offsets && takenBack === 0 ? offsets : _id),
   );
 
-  const withoutCard = items.filter(({ paymentId }) => paymentId === null);
-  const itemIds = new Set(withoutCard.flatMap(causeIds));
-  const ofItems = contents.postings.filter((one) => itemIds.has(causeId(one)));
-  // The parts of one transfer share a cause, so that their postings can only move together.
-  const amounts = [...ofItems.map(({ amount }) => amount), ...withoutCard.map(signed)];
+  const nonCardItems = items.filter(({ paymentId }) => paymentId === null);
+  const itemIds = new Set(nonCardItems.flatMap(listCauseIds));
+  const itemPostings = contents.postings.filter((posting) =>
+    itemIds.has(getCauseId(posting)),
+  );
+  // Check that the moving postings add up to the moving items. The postings of a transfer's parts share one cause id,
+  // so the parts can only move together.
+  const amounts = [
+    ...itemPostings.map(({ amount }) => amount),
+    ...nonCardItems.map(signed),
+  ];
   if (amounts.reduce((sum, amount) => sum + amount, 0) !== 0) throw new NotMovableError();
 
   const invoiceIds = new Set(invoices.map(({ _id }) => _id));
-  const ofInvoices = contents.postings.filter((one) => invoiceIds.has(causeId(one)));
+  const invoicePostings = contents.postings.filter((posting) =>
+    invoiceIds.has(getCauseId(posting)),
+  );
   return {
     invoices,
     items,
-    postings: [...ofItems, ...ofInvoices, ...postedToLogin(contents).filter(isLoginsAct)],
+    postings: [
+      ...itemPostings,
+      ...invoicePostings,
+      ...listUserPostings(contents).filter(isUserAction),
+    ],
   };
 }

@@ -1,4 +1,7 @@
-/** Somebody who was charged by name and then joins the building gets their account, if their verified address leads to it. */
+/**
+ * Links a newly verified resident to the payer account on which they were charged before they had a user account. This
+ * happens if their verified e-mail address identifies that payer.
+ */
 import {
   type HandlersOf,
   type JobKind,
@@ -16,47 +19,50 @@ import { saveBook } from "../payers/load.ts";
 import { link } from "../payers/merge.ts";
 import { accounts } from "../payers/repository.ts";
 
-const KIND = "join-account";
+const JOB_KIND = "join-account";
 
-interface Data {
+interface LinkJobData {
   userId: string;
   buildingId: string;
   unitId: string;
 }
 
-/** A name under which a flat's fees were charged. */
-interface Listed {
+/** A name under which a unit's fees were charged, with that unit's id. */
+interface ListedPayer {
   unitId: string;
   name: string;
 }
 
-/** The payers of fee units that a manager has entered with this address. */
-async function holdersWith(
+/** Finds the payers of house fees whom a manager has entered with this e-mail address. */
+async function findPayersByEmail(
   tx: Tx<"billing">,
   buildingId: string,
   email: string,
-): Promise<Listed[]> {
+): Promise<ListedPayer[]> {
   type Holder = { name: string | null; email?: string | null };
   const units = await tx
     .collection<{ _id: string; holders: Holder[] }>(FEE_UNITS)
     .find({ buildingId, "holders.email": email })
     .toArray();
   return units.flatMap(({ _id: unitId, holders }) =>
-    holders.flatMap((one) =>
-      one.name && one.email === email ? { unitId, name: one.name } : [],
+    holders.flatMap((holder) =>
+      holder.name && holder.email === email ? { unitId, name: holder.name } : [],
     ),
   );
 }
 
-/** Opens the accounts of drafts now, because nobody would link them when they are issued. */
-async function openForDrafts(
+/**
+ * Creates the payer accounts for these payers' draft invoices now, so that the accounts can be linked. If they were
+ * created only when the drafts are issued, nothing would link them.
+ */
+async function createAccountsForDrafts(
   tx: Tx<"billing">,
-  listed: readonly Listed[],
+  listedPayers: readonly ListedPayer[],
 ): Promise<void> {
-  const marks = new Set(listed.map(({ name, unitId }) => markOf(name, unitId)));
+  const marks = new Set(listedPayers.map(({ name, unitId }) => markOf(name, unitId)));
   const drafts = await invoices(tx)
     .find({
-      unitId: { $in: listed.map(({ unitId }) => unitId) },
+      unitId: { $in: listedPayers.map(({ unitId }) => unitId) },
       status: "draft",
       payerId: null,
     })
@@ -70,8 +76,8 @@ async function openForDrafts(
   await saveBook(tx, book);
 }
 
-export const joinAccount: JobKind<"billing", Data> = {
-  kind: KIND,
+export const joinAccount: JobKind<"billing", LinkJobData> = {
+  kind: JOB_KIND,
   async run({ data }, { call }): Promise<Settle<"billing">> {
     const { userId, buildingId } = data;
     const { exists, email, displayName } = await call("iam.userExists", { userId });
@@ -86,42 +92,45 @@ export const joinAccount: JobKind<"billing", Data> = {
       displayName,
     });
     return async (tx) => {
-      const listed = [
+      const listedPayers = [
         ...entries,
-        ...(email ? await holdersWith(tx, buildingId, email) : []),
+        ...(email ? await findPayersByEmail(tx, buildingId, email) : []),
       ];
-      if (listed.length > 0) await openForDrafts(tx, listed);
-      const theirs = {
-        names: { $in: listed.map(({ name }) => nameKey(name)) },
-        marks: { $in: listed.map(({ name, unitId }) => markOf(name, unitId)) },
+      if (listedPayers.length > 0) await createAccountsForDrafts(tx, listedPayers);
+      const byNameAndUnit = {
+        names: { $in: listedPayers.map(({ name }) => nameKey(name)) },
+        marks: { $in: listedPayers.map(({ name, unitId }) => markOf(name, unitId)) },
       };
-      const found = await accounts(tx)
+      const matchingAccounts = await accounts(tx)
         .find({
           buildingId,
           payerId: null,
           rejectedIds: { $ne: userId },
           $or: [
-            theirs,
+            byNameAndUnit,
             { recordIds: { $in: recordIds } },
             { ledgers: { $in: formerUserIds } },
             ...(email ? [{ email }] : []),
           ],
         })
         .toArray();
-      for (const account of found) await link(tx, account, userId, "address");
+      for (const account of matchingAccounts) await link(tx, account, userId, "address");
     };
   },
   ...untilDone,
 };
 
 export const onResident = {
-  /** Most buildings have nobody to link, and then no other service is asked. */
+  /**
+   * Schedules the job that links a new resident to their payer account. The job calls other services, so it is skipped
+   * if the building has no payer account or draft without a user, as in most buildings.
+   */
   "resident.verified": async ({ payload: { userId, buildingId, unitId } }, tx) => {
-    const unlinked = { buildingId, payerId: null };
+    const withoutUser = { buildingId, payerId: null };
     const isNeeded =
-      (await accounts(tx).findOne(unlinked)) ??
-      (await invoices(tx).findOne({ ...unlinked, status: "draft" }));
+      (await accounts(tx).findOne(withoutUser)) ??
+      (await invoices(tx).findOne({ ...withoutUser, status: "draft" }));
     const data = { userId, buildingId, unitId };
-    if (isNeeded) await tx.schedule({ kind: KIND, key: `${userId}/${unitId}`, data });
+    if (isNeeded) await tx.schedule({ kind: JOB_KIND, key: `${userId}/${unitId}`, data });
   },
 } satisfies HandlersOf<"billing">;

@@ -1,4 +1,7 @@
-/** Up to release 1.2.0, correcting a name or a joint owner's address opened a second account. Up to 1.3.0, so could two simultaneous requests. */
+/**
+ * Finds payers who probably have two payer accounts. Up to release 1.2.0, correcting a name or a joint owner's address
+ * created a second account. Up to release 1.3.0, two simultaneous requests could do so too.
+ */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { nameKey } from "#shared/text/name-key";
@@ -12,7 +15,10 @@ import type { AccountDoc } from "../payers/account.ts";
 import { items } from "../payers/repository.ts";
 import type { SplitSchema } from "./contract.ts";
 
-/** The first day for which an account was charged for a flat, or else that of its opening balance, and as whom. */
+/**
+ * Returns the first day for which an account was charged a unit's fee, or else the day of its opening balance. `payer`
+ * says whether the fee was charged to the owner or the tenant.
+ */
 async function findFirstDebt(db: Db, accountId: string, unitId: string) {
   const fee = await invoices(db).findOne(
     { unitId, accountId, period: { $ne: null }, number: { $ne: null } },
@@ -25,7 +31,10 @@ async function findFirstDebt(db: Db, accountId: string, unitId: string) {
   return { day, payer: plan?.payer ?? "owner" };
 }
 
-/** Whoever pays for the account's first day by now. */
+/**
+ * Returns the person who, according to the current records, pays for the unit on the first day that this account was
+ * charged for.
+ */
 async function findFirstPayer(
   db: Db,
   { _id: accountId, recordIds = [] }: AccountDoc,
@@ -33,54 +42,57 @@ async function findFirstPayer(
   { unitsFor }: Occupancy,
 ) {
   const { day, payer } = await findFirstDebt(db, accountId, unitId);
-  const unit = unitsFor(payer).find((one) => one.unitId === unitId);
+  const unit = unitsFor(payer).find((candidate) => candidate.unitId === unitId);
   if (!unit || !day) return undefined;
-  // A joint owner or tenant who was charged under their own record is somebody else.
+  // If the account belongs to a joint owner or tenant with their own contact record, it is another person's account and
+  // not a duplicate.
   if (unit.joint?.some(({ recordId = "" }) => recordIds.includes(recordId)))
     return undefined;
-  const [found] = within(unit.holders, { from: day, to: day });
-  return found && { unit, holder: found.holder };
+  const [stay] = within(unit.holders, { from: day, to: day });
+  return stay && { unit, holder: stay.holder };
 }
 
 /**
- * An account is in doubt if it is a payer's second one. So it is if none of a flat's payers has it, although somebody
- * else now pays for its first day.
- * @param named the building's accounts that were opened by name
+ * Lists the payer accounts that may be duplicates, for a manager to merge. An account is listed if it is a payer's
+ * second account. It is also listed if it belongs to none of the unit's payers, and somebody else is now recorded as
+ * the payer for its first charged day.
+ * @param namedAccounts the building's accounts that were created for a name instead of a user
  */
 export async function findSplitAccounts(
   db: Db,
-  named: readonly AccountDoc[],
+  namedAccounts: readonly AccountDoc[],
   occupancy: Occupancy,
 ): Promise<Static<typeof SplitSchema>[]> {
-  const held = RELATIONS.flatMap(occupancy.unitsFor).flatMap((unit) =>
+  const accountUses = RELATIONS.flatMap(occupancy.unitsFor).flatMap((unit) =>
     unit.holders.flatMap((holder) =>
-      (holder.accountIds ?? []).map((id, at) => ({
+      (holder.accountIds ?? []).map((id, index) => ({
         id,
         unit,
         holder,
-        isSecond: at > 0 && hasNoLogin(holder),
+        isSecond: index > 0 && hasNoLogin(holder),
       })),
     ),
   );
-  const byAccount = Map.groupBy(held, ({ id }) => id);
-  const found: Static<typeof SplitSchema>[] = [];
-  for (const account of named) {
+  const byAccount = Map.groupBy(accountUses, ({ id }) => id);
+  const splitAccounts: Static<typeof SplitSchema>[] = [];
+  for (const account of namedAccounts) {
     const { _id: accountId, name: accountName, unitIds, isSeparate, payerId } = account;
     const [firstUnitId] = unitIds;
-    const own = byAccount.get(accountId) ?? [];
-    const isInUse = own.some(({ isSecond }) => !isSecond);
+    const ownUses = byAccount.get(accountId) ?? [];
+    const isInUse = ownUses.some(({ isSecond }) => !isSecond);
     if (!firstUnitId || isSeparate || payerId !== null || isInUse) continue;
     const { unit, holder } =
-      own[0] ?? (await findFirstPayer(db, account, firstUnitId, occupancy)) ?? {};
+      ownUses[0] ?? (await findFirstPayer(db, account, firstUnitId, occupancy)) ?? {};
     const name = holder && listNames(holder)[0];
     if (!unit || !name) continue;
-    // A login with the account's name is among the links that wait for a decision.
-    const isNamesake = listNames(holder).some((one) =>
-      account.names.includes(nameKey(one)),
+    // Skip the account if the payer is a user with the same name, because that case is listed as a suggested link
+    // instead.
+    const isNamesake = listNames(holder).some((holderName) =>
+      account.names.includes(nameKey(holderName)),
     );
     if (holder.payerId && isNamesake) continue;
     const intoId = holder.accountIds?.[0] ?? null;
-    found.push({
+    splitAccounts.push({
       accountId,
       accountName,
       unitId: unit.unitId,
@@ -90,5 +102,5 @@ export async function findSplitAccounts(
       intoId,
     });
   }
-  return found;
+  return splitAccounts;
 }

@@ -1,4 +1,7 @@
-/** Finds the logins and accounts that only a name connects. Pure. */
+/**
+ * Finds the users and payer accounts that are connected only by having the same name, so that a manager has to decide
+ * about the link. The functions are pure.
+ */
 import type { Static } from "typebox";
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
@@ -7,13 +10,16 @@ import type { LinkSchema } from "./contract.ts";
 
 type Login = ResultOf<"residency.listLogins">["logins"][number];
 
-/** An account with several names may be two people's, so the contact list must give the login each of them. */
-function isProven({ names, marks, email }: AccountDoc, login: Login): boolean {
+/**
+ * Returns true if the user's verified e-mail address proves that the payer account is theirs. An account with several
+ * names may mix two people, so the building's contact list must then connect the user with each of the names.
+ */
+function isLinkProven({ names, marks, email }: AccountDoc, login: Login): boolean {
   if (names.length <= 1 && email !== null && email === login.email) return true;
-  const own = login.entries.filter(({ name, unitId }) =>
+  const matchingEntries = login.entries.filter(({ name, unitId }) =>
     marks.includes(markOf(name, unitId)),
   );
-  return names.every((key) => own.some(({ name }) => nameKey(name) === key));
+  return names.every((key) => matchingEntries.some(({ name }) => nameKey(name) === key));
 }
 
 export function findUndecidedLinks(
@@ -32,13 +38,15 @@ export function findUndecidedLinks(
         .flatMap((mark) => byMark.get(mark) ?? [])
         .filter(({ userId }) => !rejectedIds.includes(userId));
     return (byUser.get(payerId) ?? []).filter(
-      (login) => isUnconfirmed(account) && !isProven(account, login),
+      (login) => isUnconfirmed(account) && !isLinkProven(account, login),
     );
   };
   return accounts.flatMap((account) => {
-    // A login occurs once for each of its flats.
-    const found = new Map(findLogins(account).map((login) => [login.userId, login]));
-    return [...found.values()].map(
+    // Remove duplicates, because a user is listed once for each of their units.
+    const loginsByUser = new Map(
+      findLogins(account).map((login) => [login.userId, login]),
+    );
+    return [...loginsByUser.values()].map(
       ({ userId, displayName, email, unitName, relation }) => ({
         status:
           account.payerId === null ? ("suggested" as const) : ("unconfirmed" as const),

@@ -1,6 +1,7 @@
 /**
- * Takes an account away from a login. As with linking, no posting moves: both accounts list which postings are theirs,
- * so that their balances are right for every day, also in closed periods.
+ * Undoes the link between a user and a payer account, and gives the user a new account. No ledger posting is changed.
+ * Instead, both accounts list which postings are theirs, so that their balances are right for every day, even in closed
+ * periods.
  */
 
 import type { Tx } from "#backbone";
@@ -23,67 +24,76 @@ import { loadAllocations } from "../payers/load.ts";
 import { moveDocuments, saveWithInvoices } from "../payers/merge.ts";
 import { allocations, items, type Writer } from "../payers/repository.ts";
 import { postingsOf } from "../payers/standing.ts";
-import { type Contents, findLoginsShare, type Share } from "./divide.ts";
+import { type AccountContents, type MovedRecords, selectUserRecords } from "./divide.ts";
 
-export interface Login {
+export interface UnlinkedUser {
   userId: string;
-  /** For the account that the login gets instead. */
+  /** The name for the new payer account that the user gets. */
   name: string;
   address: string;
 }
 
 const toIds = (docs: readonly { _id: string }[]): string[] => docs.map(({ _id }) => _id);
 
-export async function loadContents(
+export async function loadAccountContents(
   tx: Writer,
   account: AccountDoc,
   userId: string,
-): Promise<Contents> {
-  const own = { accountId: account._id };
+): Promise<AccountContents> {
+  const byAccount = { accountId: account._id };
   return {
     account,
     userId,
     invoices: await invoices(tx)
-      .find({ ...own, number: { $ne: null } }, { sort: { issuedAt: 1 } })
+      .find({ ...byAccount, number: { $ne: null } }, { sort: { issuedAt: 1 } })
       .toArray(),
-    items: await items(tx).find(own).toArray(),
-    allocations: await allocations(tx).find(own).toArray(),
+    items: await items(tx).find(byAccount).toArray(),
+    allocations: await allocations(tx).find(byAccount).toArray(),
     postings: await postings(tx).find(postingsOf(account)).toArray(),
   };
 }
 
-/** The payer's account and the login's new one. Pure. */
+/**
+ * Splits a payer account in two, and returns the original payer's account and the user's new account. Nothing is
+ * stored.
+ */
 function splitAccount(
-  contents: Contents,
-  share: Share,
-  login: Login,
+  contents: AccountContents,
+  userRecords: MovedRecords,
+  user: UnlinkedUser,
   now: Date,
 ): [AccountDoc, AccountDoc] {
   const { account, userId } = contents;
-  const moved = new Set(toIds([...share.invoices, ...share.items, ...share.postings]));
-  const stays = ({ _id }: { _id: string }): boolean => !moved.has(_id);
-  const ledgers = account.ledgers.filter((one) => one !== userId);
-  const { removedPostings = [], earlier } = account;
-  /** Those that the names in the ledger alone would not give to their owner, and to nobody else. */
-  const findMisplaced = (own: PostingDoc[], names: string[]): string[] =>
+  const movedIds = new Set(
+    toIds([...userRecords.invoices, ...userRecords.items, ...userRecords.postings]),
+  );
+  const isStaying = ({ _id }: { _id: string }): boolean => !movedIds.has(_id);
+  const ledgers = account.ledgers.filter((ledger) => ledger !== userId);
+  const { removedPostings = [], earlier: earlierInvoiceIds } = account;
+  /**
+   * Returns the ids of the postings that must be assigned to their owner explicitly. An account normally owns the
+   * postings on its ledger accounts (`ledgerNames`), but that rule would miss these postings or give them to somebody
+   * else too.
+   */
+  const findMisplaced = (ownPostings: PostingDoc[], ledgerNames: string[]): string[] =>
     toIds(
-      own.filter(
-        (one) =>
-          !names.map(receivable).includes(one.account) ||
-          removedPostings.includes(one._id) ||
-          earlier.includes(one.subject.id),
+      ownPostings.filter(
+        (posting) =>
+          !ledgerNames.map(receivable).includes(posting.account) ||
+          removedPostings.includes(posting._id) ||
+          earlierInvoiceIds.includes(posting.subject.id),
       ),
     );
-  const toPayer = findMisplaced(contents.postings.filter(stays), ledgers);
-  const toLogin = findMisplaced(share.postings, [userId]);
-  const keptInvoices = contents.invoices.filter(stays);
+  const payerPostingIds = findMisplaced(contents.postings.filter(isStaying), ledgers);
+  const userPostingIds = findMisplaced(userRecords.postings, [userId]);
+  const keptInvoices = contents.invoices.filter(isStaying);
   const ibans = account.ibans.filter((iban) => {
-    const paid = contents.items.filter((one) => one.iban === iban);
-    return paid.length > 0 && !paid.some(stays);
+    const ibanItems = contents.items.filter((item) => item.iban === iban);
+    return ibanItems.length > 0 && !ibanItems.some(isStaying);
   });
-  const unitIds = union(share.invoices.flatMap(({ unitId }) => unitId ?? []));
+  const unitIds = union(userRecords.invoices.flatMap(({ unitId }) => unitId ?? []));
   const { name, address } = (!account.isEdited && keptInvoices.at(-1)?.buyer) || account;
-  const payers = {
+  const payerChanges = {
     payerId: null,
     name,
     address,
@@ -92,28 +102,31 @@ function splitAccount(
     unitIds: account.unitIds.filter(
       (id) => !unitIds.includes(id) || keptInvoices.some(({ unitId }) => unitId === id),
     ),
-    ...(earlier.length > 0 && {
+    ...(earlierInvoiceIds.length > 0 && {
       formerLedgers: union(account.formerLedgers ?? [], [userId]),
     }),
-    addedPostings: toPayer,
-    removedPostings: union(removedPostings, toLogin),
+    addedPostings: payerPostingIds,
+    removedPostings: union(removedPostings, userPostingIds),
   };
-  const blank = newAccount(
+  const emptyAccount = newAccount(
     newId(),
     account.buildingId,
-    { ...login, payerId: userId, ledger: userId, email: null, unitId: null },
+    { ...user, payerId: userId, ledger: userId, email: null, unitId: null },
     now,
   );
-  const logins = {
+  const userChanges = {
     ibans,
     unitIds,
-    addedPostings: toLogin,
-    removedPostings: union(removedPostings, toPayer),
+    addedPostings: userPostingIds,
+    removedPostings: union(removedPostings, payerPostingIds),
   };
-  return [changed(account, payers, now), changed(blank, logins, now)];
+  return [changed(account, payerChanges, now), changed(emptyAccount, userChanges, now)];
 }
 
-/** Takes back what one's money has paid for the other. It then pays its owner's debts, or is credit. */
+/**
+ * Undoes the allocations in which the money of one of the two split accounts pays a debt of the other. The freed money
+ * then pays its own account's debts, or becomes credit.
+ */
 async function separateMoney(
   tx: Tx<"billing">,
   accountIds: readonly string[],
@@ -131,34 +144,42 @@ async function separateMoney(
   await closeBook(tx, book);
 }
 
-/** If the login does not have the account, it only will not be offered it again. @throws NotLinkedError, NotMovableError */
+/**
+ * Undoes the link between a user and a payer account, and moves the user's own records to a new account. If the link
+ * was only suggested, the rejection is just recorded, so that it is not suggested again.
+ * @throws NotLinkedError, NotMovableError
+ */
 export async function unlink(
   tx: Tx<"billing">,
-  before: AccountDoc,
-  login: Login,
+  storedAccount: AccountDoc,
+  user: UnlinkedUser,
   moveIds?: readonly string[],
 ): Promise<AccountDoc> {
-  const { userId } = login;
-  const about = { buildingId: before.buildingId, accountId: before._id, userId };
+  const { userId } = user;
+  const eventFields = {
+    buildingId: storedAccount.buildingId,
+    accountId: storedAccount._id,
+    userId,
+  };
   const account = changed(
-    before,
-    { rejectedIds: union(before.rejectedIds ?? [], [userId]) },
+    storedAccount,
+    { rejectedIds: union(storedAccount.rejectedIds ?? [], [userId]) },
     tx.now,
   );
   if (account.payerId !== userId) {
-    if (account !== before)
-      tx.publish("payer_account.unlinked", { ...about, movedTo: null });
+    if (account !== storedAccount)
+      tx.publish("payer_account.unlinked", { ...eventFields, movedTo: null });
     return saveWithInvoices(tx, account);
   }
   if (!isLinked(account)) throw new NotLinkedError();
-  const contents = await loadContents(tx, account, userId);
-  const share = findLoginsShare(contents, moveIds);
-  const [payers, logins] = splitAccount(contents, share, login, tx.now);
-  const movedIds = toIds([...share.invoices, ...share.items]);
-  await moveDocuments(tx, payers._id, logins._id, movedIds);
-  await saveWithInvoices(tx, payers);
-  await saveWithInvoices(tx, logins);
-  await separateMoney(tx, [payers._id, logins._id], movedIds);
-  tx.publish("payer_account.unlinked", { ...about, movedTo: logins._id });
-  return payers;
+  const contents = await loadAccountContents(tx, account, userId);
+  const userRecords = selectUserRecords(contents, moveIds);
+  const [payerAccount, userAccount] = splitAccount(contents, userRecords, user, tx.now);
+  const movedIds = toIds([...userRecords.invoices, ...userRecords.items]);
+  await moveDocuments(tx, payerAccount._id, userAccount._id, movedIds);
+  await saveWithInvoices(tx, payerAccount);
+  await saveWithInvoices(tx, userAccount);
+  await separateMoney(tx, [payerAccount._id, userAccount._id], movedIds);
+  tx.publish("payer_account.unlinked", { ...eventFields, movedTo: userAccount._id });
+  return payerAccount;
 }

@@ -2,7 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
-import { sumOf } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/credit.ts";
 import { dayIn } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { postEntries, postings } from "../ledger/postings.ts";
@@ -83,7 +83,7 @@ export async function loadDebtsOn(
     })
     .map((id) => {
       const [debt, paid] = [book.debt(id), later.get(id) ?? []];
-      return { ...debt, open: debt.open + sumOf(paid), later: paid };
+      return { ...debt, open: debt.open + sumAmounts(paid), later: paid };
     })
     .filter((debt) => debt.currency === currency)
     .sort((a, b) => (a.age < b.age ? -1 : 1));

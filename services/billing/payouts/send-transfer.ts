@@ -6,7 +6,7 @@ import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
 import { providerTransfers } from "../connected-accounts/repository.ts";
 import { payable } from "../ledger/accounts.ts";
-import { clearingOf, entryOf } from "../ledger/card-entries.ts";
+import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { earnings, runs } from "./repository.ts";
 
@@ -80,9 +80,9 @@ export const sendTransfer: JobKind<"billing", Data> = {
       await end(tx, transferId, null);
       const lines = [
         debit(payable(providerId), amount),
-        credit(clearingOf(purse), amount),
+        credit(getClearingAccount(purse), amount),
       ];
-      await postEntry(tx, entryOf(payment, `payout/${jobId}`, lines, sent.at));
+      await postEntry(tx, buildCardEntry(payment, `payout/${jobId}`, lines, sent.at));
       const userId = (await earnings(tx).findOne({ _id: jobId }))?.providerUserId ?? null;
       const told = { runId, providerId, userId, buildingId, amount, currency, jobs: 1 };
       tx.publish("payout.created", told, { aggregateId: runId });

@@ -1,4 +1,6 @@
-/** The part of billing's contract for a firm's work across all its buildings. */
+/**
+ * The part of the billing service's contract that declares the lists and actions which span all buildings of a manager.
+ */
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -14,11 +16,11 @@ import { Amount, Currency, Day } from "../basics/schemas.ts";
 import { OpenUnitSchema, RunSchema } from "../house-fees/schemas.ts";
 import { DebtorSchema } from "../reports/contract.ts";
 
-const ids = (maxItems: number) =>
+const idList = (maxItems: number) =>
   Type.Array(Id, { minItems: 1, maxItems, uniqueItems: true });
-const scope = {
+const scopeParams = {
   buildingIds: Type.Optional(
-    described(ids(100), "Default: all that the caller manages."),
+    described(idList(100), "Default: all that the caller manages."),
   ),
 };
 
@@ -61,7 +63,7 @@ export const portfolioActions = {
     summary: "The debtors of all the caller's buildings, overdue ones first",
     access: "manager",
     params: {
-      ...scope,
+      ...scopeParams,
       date: Type.Optional(
         described(Day, "At the end of this day of the journal. Default: now."),
       ),
@@ -93,7 +95,7 @@ export const portfolioActions = {
   listAllTransfers: action({
     summary: "The entries of the bank accounts of all the caller's buildings",
     access: "manager",
-    params: { ...scope, ...transferFilter, ...pagingParams },
+    params: { ...scopeParams, ...transferFilter, ...pagingParams },
     result: Type.Object({
       ...pageOf(TransferSchema).properties,
       isMatching: Type.Boolean({
@@ -116,7 +118,7 @@ export const portfolioActions = {
       "What the charge plans of all the caller's buildings have charged for a month",
     access: "manager",
     params: {
-      ...scope,
+      ...scopeParams,
       month: patterned(
         "^2[0-9]{3}-(0[1-9]|1[0-2])$",
         "must be a month, such as 2026-01",
@@ -156,7 +158,7 @@ export const portfolioActions = {
     summary:
       "The issued invoices of several runs whose payers have no login and no e-mail address, as one PDF",
     access: "manager",
-    params: { runIds: ids(100) },
+    params: { runIds: idList(100) },
     result: Type.Unknown(),
     rest: {
       method: "GET",
@@ -169,7 +171,7 @@ export const portfolioActions = {
   printReminders: action({
     summary: "A letter for each of these payers that is late, as one PDF",
     access: "manager",
-    params: { accountIds: ids(100) },
+    params: { accountIds: idList(100) },
     result: Type.Unknown(),
     rest: {
       method: "GET",

@@ -2,17 +2,21 @@ import type { Db } from "mongodb";
 import { type Actor, buildingsOf, isManagerOf } from "#shared/actor";
 import { checkManages, settingsOf } from "../invoices/repository.ts";
 
-/** The buildings that a view covers, by the check of the view of one. @throws NotFoundError for one that is not the caller's */
-export async function loadScope(
+/**
+ * Returns the ids of the buildings that a list across buildings covers: the requested buildings, or else all that the
+ * actor manages. The permission check is the same as for a single building.
+ * @throws NotFoundError if the actor does not manage a requested building
+ */
+export async function loadManagedBuildingIds(
   db: Db,
   actor: Actor,
-  asked: readonly string[] | undefined,
+  requestedIds: readonly string[] | undefined,
 ): Promise<string[]> {
-  if (asked) {
-    for (const id of asked) checkManages(actor, id);
-    return [...asked];
+  if (requestedIds) {
+    for (const id of requestedIds) checkManages(actor, id);
+    return [...requestedIds];
   }
-  const own = buildingsOf(actor, "manage");
-  const ids = own === "all" ? await settingsOf(db).distinct("_id") : own;
+  const managedIds = buildingsOf(actor, "manage");
+  const ids = managedIds === "all" ? await settingsOf(db).distinct("_id") : managedIds;
   return ids.filter((id) => isManagerOf(actor, id));
 }

@@ -1,8 +1,8 @@
-/** Loads what payers are late with, and how far the bank is booked. */
+/** Loads the payers' overdue debts, and how far the building's bank statements are imported. */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
-import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
-import { loadChain } from "../bank-matching/reconcile.ts";
+import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
+import { loadStatementChain } from "../bank-matching/reconcile.ts";
 import { dayPlus } from "../basics/days.ts";
 import { holdOf } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
@@ -11,11 +11,11 @@ import { isReminderFee } from "../invoices/reminder-fee.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { IS_OPEN, items } from "../payers/repository.ts";
-import type { BankState, Overdue } from "./plan.ts";
+import type { BankState, OverdueDebt } from "./plan.ts";
 
 export interface Arrears {
-  /** The debts of each account in each currency, the oldest first. */
-  accounts: [Overdue, ...Overdue[]][];
+  /** The overdue debts, grouped by payer account and currency. Each group is sorted with the oldest debt first. */
+  accounts: [OverdueDebt, ...OverdueDebt[]][];
   bank: BankState | null;
 }
 
@@ -28,64 +28,75 @@ async function loadBankState(
   const {
     opening,
     bankDays,
-    transfers: chained,
+    transfers: dailySums,
     breaks,
-  } = await loadChain(tx, buildingId);
-  const lastDays = [bankDays.at(-1), chained.at(-1)].flatMap((one) => one?.day ?? []);
-  // Whoever has set the first day of the bank account is going to import its statements.
+  } = await loadStatementChain(tx, buildingId);
+  const lastDays = [bankDays.at(-1), dailySums.at(-1)].flatMap(
+    (daySum) => daySum?.day ?? [],
+  );
+  // Without any statement, the bank counts as booked until the day before the account's first day. A manager who has
+  // set that day is going to import statements, so reminders should wait for them.
   const bookedUntil = lastDays.sort().at(-1) ?? (opening && dayPlus(opening.day, -1));
   if (!bookedUntil) return null;
-  const undecided = await transfers(tx)
+  const undecidedCredits = await transfers(tx)
     .find(
       { buildingId, status: { $in: ["new", "open"] }, amount: { $gt: 0 } },
       { projection: { day: 1, amount: 1, key: 1, entryKey: 1 } },
     )
     .toArray();
-  // Earlier releases left an entry waiting that another building had booked.
-  const getUnbooked = await loadUnbooked(
+  // Leave out the credits that another building with the same bank account has booked. Earlier releases left such
+  // credits open.
+  const getUnbooked = await loadUnbookedAmounts(
     tx,
     await loadNeighbours(tx, settings),
-    undecided,
+    undecidedCredits,
   );
   return {
     bookedUntil,
     gaps: breaks.flatMap(({ kind, from, to }) =>
       kind === "gap" && from ? { from, to } : [],
     ),
-    undecidedDays: [...new Set(undecided.filter(getUnbooked).map(({ day }) => day))],
+    undecidedDays: [
+      ...new Set(undecidedCredits.filter(getUnbooked).map(({ day }) => day)),
+    ],
   };
 }
 
-const holdFor = ({ _id: id }: InvoiceDoc): string => holdOf({ type: "invoice", id });
+const toInvoiceHoldKey = ({ _id: id }: InvoiceDoc): string =>
+  holdOf({ type: "invoice", id });
 
-/** @param accountId default: all of the building */
+/**
+ * Loads the overdue invoices and the other unpaid debts of a building's payers.
+ * @param accountId if given, only the debts of this payer account are loaded
+ */
 export async function loadArrears(
   tx: Tx<"billing">,
   settings: SettingsDoc,
   accountId?: string,
 ): Promise<Arrears> {
-  const whose = accountId ? { accountId } : { buildingId: settings._id };
+  const ownerFilter = accountId ? { accountId } : { buildingId: settings._id };
   const foundInvoices = await invoices(tx)
     .find(
-      { ...whose, status: "overdue" },
+      { ...ownerFilter, status: "overdue" },
       { projection: { lines: 0, taxes: 0, seller: 0, files: 0 } },
     )
     .toArray();
   const foundItems = await items(tx)
-    .find({ ...whose, side: "debt", ...IS_OPEN })
+    .find({ ...ownerFilter, side: "debt", ...IS_OPEN })
     .toArray();
   if (foundInvoices.length + foundItems.length === 0) return { accounts: [], bank: null };
-  const processing = await payments(tx)
-    .find({ holds: { $in: foundInvoices.map(holdFor) }, status: "processing" })
+  const processingPayments = await payments(tx)
+    .find({ holds: { $in: foundInvoices.map(toInvoiceHoldKey) }, status: "processing" })
     .toArray();
-  const held = new Set(processing.map(({ holds }) => holds));
+  const processingKeys = new Set(processingPayments.map(({ holds }) => holds));
   const toDay = new Intl.DateTimeFormat("sv", { timeZone: settings.house.timeZone })
     .format;
-  const debts: Overdue[] = [
-    // Such a debt has no term. Its reminders count from its entry, so that the payments since can be entered too.
+  const debts: OverdueDebt[] = [
+    // A debt without an invoice, such as an opening balance, has no due day. Its reminders count from when it was
+    // entered, which gives the manager time to enter later payments too.
     ...foundItems.map(({ _id, createdAt, reminders = 0, ...item }) => ({
       ...item,
-      kind: item.kind as Overdue["kind"],
+      kind: item.kind as OverdueDebt["kind"],
       id: _id,
       rest: item.open,
       reminders,
@@ -108,13 +119,13 @@ export async function loadArrears(
         dueOn: toDay(dueAt),
         kind: "invoice" as const,
         isFee: isReminderFee(invoice),
-        isProcessing: held.has(holdFor(invoice)),
+        isProcessing: processingKeys.has(toInvoiceHoldKey(invoice)),
       };
     }),
   ]
     .map((debt) => ({ ...debt, remindedOn: debt.remindedAt && toDay(debt.remindedAt) }))
     .sort((a, b) => (a.since + a.id < b.since + b.id ? -1 : 1));
-  const groups = Map.groupBy(debts, (one) => one.accountId + one.currency);
+  const groups = Map.groupBy(debts, (debt) => debt.accountId + debt.currency);
   return {
     accounts: [...groups.values()] as Arrears["accounts"],
     bank: await loadBankState(tx, settings),

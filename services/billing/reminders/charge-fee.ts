@@ -1,4 +1,7 @@
-/** Charges the fee for a reminder, as an invoice of its own: the overdue invoice was issued and does not change. */
+/**
+ * Charges the fee for a reminder with a separate invoice, because the overdue invoice is already issued and can't
+ * change.
+ */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { excerpt, newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
@@ -15,36 +18,45 @@ import { WHOLE } from "../invoices/tax.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
 import { upToDate } from "../payers/adopt.ts";
 
-/** Characters, so that the text fits a line of an invoice. */
-const MAX_NUMBERS = 240;
+/**
+ * The number of characters after which the list of invoice numbers in a fee's text is cut, so that the text fits into
+ * an invoice line.
+ */
+const MAX_NUMBERS_LENGTH = 240;
 
 export const chargeReminder: JobKind<"billing", ReminderFee> = {
   kind: FEE_KIND,
   async run({ data }, { store }): Promise<Settle<"billing">> {
     // Issuing uses its own transaction; the invoice's `source` makes a retry idempotent.
-    await store.inTransaction((tx) => charge(tx, data), issuingGroup(data.buildingId));
+    await store.inTransaction(
+      (tx) => issueFeeInvoice(tx, data),
+      issuingGroup(data.buildingId),
+    );
     return async () => {};
   },
   ...untilDone,
 };
 
-async function charge(
+async function issueFeeInvoice(
   tx: Tx<"billing">,
   { invoiceId, invoiceIds = [invoiceId], buildingId, level, amount }: ReminderFee,
 ): Promise<void> {
   const source = sourceOfFee(invoiceId, level);
-  const late = await invoices(tx).findOne({ _id: invoiceId });
-  if (!late || late.status === "void") return;
+  const overdueInvoice = await invoices(tx).findOne({ _id: invoiceId });
+  if (!overdueInvoice || overdueInvoice.status === "void") return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
   const settings = await findSettings(tx, buildingId);
-  const [{ accountId } = late] = await upToDate(tx, [late]);
-  const { payerId, account, currency, buyer } = late;
-  const all = await invoices(tx)
+  const [{ accountId } = overdueInvoice] = await upToDate(tx, [overdueInvoice]);
+  const { payerId, account, currency, buyer } = overdueInvoice;
+  const remindedInvoices = await invoices(tx)
     .find({ _id: { $in: invoiceIds } }, { projection: { number: 1 }, sort: { _id: 1 } })
     .toArray();
-  const invoice = excerpt(all.map(({ number }) => number).join(", "), MAX_NUMBERS);
+  const invoiceNumbers = excerpt(
+    remindedInvoices.map(({ number }) => number).join(", "),
+    MAX_NUMBERS_LENGTH,
+  );
   const { language, paymentDays } = settings;
-  const text = invoiceWords(language).reminderFee({ level, invoice });
+  const text = invoiceWords(language).reminderFee({ level, invoice: invoiceNumbers });
   const draft = newDraft(
     newId(),
     {
@@ -53,7 +65,7 @@ async function charge(
       account,
       ...(accountId && { accountId }),
       source,
-      feeOf: { invoiceIds, remindedAt: late.remindedAt ?? tx.now },
+      feeOf: { invoiceIds, remindedAt: overdueInvoice.remindedAt ?? tx.now },
       currency,
       language,
       buyer,
@@ -67,12 +79,15 @@ async function charge(
   await issueAll(tx, { settings, kind: "invoice", drafts: [draft] });
 }
 
-/** Takes back the credit note of a fee, by a new invoice that is booked on the same day. */
+/**
+ * Charges a reminder fee again after a credit note has cancelled it. The new invoice is booked on the same day as that
+ * credit note.
+ */
 export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<void> {
   const { buildingId, payerId, account, accountId, currency, language, buyer, lines } =
     fee;
   const settings = await findSettings(tx, buildingId);
-  const note = await invoices(tx).findOne(
+  const creditNote = await invoices(tx).findOne(
     { "subject.id": fee._id, kind: "credit_note" },
     { sort: { _id: -1 } },
   );
@@ -86,10 +101,13 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
       language,
       buyer,
       ...(accountId && { accountId }),
-      lines: lines.map((line) => ({ ...line, unitPrice: note?.total ?? line.unitPrice })),
+      lines: lines.map((line) => ({
+        ...line,
+        unitPrice: creditNote?.total ?? line.unitPrice,
+      })),
       source: `${fee.source}/again`,
       feeOf: findFeeBasis(fee),
-      bookedLike: `credit_note.issued/${note?._id}`,
+      bookedLike: `credit_note.issued/${creditNote?._id}`,
       paymentDays: settings.paymentDays,
       seller: sellerOf(settings),
     },

@@ -1,4 +1,4 @@
-/** The part of billing's contract for reminders. */
+/** The part of the billing service's contract that declares payment reminders. */
 import Type from "typebox";
 import { action, event } from "#shared/contract";
 import { byId, command, described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -10,7 +10,7 @@ export const WaitSchema = described(
   "`statement`: the bank is not booked past the due day. `gap`: a statement of the days until then is missing. `transfers`: a credit of these days awaits a decision. `payment`: a payment by the provider is under way.",
 );
 
-/** What a reminder says. */
+/** The content of a payment reminder: the overdue debts, and how to pay them. */
 export const NoticeSchema = Type.Object({
   currency: Currency,
   total: Amount,
@@ -32,7 +32,7 @@ export const NoticeSchema = Type.Object({
 });
 
 export const reminderEvents = {
-  /** One reminder of all that a payer is late with. */
+  /** A payer was reminded of their overdue debts. One reminder covers all debts in one currency. */
   "payer_account.reminded": event({
     accountId: Id,
     buildingId: Id,

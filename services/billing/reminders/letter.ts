@@ -1,4 +1,4 @@
-/** Renders reminders on A4, for an envelope with a window. Runs in a worker thread. */
+/** Renders reminder letters as a PDF in A4, laid out for a window envelope. This code runs in a worker thread. */
 
 import { DateTime } from "luxon";
 import { drawWindow, splitAddress, toOneLine } from "#shared/documents/envelope";
@@ -15,7 +15,7 @@ export interface Letter extends Notice {
   house: Pick<Party, "name" | "address">;
   /** The names of the flats that the debts concern, by id. */
   flats: Readonly<Record<string, string>>;
-  /** Whoever prints the letter signs it, and answers questions. */
+  /** The manager who prints the letter. They sign it, and are named as the contact for questions. */
   signer: { name: string; firm: string; phone: string | null; email: string | null };
   payBy: string;
   language: Language;
@@ -23,20 +23,20 @@ export interface Letter extends Notice {
 }
 
 const MARGIN = 56;
-const NORMAL = 9.5;
-/** Points, from the request to pay to the last line. */
+const BODY_FONT_SIZE = 9.5;
+/** The height in points of the letter's final part, from the request for payment to the last line. */
 const CLOSING_HEIGHT = 220;
 
-/** Each begins on a new page. */
+/** Renders the letters into one PDF, with each letter beginning on a new page. */
 export function renderReminders(letters: readonly Letter[]): Promise<Buffer> {
   const language = letters[0]?.language ?? "en";
   const { title } = messages(language).reminder;
   return drawPdf({ title, language, margin: MARGIN }, (pdf) => {
-    for (const letter of letters) draw(pdf, letter);
+    for (const letter of letters) drawLetter(pdf, letter);
   });
 }
 
-interface Sheet {
+interface DrawContext {
   pdf: Pdf;
   letter: Letter;
   texts: Messages;
@@ -44,10 +44,10 @@ interface Sheet {
   sum(amount: number): string;
 }
 
-function draw(pdf: Pdf, letter: Letter): void {
+function drawLetter(pdf: Pdf, letter: Letter): void {
   const texts = messages(letter.language);
   const { locale } = texts.formats;
-  const sheet: Sheet = {
+  const context: DrawContext = {
     pdf,
     letter,
     texts,
@@ -55,15 +55,15 @@ function draw(pdf: Pdf, letter: Letter): void {
       DateTime.fromISO(text).setLocale(locale).toLocaleString(DateTime.DATE_MED),
     sum: (amount) => sumText(locale, { amount, currency: letter.currency }, "code"),
   };
-  drawHead(sheet);
-  drawDebts(sheet);
-  // What to pay and who signs stay together on one page.
+  drawHead(context);
+  drawDebts(context);
+  // Start a new page if necessary, so that the payment details and the signature stay together.
   if (pdf.y + CLOSING_HEIGHT > pdf.page.maxY()) pdf.addPage();
-  drawPayment(sheet);
-  drawClosing(sheet);
+  drawPayment(context);
+  drawClosing(context);
 }
 
-function drawHead({ pdf, letter, texts, day }: Sheet): void {
+function drawHead({ pdf, letter, texts, day: formatDay }: DrawContext): void {
   const { from, to, house, language, today } = letter;
   const { reminder: words, invoice: labels } = texts;
   const flats = Object.values(letter.flats).filter(Boolean);
@@ -73,9 +73,9 @@ function drawHead({ pdf, letter, texts, day }: Sheet): void {
   pdf.font("bold").fontSize(15).text(words.title);
   pdf
     .font("regular")
-    .fontSize(NORMAL)
+    .fontSize(BODY_FONT_SIZE)
     .moveDown(0.4)
-    .text(`${labels.date}: ${day(today)}`);
+    .text(`${labels.date}: ${formatDay(today)}`);
   pdf.text(`${words.building}: ${house.name}, ${toOneLine(house.address)}`);
   if (flats.length > 0)
     pdf.text(`${words.flats({ count: flats.length })}: ${flats.join(", ")}`);
@@ -86,7 +86,13 @@ function drawHead({ pdf, letter, texts, day }: Sheet): void {
   pdf.text(words.intro).moveDown(0.6);
 }
 
-function drawDebts({ pdf, letter, texts, day, sum }: Sheet): void {
+function drawDebts({
+  pdf,
+  letter,
+  texts,
+  day: formatDay,
+  sum: formatAmount,
+}: DrawContext): void {
   const { debts, total, flats } = letter;
   const { invoice: labels } = texts;
   const hasSeveralFlats = Object.keys(flats).length > 1;
@@ -102,30 +108,36 @@ function drawDebts({ pdf, letter, texts, day, sum }: Sheet): void {
     data: [
       bold([labels.due, labels.text, labels.amount]),
       ...debts.map(({ kind, number, text, period, dueOn, rest, unitId }) => [
-        day(dueOn),
+        formatDay(dueOn),
         [
           number ?? texts["statement/kinds"][kind],
           hasSeveralFlats && unitId && flats[unitId],
           text,
-          period && `${day(period.from)} – ${day(period.to)}`,
+          period && `${formatDay(period.from)} – ${formatDay(period.to)}`,
         ]
           .filter(Boolean)
           .join(" · "),
-        sum(rest),
+        formatAmount(rest),
       ]),
-      bold(["", labels.total, sum(total)]),
+      bold(["", labels.total, formatAmount(total)]),
     ],
   });
-  pdf.font("regular").fontSize(NORMAL).moveDown();
+  pdf.font("regular").fontSize(BODY_FONT_SIZE).moveDown();
 }
 
-function drawPayment({ pdf, letter, texts, day, sum }: Sheet): void {
+function drawPayment({
+  pdf,
+  letter,
+  texts,
+  day: formatDay,
+  sum: formatAmount,
+}: DrawContext): void {
   const { total, payBy, payee, iban, reference } = letter;
   const { reminder: words, invoice: labels } = texts;
-  const asked = { amount: sum(total), due: day(payBy) };
+  const paymentValues = { amount: formatAmount(total), due: formatDay(payBy) };
   pdf
     .font("bold")
-    .text(iban ? labels.transfer(asked) : words.pay(asked))
+    .text(iban ? labels.transfer(paymentValues) : words.pay(paymentValues))
     .font("regular");
   if (!iban) return;
   pdf.moveDown(0.4).text(`${words.payee}: ${payee}`);
@@ -137,7 +149,7 @@ function drawClosing({
   pdf,
   letter: { signer, from },
   texts: { reminder: words },
-}: Sheet): void {
+}: DrawContext): void {
   const { name, firm, phone, email } = signer;
   pdf.moveDown().text(`${words.ignore} ${words.questions}`);
   pdf.moveDown().text(words.closing).moveDown(2);

@@ -1,38 +1,46 @@
-/** When an overdue invoice is reminded next. Pure. */
+/** Computes when the next reminder for an overdue invoice is due. The function is pure. */
 import { morningAfter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 
-export type Reminded = Pick<
+export type ReminderHistory = Pick<
   InvoiceDoc,
   "dueAt" | "reminders" | "remindedAt" | "reopenedAt"
 >;
 
 export interface Reminder {
   at: Date;
-  /** 1: the first reminder. */
+  /** The number of the reminder, which is 1 for the first. */
   level: number;
-  /** The last reminder once more, without a second fee, because the invoice was reopened after it. */
+  /**
+   * True if the last reminder is sent once more, without another fee, because the invoice became unpaid again after
+   * that reminder.
+   */
   isRepeat: boolean;
 }
 
-/** @returns undefined after the last one */
-export function nextReminder(
-  { dueAt, reminders, remindedAt, reopenedAt }: Reminded,
+/** Returns the time and the level of an invoice's next reminder, or undefined if no further reminder is due. */
+export function computeNextReminder(
+  { dueAt, reminders, remindedAt, reopenedAt }: ReminderHistory,
   reminderDays: readonly number[],
   timeZone: string,
 ): Reminder | undefined {
   if (dueAt === null || reminderDays.length === 0) return undefined;
-  const morning = (time: Date | undefined, days: number): number =>
+  const getMorningAfter = (time: Date | undefined, days: number): number =>
     time ? morningAfter(time, days, timeZone).getTime() : 0;
-  // A manager who takes back a payment has the rest of the day to book the right one.
-  const earliest = morning(reopenedAt, 1);
+  // After a payment is reversed, wait until the next morning, so that the manager has time to record the right payment.
+  const earliest = getMorningAfter(reopenedAt, 1);
   const days = reminderDays[reminders];
   if (days === undefined)
     return reopenedAt && !(remindedAt && remindedAt >= reopenedAt)
       ? { at: new Date(earliest), level: reminders, isRepeat: true }
       : undefined;
-  // After a late reminder the payer still has the usual time, instead of getting all others at once.
+  // Keep the usual interval after a reminder that was sent late, instead of sending the following reminders at once.
+  // With `[7, 21]`, the second reminder comes at least 14 days after the first.
   const gap = days - (reminderDays[reminders - 1] ?? 0);
-  const at = Math.max(morning(dueAt, days), morning(remindedAt, gap), earliest);
+  const at = Math.max(
+    getMorningAfter(dueAt, days),
+    getMorningAfter(remindedAt, gap),
+    earliest,
+  );
   return { at: new Date(at), level: reminders + 1, isRepeat: false };
 }

@@ -1,4 +1,4 @@
-/** Loads what a reminder says, and where it can be sent. */
+/** Loads the content of a payer's reminder, and the e-mail address to which it can be sent. */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import { dayIn } from "../basics/days.ts";
@@ -10,33 +10,37 @@ import { toAccountReference } from "../payers/reference.ts";
 import { loadArrears } from "./arrears.ts";
 import type { NoticeSchema } from "./contract.ts";
 import { choosePayBy } from "./pay-by.ts";
-import { createPlanner, listProven } from "./plan.ts";
+import { createPlanner, listRemindableDebts } from "./plan.ts";
 
 export type Notice = Static<typeof NoticeSchema>;
 
-/** @returns one for each currency in which something is overdue */
+/** Loads the content of a payer's reminders, with one notice for each currency in which the payer has overdue debts. */
 export async function loadNotices(
   tx: Tx<"billing">,
   settings: SettingsDoc,
   account: AccountDoc,
 ): Promise<(Notice & { payBy: string })[]> {
   const { accounts, bank } = await loadArrears(tx, settings, account._id);
-  const found = await invoices(tx)
+  const overdueInvoices = await invoices(tx)
     .find({ accountId: account._id, status: "overdue" })
     .toArray();
-  const invoicesById = new Map(found.map((one) => [one._id, one]));
+  const invoicesById = new Map(overdueInvoices.map((invoice) => [invoice._id, invoice]));
   const { name: payee, iban } = sellerOf(settings);
   const { timeZone } = settings.house;
-  const plan = createPlanner(settings.reminderDays, timeZone, bank);
-  return accounts.flatMap((all) => {
-    const debts = listProven(all, bank);
+  const planSteps = createPlanner(settings.reminderDays, timeZone, bank);
+  return accounts.flatMap((accountDebts) => {
+    const debts = listRemindableDebts(accountDebts, bank);
     if (debts.length === 0) return [];
-    // A transfer pays the invoice that it names, and then the payer's oldest debts.
+    // One reference is enough for all debts, because a transfer pays the invoice that it names and then the payer's
+    // oldest debts.
     const [reference] = debts.flatMap(({ id }) => invoicesById.get(id)?.reference ?? []);
-    const next = plan(all).find(({ at }) => at > tx.now);
+    const nextStep = planSteps(accountDebts).find(({ at }) => at > tx.now);
     return {
-      payBy: choosePayBy(dayIn(tx.now, timeZone), next && dayIn(next.at, timeZone)),
-      currency: all[0].currency,
+      payBy: choosePayBy(
+        dayIn(tx.now, timeZone),
+        nextStep && dayIn(nextStep.at, timeZone),
+      ),
+      currency: accountDebts[0].currency,
       total: debts.reduce((sum, { rest }) => sum + rest, 0),
       debts: debts.map(({ id, kind, since, dueOn, rest }) => {
         const {
@@ -63,23 +67,31 @@ export async function loadNotices(
   });
 }
 
-/** The e-mail addresses of payers without a login, by account. Call it outside a transaction. */
+/**
+ * Loads the e-mail addresses of the payers who have no user account, by payer account id. Call it outside a
+ * transaction, because it may call another service.
+ */
 export async function loadEmails(
-  tools: Parameters<typeof addressBook>[0],
+  context: Parameters<typeof addressBook>[0],
   buildingId: string,
   accounts: readonly AccountDoc[],
 ): Promise<Map<string, string>> {
-  const charged = accounts.flatMap(
+  const addressees = accounts.flatMap(
     ({ _id: accountId, payerId, name, address, unitIds }) => {
-      const about = { accountId, buyer: { name, address, country: null, taxId: null } };
-      return payerId ? [] : [about, ...unitIds.map((unitId) => ({ ...about, unitId }))];
+      const addressee = {
+        accountId,
+        buyer: { name, address, country: null, taxId: null },
+      };
+      return payerId
+        ? []
+        : [addressee, ...unitIds.map((unitId) => ({ ...addressee, unitId }))];
     },
   );
-  const findEmail = await addressBook(tools, buildingId, charged);
+  const findEmail = await addressBook(context, buildingId, addressees);
   return new Map(
-    charged.flatMap((one) => {
-      const email = findEmail(one);
-      return email ? [[one.accountId, email] as const] : [];
+    addressees.flatMap((addressee) => {
+      const email = findEmail(addressee);
+      return email ? [[addressee.accountId, email] as const] : [];
     }),
   );
 }

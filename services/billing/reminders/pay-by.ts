@@ -1,11 +1,14 @@
 import { dayPlus, daysFrom } from "../basics/days.ts";
 
-const USUAL_DAYS = 14;
-/** The letter and the transfer need some days each. */
-const FEWEST_DAYS = 5;
+const MAX_DAYS_TO_PAY = 14;
+/** A payer gets at least this many days, because both the letter and the bank transfer take a few days. */
+const MIN_DAYS_TO_PAY = 5;
 
-/** The day by which a reminder asks for the money: before the next reminder, if that leaves time to pay. Pure. */
+/**
+ * Returns the payment deadline for a reminder. It is the day before the next reminder, but at least 5 and at most 14
+ * days from today.
+ */
 export function choosePayBy(today: string, nextReminderOn: string | undefined): string {
-  const left = nextReminderOn ? daysFrom(today, nextReminderOn) - 1 : USUAL_DAYS;
-  return dayPlus(today, Math.max(FEWEST_DAYS, Math.min(USUAL_DAYS, left)));
+  const daysLeft = nextReminderOn ? daysFrom(today, nextReminderOn) - 1 : MAX_DAYS_TO_PAY;
+  return dayPlus(today, Math.max(MIN_DAYS_TO_PAY, Math.min(MAX_DAYS_TO_PAY, daysLeft)));
 }

@@ -1,55 +1,72 @@
-/** Decides when a payer is reminded of their whole account, or what the reminder waits for. Pure. */
+/**
+ * Decides when a payer gets the next reminder for their overdue debts, or why that reminder has to wait. The functions
+ * are pure.
+ */
 import type { Static } from "typebox";
 import { morningAfter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import type { ItemDoc } from "../payers/item.ts";
 import type { WaitSchema } from "./contract.ts";
-import { nextReminder, type Reminded, type Reminder } from "./next-reminder.ts";
+import {
+  computeNextReminder,
+  type Reminder,
+  type ReminderHistory,
+} from "./next-reminder.ts";
 
-export type Wait = Static<typeof WaitSchema>;
+export type WaitReason = Static<typeof WaitSchema>;
 
-/** An overdue invoice, or a debt that is no invoice. */
-export interface Overdue extends Reminded {
+/** An overdue invoice, or an unpaid debt without an invoice, such as an opening balance. */
+export interface OverdueDebt extends ReminderHistory {
   id: string;
   kind: "invoice" | Exclude<ItemDoc["kind"], "receipt" | "credit_note">;
   accountId: string;
   currency: string;
   rest: number;
-  /** The days between which a punctual payment would have come. */
+  /** The day on which the debt arose. A punctual payment would have arrived between this day and `dueOn`. */
   since: string;
   dueOn: string;
-  /** The day of its last reminder. */
+  /** The day of the last reminder for this debt. */
   remindedOn?: string | undefined;
-  /** Absent for a debt that is no invoice. */
+  /** The overdue invoice. It is absent for a debt without an invoice, such as an opening balance. */
   invoice?: Pick<
     InvoiceDoc,
     "_id" | "version" | "number" | "payerId" | "source" | "unitId" | "buyer"
   >;
   isFee: boolean;
-  /** A debit can take days, during which the payer has done all they can. */
+  /**
+   * True while an online payment for this debt is being processed. A direct debit can take days, and the payer is not
+   * reminded in that time.
+   */
   isProcessing: boolean;
 }
 
-/** What the books know of the building's bank account. */
+/** How completely the building's bank statements are imported and matched. */
 export interface BankState {
-  /** The last day of its statements. */
+  /** The last day that the imported statements cover. */
   bookedUntil: string;
-  /** The days between two statements whose balances do not meet. */
+  /**
+   * The ranges of days for which a statement is missing, because one statement doesn't begin with the closing balance
+   * of the previous one.
+   */
   gaps: readonly { from: string; to: string }[];
-  /** The days of the credits that nobody has decided. */
+  /** The days with incoming transfers that are not matched yet, and so may be a debtor's payment. */
   undecidedDays: readonly string[];
 }
 
-/** Why the payment may have come although the books lack it. @param bank null: statements do not count */
-export function findWait(
-  { isProcessing, since, dueOn, remindedOn }: Overdue,
+/**
+ * Returns why a reminder must wait, because the payer may have paid without the books showing it yet. Returns null if
+ * the reminder can be sent.
+ * @param bank null if reminders don't wait for bank statements
+ */
+export function findWaitReason(
+  { isProcessing, since, dueOn, remindedOn }: OverdueDebt,
   bank: BankState | null,
-): Wait | null {
+): WaitReason | null {
   if (isProcessing) return "payment";
   if (!bank) return null;
   if (bank.bookedUntil <= (remindedOn ?? dueOn)) return "statement";
-  // A reminder is answered after its day, so any later money may be the payer's.
+  // A payer may pay in response to a reminder, so after the first reminder, the days after the due day are checked too.
   const until = remindedOn ? bank.bookedUntil : dueOn;
   if (bank.gaps.some(({ from, to }) => from <= until && to >= since)) return "gap";
   return bank.undecidedDays.some((day) => day >= since && day <= until)
@@ -57,63 +74,80 @@ export function findWait(
     : null;
 }
 
-export interface Step extends Reminder {
-  debt: Overdue;
-  wait: Wait | null;
+export interface ReminderStep extends Reminder {
+  debt: OverdueDebt;
+  wait: WaitReason | null;
 }
 
-/** Two planned reminders to one payer lie this far apart, unless the building's own intervals are shorter. */
-const QUIET_DAYS = 7;
+/**
+ * The minimum number of days between two scheduled reminders to one payer. If the building has set a shorter interval
+ * between its reminders, that interval applies instead.
+ */
+const MIN_DAYS_BETWEEN_REMINDERS = 7;
 
-/** @returns a function that lists the next step of each of an account's debts, the earliest first */
+/**
+ * Creates a function that takes the debts of one payer account, and returns the next reminder for each debt, the
+ * earliest first.
+ */
 export function createPlanner(
   reminderDays: readonly number[],
   timeZone: string,
   bank: BankState | null,
-): (debts: readonly Overdue[]) => Step[] {
-  const intervals = reminderDays.map((days, at) => days - (reminderDays[at - 1] ?? 0));
-  const quietDays = Math.min(QUIET_DAYS, ...intervals);
-  // Time zones are slow, and the invoices of a run have the same dates.
-  const known = new Map<string, Reminder | undefined>();
-  function findNext(debt: Overdue, lastAt: number): Reminder | undefined {
+): (debts: readonly OverdueDebt[]) => ReminderStep[] {
+  const intervals = reminderDays.map(
+    (days, index) => days - (reminderDays[index - 1] ?? 0),
+  );
+  const minGapDays = Math.min(MIN_DAYS_BETWEEN_REMINDERS, ...intervals);
+  // Cache the results, because time zone calculations are slow, and invoices that were issued together have the same
+  // dates.
+  const cache = new Map<string, Reminder | undefined>();
+  function findNext(debt: OverdueDebt, lastAt: number): Reminder | undefined {
     const { dueAt, reminders, remindedAt, reopenedAt } = debt;
     const key = JSON.stringify([dueAt, reminders, remindedAt, reopenedAt, lastAt]);
-    if (!known.has(key)) {
-      const next = nextReminder(debt, reminderDays, timeZone);
-      const quiet = morningAfter(new Date(lastAt), quietDays, timeZone);
-      known.set(key, next && next.at < quiet ? { ...next, at: quiet } : next);
+    if (!cache.has(key)) {
+      const next = computeNextReminder(debt, reminderDays, timeZone);
+      const earliestAt = morningAfter(new Date(lastAt), minGapDays, timeZone);
+      cache.set(key, next && next.at < earliestAt ? { ...next, at: earliestAt } : next);
     }
-    return known.get(key);
+    return cache.get(key);
   }
   return (debts) => {
     const lastAt = findLastReminder(debts)?.getTime() ?? 0;
-    // A fee is listed with the debts that it is about, and causes reminders only when it is all that is left.
-    const others = debts.filter(({ isFee }) => !isFee);
-    return (others.length > 0 ? others : debts)
+    // An unpaid reminder fee triggers a reminder only if it is the payer's only kind of debt. Otherwise it is just
+    // listed in the reminders for the other debts.
+    const nonFeeDebts = debts.filter(({ isFee }) => !isFee);
+    return (nonFeeDebts.length > 0 ? nonFeeDebts : debts)
       .flatMap((debt) => {
         const next = findNext(debt, lastAt);
-        return next ? { ...next, debt, wait: findWait(debt, bank) } : [];
+        return next ? { ...next, debt, wait: findWaitReason(debt, bank) } : [];
       })
       .sort((a, b) => a.at.getTime() - b.at.getTime());
   };
 }
 
-export function findLastReminder(debts: readonly Overdue[]): Date | undefined {
-  const last = Math.max(0, ...debts.map((one) => one.remindedAt?.getTime() ?? 0));
-  return last > 0 ? new Date(last) : undefined;
+export function findLastReminder(debts: readonly OverdueDebt[]): Date | undefined {
+  const latestTime = Math.max(0, ...debts.map((debt) => debt.remindedAt?.getTime() ?? 0));
+  return latestTime > 0 ? new Date(latestTime) : undefined;
 }
 
-/** What a reminder names: the debts of earlier ones, and those that are surely unpaid. */
-export const listProven = (
-  debts: readonly Overdue[],
+/**
+ * Returns the debts that a reminder lists: the debts from earlier reminders, and the debts that are certainly unpaid. A
+ * debt whose online payment is being processed is left out.
+ */
+export const listRemindableDebts = (
+  debts: readonly OverdueDebt[],
   bank: BankState | null,
-): Overdue[] =>
+): OverdueDebt[] =>
   debts.filter(
-    (debt) => !debt.isProcessing && (debt.remindedAt || findWait(debt, bank) === null),
+    (debt) =>
+      !debt.isProcessing && (debt.remindedAt || findWaitReason(debt, bank) === null),
   );
 
-/** For a payer whom no message reaches. */
+/**
+ * Returns true if a debt was reminded after the last letter was posted. It applies to payers who have neither a user
+ * account nor an e-mail address.
+ */
 export const isLetterDue = (
   { letterAt = new Date(0) }: Pick<AccountDoc, "letterAt">,
-  debts: readonly Overdue[],
+  debts: readonly OverdueDebt[],
 ): boolean => debts.some(({ remindedAt }) => remindedAt && remindedAt > letterAt);

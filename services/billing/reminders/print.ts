@@ -1,4 +1,4 @@
-/** One PDF with a reminder for each of some accounts. */
+/** Creates one PDF with the reminder letters for several payer accounts. */
 import { Readable } from "node:stream";
 import type { ActionContext } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
@@ -17,7 +17,11 @@ const render = inWorker<typeof renderReminders>(
   "renderReminders",
 );
 
-/** @throws NotFoundError if an account is not the caller's, NothingToRemindError if none is late */
+/**
+ * Renders the reminder letters for the payer accounts, and returns the PDF as a stream.
+ * @throws NotFoundError if the caller does not manage an account's building
+ * @throws NothingToRemindError if none of the accounts has overdue debts
+ */
 export async function printLetters(
   {
     actor,
@@ -39,7 +43,7 @@ export async function printLetters(
     checkManages(actor, account.buildingId);
     const settings = await knownSettings({ db, call, now }, account.buildingId);
     const notices = await store.inTransaction((tx) => loadNotices(tx, settings, account));
-    const head = {
+    const letterhead = {
       from: sellerOf(settings),
       to: { name: account.name, address: account.address },
       house: settings.house,
@@ -47,10 +51,10 @@ export async function printLetters(
       today: dayIn(now, settings.house.timeZone),
     };
     for (const notice of notices) {
-      // A debt that names no flat may concern any of the payer's.
+      // For a debt without a unit, the letter names all of the payer's units, because the debt may concern any of them.
       const unitIds = notice.debts.flatMap(({ unitId }) => unitId ?? account.unitIds);
       const flats = Object.fromEntries(await loadUnitNames(call, unitIds));
-      letters.push({ ...notice, ...head, flats, signer });
+      letters.push({ ...notice, ...letterhead, flats, signer });
     }
   }
   if (letters.length === 0) throw new NothingToRemindError();

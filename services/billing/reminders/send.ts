@@ -1,4 +1,7 @@
-/** Reminds payers of their arrears. One timer per building sends what is due, and sets itself for the next reminder. */
+/**
+ * Sends the scheduled payment reminders. Each building has one timer job, which sends the reminders that are due and
+ * then schedules itself for the next reminder.
+ */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { morningAfter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
@@ -9,82 +12,90 @@ import type { SettingsDoc } from "../invoices/settings.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { accounts, ITEMS } from "../payers/repository.ts";
 import { loadArrears } from "./arrears.ts";
-import { createPlanner, listProven, type Overdue, type Step } from "./plan.ts";
+import {
+  createPlanner,
+  listRemindableDebts,
+  type OverdueDebt,
+  type ReminderStep,
+} from "./plan.ts";
 
-/** Reminders per transaction. */
-const AT_A_TIME = 200;
+/** The maximum number of reminders that one transaction sends. */
+const BATCH_SIZE = 200;
 
-interface Data {
+interface ReminderJobData {
   buildingId: string;
 }
 
-export const remind: JobKind<"billing", Data> = {
+export const remindersJob: JobKind<"billing", ReminderJobData> = {
   kind: REMINDERS_DUE,
   run:
     async ({ data }) =>
     (tx) =>
-      remindDue(tx, data.buildingId),
+      sendDueReminders(tx, data.buildingId),
   ...untilDone,
 };
 
-/** The timers of earlier releases, which had one for each due date. */
-export const remindAsEarlier: JobKind<"billing", Data> = {
-  ...remind,
+/** Handles the timer jobs that earlier releases have scheduled, one for each due date, under another job type. */
+export const legacyRemindersJob: JobKind<"billing", ReminderJobData> = {
+  ...remindersJob,
   kind: "invoice-reminders",
 };
 
-async function remindDue(tx: Tx<"billing">, buildingId: string): Promise<void> {
+async function sendDueReminders(tx: Tx<"billing">, buildingId: string): Promise<void> {
   const settings = await findSettings(tx, buildingId);
   const { reminderDays, house } = settings;
   if (reminderDays.length === 0) return;
   const { accounts, bank } = await loadArrears(tx, settings);
-  const plan = createPlanner(reminderDays, house.timeZone, bank);
-  const planned = accounts.map((debts) => ({ debts, steps: plan(debts) }));
-  const due = planned.flatMap(({ debts, steps }): Sending[] => {
-    const ready = steps.filter(({ at, wait }) => at <= tx.now && wait === null);
-    return ready.length > 0 ? [{ debts: listProven(debts, bank), steps: ready }] : [];
+  const planSteps = createPlanner(reminderDays, house.timeZone, bank);
+  const schedules = accounts.map((debts) => ({ debts, steps: planSteps(debts) }));
+  const dueReminders = schedules.flatMap(({ debts, steps }): AccountReminder[] => {
+    const dueSteps = steps.filter(({ at, wait }) => at <= tx.now && wait === null);
+    return dueSteps.length > 0
+      ? [{ debts: listRemindableDebts(debts, bank), steps: dueSteps }]
+      : [];
   });
-  if (due.length > 0) {
-    await sendReminders(tx, settings, due.slice(0, AT_A_TIME));
+  if (dueReminders.length > 0) {
+    await sendReminders(tx, settings, dueReminders.slice(0, BATCH_SIZE));
     return scheduleReminders(tx, buildingId);
   }
-  // Those that are due wait for something. Until tomorrow, a manager can book the rest of the bank's files.
+  // Any reminder that is due at this point is waiting, for example for a bank statement. Check it again tomorrow
+  // morning, which gives the manager time to import the remaining files.
   const tomorrow = morningAfter(tx.now, 1, house.timeZone);
-  const [next] = planned
+  const [nextAt] = schedules
     .flatMap(({ steps }) => steps.map(({ at }) => (at > tx.now ? at : tomorrow)))
     .sort((a, b) => a.getTime() - b.getTime());
-  if (next) await scheduleReminders(tx, buildingId, next);
+  if (nextAt) await scheduleReminders(tx, buildingId, nextAt);
 }
 
-/** One reminder of one account. */
-export interface Sending {
-  /** All that it names. */
-  debts: readonly Overdue[];
-  /** Those of them whose turn it is. */
-  steps: readonly Pick<Step, "debt" | "level" | "isRepeat">[];
-  /** A manager prints it, so nobody sends it. */
+/** One reminder to be sent for one payer account. */
+export interface AccountReminder {
+  /** All debts that the reminder lists. */
+  debts: readonly OverdueDebt[];
+  /** The debts that have triggered this reminder, each with its reminder level. */
+  steps: readonly Pick<ReminderStep, "debt" | "level" | "isRepeat">[];
+  /** True if a manager prints and posts the reminder, so that no message is sent. */
   isLetter?: boolean;
 }
 
 export async function sendReminders(
   tx: Tx<"billing">,
   settings: SettingsDoc,
-  all: readonly Sending[],
+  reminders: readonly AccountReminder[],
 ): Promise<void> {
-  const steps = all.flatMap((one) => one.steps);
-  const found = await accounts(tx)
+  const steps = reminders.flatMap((reminder) => reminder.steps);
+  const payerAccounts = await accounts(tx)
     .find({ _id: { $in: steps.map(({ debt }) => debt.accountId) } })
     .toArray();
-  for (const sending of all) {
-    const account = found.find(({ _id }) => _id === sending.debts[0]?.accountId);
-    if (account) await publishReminder(tx, settings, account, sending);
+  for (const reminder of reminders) {
+    const account = payerAccounts.find(({ _id }) => _id === reminder.debts[0]?.accountId);
+    if (account) await publishReminder(tx, settings, account, reminder);
   }
   const byCollection = Map.groupBy(steps, ({ debt }) =>
     debt.invoice ? INVOICES : ITEMS,
   );
-  for (const [name, some] of byCollection)
+  for (const [name, collectionSteps] of byCollection)
     await tx.collection<InvoiceDoc>(name).bulkWrite(
-      some.map(({ debt, level, isRepeat }) => ({
+      collectionSteps.map(({ debt, level, isRepeat }) => ({
         updateOne: {
           filter: { _id: debt.id },
           update: {
@@ -95,26 +106,30 @@ export async function sendReminders(
     );
 }
 
-/** A reminder costs one fee, however many invoices it is about: the highest. */
+/**
+ * Publishes the events for one reminder, and schedules the invoice for its fee. A reminder costs at most one fee, which
+ * is the highest of its invoices' fees.
+ */
 async function publishReminder(
   tx: Tx<"billing">,
   settings: SettingsDoc,
   { _id: accountId, buildingId, payerId }: AccountDoc,
-  { debts, steps, isLetter = false }: Sending,
+  { debts, steps, isLetter = false }: AccountReminder,
 ): Promise<void> {
-  const priced = steps.map(({ debt, level, isRepeat }) => ({
+  const pricedSteps = steps.map(({ debt, level, isRepeat }) => ({
     debt,
     level,
     fee: debt.invoice && !isRepeat ? feeFor(settings, debt.invoice, level) : 0,
   }));
-  const fee = Math.max(...priced.map((one) => one.fee));
-  const charged = priced.filter((one) => one.fee === fee);
-  const [lead] = charged;
-  if (!lead) return;
-  const { currency } = lead.debt;
-  // The mail of a single invoice has its purpose and its PDF.
-  const isSentPerInvoice = debts.length === 1 && lead.debt.invoice !== undefined;
-  for (const { debt, level } of priced) {
+  const fee = Math.max(...pricedSteps.map((step) => step.fee));
+  const chargedSteps = pricedSteps.filter((step) => step.fee === fee);
+  const [mainStep] = chargedSteps;
+  if (!mainStep) return;
+  const { currency } = mainStep.debt;
+  // A reminder for a single invoice is sent as a message about that invoice, which can then include the invoice's text
+  // and PDF.
+  const isSentPerInvoice = debts.length === 1 && mainStep.debt.invoice !== undefined;
+  for (const { debt, level } of pricedSteps) {
     if (!debt.invoice?.number || !debt.dueAt) continue;
     const { _id: invoiceId, version, number } = debt.invoice;
     tx.publish(
@@ -128,7 +143,7 @@ async function publishReminder(
         currency,
         level,
         dueAt: debt.dueAt.toISOString(),
-        fee: debt === lead.debt ? fee : 0,
+        fee: debt === mainStep.debt ? fee : 0,
         ...((isLetter || !isSentPerInvoice) && { isSentWithAccount: true }),
       },
       { aggregateId: invoiceId, aggregateVersion: version },
@@ -149,14 +164,14 @@ async function publishReminder(
     },
     { aggregateId: accountId },
   );
-  const invoiceIds = charged.map(({ debt }) => debt.id);
+  const invoiceIds = chargedSteps.map(({ debt }) => debt.id);
   if (fee > 0)
     await tx.schedule(
       feeJob({
-        invoiceId: lead.debt.id,
+        invoiceId: mainStep.debt.id,
         invoiceIds,
         buildingId,
-        level: lead.level,
+        level: mainStep.level,
         amount: fee,
       }),
     );

@@ -1,6 +1,8 @@
-/** The part of billing's contract for reports: the overview, debtors, balances and the journal. */
+/**
+ * The part of the billing service's contract that declares the reports: the overview, debtors, balances and the
+ * journal.
+ */
 
-/** The part of billing's contract for reports: the overview, debtors, balances and the journal. */
 import Type, { type Static } from "typebox";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
@@ -14,7 +16,7 @@ export const MAX_RECEIVABLES = 5_000;
 export const AGES = ["not_due", "up_to_30", "up_to_60", "up_to_90", "over_90"] as const;
 const Age = described(oneOf(...AGES), "The days since it was due.");
 
-const sums = {
+const sumFields = {
   charged: described(Amount, "Minor units with tax, less credit notes."),
   received: described(Amount, "What has been paid of that, without write-offs."),
 };
@@ -24,7 +26,7 @@ export const MoneyOverviewSchema = Type.Object({
     Type.Object({
       currency: Currency,
       arrears: Type.Array(Type.Object({ age: Age, open: Amount })),
-      months: Type.Array(Type.Object({ month: Type.String(), ...sums }), {
+      months: Type.Array(Type.Object({ month: Type.String(), ...sumFields }), {
         description:
           "This month and the five before it. An invoice counts in the month in which its period begins, or else in that of its issue.",
       }),
@@ -64,7 +66,7 @@ const ReceivableSchema = Type.Object({
   dueAt: Time,
   age: Age,
   currency: Currency,
-  ...sums,
+  ...sumFields,
   open: Amount,
 });
 export type Receivable = Static<typeof ReceivableSchema>;

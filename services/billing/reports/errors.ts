@@ -2,7 +2,7 @@ import { at, invalid } from "#backbone/basics";
 
 export const JournalTooLongError = invalid(
   "JOURNAL_TOO_LONG",
-  (most: number) =>
-    `There are more than ${most} lines between these days. Ask for a shorter time, a quarter for instance.`,
+  (maxLines: number) =>
+    `There are more than ${maxLines} lines between these days. Ask for a shorter time, a quarter for instance.`,
   () => at("/to", "is too long after from"),
 );

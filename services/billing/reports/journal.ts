@@ -1,23 +1,27 @@
-/** The journal export for accountants: one row per account of an entry. Pure. */
+/**
+ * Builds the rows of the journal export for accountants, with one row for each account of a ledger entry. The function
+ * is pure.
+ */
 
 import { decimal } from "#shared/money";
 import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
 
-export const MAX_LINES = 50_000;
+export const MAX_JOURNAL_LINES = 50_000;
 
-export function journalRow(
+export function buildJournalRow(
   posting: PostingDoc,
   accountNumbers: Readonly<Record<string, string>>,
 ) {
   const { day, movedOn, cause, amount, currency, subject } = posting;
-  // Without the id of the person or building. Tax accounts have a rate, and a clearing account may be `connected`.
+  // An account's name is `{type}:{owner}:{variant}`, and the export leaves out the owner. The variant is the rate of a
+  // tax account, or `connected` for a building's own account at the payment provider.
   const [account = "", , variant] = posting.account.split(":");
   return {
     day,
     document: posting.document,
     name: posting.name,
-    /** `invoice.issued`, `payment.succeeded` */
+    /** The type of the entry, such as `invoice.issued` or `payment.succeeded`. */
     what: parseCause(cause).step,
     account,
     debit: amount > 0 ? decimal({ amount, currency }) : "",

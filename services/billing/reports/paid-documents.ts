@@ -1,7 +1,7 @@
 /**
- * The journal's `document` for payments. What a payment pays is often known only after it is posted: a booking is invoiced
- * later, a transfer is matched later, credit pays a later invoice. So it is looked up while the day is open, and stored
- * when the day is closed.
+ * Fills the journal's column `document` for payments, with the numbers of the invoices that they have paid. These are
+ * often unknown when a payment is posted, for example because a transfer is matched later, or because credit pays a
+ * later invoice. So they are looked up while the payment's day is open, and stored when that day is closed.
  */
 
 import type { Db } from "mongodb";
@@ -19,112 +19,130 @@ import type { Reading } from "../payers/standing.ts";
 const periodDocuments = declareCollection<PeriodDocumentsDoc>("period_documents");
 
 type Posting = Pick<PostingDoc, "entryId" | "cause" | "subject" | "document">;
-type Paid = [entryId: string, document: string];
+type PaidDocument = [entryId: string, document: string];
 
 interface PeriodDocumentsDoc {
-  /** `{period}/{first entry}` */
+  /** The id has the form `{period id}/{id of the first entry}`. */
   _id: string;
-  documents: Paid[];
+  documents: PaidDocument[];
 }
 
-/** The causes of entries for received money. Their id is that of the item or the transfer. */
-const RECEIVED =
+/**
+ * Matches the `cause` of a ledger entry for received money. The id in such a cause belongs to a receipt, a card payment
+ * or a bank transfer.
+ */
+const RECEIPT_CAUSE =
   /^(?:payment\.succeeded|receipt\.booked|transfer\.(?:arrived|matched|confirmed))\//;
-const PAID_AHEAD = ["booking", "quote"];
+const PREPAID_SUBJECTS = ["booking", "quote"];
 
-const isPaidAhead = ({ subject, document }: Posting): boolean =>
-  !document && PAID_AHEAD.includes(subject.type);
+const isPrepayment = ({ subject, document }: Posting): boolean =>
+  !document && PREPAID_SUBJECTS.includes(subject.type);
 
-/** Only the entries whose document differs from the posted one. */
-async function lookUp(
+/**
+ * Finds the numbers of the invoices that each payment entry has paid. An entry is left out of the result if it was
+ * already posted with the same `document`.
+ */
+async function findPaidDocuments(
   { db, session }: Reading,
   entries: readonly Posting[],
-): Promise<Paid[]> {
-  const only = (...fields: string[]) => ({
+): Promise<PaidDocument[]> {
+  const projectFields = (...fields: string[]) => ({
     ...(session && { session }),
     projection: Object.fromEntries(fields.map((field) => [field, 1])),
   });
   const ids = { $in: entries.map(({ cause }) => parseCause(cause).id) };
-  const sent = await transfers(db).find({ _id: ids }, only("version", "parts")).toArray();
+  const foundTransfers = await transfers(db)
+    .find({ _id: ids }, projectFields("version", "parts"))
+    .toArray();
   const receipts = await items(db)
     .find(
       { $or: [{ _id: ids }, { transferId: { ...ids, $gt: "" } }] },
-      only("transferId", "accountId"),
+      projectFields("transferId", "accountId"),
     )
     .toArray();
-  const applied = await allocations(db)
-    .find({ itemId: { $in: receipts.map(({ _id }) => _id) } }, only("itemId", "target"))
+  const foundAllocations = await allocations(db)
+    .find(
+      { itemId: { $in: receipts.map(({ _id }) => _id) } },
+      projectFields("itemId", "target"),
+    )
     .sort({ _id: 1 })
     .toArray();
   const $or = [
-    { _id: { $in: applied.map(({ target }) => target.id) } },
+    { _id: { $in: foundAllocations.map(({ target }) => target.id) } },
     {
-      "subject.id": { $in: entries.filter(isPaidAhead).map(({ subject }) => subject.id) },
+      "subject.id": {
+        $in: entries.filter(isPrepayment).map(({ subject }) => subject.id),
+      },
     },
   ];
-  const paid = await invoices(db)
-    .find({ $or, kind: "invoice" }, only("number", "subject"))
+  const paidInvoices = await invoices(db)
+    .find({ $or, kind: "invoice" }, projectFields("number", "subject"))
     .toArray();
 
   const numbers = new Map(
-    paid.flatMap(({ _id, subject, number }) => [
+    paidInvoices.flatMap(({ _id, subject, number }) => [
       [_id, number],
       [subject.id, number],
     ]),
   );
-  const transfersById = new Map(sent.map((one) => [one._id, one]));
+  const transfersById = new Map(
+    foundTransfers.map((transfer) => [transfer._id, transfer]),
+  );
   const byTransfer = Map.groupBy(receipts, ({ transferId }) => transferId);
-  const byItem = Map.groupBy(applied, ({ itemId }) => itemId);
+  const byItem = Map.groupBy(foundAllocations, ({ itemId }) => itemId);
   const listItemIds = (cause: string): string[] => {
-    if (!RECEIVED.test(cause)) return [];
+    if (!RECEIPT_CAUSE.test(cause)) return [];
     const { step, id, version, part } = parseCause(cause);
     const transfer = transfersById.get(id);
     if (!transfer) return [id];
-    // A decision that was undone keeps the document with which it was posted.
+    // An older version of the transfer means that this decision was undone, so its entry keeps the document with which
+    // it was posted.
     if (version !== undefined && version !== transfer.version) return [];
     const payer = step === "transfer.matched" && transfer.parts?.[part]?.accountId;
     return (byTransfer.get(id) ?? []).flatMap(({ _id, accountId }) =>
       !payer || accountId === payer ? _id : [],
     );
   };
-  return entries.flatMap((entry): Paid[] => {
+  return entries.flatMap((entry): PaidDocument[] => {
     const { entryId, cause, subject } = entry;
-    const all = listItemIds(cause)
+    const invoiceNumbers = listItemIds(cause)
       .flatMap((id) => byItem.get(id) ?? [])
       .flatMap(({ target }) => numbers.get(target.id) ?? []);
-    if (all.length === 0 && isPaidAhead(entry))
-      all.push(numbers.get(subject.id) ?? `${subject.type}/${subject.id}`);
-    const document = [...new Set(all)].join(" ");
+    if (invoiceNumbers.length === 0 && isPrepayment(entry))
+      invoiceNumbers.push(numbers.get(subject.id) ?? `${subject.type}/${subject.id}`);
+    const document = [...new Set(invoiceNumbers)].join(" ");
     return document && document !== entry.document ? [[entryId, document]] : [];
   });
 }
 
-async function* lookUpInPieces(
-  reading: Reading,
+async function* findPaidDocumentsInChunks(
+  readContext: Reading,
   postings: readonly Posting[],
-): AsyncGenerator<Paid[]> {
-  const payments = postings.filter((one) => RECEIVED.test(one.cause) || isPaidAhead(one));
-  const entries = new Map(payments.map((one) => [one.entryId, one]));
-  for await (const some of inPieces([...entries.values()]))
-    yield await lookUp(reading, some);
+): AsyncGenerator<PaidDocument[]> {
+  const payments = postings.filter(
+    (posting) => RECEIPT_CAUSE.test(posting.cause) || isPrepayment(posting),
+  );
+  const entries = new Map(payments.map((posting) => [posting.entryId, posting]));
+  for await (const chunk of inPieces([...entries.values()]))
+    yield await findPaidDocuments(readContext, chunk);
 }
 
 export async function freezePaidDocuments(
   tx: Tx<"billing">,
   { _id, buildingId, from, until }: PeriodDoc,
 ): Promise<void> {
-  const found = await postings(tx)
+  const periodPostings = await postings(tx)
     .find(
       {
         buildingId,
         day: { $gte: from ?? "", $lte: until },
         amount: { $gt: 0 },
-        $or: [{ cause: RECEIVED }, { "subject.type": { $in: PAID_AHEAD } }],
+        $or: [{ cause: RECEIPT_CAUSE }, { "subject.type": { $in: PREPAID_SUBJECTS } }],
       },
       { projection: { entryId: 1, cause: 1, subject: 1, document: 1 }, batchSize: PIECE },
     )
     .toArray();
-  for await (const documents of lookUpInPieces(tx, found))
+  for await (const documents of findPaidDocumentsInChunks(tx, periodPostings))
     if (documents[0])
       await periodDocuments(tx).insertOne({
         _id: `${_id}/${documents[0][0]}`,
@@ -132,20 +150,28 @@ export async function freezePaidDocuments(
       });
 }
 
-/** @param postings and `closed`, the periods from their first day on, are sorted by day @returns by the entry's id */
+/**
+ * Returns the numbers of the invoices that the payments among the postings have paid, by entry id. They are read from
+ * storage for closed periods, and looked up for open days.
+ * @param postings sorted by day
+ * @param closedPeriods the closed periods from the postings' first day on, sorted by day
+ */
 export async function loadPaidDocuments(
   db: Db,
   postings: readonly PostingDoc[],
-  closed: readonly PeriodDoc[],
+  closedPeriods: readonly PeriodDoc[],
 ): Promise<Map<string, string>> {
-  const pieces: Paid[][] = [];
+  const chunks: PaidDocument[][] = [];
   const lastDay = postings.at(-1)?.day ?? "";
-  const prefixes = closed
+  const prefixes = closedPeriods
     .filter(({ from }) => (from ?? "") <= lastDay)
     .map(({ _id }) => new RegExp(`^${_id}/`));
-  const stored = periodDocuments(db).find({ _id: { $in: prefixes } });
-  for await (const { documents } of stored) pieces.push(documents);
-  const open = postings.filter(({ day = "" }) => day > (closed.at(-1)?.until ?? ""));
-  for await (const documents of lookUpInPieces({ db }, open)) pieces.push(documents);
-  return new Map(pieces.flat());
+  const cursor = periodDocuments(db).find({ _id: { $in: prefixes } });
+  for await (const { documents } of cursor) chunks.push(documents);
+  const openPostings = postings.filter(
+    ({ day = "" }) => day > (closedPeriods.at(-1)?.until ?? ""),
+  );
+  for await (const documents of findPaidDocumentsInChunks({ db }, openPostings))
+    chunks.push(documents);
+  return new Map(chunks.flat());
 }

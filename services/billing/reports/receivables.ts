@@ -1,4 +1,6 @@
-/** Defines what the overview counts, for its sums and its rows alike. */
+/**
+ * The queries for a building's money overview. Its totals and its detail rows share them, so that the two always agree.
+ */
 import { DateTime } from "luxon";
 import type { Db, Document, Filter } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
@@ -8,14 +10,17 @@ import { IS_OPEN, items, OWED } from "../payers/repository.ts";
 import { REST } from "../payers/standing.ts";
 import { AGES, type Receivable } from "./contract.ts";
 
-const DAYS_PER_AGE = 30;
+const DAYS_PER_AGE_BUCKET = 30;
 
-export const STANDS = {
+export const ISSUED_NOT_VOID = {
   status: { $in: [...OWED.status.$in, "paid"] },
 } satisfies Filter<InvoiceDoc>;
 
 export const CHARGED = { $subtract: ["$total", "$credited"] };
-/** A refunded invoice is both paid and credited. */
+/**
+ * The paid amount of an invoice, without write-offs. It is capped at the charged amount, because a refunded invoice
+ * counts as both paid and credited.
+ */
 export const RECEIVED = {
   $min: [CHARGED, { $subtract: ["$paid", { $ifNull: ["$writtenOff", 0] }] }],
 };
@@ -32,8 +37,9 @@ export const INVOICE_ROW = {
 };
 
 /**
- * A debt that is no invoice has no term, so it is overdue from its day on.
- * @param stages run once for the invoices and once for the other debts
+ * Runs an aggregation over a building's unpaid invoices and its other debts, such as opening balances. A debt without
+ * an invoice has no payment term, so it is overdue from its own day on.
+ * @param stages the final stages, which run once for the invoices and once for the other debts
  */
 export async function aggregateDebts<R extends Document>(
   db: Db,
@@ -50,37 +56,41 @@ export async function aggregateDebts<R extends Document>(
     charged,
     received: { $subtract: [charged, "$open"] },
   };
-  const ofItems = [
+  const itemStages = [
     { $match: { buildingId, side: "debt", ...IS_OPEN } },
     { $project: itemRow },
   ];
-  const ofInvoices = [
+  const invoiceStages = [
     { $match: { buildingId, accountId: { $exists: true }, ...OWED } },
     { $project: invoiceFields },
   ];
   return [
     ...(await invoices(db)
-      .aggregate<R>([...ofInvoices, ...stages])
+      .aggregate<R>([...invoiceStages, ...stages])
       .toArray()),
     ...(await items(db)
-      .aggregate<R>([...ofItems, ...stages])
+      .aggregate<R>([...itemStages, ...stages])
       .toArray()),
   ];
 }
 
-/** The building's own invoices, without providers' sales. @param first a month, such as 2026-01 */
+/**
+ * Builds the filter for a building's invoices of `count` months, without the sales of service providers. An invoice
+ * belongs to the month in which its period begins, or else to the month in which it was issued.
+ * @param firstMonth a month such as 2026-01
+ */
 export function matchMonths(
   buildingId: string,
-  first: string,
+  firstMonth: string,
   count: number,
   zone: string,
 ): Filter<InvoiceDoc> {
-  const from = DateTime.fromISO(first, { zone });
+  const from = DateTime.fromISO(firstMonth, { zone });
   const to = from.plus({ months: count });
   return {
     kind: "invoice",
     soldBy: { $exists: false },
-    ...STANDS,
+    ...ISSUED_NOT_VOID,
     $or: [
       { buildingId, "period.from": { $gte: from.toISODate(), $lt: to.toISODate() } },
       {
@@ -94,5 +104,5 @@ export function matchMonths(
 
 export function classifyAge(dueAt: Date, now: Date): Receivable["age"] {
   const days = (now.getTime() - dueAt.getTime()) / DAY_MS;
-  return AGES[Math.max(0, Math.ceil(days / DAYS_PER_AGE))] ?? "over_90";
+  return AGES[Math.max(0, Math.ceil(days / DAYS_PER_AGE_BUCKET))] ?? "over_90";
 }

@@ -1,4 +1,7 @@
-/** What each account owed at the end of a day, by the journal. Its money counts for the oldest debts first. */
+/**
+ * Computes from the ledger what each payer account owed at the end of a past day. It assumes that each payer's money
+ * paid their oldest debts first.
+ */
 import type { Db, Filter } from "mongodb";
 import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -7,14 +10,18 @@ import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { accounts, IS_OPEN, items } from "../payers/repository.ts";
 import { hasExceptions, postingsOf, type Standing } from "../payers/standing.ts";
 
-interface Sum {
+interface PostingSum {
   _id: { account: string; currency: string; isJob: boolean };
   amount: number;
 }
 
-const sumPostings = (db: Db, filter: Filter<PostingDoc>, day: string): Promise<Sum[]> =>
+const sumPostings = (
+  db: Db,
+  filter: Filter<PostingDoc>,
+  day: string,
+): Promise<PostingSum[]> =>
   postings(db)
-    .aggregate<Sum>([
+    .aggregate<PostingSum>([
       { $match: { ...filter, day: { $lte: day } } },
       {
         $group: {
@@ -29,13 +36,20 @@ const sumPostings = (db: Db, filter: Filter<PostingDoc>, day: string): Promise<S
     ])
     .toArray();
 
-const add = (sums: readonly { amount: number }[]): number =>
-  sums.reduce((all, { amount }) => all + amount, 0);
+const sumAmounts = (sums: readonly { amount: number }[]): number =>
+  sums.reduce((total, { amount }) => total + amount, 0);
 
-/** The invoices that the journal had not booked by that day, or had cancelled. A correction leaves closed days as they were. */
-async function findAbsent(db: Db, ids: string[], day: string): Promise<Set<string>> {
+/**
+ * Returns the ids of the invoices that the ledger had not booked yet on that day, or had already cancelled. The ledger
+ * decides instead of the invoice's status, because a later correction does not change closed days.
+ */
+async function findUnbookedInvoiceIds(
+  db: Db,
+  ids: string[],
+  day: string,
+): Promise<Set<string>> {
   const cause = /^(?:invoice|credit_note)\.issued\//;
-  const booked = await postings(db)
+  const invoicePostings = await postings(db)
     .find({
       "subject.id": { $in: ids },
       cause,
@@ -43,39 +57,49 @@ async function findAbsent(db: Db, ids: string[], day: string): Promise<Set<strin
       day: { $lte: day },
     })
     .toArray();
-  const byInvoice = Map.groupBy(booked, ({ subject }) => subject.id);
-  return new Set(ids.filter((id) => add(byInvoice.get(id) ?? []) <= 0));
+  const byInvoice = Map.groupBy(invoicePostings, ({ subject }) => subject.id);
+  return new Set(ids.filter((id) => sumAmounts(byInvoice.get(id) ?? []) <= 0));
 }
 
-export async function standingsOn(
+export async function loadBalancesOnDay(
   db: Db,
   buildingId: string,
   day: string,
   timeZone: string,
 ): Promise<Standing[]> {
   const payers = await accounts(db).find({ buildingId }).toArray();
-  const ledgers = payers.flatMap((one) => one.ledgers.map((name) => receivable(name)));
-  const all = await sumPostings(db, { buildingId, account: { $in: ledgers } }, day);
-  const byLedger = Map.groupBy(all, ({ _id }) => _id.account);
+  const ledgers = payers.flatMap((account) =>
+    account.ledgers.map((name) => receivable(name)),
+  );
+  const postingSums = await sumPostings(
+    db,
+    { buildingId, account: { $in: ledgers } },
+    day,
+  );
+  const byLedger = Map.groupBy(postingSums, ({ _id }) => _id.account);
   const balances = [];
   for (const account of payers) {
-    const own = hasExceptions(account)
+    const accountSums = hasExceptions(account)
       ? await sumPostings(db, postingsOf(account), day)
       : account.ledgers.flatMap((ledger) => byLedger.get(receivable(ledger)) ?? []);
-    for (const [currency, sums] of Map.groupBy(own, ({ _id }) => _id.currency)) {
-      const prepaid = Math.max(0, -add(sums.filter(({ _id }) => _id.isJob)));
-      balances.push({ accountId: account._id, currency, owed: add(sums) + prepaid });
+    for (const [currency, sums] of Map.groupBy(accountSums, ({ _id }) => _id.currency)) {
+      const prepaid = Math.max(0, -sumAmounts(sums.filter(({ _id }) => _id.isJob)));
+      balances.push({
+        accountId: account._id,
+        currency,
+        owed: sumAmounts(sums) + prepaid,
+      });
     }
   }
-  const end = endOfDay(day, timeZone);
+  const dayEnd = endOfDay(day, timeZone);
   const accountId = {
-    $in: balances.flatMap((one) => (one.owed > 0 ? one.accountId : [])),
+    $in: balances.flatMap((balance) => (balance.owed > 0 ? balance.accountId : [])),
   };
-  const charged = await invoices(db)
+  const dueInvoices = await invoices(db)
     .find(
       {
         accountId,
-        $or: [{ issuedAt: { $lte: end } }, { owedSince: { $lte: end } }],
+        $or: [{ issuedAt: { $lte: dayEnd } }, { owedSince: { $lte: dayEnd } }],
         dueAt: { $ne: null },
       },
       {
@@ -90,37 +114,38 @@ export async function standingsOn(
       },
     )
     .toArray();
-  const corrected = charged.flatMap((one) =>
-    one.status === "void" || one.owedSince ? one._id : [],
+  const correctedIds = dueInvoices.flatMap((invoice) =>
+    invoice.status === "void" || invoice.owedSince ? invoice._id : [],
   );
-  const absent = await findAbsent(db, corrected, day);
-  const others = await items(db)
+  const unbookedIds = await findUnbookedInvoiceIds(db, correctedIds, day);
+  const debtItems = await items(db)
     .find({
       accountId,
       side: "debt",
       day: { $lte: day },
-      // A repayment or an offset only uses up credit, unless that credit is gone.
+      // A repayment, or an item that offsets an earlier payment, only uses up credit. So it counts as a debt only if it
+      // is open, which happens when that credit is gone.
       $or: [{ kind: { $ne: "repayment" }, offsets: { $exists: false } }, IS_OPEN],
     })
     .toArray();
   const debts = [
-    ...charged
-      .filter(({ _id }) => !absent.has(_id))
-      .map((one) => ({ ...one, isInvoice: true })),
-    ...others.map((one) => ({
-      ...one,
-      total: one.amount - one.takenBack,
-      dueAt: endOfDay(one.day, timeZone),
+    ...dueInvoices
+      .filter(({ _id }) => !unbookedIds.has(_id))
+      .map((invoice) => ({ ...invoice, isInvoice: true })),
+    ...debtItems.map((item) => ({
+      ...item,
+      total: item.amount - item.takenBack,
+      dueAt: endOfDay(item.day, timeZone),
       isInvoice: false,
     })),
   ].filter(({ total }) => total > 0);
   const newestFirst = Map.groupBy(
     debts.sort((a, b) => Number(b.dueAt) - Number(a.dueAt)),
-    (one) => `${one.accountId}${one.currency}`,
+    (debt) => `${debt.accountId}${debt.currency}`,
   );
   return balances.map(({ accountId, currency, owed }) => {
     const open = Math.max(0, owed);
-    const standing: Standing = {
+    const accountBalance: Standing = {
       accountId,
       currency,
       open,
@@ -130,17 +155,17 @@ export async function standingsOn(
       oldestDueAt: null,
       reminders: 0,
     };
-    let left = open;
+    let remaining = open;
     for (const { total, dueAt, isInvoice } of newestFirst.get(accountId + currency) ??
       []) {
-      const rest = Math.min(left, total);
+      const rest = Math.min(remaining, total);
       if (rest === 0) break;
-      left -= rest;
-      standing.oldestDueAt = dueAt;
+      remaining -= rest;
+      accountBalance.oldestDueAt = dueAt;
       if (!isInvoice) continue;
-      standing.invoices++;
-      if (dueAt && dueAt >= end) standing.overdue -= rest;
+      accountBalance.invoices++;
+      if (dueAt && dueAt >= dayEnd) accountBalance.overdue -= rest;
     }
-    return standing;
+    return accountBalance;
   });
 }

@@ -7,7 +7,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { transfers } from "../../../services/billing/bank-files/repository.ts";
-import { Desk } from "../../../services/billing/bank-matching/desk.ts";
+import { TransferBooker } from "../../../services/billing/bank-matching/desk.ts";
 import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
 import {
   credit as credited,
@@ -30,10 +30,10 @@ import {
   POSTINGS,
   postEntries,
 } from "../../../services/billing/ledger/postings.ts";
-import { balancesOf } from "../../../services/billing/ledger/trial-balance.ts";
+import { loadTrialBalance } from "../../../services/billing/ledger/trial-balance.ts";
 import {
-  bookManual,
-  reverseManual,
+  bookManualItem,
+  reverseManualItem,
 } from "../../../services/billing/manual-entries/record.ts";
 import { openAccounts } from "../../../services/billing/payers/adopt.ts";
 import { Book } from "../../../services/billing/payers/book.ts";
@@ -58,8 +58,8 @@ const { client, db, transact, house } = await setUp(async (defer) => {
 });
 const faults = async (): Promise<string[]> => accountFaults(await readAccounts(db));
 const balanceOf = async (buildingId: string, account: string): Promise<number> =>
-  (await balancesOf(db, buildingId)).find((line) => line.account === account)?.balance ??
-  0;
+  (await loadTrialBalance(db, buildingId)).find((line) => line.account === account)
+    ?.balance ?? 0;
 
 describe("any history of a building", () => {
   const steps = fc.array(
@@ -109,7 +109,7 @@ describe("any history of a building", () => {
               amount,
               currency: "EUR",
             };
-            await bookManual(
+            await bookManualItem(
               tx,
               book,
               newItem({ ...about, isManual: true, ...more }, NOW),
@@ -129,14 +129,15 @@ describe("any history of a building", () => {
               await items(db).find({ accountId, isManual: true }).toArray()
             ).filter(netOf);
             const item = some[pick % some.length];
-            if (item) await transact((tx) => reverseManual(tx, item, "A mistake."));
+            if (item) await transact((tx) => reverseManualItem(tx, item, "A mistake."));
           },
           async release() {
             const some = await transfers(db)
               .find({ buildingId, status: { $ne: "open" } })
               .toArray();
             const transfer = some[pick % some.length];
-            if (transfer) await transact((tx) => Desk.release(tx, transfer._id));
+            if (transfer)
+              await transact((tx) => TransferBooker.release(tx, transfer._id));
           },
         }[what]();
       }
@@ -267,7 +268,7 @@ describe("what an earlier release has stored", () => {
     const [next] = await charge([numbered("Bea", 200, "A1")]);
     expect(next).toMatchObject({ status: "paid", previousBalance: 500 });
     // That release had moved it through `unallocated`, which leaves the same balances.
-    await transact((tx) => Desk.release(tx, transferId));
+    await transact((tx) => TransferBooker.release(tx, transferId));
     expect(await balances()).toEqual([
       ["Bea", [], 1_000, 0, 0],
       ["Sam", [], 550, 0, 0],

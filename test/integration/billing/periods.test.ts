@@ -5,7 +5,7 @@ import { inTransaction } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { TRANSFERS } from "../../../services/billing/bank-files/repository.ts";
-import { closeUntil } from "../../../services/billing/closing/close.ts";
+import { closeBooksUntil } from "../../../services/billing/closing/close.ts";
 import { settingsOf } from "../../../services/billing/invoices/repository.ts";
 import { newSettings } from "../../../services/billing/invoices/settings.ts";
 import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
@@ -53,7 +53,7 @@ const entryOf = (buildingId: string, more: Partial<Entry> = {}): Entry => ({
 });
 const close = (buildingId: string) =>
   transact((tx) =>
-    closeUntil(tx, buildingId, "2026-03-31", {
+    closeBooksUntil(tx, buildingId, "2026-03-31", {
       unchargedFees: [],
       mispricedFees: [],
       feeCorrections: 0,

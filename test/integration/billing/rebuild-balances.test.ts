@@ -13,7 +13,7 @@ import {
   postEntries,
 } from "../../../services/billing/ledger/postings.ts";
 import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
-import { balancesOf } from "../../../services/billing/ledger/trial-balance.ts";
+import { loadTrialBalance } from "../../../services/billing/ledger/trial-balance.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -43,7 +43,7 @@ function receive(buildingId: string, amount: number) {
   );
 }
 const amountsOf = async (buildingId: string) =>
-  (await balancesOf(db, buildingId)).map(({ balance }) => balance);
+  (await loadTrialBalance(db, buildingId)).map(({ balance }) => balance);
 
 describe("rebuilding the balances", () => {
   it("does not take a payment that arrives meanwhile for a difference", async () => {

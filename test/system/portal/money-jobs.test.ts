@@ -4,7 +4,7 @@ import { expect, it } from "@jest/globals";
 import { line } from "../../../proof/world/market.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { dayIn } from "../../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
 import { BOB, balance, entry, message } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";
@@ -105,7 +105,7 @@ describeInChromium("a manager", () => {
     await look(page, "jobs-invoices");
     await page
       .getByLabel("Show")
-      .selectOption(dayIn(new Date(invoice.issuedAt), "Europe/Berlin").slice(0, 7));
+      .selectOption(toLocalDay(new Date(invoice.issuedAt), "Europe/Berlin").slice(0, 7));
     await link(page, "Olga").click();
     await page.getByText("€50.00 to pay").first().waitFor();
     await expectAudit("invoice_issued");
@@ -201,7 +201,7 @@ describeInChromium("a manager", () => {
       200,
       rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: BOB }),
     );
-    await upload(entry(-90, { day: dayIn(clock(), "Europe/Berlin") }));
+    await upload(entry(-90, { day: toLocalDay(clock(), "Europe/Berlin") }));
     await rest.settled();
     const page = await open("/money/providers");
     await link(page, "Bright Windows").waitFor();

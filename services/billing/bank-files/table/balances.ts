@@ -1,49 +1,62 @@
-/** Reads an export's balances: from a column, or from lines above, between and below its rows. Pure. */
+/**
+ * Reads the balances of a bank's CSV or .xlsx export, either from a column or from lines above, between and below the
+ * payment rows. The functions are pure.
+ */
 
 import type { ReadCell } from "#shared/tables/cells";
 import { finding } from "#shared/tables/findings";
 import { type Cell, filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
-import { type Statement, sumOf } from "../credit.ts";
-import { columnOf, type Export, fail, type Movement } from "./rows.ts";
+import { type Statement, sumAmounts } from "../credit.ts";
+import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
 import { type BalanceLabel, isDebit, parseBalanceLabel } from "./words.ts";
 
-interface Step {
+interface BalanceRow {
   line: number;
   day: string;
   amount: number;
   balance: number | undefined;
 }
 
-/** The first row whose balance does not follow from the previous balance and the amounts since. */
-function findBreak(steps: readonly Step[], sized = (n: number) => n): Step | undefined {
-  let before: number | undefined;
-  let moved = 0;
-  for (const step of steps) {
-    moved += step.amount;
-    if (step.balance === undefined) continue;
-    if (before !== undefined && sized(step.balance - before) !== sized(moved))
-      return step;
-    [before, moved] = [step.balance, 0];
+/** Returns the first row whose balance is not the previous balance plus the amounts since then. */
+function findMismatch(
+  rows: readonly BalanceRow[],
+  normalize = (n: number) => n,
+): BalanceRow | undefined {
+  let previousBalance: number | undefined;
+  let sumSinceBalance = 0;
+  for (const row of rows) {
+    sumSinceBalance += row.amount;
+    if (row.balance === undefined) continue;
+    if (
+      previousBalance !== undefined &&
+      normalize(row.balance - previousBalance) !== normalize(sumSinceBalance)
+    )
+      return row;
+    [previousBalance, sumSinceBalance] = [row.balance, 0];
   }
   return undefined;
 }
 
-/** Banks put the newest row first or last. Within one day, only the balances tell which. */
-function sortByTime(steps: readonly Step[]): readonly Step[] | undefined {
-  const [from = "", to = ""] = [steps[0]?.day, steps.at(-1)?.day];
+/**
+ * Returns the rows in chronological order, or undefined if the order can't be determined. Banks put the newest row
+ * first or last. If all rows have the same day, only the balances show which order is right.
+ */
+function sortByTime(rows: readonly BalanceRow[]): readonly BalanceRow[] | undefined {
+  const [from = "", to = ""] = [rows[0]?.day, rows.at(-1)?.day];
   const orders = [
-    ...(from <= to ? [steps] : []),
-    ...(from >= to ? [steps.toReversed()] : []),
+    ...(from <= to ? [rows] : []),
+    ...(from >= to ? [rows.toReversed()] : []),
   ];
-  // Some banks give the balance only in each day's last row.
-  const whole = orders.find(
-    (order) => order.at(-1)?.balance !== undefined && !findBreak(order),
+  // Only the newest row is required to have a balance, because some banks give it only in each day's last row.
+  const consistentOrder = orders.find(
+    (order) => order.at(-1)?.balance !== undefined && !findMismatch(order),
   );
-  if (whole || steps.some(({ balance }) => balance === undefined)) return whole;
-  const unsigned = orders.find((order) => !findBreak(order, Math.abs));
-  if (unsigned)
-    fail(
-      findBreak(unsigned)?.line ?? 1,
+  if (consistentOrder || rows.some(({ balance }) => balance === undefined))
+    return consistentOrder;
+  const unsignedOrder = orders.find((order) => !findMismatch(order, Math.abs));
+  if (unsignedOrder)
+    throwInvalidLine(
+      findMismatch(unsignedOrder)?.line ?? 1,
       finding(
         "BANK_DIRECTION_MISSING",
         "The balance moves against the sign of the amount. Name the column that tells debits from credits, as in columns=direction:C.",
@@ -52,12 +65,12 @@ function sortByTime(steps: readonly Step[]): readonly Step[] | undefined {
   return orders[0];
 }
 
-function readColumn(steps: readonly Step[]): Statement["balances"] {
-  const order = sortByTime(steps) ?? [];
-  const at = order.findIndex(({ balance }) => balance !== undefined);
-  const [first, closing] = [order[at]?.balance, order.at(-1)?.balance];
-  if (first === undefined || closing === undefined) return null;
-  return { opening: first - sumOf(order.slice(0, at + 1)), closing };
+function readBalanceColumn(rows: readonly BalanceRow[]): Statement["balances"] {
+  const order = sortByTime(rows) ?? [];
+  const index = order.findIndex(({ balance }) => balance !== undefined);
+  const [firstBalance, closing] = [order[index]?.balance, order.at(-1)?.balance];
+  if (firstBalance === undefined || closing === undefined) return null;
+  return { opening: firstBalance - sumAmounts(order.slice(0, index + 1)), closing };
 }
 
 export interface BalanceLine {
@@ -66,98 +79,125 @@ export interface BalanceLine {
   amount: number;
 }
 
-const readAll = <T>(read: ReadCell<T>, cells: readonly Cell[]): T[] =>
-  cells.map(read).flatMap((found) => ("value" in found ? [found.value] : []));
+const readValidCells = <T>(read: ReadCell<T>, cells: readonly Cell[]): T[] =>
+  cells.map(read).flatMap((result) => ("value" in result ? [result.value] : []));
 
-/** `250,00 S` as two cells. */
+/** Splits a cell such as `250,00 S` into two cells: the amount, and the mark for debit or credit. */
 const splitDirection = (cell: Cell): Cell[] =>
   cell.number || cell.day
     ? [cell]
     : cell.text.split(/ (?=(?:[SHCD]|[CD]R)$)/i).map((text) => ({ text }));
 
-/** A line whose amount is ambiguous gives no balance, and does not refuse the file. */
+/**
+ * Reads the balances from labelled lines outside the payment rows, such as `Closing balance: 250.00`. A line with an
+ * ambiguous amount is skipped, and does not cause the file to be rejected.
+ */
 export function readBalanceLines(
-  table: Export,
+  table: BankTable,
   movements: readonly Movement[],
 ): BalanceLine[] {
-  const locate = (name: Parameters<typeof columnOf>[1]): number =>
-    indexOfLetter(columnOf(table, name)?.column ?? "");
-  const collect = (...places: number[]): Cell[] =>
+  const findColumnIndex = (name: Parameters<typeof findColumn>[1]): number =>
+    indexOfLetter(findColumn(table, name)?.column ?? "");
+  const collectCells = (...columnIndexes: number[]): Cell[] =>
     movements
       .slice(0, 1_000)
-      .flatMap(({ cells }) => places.flatMap((at) => cells[at] ?? []));
-  const readDay = table.createReader("date", collect(locate("day")));
+      .flatMap(({ cells }) => columnIndexes.flatMap((index) => cells[index] ?? []));
+  const readDay = table.createReader("date", collectCells(findColumnIndex("day")));
   const readAmount = table.createReader(
     "amount",
-    collect(locate("amount"), locate("credit"), locate("debit")),
+    collectCells(
+      findColumnIndex("amount"),
+      findColumnIndex("credit"),
+      findColumnIndex("debit"),
+    ),
   );
-  const read = (line: Line): BalanceLine[] => {
-    const [label, second] = filledOf(line).flatMap(
+  const readLine = (line: Line): BalanceLine[] => {
+    const [label, secondLabel] = filledOf(line).flatMap(
       ({ text }) => parseBalanceLabel(text) ?? [],
     );
-    if (!label || second) return [];
+    if (!label || secondLabel) return [];
     const cells = [...label.values.map((text) => ({ text })), ...filledOf(line)].flatMap(
       splitDirection,
     );
     const numbers = cells.filter((cell) => !("value" in readDay(cell)));
     const row = line.line > table.report.headerLine ? line.cells : [];
     const [balance, debit] = (["balance", "debit"] as const).map(
-      (name) => readAll(readAmount, [row[locate(name)] ?? []].flat())[0],
+      (name) => readValidCells(readAmount, [row[findColumnIndex(name)] ?? []].flat())[0],
     );
-    const [amount, other] = new Set(
-      balance === undefined ? readAll(readAmount, numbers) : [balance],
+    const [amount, secondAmount] = new Set(
+      balance === undefined ? readValidCells(readAmount, numbers) : [balance],
     );
-    // Among the debits, it may be an overdraft, or stand there by chance.
-    if (amount === undefined || other !== undefined || (amount > 0 && amount === debit))
+    // Skip a line without exactly one amount. Also skip a positive amount in the debit column, because it may either
+    // mean an overdraft or be there by chance.
+    if (
+      amount === undefined ||
+      secondAmount !== undefined ||
+      (amount > 0 && amount === debit)
+    )
       return [];
     const isOverdrawn = cells.some(({ text }) => isDebit(text));
-    const [day] = readAll(readDay, cells);
+    const [day] = readValidCells(readDay, cells);
     return [{ kind: label.kind, day, amount: isOverdrawn ? -Math.abs(amount) : amount }];
   };
-  const rows = new Set(movements.map(({ line }) => line)).add(table.report.headerLine);
-  return table.lines.filter(({ line }) => !rows.has(line)).flatMap(read);
+  const tableLines = new Set(movements.map(({ line }) => line)).add(
+    table.report.headerLine,
+  );
+  return table.lines.filter(({ line }) => !tableLines.has(line)).flatMap(readLine);
 }
 
-/** undefined if the lines disagree, as those of several pages do. */
-const single = (lines: readonly BalanceLine[]): BalanceLine | undefined =>
+/**
+ * Returns the last of the lines if all of them give the same balance. Returns undefined if they differ, as the balances
+ * of several pages do.
+ */
+const pickUnambiguous = (lines: readonly BalanceLine[]): BalanceLine | undefined =>
   new Set(lines.map(({ amount }) => amount)).size === 1 ? lines.at(-1) : undefined;
 
-/** @param movements of one account @throws StatementInvalidError if the balances prove a sign wrong */
+/**
+ * Determines the opening and closing balance of an export, from its balance column or else from its labelled balance
+ * lines.
+ * @param movements the payment rows of one account
+ * @throws StatementInvalidError if the balances show that an amount has the wrong sign
+ */
 export function readBalances(
   movements: readonly Movement[],
   lines: readonly BalanceLine[],
 ): Pick<Statement, "balances" | "closing"> {
-  const booked = movements.filter(({ entries }) => !entries[0]?.pending);
-  if (new Set(booked.map(({ entries }) => entries[0]?.currency)).size > 1)
+  const bookedMovements = movements.filter(({ entries }) => !entries[0]?.pending);
+  if (new Set(bookedMovements.map(({ entries }) => entries[0]?.currency)).size > 1)
     return { balances: null };
-  const steps = booked.map(({ line, entries, balance }) => ({
+  const rows = bookedMovements.map(({ line, entries, balance }) => ({
     line,
     day: entries[0]?.day ?? "",
-    amount: sumOf(entries),
+    amount: sumAmounts(entries),
     balance,
   }));
   const lastDay =
-    steps
+    rows
       .map(({ day }) => day)
       .sort()
       .at(-1) ?? "";
-  const opening = single(lines.filter(({ kind }) => kind === "opening"));
-  const expected = opening && opening.amount + sumOf(steps);
-  const atEnd = lines.filter(({ day = lastDay }) => day >= lastDay);
-  // A plain "balance" is often that of the download, which may be months after the last row.
-  const end =
-    single(atEnd.filter(({ kind }) => kind === "closing")) ??
-    single(
-      atEnd.filter(
-        ({ kind, day, amount }) => kind === "plain" && (day || amount === expected),
+  const opening = pickUnambiguous(lines.filter(({ kind }) => kind === "opening"));
+  const expectedClosing = opening && opening.amount + sumAmounts(rows);
+  const finalLines = lines.filter(({ day = lastDay }) => day >= lastDay);
+  // A line that says only "balance" often gives the balance at the time of the download, which may be months after the
+  // last row. So it is used only if it has a day, or if its amount fits the rows.
+  const closingLine =
+    pickUnambiguous(finalLines.filter(({ kind }) => kind === "closing")) ??
+    pickUnambiguous(
+      finalLines.filter(
+        ({ kind, day, amount }) =>
+          kind === "plain" && (day || amount === expectedClosing),
       ),
     );
-  const isPair = opening && end && (end.kind === "closing" || end.amount === expected);
+  const hasBothBalances =
+    opening &&
+    closingLine &&
+    (closingLine.kind === "closing" || closingLine.amount === expectedClosing);
   const balances =
-    readColumn(steps) ??
-    (isPair ? { opening: opening.amount, closing: end.amount } : null);
-  const amount = balances?.closing ?? end?.amount;
-  const day = (end?.amount === amount && end?.day) || lastDay;
+    readBalanceColumn(rows) ??
+    (hasBothBalances ? { opening: opening.amount, closing: closingLine.amount } : null);
+  const amount = balances?.closing ?? closingLine?.amount;
+  const day = (closingLine?.amount === amount && closingLine?.day) || lastDay;
   return {
     balances,
     ...(amount !== undefined && day !== "" && { closing: { day, amount } }),

@@ -1,18 +1,24 @@
-/** Looks for proof that an export's rows were misread as a whole. Pure. */
+/**
+ * Checks that reject a bank's CSV or .xlsx export if there are signs that the whole table was misread. The functions
+ * are pure.
+ */
 import { finding } from "#shared/tables/findings";
 import { indexOfLetter } from "#shared/tables/grid";
 import { hasSecondValue } from "#shared/tables/read-table";
-import { columnOf, type Export, fail, type Movement } from "./rows.ts";
+import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
 
-/** Two columns may have a heading for the same thing. That is harmless only while they agree. */
-export function checkRivals({ leftOut, report }: Export): void {
+/**
+ * Rejects a table in which two columns have a heading for the same field, such as the day, but contain different
+ * values. Two such columns are harmless if their values agree.
+ */
+export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
   for (const name of ["day", "amount", "credit", "debit"]) {
     const letters = report.columns
       .filter(({ readAs }) => readAs === name)
       .map(({ column }) => column);
     if (hasSecondValue(leftOut, name))
-      fail(
+      throwInvalidLine(
         Math.max(1, report.headerLine),
         finding(
           "COLUMN_AMBIGUOUS",
@@ -23,37 +29,49 @@ export function checkRivals({ leftOut, report }: Export): void {
   }
 }
 
-/** A house that collects its fees has credits that are called direct debits. The balances prove all but the oldest row. */
-function provesCredits(movements: readonly Movement[]): boolean {
+/**
+ * Returns true if the running balance proves that rows which look like debits are really credits. For example, a
+ * building that collects its fees by direct debit has credits that are labelled "direct debit". The oldest row can't be
+ * checked, because it has no previous balance.
+ */
+function balancesProveCredits(movements: readonly Movement[]): boolean {
   return [movements, movements.toReversed()].some(
-    ([oldest, ...later]) =>
-      later.length > 0 &&
-      later.every(({ balance, entries }, at) => {
-        const before = (later[at - 1] ?? oldest)?.balance;
-        return before !== undefined && balance === before + (entries[0]?.amount ?? 0);
+    ([oldest, ...laterRows]) =>
+      laterRows.length > 0 &&
+      laterRows.every(({ balance, entries }, index) => {
+        const previousBalance = (laterRows[index - 1] ?? oldest)?.balance;
+        return (
+          previousBalance !== undefined &&
+          balance === previousBalance + (entries[0]?.amount ?? 0)
+        );
       }) &&
-      later.some(({ cells }) => cells.some((cell) => suggestsDebit(cell?.text))) &&
-      (oldest?.entries[0]?.day ?? "") < (later.at(-1)?.entries[0]?.day ?? ""),
+      laterRows.some(({ cells }) => cells.some((cell) => suggestsDebit(cell?.text))) &&
+      (oldest?.entries[0]?.day ?? "") < (laterRows.at(-1)?.entries[0]?.day ?? ""),
   );
 }
 
-/** Without this, an export whose direction stands in an unknown column would turn every debit into a payment. */
-export function checkSigns(table: Export, movements: readonly Movement[]): void {
-  const isTold = columnOf(table, "direction") ?? columnOf(table, "debit");
-  if (isTold || movements.some(({ entries }) => (entries[0]?.amount ?? 0) < 0)) return;
-  if (provesCredits(movements)) return;
+/**
+ * Rejects a table that has no negative amounts, but has a column whose words suggest debits. If the direction is given
+ * in an unrecognised column, every debit would otherwise be booked as an incoming payment.
+ */
+export function checkSigns(table: BankTable, movements: readonly Movement[]): void {
+  const directionColumn = findColumn(table, "direction") ?? findColumn(table, "debit");
+  if (directionColumn || movements.some(({ entries }) => (entries[0]?.amount ?? 0) < 0))
+    return;
+  if (balancesProveCredits(movements)) return;
   for (const { column, readAs, code } of table.report.columns) {
     if (code === "COLUMN_IGNORED" || (readAs !== null && readAs !== "kind")) continue;
-    const at = indexOfLetter(column);
-    // Without a plus in its column, a dash is a blank.
-    const hasPlus = movements.some(({ cells }) => cells[at]?.text === "+");
-    const debit = movements.find(
+    const columnIndex = indexOfLetter(column);
+    // A dash counts as a minus only if its column also contains a plus. Otherwise it marks an empty cell.
+    const hasPlus = movements.some(({ cells }) => cells[columnIndex]?.text === "+");
+    const debitRow = movements.find(
       ({ cells }) =>
-        suggestsDebit(cells[at]?.text) || (hasPlus && cells[at]?.text === "-"),
+        suggestsDebit(cells[columnIndex]?.text) ||
+        (hasPlus && cells[columnIndex]?.text === "-"),
     );
-    if (debit)
-      fail(
-        debit.line,
+    if (debitRow)
+      throwInvalidLine(
+        debitRow.line,
         finding(
           "BANK_SIGNS_MISSING",
           `No amount has a minus, but column ${column} may say that this is a debit. Send columns=direction:${column} or columns=ignore:${column}.`,
@@ -62,28 +80,31 @@ export function checkSigns(table: Export, movements: readonly Movement[]): void 
   }
 }
 
-/** A header that is repeated may begin a page, where an equal row is another payment, or an export, where it is the same. */
-export function checkOneExport(
-  { leftOut }: Export,
+/**
+ * Rejects a file in which the same payment appears both above and below a repeated header. Such a file is ambiguous: if
+ * the header begins a new page, the rows are two payments, but if it begins a second export, they are one.
+ */
+export function checkSingleExport(
+  { leftOut }: BankTable,
   movements: readonly Movement[],
 ): void {
-  const headers = leftOut
+  const headerLines = leftOut
     .filter(({ code }) => code === "HEADER_REPEATED")
     .map(({ path }) => Number(path.split(" ")[1]));
-  if (headers.length === 0) return;
-  const parts = new Map<string, number>();
-  let part = 0;
+  if (headerLines.length === 0) return;
+  const sectionByPayment = new Map<string, number>();
+  let section = 0;
   for (const { line, entries, balance } of movements) {
-    while (line > (headers[part] ?? line)) part++;
+    while (line > (headerLines[section] ?? line)) section++;
     const key = JSON.stringify([entries[0]?.amount, entries[0]?.identity, balance]);
-    if ((parts.get(key) ?? part) !== part)
-      fail(
+    if ((sectionByPayment.get(key) ?? section) !== section)
+      throwInvalidLine(
         line,
         finding(
           "BANK_EXPORTS_JOINED",
           "The same payment stands above the repeated header. Send each export by itself, or remove that header if these are two payments.",
         ),
       );
-    parts.set(key, part);
+    sectionByPayment.set(key, section);
   }
 }

@@ -1,11 +1,14 @@
-/** The columns of banks' exports. A column's own name is a heading too. */
+/**
+ * Defines the columns of banks' CSV and .xlsx exports, and the headings by which each column is recognised. A column's
+ * key, such as `day`, is accepted as a heading too.
+ */
 import type { Columns } from "#shared/tables/columns";
 import { isIban } from "../../basics/iban.ts";
 import { isBooked, isPending } from "./words.ts";
 
 const hasDigit = (text: string): boolean => /\d/.test(text);
 
-export const EXPORT = {
+export const BANK_COLUMNS = {
   day: {
     type: "date",
     headings: `booking date, date booked, booked at, posting date, posted date, completed date, date completed,
@@ -33,14 +36,14 @@ export const EXPORT = {
     headings: `debit amount, paid out, money out, Soll, Belastung, Belastung CHF, Lastschrift, Ausgang, debet, дебет,
       списання`,
   },
-  /** Beside an amount without a sign. */
+  /** Says whether a row is a debit or a credit, in tables whose amounts have no sign. */
   direction: {
     type: "text",
     headings:
       "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij",
     keepsDash: true,
   },
-  /** Charged on top of the amount. */
+  /** A fee that the bank charges on top of the row's amount. */
   fee: { type: "amount", headings: "" },
   balance: {
     type: "amount",
@@ -59,7 +62,8 @@ export const EXPORT = {
       Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
       Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
       кореспондент, контрагент, назва контрагента`,
-    // Beside one of the above, this is the account's holder.
+    // These headings are only a fallback. If the table also has one of the headings above, "name" is the holder of our
+    // own account.
     otherwise: "name, naam",
     misfits: isIban,
   },
@@ -89,14 +93,16 @@ export const EXPORT = {
     several: true,
     joined: true,
   },
-  /** The bank's own name for the transaction. It is the text in a table that has no other. */
+  /**
+   * The bank's own name for the type of transaction. It is used as the payment's text if the table has no text column.
+   */
   kind: {
     type: "text",
     headings: "Buchungstext",
     otherwise: "transaction type, Umsatzart, mutatiesoort",
     vague: "type",
   },
-  /** Filled only in a payment that comes back. */
+  /** The reason why a payment was returned. It is empty for all other payments. */
   returnReason: { type: "text", headings: "Rückgabegrund, Reden retour" },
   status: {
     type: "text",
@@ -109,7 +115,8 @@ export const EXPORT = {
     headings: `Auftragskonto, IBAN Auftragskonto, IBAN Auftraggeberkonto, IBAN Kontoinhaber, eigene IBAN, eigenes Konto,
       own IBAN, IBAN/BBAN, rekening, рахунок`,
     vague: "account, account number",
-    // British banks write their own number here, others the IBAN of the other side or a nickname.
+    // A column with such a vague heading is accepted only if it holds a plain account number, as British banks write
+    // it. Other banks put the other party's IBAN or a nickname there.
     fits: (text) => /^[\d -]{6,20}$/.test(text),
   },
 } as const satisfies Columns;

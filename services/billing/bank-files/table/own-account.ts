@@ -1,27 +1,36 @@
-/** Finds the account that an export belongs to, where no heading says so plainly. Pure. */
+/**
+ * Finds the bank account that a CSV or .xlsx export belongs to, if no column heading clearly identifies that account.
+ * The functions are pure.
+ */
 import { filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
 import { isIban, plainIban } from "../../basics/iban.ts";
-import { columnOf, type Export, type Movement } from "./rows.ts";
+import { type BankTable, findColumn, type Movement } from "./rows.ts";
 import { isAccountLabel } from "./words.ts";
 
-/** The longest IBAN is written in nine groups. */
-const MAX_GROUPS = 9;
+/**
+ * The maximum number of words that an IBAN can span. The longest IBAN is written in nine groups of up to four
+ * characters.
+ */
+const MAX_IBAN_GROUPS = 9;
 
 function findIbans({ cells }: Line): string[] {
   const words = cells.flatMap(
     (cell) => cell?.text.slice(0, 200).split(/[\s/:,()]+/) ?? [],
   );
-  return words.flatMap((word, at) =>
+  return words.flatMap((word, index) =>
     /^[a-z]{2}\d\d/i.test(word)
-      ? Array.from({ length: MAX_GROUPS }, (_, more) =>
-          plainIban(words.slice(at, at + more + 1).join("")),
+      ? Array.from({ length: MAX_IBAN_GROUPS }, (_, extraWords) =>
+          plainIban(words.slice(index, index + extraWords + 1).join("")),
         ).filter(isIban)
       : [],
   );
 }
 
-/** `Kontonummer: 532013000`, in one cell or two. */
-function findNumber(line: Line): string[] {
+/**
+ * Finds a labelled account number in a line, such as `Kontonummer: 532013000`. The label and the number may be in one
+ * cell or in two.
+ */
+function findAccountNumber(line: Line): string[] {
   const text = filledOf(line)
     .map((cell) => cell.text.slice(0, 60))
     .join(" ");
@@ -30,44 +39,53 @@ function findNumber(line: Line): string[] {
 }
 
 /**
- * A column called `Account` or `IBAN` may be either side's. It is the own account if every row has the same IBAN in it,
- * and either the other side has its own column or money moves in both directions.
+ * Finds the export's own IBAN in a column headed `Account` or `IBAN`, which could also hold the other party's account.
+ * Every row must have the same IBAN in that column. In addition, either the other party's IBAN must have a separate
+ * column, or this must be the first column of a table without names that has both credits and debits.
  */
-function findInColumn(table: Export, movements: readonly Movement[]): string[] {
+function findIbanInColumn(table: BankTable, movements: readonly Movement[]): string[] {
   const signs = new Set(movements.map(({ entries }) => (entries[0]?.amount ?? 0) > 0));
-  const isNamed = movements.some(({ entries }) => entries[0]?.name);
+  const hasNames = movements.some(({ entries }) => entries[0]?.name);
   return table.report.columns.flatMap(({ column, heading, readAs, code }) => {
     if (code === "COLUMN_IGNORED" || !isAccountLabel(heading)) return [];
-    const at = indexOfLetter(column);
-    const [text = "", other] = new Set(
-      movements.map(({ cells }) => cells[at]?.text ?? ""),
+    const columnIndex = indexOfLetter(column);
+    const [text = "", secondValue] = new Set(
+      movements.map(({ cells }) => cells[columnIndex]?.text ?? ""),
     );
-    if (other !== undefined || !isIban(text)) return [];
+    if (secondValue !== undefined || !isIban(text)) return [];
     const iban = plainIban(text);
-    const isOwn =
-      readAs === null && columnOf(table, "iban")
+    const isOwnAccount =
+      readAs === null && findColumn(table, "iban")
         ? movements.some(({ entries }) => entries[0]?.iban !== iban)
-        : signs.size === 2 && !isNamed && at === 0;
-    return isOwn ? [iban] : [];
+        : signs.size === 2 && !hasNames && columnIndex === 0;
+    return isOwnAccount ? [iban] : [];
   });
 }
 
-/** @param expected IBANs, of which the file may name one beside others @returns undefined if it names none */
+/**
+ * Returns the account that the export belongs to, or undefined if the file names no account.
+ * @param expectedIbans the IBANs to prefer if the file names several accounts
+ */
 export function findAccount(
-  table: Export,
+  table: BankTable,
   movements: readonly Movement[],
-  expected: readonly string[],
+  expectedIbans: readonly string[],
 ): string | undefined {
   const { lines, report } = table;
-  const end = movements.at(-1)?.line ?? report.headerLine;
-  // Without a label, an IBAN below the table may belong to the last payment's text.
-  const around = lines.filter(
+  const lastRowLine = movements.at(-1)?.line ?? report.headerLine;
+  // Below the table, only lines with an account label are searched, because any other IBAN there may belong to the last
+  // payment's text.
+  const surroundingLines = lines.filter(
     ({ line, cells }) =>
-      line < report.headerLine || (line > end && isAccountLabel(cells[0]?.text)),
+      line < report.headerLine || (line > lastRowLine && isAccountLabel(cells[0]?.text)),
   );
-  const ibans = [...around.flatMap(findIbans), ...findInColumn(table, movements)];
-  const named = ibans.length > 0 ? ibans : around.flatMap(findNumber);
-  const isNamed = (iban: string): boolean =>
-    named.some((one) => iban.includes(one.replace(/^0+/, "")));
-  return expected.find(isNamed) ?? named[0];
+  const ibans = [
+    ...surroundingLines.flatMap(findIbans),
+    ...findIbanInColumn(table, movements),
+  ];
+  const mentionedAccounts =
+    ibans.length > 0 ? ibans : surroundingLines.flatMap(findAccountNumber);
+  const isMentioned = (iban: string): boolean =>
+    mentionedAccounts.some((account) => iban.includes(account.replace(/^0+/, "")));
+  return expectedIbans.find(isMentioned) ?? mentionedAccounts[0];
 }

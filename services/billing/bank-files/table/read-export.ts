@@ -1,4 +1,4 @@
-/** Reads a bank's export, as CSV or .xlsx, into statements. */
+/** Parses a table that was exported from online banking, as CSV or .xlsx, into statements. */
 
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { MalformedBodyError } from "#shared/tables/errors";
@@ -11,65 +11,83 @@ import { CurrencyMissingError } from "../../invoices/errors.ts";
 import type { Statement } from "../credit.ts";
 import { StatementInvalidError } from "../errors.ts";
 import { readBalanceLines, readBalances } from "./balances.ts";
-import { checkOneExport, checkRivals, checkSigns } from "./checks.ts";
-import { EXPORT } from "./columns.ts";
+import { checkAmbiguousColumns, checkSigns, checkSingleExport } from "./checks.ts";
+import { BANK_COLUMNS } from "./columns.ts";
 import { findAccount } from "./own-account.ts";
-import { columnOf, type Export, fail, movementsOf } from "./rows.ts";
+import { type BankTable, findColumn, parseMovements, throwInvalidLine } from "./rows.ts";
 
-/** What a manager has said about tables with these headings. */
-export interface Mapping {
+/** The options, such as column assignments, that a manager has given for tables with these headings. */
+export interface ColumnMapping {
   headings: string;
   options: TableOptions;
 }
 
-export interface ExportSetting {
+export interface ExportSettings {
   /** The building's IBAN. */
   own: string;
-  /** Set while the file's building is sought: the IBANs of all that it may be. */
+  /**
+   * The IBANs of all buildings that the file may belong to. It is set only while the file's building is being
+   * determined.
+   */
   candidates?: readonly string[];
   now: Date;
   currency?: string | null;
   options?: TableOptions;
-  /** The options of the last table that had any. */
-  remembered?: Mapping | undefined;
+  /**
+   * The options that a manager gave most recently for one of the building's tables. They are reused for a table with
+   * the same headings.
+   */
+  remembered?: ColumnMapping | undefined;
   layouts?: readonly Layout[];
 }
 
-export interface ExportRead {
+export interface TableImportInfo {
   table: TableReport;
   leftOut: LeftOut[];
   leftOutCount: number;
-  /** The columns that a payment's key is made of. Keys of different layouts can't be compared. */
+  /**
+   * Names the columns from which the payments' keys (fingerprints) are computed. Keys from tables with different
+   * layouts can't be compared.
+   */
   layout: string;
-  mapping?: Mapping;
+  mapping?: ColumnMapping;
 }
 
-/** Room for the most incoming and outgoing payments, with balances and pending entries between them. */
+/**
+ * The maximum number of lines in an export. It allows for the maximum numbers of incoming and outgoing payments, plus
+ * lines with balances and pending entries.
+ */
 export const MAX_EXPORT_LINES = 250_000;
 
-const IN_KEY = ["day", "name", "payer", "payee", "iban", "text"];
+const KEY_COLUMNS = ["day", "name", "payer", "payee", "iban", "text"];
 
-const layoutOf = ({ columns }: TableReport): string =>
+const describeLayout = ({ columns }: TableReport): string =>
   columns
-    .filter(({ readAs }) => IN_KEY.includes(readAs ?? ""))
+    .filter(({ readAs }) => KEY_COLUMNS.includes(readAs ?? ""))
     .map(({ readAs, heading, column }) => `${readAs}:${heading.toLowerCase() || column}`)
     .sort()
     .join();
 
-const isRefusal = (error: unknown): error is AppError =>
+const isInputError = (error: unknown): error is AppError =>
   error instanceof InvalidInputError || error instanceof MalformedBodyError;
 
-/** @returns the table, and the options with which it was read */
-async function open(
+/**
+ * Reads the table. The options that were remembered from an earlier import are applied if the headings are the same.
+ * @returns the table, and the options with which it was read
+ */
+async function openTable(
   bytes: Buffer,
-  { own, now, currency, options = {}, remembered, layouts }: ExportSetting,
-): Promise<[Export, TableOptions]> {
-  const read = async (used: TableOptions): Promise<[Export, TableOptions]> => [
+  { own: ownIban, now, currency, options = {}, remembered, layouts }: ExportSettings,
+): Promise<[BankTable, TableOptions]> {
+  const readWithOptions = async (
+    tableOptions: TableOptions,
+  ): Promise<[BankTable, TableOptions]> => [
     await readTable(
       bytes,
-      // Without a currency, this only finds out whether the file is a table.
+      // If the building has no currency, EUR is assumed here only to find out whether the file is a table. The import
+      // fails later.
       {
-        columns: EXPORT,
+        columns: BANK_COLUMNS,
         required: ["day"],
         money: {
           names: ["amount", "credit", "debit"],
@@ -82,30 +100,30 @@ async function open(
         maxLines: MAX_EXPORT_LINES,
         allowsLongRows: true,
       },
-      { country: own.slice(0, 2), ...used },
+      { country: ownIban.slice(0, 2), ...tableOptions },
     ),
-    used,
+    tableOptions,
   ];
-  const attempt = (used: TableOptions) =>
-    read(used).catch((error: unknown) =>
-      isRefusal(error) ? undefined : Promise.reject(error),
+  const tryRead = (tableOptions: TableOptions) =>
+    readWithOptions(tableOptions).catch((error: unknown) =>
+      isInputError(error) ? undefined : Promise.reject(error),
     );
-  if (!remembered) return read(options);
-  // A mapping without headings would fit any file.
-  const plain = remembered.headings === "" ? await attempt(options) : undefined;
-  if (plain) return plain;
-  const asBefore = await attempt({ ...remembered.options, ...options });
-  return asBefore && asBefore[0].layout.headings === remembered.headings
-    ? asBefore
-    : read(options);
+  if (!remembered) return readWithOptions(options);
+  // Options remembered for a table without headings would fit any file, so first try to read the file without them.
+  const withoutMapping = remembered.headings === "" ? await tryRead(options) : undefined;
+  if (withoutMapping) return withoutMapping;
+  const withMapping = await tryRead({ ...remembered.options, ...options });
+  return withMapping && withMapping[0].layout.headings === remembered.headings
+    ? withMapping
+    : readWithOptions(options);
 }
 
-function checkAmounts(table: Export): void {
+function checkAmountColumns(table: BankTable): void {
   const [amount, credit, debit] = (["amount", "credit", "debit"] as const).map((name) =>
-    columnOf(table, name),
+    findColumn(table, name),
   );
   if (!amount && !(credit && debit))
-    fail(
+    throwInvalidLine(
       Math.max(1, table.report.headerLine),
       finding(
         "BANK_AMOUNT_COLUMN_MISSING",
@@ -114,8 +132,11 @@ function checkAmounts(table: Export): void {
     );
 }
 
-/** With the columns, a screen can offer a mapping. */
-function withTable<T>(table: unknown, work: () => T): T {
+/**
+ * Runs `work`, and adds the table's description to any StatementInvalidError that it throws. A client needs the columns
+ * to let the user assign them by hand.
+ */
+function attachTableToErrors<T>(table: unknown, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -124,19 +145,22 @@ function withTable<T>(table: unknown, work: () => T): T {
   }
 }
 
-/** @throws StatementInvalidError, CurrencyMissingError, TooMuchWorkError */
+/**
+ * Parses a bank's CSV or .xlsx export into one statement for each account in it, and reports how the table was read.
+ * @throws StatementInvalidError, CurrencyMissingError, TooMuchWorkError
+ */
 export async function readExport(
   bytes: Buffer,
-  setting: ExportSetting,
-): Promise<{ statements: Statement[]; table: ExportRead }> {
-  const [table, { sheet: _, ...given }] = await open(bytes, setting).catch(
+  settings: ExportSettings,
+): Promise<{ statements: Statement[]; table: TableImportInfo }> {
+  const [table, { sheet: _, ...usedOptions }] = await openTable(bytes, settings).catch(
     (error: unknown) => {
-      if (!isRefusal(error)) throw error;
+      if (!isInputError(error)) throw error;
       const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
-      const [first] = (error.data.errors ?? []) as Partial<Finding>[];
-      const { code = "BANK_FILE_INVALID", values } = first ?? {};
-      return withTable(error.data.table, () =>
-        fail(
+      const [firstFinding] = (error.data.errors ?? []) as Partial<Finding>[];
+      const { code = "BANK_FILE_INVALID", values } = firstFinding ?? {};
+      return attachTableToErrors(error.data.table, () =>
+        throwInvalidLine(
           Number(line),
           finding(
             code === "COLUMN_MISSING" ? "BANK_DAY_COLUMN_MISSING" : code,
@@ -147,17 +171,19 @@ export async function readExport(
       );
     },
   );
-  const statements = withTable(table.report, () => statementsOf(table, setting));
+  const statements = attachTableToErrors(table.report, () =>
+    buildStatements(table, settings),
+  );
   const { report, leftOut } = table;
   const { headings, columns } = table.layout;
-  const options = { ...given, ...(columns && { columns }) };
+  const options = { ...usedOptions, ...(columns && { columns }) };
   return {
     statements,
     table: {
       table: report,
       leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
       leftOutCount: leftOut.length,
-      layout: layoutOf(report),
+      layout: describeLayout(report),
       ...(Object.keys(options).length > 0 && {
         mapping: { headings, options },
       }),
@@ -165,32 +191,33 @@ export async function readExport(
   };
 }
 
-function statementsOf(
-  table: Export,
-  { own, candidates, currency }: ExportSetting,
+function buildStatements(
+  table: BankTable,
+  { own: ownIban, candidates, currency }: ExportSettings,
 ): Statement[] {
-  checkAmounts(table);
-  checkRivals(table);
+  checkAmountColumns(table);
+  checkAmbiguousColumns(table);
   if (!currency) throw new CurrencyMissingError();
-  const movements = movementsOf(table, own, currency);
+  const movements = parseMovements(table, ownIban, currency);
   checkSigns(table, movements);
-  // A file that names no account is taken to be the building's.
-  const named =
-    findAccount(table, movements, candidates ?? [own]) ?? (candidates ? "" : own);
+  // If the file names no account, assume that it is the building's account, unless the building is still being
+  // determined.
+  const defaultAccount =
+    findAccount(table, movements, candidates ?? [ownIban]) ?? (candidates ? "" : ownIban);
   const byAccount = Map.groupBy(
     movements,
-    ({ account }) => account?.replace(/^'/, "") ?? named,
+    ({ account }) => account?.replace(/^'/, "") ?? defaultAccount,
   );
-  if (byAccount.size === 0) byAccount.set(named, []);
-  // With several accounts, nothing says whose balance a line gives.
-  const lines = byAccount.size === 1 ? readBalanceLines(table, movements) : [];
-  return [...byAccount].map(([account, some]): Statement => {
-    checkOneExport(table, some);
+  if (byAccount.size === 0) byAccount.set(defaultAccount, []);
+  // Balance lines are ignored in a file with several accounts, because nothing says which account a line belongs to.
+  const balanceLines = byAccount.size === 1 ? readBalanceLines(table, movements) : [];
+  return [...byAccount].map(([account, accountMovements]): Statement => {
+    checkSingleExport(table, accountMovements);
     return {
       message: "csv",
       account,
-      entries: some.flatMap(({ entries }) => entries),
-      ...readBalances(some, lines),
+      entries: accountMovements.flatMap(({ entries }) => entries),
+      ...readBalances(accountMovements, balanceLines),
       continues: false,
     };
   });

@@ -1,4 +1,7 @@
-/** Decides what each row of a bank's export is. Pure. */
+/**
+ * Converts the rows of a bank's CSV or .xlsx export into payments, and skips the rows that are balances or remarks. The
+ * functions are pure.
+ */
 
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
@@ -6,9 +9,9 @@ import { indexOfLetter, type Line } from "#shared/tables/grid";
 import { writtenOf } from "#shared/tables/numbers";
 import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
 import { isIban, plainIban } from "../../basics/iban.ts";
-import type { Details, Entry } from "../credit.ts";
+import type { Entry, PaymentDetails } from "../credit.ts";
 import { StatementInvalidError } from "../errors.ts";
-import type { EXPORT } from "./columns.ts";
+import type { BANK_COLUMNS } from "./columns.ts";
 import {
   isAccountLabel,
   isBalance,
@@ -21,51 +24,70 @@ import {
   parseBalanceLabel,
 } from "./words.ts";
 
-export type Export = Table<typeof EXPORT>;
-type Name = keyof typeof EXPORT;
-type ExportRow = Row<typeof EXPORT>;
+export type BankTable = Table<typeof BANK_COLUMNS>;
+type ColumnName = keyof typeof BANK_COLUMNS;
+type BankRow = Row<typeof BANK_COLUMNS>;
 
-/** A row that moves money. */
+/** A table row that records a payment, as opposed to a balance or a remark. */
 export interface Movement {
   line: number;
   cells: Line["cells"];
-  /** As the row names it. */
+  /** The account that the row belongs to, if the table has a column for it. */
   account: string | undefined;
-  /** The payment, and a fee that is charged on top of it. */
+  /** The payment, followed by a separate debit if the bank has charged a fee on top of it. */
   entries: Entry[];
-  /** After it. */
+  /** The account's balance after this row, if the row gives it. */
   balance: number | undefined;
 }
 
-export function fail(line: number, fault: Finding): never {
+export function throwInvalidLine(line: number, fault: Finding): never {
   throw new StatementInvalidError(line, fault.message, fault);
 }
 
-const failAt = (line: number, column: Name, { code, message, values }: Finding): never =>
-  fail(line, finding(code, `Its ${column} ${message}.`, { ...values, column }));
+const throwInvalidCell = (
+  line: number,
+  column: ColumnName,
+  { code, message, values }: Finding,
+): never =>
+  throwInvalidLine(
+    line,
+    finding(code, `Its ${column} ${message}.`, { ...values, column }),
+  );
 
-export const columnOf = ({ report }: Export, name: Name) =>
+export const findColumn = ({ report }: BankTable, name: ColumnName) =>
   report.columns.find(({ readAs }) => readAs === name);
 
-const MONEY = ["amount", "credit", "debit"] as const;
-const SYMBOLS: Readonly<Record<string, string>> = { "€": "EUR", "£": "GBP", "₴": "UAH" };
-const NAMED = /[ (]([A-Z]{3}|[€£₴])\)?$/;
+const AMOUNT_COLUMNS = ["amount", "credit", "debit"] as const;
+const CURRENCY_SYMBOLS: Readonly<Record<string, string>> = {
+  "€": "EUR",
+  "£": "GBP",
+  "₴": "UAH",
+};
+const CURRENCY_SUFFIX = /[ (]([A-Z]{3}|[€£₴])\)?$/;
 
-/** `Betrag (€)`, `Gutschrift in CHF`. Beside such a heading, a column of currencies is about the original amount. */
-function currencyInHeading(table: Export): string | undefined {
-  return MONEY.map((name) => NAMED.exec(columnOf(table, name)?.heading ?? "")?.[1])
-    .map((named = "") => SYMBOLS[named] ?? named)
+/**
+ * Returns the currency that the heading of an amount column names, as in `Betrag (€)` or `Gutschrift in CHF`. It takes
+ * precedence over a currency column, which in such a table refers to the amount before conversion.
+ */
+function findHeadingCurrency(table: BankTable): string | undefined {
+  return AMOUNT_COLUMNS.map(
+    (name) => CURRENCY_SUFFIX.exec(findColumn(table, name)?.heading ?? "")?.[1],
+  )
+    .map((suffix = "") => CURRENCY_SYMBOLS[suffix] ?? suffix)
     .find((code) => code !== "" && !currencyFault(code));
 }
 
-/** Banks write debits in their own column either all with a minus, or all without. */
-function checkDebitColumn(rows: readonly ExportRow[]): void {
-  const [minus, plain] = [-1, 1].map((sign) =>
+/**
+ * Rejects a debit column that has both positive and negative amounts. Banks write either all debits with a minus or
+ * none, so with mixed signs some rows may be incoming money.
+ */
+function checkDebitColumn(rows: readonly BankRow[]): void {
+  const [negativeRow, positiveRow] = [-1, 1].map((sign) =>
     rows.find(({ values }) => Math.sign(values.debit ?? 0) === sign),
   );
-  if (minus && plain)
-    fail(
-      Math.max(minus.line, plain.line),
+  if (negativeRow && positiveRow)
+    throwInvalidLine(
+      Math.max(negativeRow.line, positiveRow.line),
       finding(
         "BANK_SIGNS_MIXED",
         "The column of debits has amounts with and without a minus, so one kind may be money that came back. Move those to the credits.",
@@ -73,15 +95,18 @@ function checkDebitColumn(rows: readonly ExportRow[]): void {
     );
 }
 
-function amountOf({ line, values }: ExportRow, hasDirection: boolean): number {
+function readSignedAmount({ line, values }: BankRow, hasDirection: boolean): number {
   const { amount = 0, credit = 0, debit = 0, direction } = values;
   if (credit !== 0 && debit !== 0)
-    fail(line, finding("BANK_BOTH_SIDES", "It has both a credit and a debit."));
+    throwInvalidLine(
+      line,
+      finding("BANK_BOTH_SIDES", "It has both a credit and a debit."),
+    );
   if (credit !== 0 || debit !== 0) return credit - Math.abs(debit);
   if (!hasDirection || amount === 0) return amount;
   if (isDebit(direction) || direction === "-") return -Math.abs(amount);
   if ((isCredit(direction) || direction === "+") && amount > 0) return amount;
-  return fail(
+  return throwInvalidLine(
     line,
     finding(
       "BANK_DIRECTION_INVALID",
@@ -90,33 +115,35 @@ function amountOf({ line, values }: ExportRow, hasDirection: boolean): number {
   );
 }
 
-const tidy = (text: string | undefined): string | null =>
+const normalizeText = (text: string | undefined): string | null =>
   text?.normalize("NFC").replace(/\s+/g, " ") ?? null;
 
-/** What holds for all rows of a table. */
-interface Layout {
+/** The settings that apply to all rows of a table. */
+interface TableLayout {
   /** The building's IBAN. */
   own: string;
   /** The building's currency, in which the amounts were read. */
   currency: string;
   headedCurrency: string | undefined;
-  /** The letter of each column that was found. */
+  /** The spreadsheet letter of each recognised column, by column name, such as `{ day: "A" }`. */
   letters: Partial<Record<string, string>>;
 }
 
-function whyLeftOut(
-  { values, faults = {} }: ExportRow,
+function findSkipReason(
+  { values, faults = {} }: BankRow,
   cells: Line["cells"],
 ): Finding | undefined {
-  const isNamed = values.name ?? values.payer ?? values.payee ?? values.iban;
-  if (!isNamed && cells.some((cell) => isBalance(cell?.text)))
+  const counterparty = values.name ?? values.payer ?? values.payee ?? values.iban;
+  if (!counterparty && cells.some((cell) => isBalance(cell?.text)))
     return finding("LINE_IS_BALANCE", "is a balance");
   if (values.day === undefined && values.status === undefined) {
     if (cells.some((cell) => parseBalanceLabel(cell?.text)))
       return finding("LINE_IS_BALANCE", "is a balance");
     if (isAccountLabel(cells[0]?.text)) return finding("LINE_IS_REMARK", "is a remark");
   }
-  if (![...MONEY, "fee" as const].some((name) => name in values || name in faults))
+  if (
+    ![...AMOUNT_COLUMNS, "fee" as const].some((name) => name in values || name in faults)
+  )
     return finding("AMOUNT_MISSING", "has no amount");
   return isFailed(values.status)
     ? finding("BANK_NOT_CARRIED_OUT", "was not carried out")
@@ -124,52 +151,61 @@ function whyLeftOut(
 }
 
 function checkRow(
-  { line, values, faults = {} }: ExportRow,
+  { line, values, faults = {} }: BankRow,
   pending: boolean,
-  { letters }: Layout,
+  { letters }: TableLayout,
 ): void {
   const { status, day } = values;
   if (status !== undefined && !pending && !isBooked(status))
-    fail(
+    throwInvalidLine(
       line,
       finding(
         "BANK_STATUS_UNKNOWN",
         `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${letters.status}.`,
       ),
     );
-  for (const name of [...MONEY, "fee", "direction", "text", "status"] as const)
-    if (faults[name]) failAt(line, name, faults[name]);
+  for (const name of [...AMOUNT_COLUMNS, "fee", "direction", "text", "status"] as const)
+    if (faults[name]) throwInvalidCell(line, name, faults[name]);
   if (day === undefined && !pending)
-    failAt(line, "day", faults.day ?? finding("VALUE_MISSING", "is missing"));
+    throwInvalidCell(line, "day", faults.day ?? finding("VALUE_MISSING", "is missing"));
 }
 
-/** A row with more cells than the header is safe unless a separator in a text or number may have moved its amounts. */
+/**
+ * Rejects a row with more cells than the header if its amounts may have shifted to other columns. That happens when a
+ * text or a number contains an unquoted separator. Other rows with extra cells are accepted.
+ */
 function checkLongRow(
-  { line, faults, extraCells = 0 }: ExportRow,
+  { line, faults, extraCells = 0 }: BankRow,
   cells: Line["cells"],
-  { letters }: Layout,
+  { letters }: TableLayout,
 ): void {
   if (extraCells === 0) return;
-  const places = [...MONEY, "balance"]
+  const amountIndexes = [...AMOUNT_COLUMNS, "balance"]
     .flatMap((name) => letters[name] ?? [])
     .map(indexOfLetter);
-  const fitsMovedBy = (by: number): boolean => {
-    const moved = places.flatMap((at) => cells[at + by] ?? []);
+  const hasAmountsAtOffset = (offset: number): boolean => {
+    const shiftedCells = amountIndexes.flatMap((index) => cells[index + offset] ?? []);
     return (
-      moved.length > 0 &&
-      moved.every(({ text }) => writtenOf(text) && !/\p{L}{4}/u.test(text))
+      shiftedCells.length > 0 &&
+      shiftedCells.every(({ text }) => writtenOf(text) && !/\p{L}{4}/u.test(text))
     );
   };
-  if (faults || Array.from({ length: extraCells }, (_, at) => at + 1).some(fitsMovedBy))
-    fail(line, { ...TOO_MANY_CELLS, message: `It ${TOO_MANY_CELLS.message}.` });
+  if (
+    faults ||
+    Array.from({ length: extraCells }, (_, index) => index + 1).some(hasAmountsAtOffset)
+  )
+    throwInvalidLine(line, {
+      ...TOO_MANY_CELLS,
+      message: `It ${TOO_MANY_CELLS.message}.`,
+    });
 }
 
-function currencyOf({ line, values }: ExportRow, layout: Layout): string {
-  const written =
+function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
+  const statedCurrency =
     layout.headedCurrency ?? values.currency?.toUpperCase() ?? layout.currency;
-  const currency = SYMBOLS[written] ?? written;
+  const currency = CURRENCY_SYMBOLS[statedCurrency] ?? statedCurrency;
   if (currencyFault(currency) || exponentOf(currency) !== exponentOf(layout.currency))
-    fail(
+    throwInvalidLine(
       line,
       finding(
         "BANK_OTHER_CURRENCY",
@@ -179,13 +215,17 @@ function currencyOf({ line, values }: ExportRow, layout: Layout): string {
   return currency;
 }
 
-function entriesOf(row: ExportRow, pending: boolean, layout: Layout): Entry[] {
+function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entry[] {
   const { values } = row;
-  const { own, letters } = layout;
+  const { own: ownIban, letters } = layout;
   const { day = null, fee } = values;
-  const currency = currencyOf(row, layout);
-  const entryOf = (amount: number, told: Details, reversal = false): Entry => ({
-    ...told,
+  const currency = readCurrency(row, layout);
+  const buildEntry = (
+    amount: number,
+    details: PaymentDetails,
+    reversal = false,
+  ): Entry => ({
+    ...details,
     day,
     amount,
     currency,
@@ -198,21 +238,22 @@ function entriesOf(row: ExportRow, pending: boolean, layout: Layout): Entry[] {
       Math.abs(amount),
       currency,
       null,
-      told.name,
-      told.iban,
-      told.text,
+      details.name,
+      details.iban,
+      details.text,
     ],
   });
-  const amount = amountOf(row, "direction" in letters);
-  // Where only one of the two columns exists, `payee` is the other side in both directions.
-  const side = amount > 0 && letters.payer ? values.payer : values.payee;
+  const amount = readSignedAmount(row, "direction" in letters);
+  // The other party is the payer of a credit, or the payee of a debit. In a table without a `payer` column, `payee`
+  // names the other party in both directions.
+  const partyName = amount > 0 && letters.payer ? values.payer : values.payee;
   const iban = plainIban(values.iban ?? "");
-  const text = tidy(letters.text ? values.text : values.kind) ?? "";
-  const payment = entryOf(
+  const text = normalizeText(letters.text ? values.text : values.kind) ?? "";
+  const payment = buildEntry(
     amount,
     {
-      name: tidy(values.name ?? side),
-      iban: iban !== own && isIban(iban) ? iban : null,
+      name: normalizeText(values.name ?? partyName),
+      iban: iban !== ownIban && isIban(iban) ? iban : null,
       text,
     },
     values.returnReason !== undefined || isReversal(values.kind),
@@ -220,34 +261,46 @@ function entriesOf(row: ExportRow, pending: boolean, layout: Layout): Entry[] {
   if (!fee) return [payment];
   return [
     payment,
-    entryOf(-Math.abs(fee), { name: null, iban: null, text: `Fee: ${text}` }),
+    buildEntry(-Math.abs(fee), { name: null, iban: null, text: `Fee: ${text}` }),
   ];
 }
 
-/** Adds the rows that move no money to the table's `leftOut`. @throws StatementInvalidError */
-export function movementsOf(table: Export, own: string, currency: string): Movement[] {
-  const cellsOf = new Map(table.lines.map(({ line, cells }) => [line, cells]));
-  const letters: Layout["letters"] = Object.fromEntries(
+/**
+ * Converts the table's rows into payments. Rows that are not payments are skipped, and added to `table.leftOut`.
+ * @throws StatementInvalidError
+ */
+export function parseMovements(
+  table: BankTable,
+  ownIban: string,
+  currency: string,
+): Movement[] {
+  const cellsByLine = new Map(table.lines.map(({ line, cells }) => [line, cells]));
+  const letters: TableLayout["letters"] = Object.fromEntries(
     table.report.columns.flatMap(({ readAs, column }) =>
       readAs ? [[readAs, column]] : [],
     ),
   );
-  const layout = { own, currency, letters, headedCurrency: currencyInHeading(table) };
-  const dayAt = indexOfLetter(letters.day ?? "A");
+  const layout = {
+    own: ownIban,
+    currency,
+    letters,
+    headedCurrency: findHeadingCurrency(table),
+  };
+  const dayIndex = indexOfLetter(letters.day ?? "A");
   checkDebitColumn(table.rows);
   return table.rows.flatMap((row): Movement[] => {
     const { line, values } = row;
-    const cells = cellsOf.get(line) ?? [];
-    const reason = whyLeftOut(row, cells);
+    const cells = cellsByLine.get(line) ?? [];
+    const reason = findSkipReason(row, cells);
     if (reason?.code !== "LINE_IS_BALANCE" && "day" in values)
       checkLongRow(row, cells, layout);
     if (reason) {
       table.leftOut.push(toLeftOut(`line ${line}`, reason));
       return [];
     }
-    const pending = isPending(values.status) || isPending(cells[dayAt]?.text);
+    const pending = isPending(values.status) || isPending(cells[dayIndex]?.text);
     checkRow(row, pending, layout);
-    const entries = entriesOf(row, pending, layout);
+    const entries = buildEntries(row, pending, layout);
     return [
       { line, cells, account: values.ownAccount, entries, balance: values.balance },
     ];

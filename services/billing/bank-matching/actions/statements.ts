@@ -20,10 +20,10 @@ import {
   viewStatement,
 } from "../../bank-files/model.ts";
 import { statements } from "../../bank-files/repository.ts";
-import { loadRemembered } from "../../bank-files/table/remembered.ts";
+import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { storeStatement } from "../store.ts";
 import { withdraw } from "../withdraw.ts";
 
@@ -32,12 +32,14 @@ const readFile = inWorker<typeof transfersInFile>(
   "transfersInFile",
 );
 
-const MAX_PREVIEWED = 20;
-const previewOf = (fresh: readonly TransferDoc[]) => ({
+const MAX_PREVIEWED_TRANSFERS = 20;
+const buildPreview = (newTransfers: readonly TransferDoc[]) => ({
   dryRun: true,
   preview: [1, -1]
     .flatMap((sign) =>
-      fresh.filter(({ amount }) => amount * sign > 0).slice(0, MAX_PREVIEWED),
+      newTransfers
+        .filter(({ amount }) => amount * sign > 0)
+        .slice(0, MAX_PREVIEWED_TRANSFERS),
     )
     .map(({ day, amount, currency, name, iban, text }) => ({
       day,
@@ -54,38 +56,50 @@ export const importStatement = implement("billing.importStatement", async (conte
   const { id: buildingId, name, sha256, dryRun, ...options } = params;
   checkManages(actor, buildingId);
   if (!upload || !sha256) throw new MalformedUploadError();
-  const { iban: own, currency } = await knownSettings(
+  const { iban: ownIban, currency } = await knownSettings(
     { db: store.db, call, now },
     buildingId,
   );
-  if (!own) throw new IbanMissingError();
-  const about = { _id: newId(), buildingId, createdAt: now };
-  const forTables = {
+  if (!ownIban) throw new IbanMissingError();
+  const statementInfo = { _id: newId(), buildingId, createdAt: now };
+  const tableSettings = {
     currency,
     options,
-    ...(await loadRemembered(store.db, buildingId)),
+    ...(await loadRememberedLayouts(store.db, buildingId)),
   };
-  const { transfers, outgoing, ...read } = await readFile(
+  const { transfers, outgoing, ...fileSummary } = await readFile(
     await readAll(upload),
-    own,
-    about,
-    forTables,
+    ownIban,
+    statementInfo,
+    tableSettings,
   );
   const credits = await unpack(transfers);
-  const all = credits.concat(await unpack(outgoing));
+  const allTransfers = credits.concat(await unpack(outgoing));
   const write = async (tx: Tx<"billing">) => {
-    const file = { ...about, ...read, name, sha256, transfers: credits.length };
-    const { statement, fresh, warnings } = await storeStatement(tx, file, all, dryRun);
+    const file = {
+      ...statementInfo,
+      ...fileSummary,
+      name,
+      sha256,
+      transfers: credits.length,
+    };
+    const {
+      statement,
+      fresh: newTransfers,
+      warnings,
+    } = await storeStatement(tx, file, allTransfers, dryRun);
     return {
       ...viewStatement(statement),
       ...(warnings.length > 0 && { warnings }),
-      ...(dryRun && previewOf(fresh)),
+      ...(dryRun && buildPreview(newTransfers)),
     };
   };
-  const once = () => store.inTransaction(write, { group: `statements of ${buildingId}` });
-  // Another process imported the same data concurrently; the retry will find it.
-  return once().catch((error: unknown) => {
-    if (isDuplicateKey(error)) return once();
+  const tryWrite = () =>
+    store.inTransaction(write, { group: `statements of ${buildingId}` });
+  // A duplicate key means that another process has imported the same data concurrently. Retry once, because the retry
+  // will find that data.
+  return tryWrite().catch((error: unknown) => {
+    if (isDuplicateKey(error)) return tryWrite();
     throw error;
   });
 });
@@ -103,8 +117,14 @@ export const listStatements = implement(
   },
 );
 
-/** @throws NotFoundError */
-function checkManaged(statement: StatementDoc | null, actor: Actor): StatementDoc {
+/**
+ * Returns the statement if it exists and the actor manages its building.
+ * @throws NotFoundError
+ */
+function checkManagedStatement(
+  statement: StatementDoc | null,
+  actor: Actor,
+): StatementDoc {
   if (!statement || !isManagerOf(actor, statement.buildingId))
     throw new NotFoundError("The statement");
   return statement;
@@ -114,27 +134,31 @@ export const getStatement = implement(
   "billing.getStatement",
   async ({ params, actor, store }) =>
     viewStatement(
-      checkManaged(await statements(store.db).findOne({ _id: params.id }), actor),
+      checkManagedStatement(
+        await statements(store.db).findOne({ _id: params.id }),
+        actor,
+      ),
     ),
 );
 
 export const withdrawStatement = implement(
   "billing.withdrawStatement",
   async ({ params: { id: _id, reason }, actor, ifMatch, store }) => {
-    const { buildingId } = checkManaged(
+    const { buildingId } = checkManagedStatement(
       await statements(store.db).findOne({ _id }),
       actor,
     );
-    // Postings of earlier releases take their captions from the transfers.
-    await completePostingsOf(store.db, buildingId);
+    // Postings from earlier releases still have to copy their name and text from the transfers. That must happen now,
+    // because the withdrawal deletes the transfers.
+    await completeBuildingPostings(store.db, buildingId);
     return store.inTransaction(
       async (tx) => {
-        const load = async (): Promise<StatementDoc> =>
-          checkManaged(await statements(tx).findOne({ _id }), actor);
-        const statement = await load();
+        const loadStatement = async (): Promise<StatementDoc> =>
+          checkManagedStatement(await statements(tx).findOne({ _id }), actor);
+        const statement = await loadStatement();
         checkVersion(statement, ifMatch);
         await withdraw(tx, statement, reason);
-        return viewStatement(await load());
+        return viewStatement(await loadStatement());
       },
       { group: `statements of ${buildingId}` },
     );

@@ -13,8 +13,8 @@ import {
   TransferSettledError,
 } from "../../bank-files/errors.ts";
 import { type TransferDoc, viewTransfer } from "../../bank-files/model.ts";
-import { filterTransfers, transfers } from "../../bank-files/repository.ts";
-import { loadRest } from "../../bank-files/shared-account.ts";
+import { buildTransferFilter, transfers } from "../../bank-files/repository.ts";
+import { loadAvailableAmount } from "../../bank-files/shared-account.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
   checkManages,
@@ -24,23 +24,27 @@ import {
 } from "../../invoices/repository.ts";
 import { upToDate } from "../../payers/adopt.ts";
 import { loadAccounts } from "../../payers/load.ts";
-import { Desk } from "../desk.ts";
-import { expectedFor, nearTo, overlaps } from "../expected.ts";
-import { type Part, twinOfCredit } from "../matching.ts";
+import { TransferBooker } from "../desk.ts";
+import { filterNearby, loadRecordedPayments, overlaps } from "../expected.ts";
+import { findRecordedCredit, type TransferPart } from "../matching.ts";
 import { canReturn } from "../returns.ts";
-import { suggestionsFor } from "../suggest.ts";
+import { loadSuggestions } from "../suggest.ts";
 
 export const listTransfers = implement(
   "billing.listTransfers",
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
-    const filter = { buildingId: params.id, ...filterTransfers(params) };
+    const filter = { buildingId: params.id, ...buildTransferFilter(params) };
     return findPage(transfers(store.db), filter, params, viewTransfer);
   },
 );
 
-/** @throws NotFoundError, VersionMismatchError, TransferSettledError for a payout of the payment provider */
-async function findTransfer(
+/**
+ * Loads a transfer that the actor wants to decide about, and checks the actor's permission and the transfer's version.
+ * @throws NotFoundError, VersionMismatchError
+ * @throws TransferSettledError if the transfer is a payout from the payment provider
+ */
+async function loadManagedTransfer(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<TransferDoc> {
@@ -70,38 +74,48 @@ function publishDecision(
   });
 }
 
-/** Decides a transfer that is no payer's yet. @throws NotFoundError, VersionMismatchError, TransferSettledError */
-async function decide(
+/**
+ * Executes a manager's decision about a transfer that is not matched yet, saves the result and publishes
+ * `transfer.decided`.
+ * @throws NotFoundError, VersionMismatchError, TransferSettledError
+ */
+async function applyDecision(
   tx: Tx<"billing">,
   decision: Decision,
-  asked: ManagedChange,
-  carryOut: (desk: Desk, transfer: TransferDoc) => Promise<void>,
+  request: ManagedChange,
+  execute: (booker: TransferBooker, transfer: TransferDoc) => Promise<void>,
 ) {
-  const transfer = await findTransfer(tx, asked);
+  const transfer = await loadManagedTransfer(tx, request);
   if (!["open", "ignored", "outgoing"].includes(transfer.status))
     throw new TransferSettledError(transfer.status);
-  const desk = new Desk(tx);
-  desk.transfers.load([transfer]);
-  await carryOut(desk, transfer);
-  await desk.close();
+  const booker = new TransferBooker(tx);
+  booker.transfers.load([transfer]);
+  await execute(booker, transfer);
+  await booker.close();
   publishDecision(tx, transfer, decision);
-  return viewTransfer(desk.transfers.get(asked.id));
+  return viewTransfer(booker.transfers.get(request.id));
 }
 
-/** @returns the invoice's account @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError */
-async function loadInvoice(
+/**
+ * Checks that the transfer can pay the invoice, and loads the invoice into `book`, the in-memory copy of the payer
+ * accounts.
+ * @returns the id of the invoice's payer account
+ * @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError, TransferAmountError
+ */
+async function loadPayableInvoice(
   tx: Tx<"billing">,
-  { book }: Desk,
+  { book }: TransferBooker,
   transfer: TransferDoc,
   { id, actor }: Omit<ManagedChange, "ifMatch">,
 ): Promise<string> {
-  const stored = await findManaged(tx, { id, actor, ifMatch: undefined });
-  if (stored.buildingId !== transfer.buildingId) throw new NotFoundError("The invoice");
-  if (stored.number === null || stored.kind === "credit_note") throw new NotIssuedError();
-  if (transfer.currency !== stored.currency)
-    throw new OtherCurrencyError(transfer.currency, stored.currency);
+  const invoice = await findManaged(tx, { id, actor, ifMatch: undefined });
+  if (invoice.buildingId !== transfer.buildingId) throw new NotFoundError("The invoice");
+  if (invoice.number === null || invoice.kind === "credit_note")
+    throw new NotIssuedError();
+  if (transfer.currency !== invoice.currency)
+    throw new OtherCurrencyError(transfer.currency, invoice.currency);
   if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
-  book.invoices.load(await upToDate(tx, [stored]));
+  book.invoices.load(await upToDate(tx, [invoice]));
   const { accountId } = book.debt(id);
   if (!accountId) throw new NothingToPayError();
   return accountId;
@@ -111,55 +125,74 @@ export const matchTransfer = implement(
   "billing.matchTransfer",
   ({ params: { id, invoiceId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "match", { id, actor, ifMatch }, async (desk, transfer) => {
-        const { book } = desk;
-        const accountId = await loadInvoice(tx, desk, transfer, { id: invoiceId, actor });
+      applyDecision(tx, "match", { id, actor, ifMatch }, async (booker, transfer) => {
+        const { book } = booker;
+        const accountId = await loadPayableInvoice(tx, booker, transfer, {
+          id: invoiceId,
+          actor,
+        });
         await loadAccounts(tx, book, [accountId]);
-        const amount = await loadRest(tx, transfer);
+        const amount = await loadAvailableAmount(tx, transfer);
         const parts = [{ accountId, amount, invoiceIds: [invoiceId] }];
         const settings = await findSettings(tx, transfer.buildingId);
-        const expected = await expectedFor(tx, book, settings, [transfer], [accountId]);
-        const twin = twinOfCredit(transfer, parts, [book.debt(invoiceId)], expected);
-        if (typeof twin === "object") await desk.confirm(id, [twin.same]);
-        else desk.assign(id, parts);
+        const recordedPayments = await loadRecordedPayments(
+          tx,
+          book,
+          settings,
+          [transfer],
+          [accountId],
+        );
+        const duplicate = findRecordedCredit(
+          transfer,
+          parts,
+          [book.debt(invoiceId)],
+          recordedPayments,
+        );
+        if (typeof duplicate === "object") await booker.confirm(id, [duplicate.same]);
+        else booker.assign(id, parts);
       }),
     ),
 );
 
-/** Loads the part's invoices. @throws NotFoundError, and as `loadInvoice` */
+/**
+ * Checks one part of a divided transfer, and loads the part's invoices. Its payer account must be in the transfer's
+ * building, and its invoices must belong to that account.
+ * @throws NotFoundError, or an error of `loadPayableInvoice`
+ */
 async function checkPart(
   tx: Tx<"billing">,
-  desk: Desk,
+  booker: TransferBooker,
   transfer: TransferDoc,
-  { accountId, invoiceIds, actor }: Part & Pick<ManagedChange, "actor">,
+  { accountId, invoiceIds, actor }: TransferPart & Pick<ManagedChange, "actor">,
 ): Promise<void> {
-  if (desk.book.accounts.find(accountId)?.buildingId !== transfer.buildingId)
+  if (booker.book.accounts.find(accountId)?.buildingId !== transfer.buildingId)
     throw new NotFoundError("The account");
   for (const id of invoiceIds)
-    if ((await loadInvoice(tx, desk, transfer, { id, actor })) !== accountId)
+    if ((await loadPayableInvoice(tx, booker, transfer, { id, actor })) !== accountId)
       throw new NotFoundError("The invoice");
 }
 
 export const assignTransfer = implement(
   "billing.assignTransfer",
-  ({ params: { id, parts: asked }, actor, ifMatch, store }) =>
+  ({ params: { id, parts: requestedParts }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "assign", { id, actor, ifMatch }, async (desk, transfer) => {
-        const whole = await loadRest(tx, transfer);
-        const parts: Part[] = asked.map((part) => ({
-          amount: whole,
+      applyDecision(tx, "assign", { id, actor, ifMatch }, async (booker, transfer) => {
+        const availableAmount = await loadAvailableAmount(tx, transfer);
+        const parts: TransferPart[] = requestedParts.map((part) => ({
+          amount: availableAmount,
           invoiceIds: [],
           ...part,
         }));
-        if (parts.reduce((sum, { amount }) => sum + amount, 0) > whole)
+        if (parts.reduce((sum, { amount }) => sum + amount, 0) > availableAmount)
           throw new TransferAmountError("the parts add up to more than the transfer");
         await loadAccounts(
           tx,
-          desk.book,
+          booker.book,
           parts.map(({ accountId }) => accountId),
         );
-        for (const part of parts) await checkPart(tx, desk, transfer, { ...part, actor });
-        desk.assign(id, parts);
+        for (const part of parts)
+          await checkPart(tx, booker, transfer, { ...part, actor });
+        booker.assign(id, parts);
       }),
     ),
 );
@@ -168,21 +201,25 @@ export const confirmTransfer = implement(
   "billing.confirmTransfer",
   ({ params: { id, recordedIds }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "confirm", { id, actor, ifMatch }, async (desk, transfer) => {
+      applyDecision(tx, "confirm", { id, actor, ifMatch }, async (booker, transfer) => {
         const settings = await findSettings(tx, transfer.buildingId);
-        const near = nearTo(
+        const nearbyPayments = filterNearby(
           transfer,
-          await expectedFor(tx, desk.book, settings, [transfer]),
+          await loadRecordedPayments(tx, booker.book, settings, [transfer]),
         );
-        const chosen = near.filter((one) => recordedIds.includes(one.id));
-        const isTwice = chosen.some((a) =>
-          chosen.some((b) => a !== b && overlaps(a.id, b.id)),
+        const chosenPayments = nearbyPayments.filter((payment) =>
+          recordedIds.includes(payment.id),
         );
-        if (chosen.length < new Set(recordedIds).size || isTwice)
+        const hasOverlap = chosenPayments.some((a) =>
+          chosenPayments.some((b) => a !== b && overlaps(a.id, b.id)),
+        );
+        if (chosenPayments.length < new Set(recordedIds).size || hasOverlap)
           throw new NotFoundError("The recorded payment");
-        if (chosen.reduce((sum, { amount }) => sum + amount, 0) !== transfer.amount)
+        if (
+          chosenPayments.reduce((sum, { amount }) => sum + amount, 0) !== transfer.amount
+        )
           throw new TransferAmountError("the recorded payments add up to another amount");
-        await desk.confirm(id, chosen);
+        await booker.confirm(id, chosenPayments);
       }),
     ),
 );
@@ -191,8 +228,8 @@ export const returnTransfer = implement(
   "billing.returnTransfer",
   ({ params: { id, creditId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "return", { id, actor, ifMatch }, async (desk, debit) => {
-        const credit = await findTransfer(tx, {
+      applyDecision(tx, "return", { id, actor, ifMatch }, async (booker, debit) => {
+        const credit = await loadManagedTransfer(tx, {
           id: creditId,
           actor,
           ifMatch: undefined,
@@ -201,8 +238,8 @@ export const returnTransfer = implement(
           throw new TransferAmountError(
             "a debit takes back a credit that was not taken back yet, with at most the bank's fee on top",
           );
-        desk.transfers.load([credit]);
-        await desk.takeBack(id, creditId);
+        booker.transfers.load([credit]);
+        await booker.takeBack(id, creditId);
       }),
     ),
 );
@@ -211,7 +248,9 @@ export const bookTransferAsCash = implement(
   "billing.bookTransferAsCash",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "cash", { id, actor, ifMatch }, async (desk) => desk.moveCash(id)),
+      applyDecision(tx, "cash", { id, actor, ifMatch }, async (booker) =>
+        booker.moveCash(id),
+      ),
     ),
 );
 
@@ -219,12 +258,18 @@ export const ignoreTransfer = implement(
   "billing.ignoreTransfer",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "ignore", { id, actor, ifMatch }, async (desk, { status, held }) => {
-        // Another building may have booked it while it was on the screen.
-        if (status !== "open" && held !== "elsewhere")
-          throw new TransferSettledError(status);
-        desk.ignore(id);
-      }),
+      applyDecision(
+        tx,
+        "ignore",
+        { id, actor, ifMatch },
+        async (booker, { status, held }) => {
+          // A transfer held as "elsewhere" is accepted even if it is not open any more. Another building with the same
+          // bank account may have booked it while the manager was looking at it.
+          if (status !== "open" && held !== "elsewhere")
+            throw new TransferSettledError(status);
+          booker.ignore(id);
+        },
+      ),
     ),
 );
 
@@ -232,9 +277,9 @@ export const releaseTransfer = implement(
   "billing.releaseTransfer",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { status } = await findTransfer(tx, { id, actor, ifMatch });
+      const { status } = await loadManagedTransfer(tx, { id, actor, ifMatch });
       if (status === "new" || status === "open") throw new TransferOpenError();
-      const transfer = await Desk.release(tx, id);
+      const transfer = await TransferBooker.release(tx, id);
       publishDecision(tx, transfer, "release");
       return viewTransfer(transfer);
     }),
@@ -244,8 +289,8 @@ export const keepTransfer = implement(
   "billing.keepTransfer",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const transfer = await findTransfer(tx, { id, actor, ifMatch });
-      // Money that two buildings have booked is wrong in one of them.
+      const transfer = await loadManagedTransfer(tx, { id, actor, ifMatch });
+      // A transfer that two buildings have booked can't be kept, because one of the two bookings must be undone.
       if (transfer.doubt?.reason === "booked_twice")
         throw new BookedElsewhereError(transfer.doubt.buildingName);
       if (!transfer.doubt) return viewTransfer(transfer);
@@ -257,6 +302,9 @@ export const suggestForTransfer = implement(
   "billing.suggestForTransfer",
   ({ params: { id }, actor, store }) =>
     store.inTransaction(async (tx) =>
-      suggestionsFor(tx, await findTransfer(tx, { id, actor, ifMatch: undefined })),
+      loadSuggestions(
+        tx,
+        await loadManagedTransfer(tx, { id, actor, ifMatch: undefined }),
+      ),
     ),
 );

@@ -3,32 +3,35 @@ import { findPage } from "#shared/mongo/find-page";
 import { viewOf } from "#shared/view";
 import { type Asking, knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
-import { checkUntil } from "../check.ts";
+import { checkBeforeClose } from "../check.ts";
 import { checkFees, type FeeCheck } from "../check-fees.ts";
-import { closeUntil } from "../close.ts";
+import { closeBooksUntil } from "../close.ts";
 import { PeriodSchema } from "../contract.ts";
 
 const viewPeriod = viewOf(PeriodSchema);
 
-/** The part of the check that can't run in a transaction. */
+/**
+ * Runs the steps of the check before a close that can't run in a transaction, because they call other services or
+ * migrate old postings.
+ */
 async function prepareCheck(
-  asking: Asking,
+  context: Asking,
   buildingId: string,
   until: string,
 ): Promise<FeeCheck> {
-  await knownSettings(asking, buildingId);
-  await completePostingsOf(asking.db, buildingId);
-  return checkFees(asking, buildingId, until);
+  await knownSettings(context, buildingId);
+  await completeBuildingPostings(context.db, buildingId);
+  return checkFees(context, buildingId, until);
 }
 
 export const checkPeriod = implement(
   "billing.checkPeriod",
   async ({ params: { id, until }, actor, store, call, now }) => {
     checkManages(actor, id);
-    const fees = await prepareCheck({ db: store.db, call, now }, id, until);
-    return store.inTransaction((tx) => checkUntil(tx, id, until, fees));
+    const feeCheck = await prepareCheck({ db: store.db, call, now }, id, until);
+    return store.inTransaction((tx) => checkBeforeClose(tx, id, until, feeCheck));
   },
 );
 
@@ -36,9 +39,9 @@ export const closePeriod = implement(
   "billing.closePeriod",
   async ({ params: { id, until }, actor, store, call, now }) => {
     checkManages(actor, id);
-    const fees = await prepareCheck({ db: store.db, call, now }, id, until);
+    const feeCheck = await prepareCheck({ db: store.db, call, now }, id, until);
     return store.inTransaction(
-      async (tx) => viewPeriod(await closeUntil(tx, id, until, fees)),
+      async (tx) => viewPeriod(await closeBooksUntil(tx, id, until, feeCheck)),
       {
         group: `periods of ${id}`,
       },

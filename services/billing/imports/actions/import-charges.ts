@@ -16,17 +16,23 @@ import {
 } from "../../house-fees/run.ts";
 import { TaxRateError } from "../../invoices/errors.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
-import { compare, type Imported, type NewCharge, sourceOf } from "../compare-charges.ts";
+import {
+  buildSourcePrefix,
+  compareCharges,
+  type ImportedInvoice,
+  type NewCharge,
+} from "../compare-charges.ts";
 import { ChargesInvalidError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { ChargeRow, readCharges } from "../read-charges.ts";
 
-const read = inWorker<typeof readCharges>(
+const readInWorker = inWorker<typeof readCharges>(
   new URL("../read-charges.ts", import.meta.url),
   "readCharges",
 );
 
-const told = <T>(all: readonly T[]): T[] => all.slice(0, TABLE_LIMITS.maxTold);
+const limitForResponse = <T>(list: readonly T[]): T[] =>
+  list.slice(0, TABLE_LIMITS.maxTold);
 
 export const importCharges = implement(
   "billing.importCharges",
@@ -38,7 +44,7 @@ export const importCharges = implement(
       payer = "owner",
       taxRate = 0,
       taxCategory = taxRate > 0 ? "S" : "E",
-      ...sent
+      ...input
     } = params;
     checkManages(actor, id);
     if ((taxCategory === "S") !== taxRate > 0) throw new TaxRateError();
@@ -48,7 +54,7 @@ export const importCharges = implement(
     );
     const { timeZone } = settings.house;
     const units = occupancy.unitsFor(payer);
-    const { rows, table, leftOut, layout, ...file } = await read(sent, {
+    const { rows, table, leftOut, layout, ...file } = await readInWorker(input, {
       units,
       currency,
       timeZone,
@@ -61,20 +67,20 @@ export const importCharges = implement(
     );
     return store.inTransaction(
       async (tx) => {
-        const { added, unchanged, ...compared } = compare(
+        const { added, unchanged, ...comparison } = compareCharges(
           id,
           rows,
-          await importedBefore(tx, id, rows),
+          await loadImportedInvoices(tx, id, rows),
         );
-        const faults = [...file.faults, ...compared.faults];
+        const faults = [...file.faults, ...comparison.faults];
         if (faults.length > 0 && !partial && !dryRun)
-          throw new ChargesInvalidError(told(faults), faults.length);
-        const writes = !dryRun && added.length > 0;
+          throw new ChargesInvalidError(limitForResponse(faults), faults.length);
+        const shouldWrite = !dryRun && added.length > 0;
         if (!dryRun && rows.length > 0) await saveLayout(tx, id, "charges", layout);
         return {
           dryRun,
-          runId: writes
-            ? await write(tx, { settings, currency, names }, added, {
+          runId: shouldWrite
+            ? await createDraftRun(tx, { settings, currency, names }, added, {
                 taxRate,
                 taxCategory,
               })
@@ -82,17 +88,17 @@ export const importCharges = implement(
           added: added.length,
           unchanged,
           total: added.reduce((sum, { amount }) => sum + amount, 0),
-          charges: told(added).map(
+          charges: limitForResponse(added).map(
             ({ holder: { payerId, name }, key, source, ...row }) => ({
               ...row,
               payerId,
               name: name ?? names.get(payerId ?? "") ?? null,
             }),
           ),
-          rejected: told(faults),
+          rejected: limitForResponse(faults),
           ...(file.warnings && { warnings: file.warnings }),
           ...(table && { table }),
-          leftOut: told(leftOut),
+          leftOut: limitForResponse(leftOut),
           leftOutCount: leftOut.length,
         };
       },
@@ -101,18 +107,21 @@ export const importCharges = implement(
   },
 );
 
-/** Keys begin with the due day, so one range of the index has all that the rows can repeat. */
-async function importedBefore(
+/**
+ * Loads the invoices from earlier imports that the rows may duplicate. A row's key begins with its due day, so one
+ * range scan of the index on `source` finds them all.
+ */
+async function loadImportedInvoices(
   tx: Tx<"billing">,
   buildingId: string,
   rows: readonly ChargeRow[],
-): Promise<Imported[]> {
-  const sources = rows.map(({ key }) => sourceOf(buildingId, key)).toSorted();
-  const [first] = sources;
-  if (first === undefined) return [];
+): Promise<ImportedInvoice[]> {
+  const sources = rows.map(({ key }) => buildSourcePrefix(buildingId, key)).toSorted();
+  const [firstSource] = sources;
+  if (firstSource === undefined) return [];
   return invoices(tx)
     .find(
-      { source: { $gte: first, $lt: `${sources.at(-1)}~` } },
+      { source: { $gte: firstSource, $lt: `${sources.at(-1)}~` } },
       {
         projection: { kind: 1, source: 1, status: 1, total: 1, number: 1 },
         batchSize: PIECE,
@@ -121,8 +130,12 @@ async function importedBefore(
     .toArray();
 }
 
-/** @returns the id of the new run */
-async function write(
+/**
+ * Creates a run (a group of invoices that are issued together) with one draft for each charge. A negative charge
+ * becomes a credit note.
+ * @returns the id of the new run
+ */
+async function createDraftRun(
   tx: Tx<"billing">,
   billing: Billing,
   charges: readonly NewCharge[],
@@ -138,12 +151,12 @@ async function write(
       tx.now,
     ),
   );
-  const ends = new Map<string, Date>();
-  for await (const some of inPieces(charges))
+  const dueTimes = new Map<string, Date>();
+  for await (const chunk of inPieces(charges))
     await invoices(tx).insertMany(
-      some.map((charge) => {
-        const dueAt = ends.get(charge.due) ?? endOfDay(charge.due, house.timeZone);
-        ends.set(charge.due, dueAt);
+      chunk.map((charge) => {
+        const dueAt = dueTimes.get(charge.due) ?? endOfDay(charge.due, house.timeZone);
+        dueTimes.set(charge.due, dueAt);
         return {
           ...draftOf(
             billing,

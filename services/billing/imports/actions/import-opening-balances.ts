@@ -10,12 +10,12 @@ import { checkDay } from "../../invoices/settings.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
 import { Book } from "../../payers/book.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
-import { findPayers } from "../opening-payers.ts";
+import { assignPayers } from "../opening-payers.ts";
 import { bookOpenings, loadOpenings, sumBalances } from "../openings.ts";
 import type { readBalances } from "../read-amounts.ts";
-import { reportOrRefuse } from "../report.ts";
+import { buildReportOrThrow } from "../report.ts";
 
-const read = inWorker<typeof readBalances>(
+const readInWorker = inWorker<typeof readBalances>(
   new URL("../read-amounts.ts", import.meta.url),
   "readBalances",
 );
@@ -30,7 +30,7 @@ export const importOpeningBalances = implement(
       replace,
       payer = "owner",
       positive = "debt",
-      ...sent
+      ...input
     } = params;
     checkManages(actor, buildingId);
     const { settings, currency, occupancy } = await houseFor(
@@ -39,8 +39,8 @@ export const importOpeningBalances = implement(
     );
     checkDay(day, settings, now);
     const { timeZone } = settings.house;
-    const file = await read(
-      sent,
+    const file = await readInWorker(
+      input,
       {
         units: occupancy.unitsFor(payer),
         day,
@@ -55,19 +55,19 @@ export const importOpeningBalances = implement(
       call,
       file.rows.flatMap(({ unit }) => unit.holders.map((holder) => ({ holder }))),
     );
-    const sheet = findPayers(file, day, {
+    const sheet = assignPayers(file, day, {
       settings,
       currency,
       names,
     });
-    const about = { buildingId, day, currency };
+    const commonFields = { buildingId, day, currency };
 
     const write = async (tx: Tx<"billing">) => {
       const book = new Book(tx.now);
-      const all = await loadOpenings(tx, book, about, sheet.rows);
-      const changed = all.filter(({ isChanged }) => isChanged);
-      const kept = changed
-        .filter(({ stored }) => stored.length > 0 && !replace)
+      const openings = await loadOpenings(tx, book, commonFields, sheet.rows);
+      const changedOpenings = openings.filter(({ isChanged }) => isChanged);
+      const conflicts = changedOpenings
+        .filter(({ stored: storedItems }) => storedItems.length > 0 && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
           ...finding(
@@ -75,35 +75,38 @@ export const importOpeningBalances = implement(
             "differs from the payer's opening balance in amount or day; send replace=true to correct that",
           ),
         }));
-      const report = reportOrRefuse(
-        { ...sheet, faults: [...sheet.faults, ...kept] },
+      const report = buildReportOrThrow(
+        { ...sheet, faults: [...sheet.faults, ...conflicts] },
         dryRun,
       );
       if (!dryRun) await saveLayout(tx, buildingId, "balances", file.layout);
-      if (!dryRun && changed.length > 0) {
-        await bookOpenings(tx, book, about, changed);
+      if (!dryRun && changedOpenings.length > 0) {
+        await bookOpenings(tx, book, commonFields, changedOpenings);
         publishCorrection(
           tx,
           "opening_balances_imported",
           { _id: buildingId, buildingId },
-          { day, count: changed.length },
+          { day, count: changedOpenings.length },
         );
       }
       return {
         ...report,
-        unchanged: all.length - changed.length,
-        debt: all.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
-        credit: all.reduce((sum, { amount }) => sum + Math.max(0, -amount), 0),
-        changes: changed.map(({ accountId, rows, amount, stored }) => ({
-          unitNames: rows.map(({ unitName }) => unitName),
-          name: book.accounts.get(accountId).name,
-          before: stored.length > 0 ? sumBalances(stored) : null,
-          ...(stored[0] && { beforeDay: stored[0].day }),
-          amount,
-        })),
+        unchanged: openings.length - changedOpenings.length,
+        debt: openings.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
+        credit: openings.reduce((sum, { amount }) => sum + Math.max(0, -amount), 0),
+        changes: changedOpenings.map(
+          ({ accountId, rows, amount, stored: storedItems }) => ({
+            unitNames: rows.map(({ unitName }) => unitName),
+            name: book.accounts.get(accountId).name,
+            before: storedItems.length > 0 ? sumBalances(storedItems) : null,
+            ...(storedItems[0] && { beforeDay: storedItems[0].day }),
+            amount,
+          }),
+        ),
       };
     };
-    // A run opens accounts too, and would make this long transaction run again with each batch.
+    // Queue this transaction with the building's invoice issuing. Issuing creates payer accounts too, so each of its
+    // batches would otherwise make this long transaction conflict and retry.
     return store.inTransaction(write, issuingGroup(buildingId));
   },
 );

@@ -15,9 +15,9 @@ import { existsOn } from "../../house-fees/unit-history.ts";
 import { PlanBasisError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { readAmounts } from "../read-amounts.ts";
-import { reportOrRefuse } from "../report.ts";
+import { buildReportOrThrow } from "../report.ts";
 
-const read = inWorker<typeof readAmounts>(
+const readInWorker = inWorker<typeof readAmounts>(
   new URL("../read-amounts.ts", import.meta.url),
   "readAmounts",
 );
@@ -25,27 +25,28 @@ const read = inWorker<typeof readAmounts>(
 export const importUnitAmounts = implement(
   "billing.importUnitAmounts",
   async ({ params, actor, ifMatch, store, call, now }) => {
-    const { id: _id, period, dryRun = false, ...sent } = params;
-    const found = await findPlan(store.db, _id, actor);
-    if (found.basis !== "unit") throw new PlanBasisError();
+    const { id: _id, period, dryRun = false, ...input } = params;
+    const storedPlan = await findPlan(store.db, _id, actor);
+    if (storedPlan.basis !== "unit") throw new PlanBasisError();
     checkPlausibleDay("/period", period, now);
-    const span = parsePeriod(found, period);
-    if (!windowOf(found, span)) throw new PlanNotDueError(found.from, found.to);
+    const span = parsePeriod(storedPlan, period);
+    if (!windowOf(storedPlan, span))
+      throw new PlanNotDueError(storedPlan.from, storedPlan.to);
     const { settings, currency, occupancy } = await houseFor(
       { db: store.db, call, now },
-      found.buildingId,
+      storedPlan.buildingId,
     );
-    const all = occupancy.unitsFor(found.payer);
-    const units = all.filter((unit) => existsOn(unit, span.from));
-    const sheet = await read(sent, {
-      units: all,
+    const allUnits = occupancy.unitsFor(storedPlan.payer);
+    const units = allUnits.filter((unit) => existsOn(unit, span.from));
+    const sheet = await readInWorker(input, {
+      units: allUnits,
       day: span.from,
       currency,
       timeZone: settings.house.timeZone,
       now,
-      layouts: await loadLayouts(store.db, found.buildingId, "amounts"),
+      layouts: await loadLayouts(store.db, storedPlan.buildingId, "amounts"),
     });
-    const report = reportOrRefuse(sheet, dryRun);
+    const report = buildReportOrThrow(sheet, dryRun);
     const amounts = new Map(sheet.rows.map(({ unit, amount }) => [unit.unitId, amount]));
 
     return store.inTransaction(async (tx) => {
@@ -54,16 +55,18 @@ export const importUnitAmounts = implement(
       checkVersion(plan, ifMatch);
       const { from: day } = span;
       const unitAmounts = setUnitAmounts(plan.unitAmounts ?? [], day, amounts);
-      const before = findUnitAmounts(plan.unitAmounts ?? [], day);
-      const after = findUnitAmounts(unitAmounts, day);
-      const { amount: usual } = findRate(plan, day);
+      const previousAmounts = findUnitAmounts(plan.unitAmounts ?? [], day);
+      const newAmounts = findUnitAmounts(unitAmounts, day);
+      const { amount: defaultAmount } = findRate(plan, day);
       const changes = sheet.rows
-        .filter(({ unit, amount }) => amount !== (before.get(unit.unitId) ?? null))
+        .filter(
+          ({ unit, amount }) => amount !== (previousAmounts.get(unit.unitId) ?? null),
+        )
         .map(({ unit: { unitId, name }, amount }) => ({
           unitId,
           unitName: name,
-          before: before.get(unitId) ?? usual,
-          amount: amount ?? usual,
+          before: previousAmounts.get(unitId) ?? defaultAmount,
+          amount: amount ?? defaultAmount,
         }));
       if (!dryRun) await saveLayout(tx, plan.buildingId, "amounts", sheet.layout);
       if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
@@ -78,7 +81,10 @@ export const importUnitAmounts = implement(
         changes,
         unchanged: sheet.rows.length - changes.length,
         unlisted: units.length - sheet.rows.length,
-        total: units.reduce((sum, { unitId }) => sum + (after.get(unitId) ?? usual), 0),
+        total: units.reduce(
+          (sum, { unitId }) => sum + (newAmounts.get(unitId) ?? defaultAmount),
+          0,
+        ),
       };
     });
   },

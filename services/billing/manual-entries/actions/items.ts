@@ -24,7 +24,12 @@ import { loadCredits, loadDebts } from "../../payers/load.ts";
 import { findAccount, findManagedAccount, items } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
 import { addWriteOff, findLowestDebt, loadDebtsOn } from "../../payers/write-off.ts";
-import { bookManual, checkIsNew, reverseManual, subjectOf } from "../record.ts";
+import {
+  bookManualItem,
+  checkNotDuplicate,
+  getEntrySubject,
+  reverseManualItem,
+} from "../record.ts";
 
 export const listAccountItems = implement(
   "billing.listAccountItems",
@@ -36,23 +41,28 @@ export const listAccountItems = implement(
   },
 );
 
-/** @returns a book with the account, and what every recorded item has @throws NotFoundError, DayAheadError, CurrencyMissingError */
-async function begin(
+/**
+ * Checks a request to record an item, such as a receipt or a write-off, on a payer account.
+ * @returns an in-memory `book` that holds the account, the building's settings, and the fields that all manually
+ * recorded items have
+ * @throws NotFoundError, DayAheadError, CurrencyMissingError
+ */
+async function prepareItem(
   tx: Tx<"billing">,
   { actor, ifMatch }: Omit<ManagedChange, "id">,
-  asked: { id: string; day: string; note?: string; currency?: string },
+  request: { id: string; day: string; note?: string; currency?: string },
 ) {
-  const { id, day, note = null } = asked;
+  const { id, day, note = null } = request;
   const account = await findManagedAccount(tx, { id, actor, ifMatch });
   const { buildingId } = account;
   const settings = await findSettings(tx, buildingId);
   checkDay(day, settings, tx.now);
-  const currency = asked.currency ?? settings.currency;
+  const currency = request.currency ?? settings.currency;
   if (currency === null) throw new CurrencyMissingError();
   const book = new Book(tx.now);
   book.accounts.load([account]);
-  const about = { _id: newId(), buildingId, accountId: id, currency, day, note };
-  return { book, settings, about: { ...about, isManual: true } };
+  const itemFields = { _id: newId(), buildingId, accountId: id, currency, day, note };
+  return { book, settings, about: { ...itemFields, isManual: true } };
 }
 
 export const createAccountReceipt = implement(
@@ -60,10 +70,14 @@ export const createAccountReceipt = implement(
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const { way, amount } = params;
-      const { book, about } = await begin(tx, { actor, ifMatch }, params);
-      const item = newItem({ ...about, way, amount }, tx.now);
-      await checkIsNew(tx, book, item, params);
-      return viewItem(await bookManual(tx, book, item));
+      const { book, about: itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
+      const item = newItem({ ...itemFields, way, amount }, tx.now);
+      await checkNotDuplicate(tx, book, item, params);
+      return viewItem(await bookManualItem(tx, book, item));
     }),
 );
 
@@ -71,19 +85,23 @@ export const createRepayment = implement(
   "billing.createRepayment",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { book, about } = await begin(tx, { actor, ifMatch }, params);
-      const { currency } = about;
+      const { book, about: itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
+      const { currency } = itemFields;
       await loadCredits(tx, book, [params.id]);
       const credit = book
         .credits()
-        .reduce((sum, one) => sum + (one.currency === currency ? one.open : 0), 0);
+        .reduce((sum, item) => sum + (item.currency === currency ? item.open : 0), 0);
       const { way, amount = credit } = params;
       if (amount > credit || credit === 0)
         throw new AboveCreditError({ amount: credit, currency });
       const repayment = { kind: "repayment", side: "debt", way, amount } as const;
-      const item = newItem({ ...about, ...repayment }, tx.now);
-      await checkIsNew(tx, book, item, params);
-      return viewItem(await bookManual(tx, book, item));
+      const item = newItem({ ...itemFields, ...repayment }, tx.now);
+      await checkNotDuplicate(tx, book, item, params);
+      return viewItem(await bookManualItem(tx, book, item));
     }),
 );
 
@@ -92,51 +110,67 @@ export const createOpeningBalance = implement(
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const { id: accountId, amount } = params;
-      const { book, about } = await begin(tx, { actor, ifMatch }, params);
+      const { book, about: itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
       if (amount === 0) throw new OpeningZeroError();
       const kind = "opening";
       if (await items(tx).findOne({ accountId, kind, takenBack: 0 }))
         throw new OpeningExistsError();
       const side = amount > 0 ? "debt" : "credit";
-      const item = newItem({ ...about, kind, side, amount: Math.abs(amount) }, tx.now);
-      return viewItem(await bookManual(tx, book, item));
+      const item = newItem(
+        { ...itemFields, kind, side, amount: Math.abs(amount) },
+        tx.now,
+      );
+      return viewItem(await bookManualItem(tx, book, item));
     }),
 );
 
 export const createWriteOff = implement(
   "billing.createWriteOff",
-  ({ params: { invoiceId, reason: note, amount, ...asked }, actor, ifMatch, store }) =>
+  ({ params: { invoiceId, reason: note, amount, ...request }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const invoice = invoiceId
         ? await findManaged(tx, { id: invoiceId, actor, ifMatch: undefined })
         : undefined;
-      const { book, settings, about } = await begin(
+      const {
+        book,
+        settings,
+        about: itemFields,
+      } = await prepareItem(
         tx,
         { actor, ifMatch },
-        { ...(invoice && { currency: invoice.currency }), ...asked, note },
+        { ...(invoice && { currency: invoice.currency }), ...request, note },
       );
-      const named = invoice && (await debtsOf(tx, book, invoice));
-      if (named && named.accountId !== asked.id) throw new NotFoundError("The invoice");
-      await loadDebts(tx, book, [asked.id]);
-      await loadCredits(tx, book, [asked.id]);
-      const isNamed = ({ target, currency }: Debt): boolean =>
-        currency === about.currency && (named?.debtIds.includes(target.id) ?? true);
-      if (!book.debts().some(isNamed)) throw new NothingToPayError();
-      const debts = await loadDebtsOn(tx, book, about, settings.house.timeZone);
+      const invoiceDebts = invoice && (await debtsOf(tx, book, invoice));
+      if (invoiceDebts && invoiceDebts.accountId !== request.id)
+        throw new NotFoundError("The invoice");
+      await loadDebts(tx, book, [request.id]);
+      await loadCredits(tx, book, [request.id]);
+      const isSelected = ({ target, currency }: Debt): boolean =>
+        currency === itemFields.currency &&
+        (invoiceDebts?.debtIds.includes(target.id) ?? true);
+      if (!book.debts().some(isSelected)) throw new NothingToPayError();
+      const debts = await loadDebtsOn(tx, book, itemFields, settings.house.timeZone);
       const item = addWriteOff(
         book,
-        // What was paid of a named invoice stays paid.
-        named
+        // For a single invoice, write off only what is open now, so that the payments made for it stay allocated to it.
+        invoiceDebts
           ? debts
-              .filter(isNamed)
+              .filter(isSelected)
               .map(({ target }) => ({ ...book.debt(target.id), later: [] }))
           : debts,
-        { ...about, amount },
-        await findLowestDebt(tx, book, about),
+        { ...itemFields, amount },
+        await findLowestDebt(tx, book, itemFields),
       );
       await closeBook(tx, book);
-      const account = book.accounts.get(asked.id);
-      await postEntry(tx, entryOfManual(item, account, "booked", subjectOf(invoice)));
+      const account = book.accounts.get(request.id);
+      await postEntry(
+        tx,
+        entryOfManual(item, account, "booked", getEntrySubject(invoice)),
+      );
       const { currency, day } = item;
       publishCorrection(tx, "debt_written_off", item, {
         amount: item.amount,
@@ -155,6 +189,6 @@ export const reverseAccountItem = implement(
       if (!item || !isManagerOf(actor, item.buildingId))
         throw new NotFoundError("The item");
       checkVersion(item, ifMatch);
-      return viewItem(await reverseManual(tx, item, reason));
+      return viewItem(await reverseManualItem(tx, item, reason));
     }),
 );

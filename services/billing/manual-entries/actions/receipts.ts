@@ -13,37 +13,40 @@ import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.t
 import { receipts } from "../../payers/receipts.ts";
 import { items } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
-import { bookManual, checkIsNew, reverseManual } from "../record.ts";
+import { bookManualItem, checkNotDuplicate, reverseManualItem } from "../record.ts";
 
 export const createReceipt = implement(
   "billing.createReceipt",
   async ({ params, actor, ifMatch, store }) => {
     const { id, way, day, note = null } = params;
     return store.inTransaction(async (tx) => {
-      const stored = await findManaged(tx, { id, actor, ifMatch });
-      checkDay(day, await findSettings(tx, stored.buildingId), tx.now);
-      const { book, invoice } = await bookOf(tx, stored);
-      const received = {
+      const storedInvoice = await findManaged(tx, { id, actor, ifMatch });
+      checkDay(day, await findSettings(tx, storedInvoice.buildingId), tx.now);
+      const { book, invoice } = await bookOf(tx, storedInvoice);
+      const receiptFields = {
         way,
         day,
         note,
         amount: params.amount,
         recordedBy: actor.userId,
       };
-      const receipt = newReceipt(newId(), invoice, received, tx.now);
+      const receipt = newReceipt(newId(), invoice, receiptFields, tx.now);
       const { _id, buildingId, currency, amount } = receipt;
       const { accountId } = await debtsOf(tx, book, invoice);
       if (!accountId) throw new NothingToPayError();
-      const about = { _id, buildingId, accountId, currency, amount, way, day, note };
-      const item = newItem({ ...about, isManual: true }, tx.now);
-      // Somebody who marks two invoices as paid knows that these are two payments.
-      const isOther = async (twin: ItemDoc): Promise<boolean> => {
-        const first = await receipts(tx).findOne({ _id: twin._id });
-        return first?.recordedBy === actor.userId && first.invoiceId !== id;
+      const itemFields = { _id, buildingId, accountId, currency, amount, way, day, note };
+      const item = newItem({ ...itemFields, isManual: true }, tx.now);
+      // A similar receipt is no duplicate if the same manager has recorded it for another invoice, because that manager
+      // knows that these are two payments.
+      const isSeparatePayment = async (similarItem: ItemDoc): Promise<boolean> => {
+        const earlierReceipt = await receipts(tx).findOne({ _id: similarItem._id });
+        return (
+          earlierReceipt?.recordedBy === actor.userId && earlierReceipt.invoiceId !== id
+        );
       };
-      await checkIsNew(tx, book, item, params, isOther);
+      await checkNotDuplicate(tx, book, item, params, isSeparatePayment);
       await receipts(tx).insertOne(receipt);
-      await bookManual(tx, book, item, invoice);
+      await bookManualItem(tx, book, item, invoice);
       return viewReceipt(receipt);
     });
   },
@@ -63,16 +66,16 @@ export const reverseReceipt = implement(
   "billing.reverseReceipt",
   async ({ params: { id, reason }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const read = () => receipts(tx).findOne({ _id: id });
-      const receipt = await read();
+      const loadReceipt = () => receipts(tx).findOne({ _id: id });
+      const receipt = await loadReceipt();
       if (!receipt || !isManagerOf(actor, receipt.buildingId))
         throw new NotFoundError("The receipt");
       checkVersion(receipt, ifMatch);
-      const about = { id: receipt.invoiceId, actor, ifMatch: undefined };
-      const [invoice] = await upToDate(tx, [await findManaged(tx, about)]);
+      const invoiceRequest = { id: receipt.invoiceId, actor, ifMatch: undefined };
+      const [invoice] = await upToDate(tx, [await findManaged(tx, invoiceRequest)]);
       const item = await items(tx).findOne({ _id: id });
       if (!item || receipt.status === "reversed") throw new ReceiptReversedError();
-      await reverseManual(tx, item, reason, invoice);
-      return viewReceipt((await read()) as ReceiptDoc);
+      await reverseManualItem(tx, item, reason, invoice);
+      return viewReceipt((await loadReceipt()) as ReceiptDoc);
     }),
 );

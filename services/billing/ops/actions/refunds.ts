@@ -13,7 +13,7 @@ import {
 } from "../../card-payments/model.ts";
 import { payments, refunds } from "../../card-payments/repository.ts";
 import { bank, refundsPending } from "../../ledger/accounts.ts";
-import { entryOf } from "../../ledger/card-entries.ts";
+import { buildCardEntry } from "../../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
 import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
@@ -66,7 +66,10 @@ export const settleRefund = implement(
         debit(refundsPending, amount),
         credit(bank(payment.buildingId), amount),
       ];
-      await postEntry(tx, entryOf(payment, `refund.paid_otherwise/${refundId}`, lines));
+      await postEntry(
+        tx,
+        buildCardEntry(payment, `refund.paid_otherwise/${refundId}`, lines),
+      );
       publishRefunded(tx, payment, after);
       const { reason } = params;
       publishIntervention(tx, payment, {

@@ -5,7 +5,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { PAYMENTS, payments, refunds } from "../../card-payments/repository.ts";
 import { refusalsOf, WEBHOOKS, webhooks } from "../../card-payments/webhooks.ts";
-import { balancesOf, imbalanceOf } from "../../ledger/trial-balance.ts";
+import { findImbalances, loadTrialBalance } from "../../ledger/trial-balance.ts";
 import { filterOf } from "../filters.ts";
 import { stuckAt } from "../stuck.ts";
 
@@ -43,7 +43,7 @@ export const billingState = implement(
         refunds(db).countDocuments({ status: "failed" }),
         countBy<string>(db, WEBHOOKS, { receivedAt: { $gte: since } }),
         refusalsOf(db, now),
-        readSnapshot(db, balancesOf),
+        readSnapshot(db, loadTrialBalance),
       ],
     );
     return {
@@ -51,7 +51,7 @@ export const billingState = implement(
       stuck,
       failedRefunds,
       webhooks: [...webhooks, ...refusals],
-      imbalance: imbalanceOf(lines),
+      imbalance: findImbalances(lines),
     };
   },
 );

@@ -3,15 +3,15 @@ import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { BALANCES } from "../../ledger/balances.ts";
 import { POSTINGS } from "../../ledger/postings.ts";
 import { correctBalances } from "../../ledger/rebuild-balances.ts";
-import { balancesOf, imbalanceOf } from "../../ledger/trial-balance.ts";
+import { findImbalances, loadTrialBalance } from "../../ledger/trial-balance.ts";
 
 export const trialBalance = implement(
   "billing.trialBalance",
   async ({ params, store }) => {
     const lines = await readSnapshot(store.db, (db) =>
-      balancesOf(db, params.buildingId, params.date),
+      loadTrialBalance(db, params.buildingId, params.date),
     );
-    return { lines, balanced: imbalanceOf(lines).length === 0 };
+    return { lines, balanced: findImbalances(lines).length === 0 };
   },
 );
 

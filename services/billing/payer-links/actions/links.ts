@@ -9,21 +9,21 @@ import { viewAccount } from "../../payers/standing.ts";
 import { listMovable } from "../divide.ts";
 import { findSplitAccounts } from "../split-accounts.ts";
 import { findUndecidedLinks } from "../undecided.ts";
-import { loadContents, unlink } from "../unlink.ts";
+import { loadAccountContents, unlink } from "../unlink.ts";
 
 export const listPayerLinks = implement(
   "billing.listPayerLinks",
   async ({ params: { id: buildingId }, actor, store: { db }, call, now }) => {
     checkManages(actor, buildingId);
-    const named = await accounts(db)
+    const namedAccounts = await accounts(db)
       .find({ buildingId, names: { $gt: "" } })
       .toArray();
-    if (named.length === 0) return { items: [], splitAccounts: [] };
+    if (namedAccounts.length === 0) return { items: [], splitAccounts: [] };
     const { logins } = await call("residency.listLogins", { buildingId });
     const { timeZone } = (await knownSettings({ db, call, now }, buildingId)).house;
     const occupancy = await occupancyOf(call, db, buildingId, timeZone);
-    const splitAccounts = await findSplitAccounts(db, named, occupancy);
-    return { items: findUndecidedLinks(named, logins), splitAccounts };
+    const splitAccounts = await findSplitAccounts(db, namedAccounts, occupancy);
+    return { items: findUndecidedLinks(namedAccounts, logins), splitAccounts };
   },
 );
 
@@ -33,7 +33,9 @@ export const previewUnlink = implement(
     store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor });
       if (!account.payerId || !isLinked(account)) return { items: [] };
-      return { items: listMovable(await loadContents(tx, account, account.payerId)) };
+      return {
+        items: listMovable(await loadAccountContents(tx, account, account.payerId)),
+      };
     }),
 );
 

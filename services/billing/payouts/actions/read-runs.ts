@@ -8,7 +8,7 @@ import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { sheetOf, sheetSums } from "#shared/text/spreadsheet";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
-import { dayIn } from "../../ledger/calendar.ts";
+import { toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { painOf } from "../pain.ts";
 import { runs } from "../repository.ts";
@@ -62,7 +62,7 @@ export const getPayoutRunXml = implement(
   async ({ params, actor, store, now, sendFile }) => {
     const run = await findRun(store.db, params.id, actor);
     const { timeZone } = await readCalendar(store.db, run.buildingId);
-    const file = Buffer.from(painOf(run, dayIn(now, timeZone)));
+    const file = Buffer.from(painOf(run, toLocalDay(now, timeZone)));
     sendFile({
       name: `payouts-${params.id}.xml`,
       type: "application/xml",

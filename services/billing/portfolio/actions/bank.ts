@@ -7,65 +7,81 @@ import type { Finding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import type { locateAccounts } from "../../bank-files/locate.ts";
 import { viewTransfer } from "../../bank-files/model.ts";
-import { filterTransfers, transfers } from "../../bank-files/repository.ts";
-import type { ExportSetting } from "../../bank-files/table/read-export.ts";
-import { loadRemembered } from "../../bank-files/table/remembered.ts";
+import { buildTransferFilter, transfers } from "../../bank-files/repository.ts";
+import type { ExportSettings } from "../../bank-files/table/read-export.ts";
+import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
 import { settingsOf } from "../../invoices/repository.ts";
-import { loadScope } from "../scope.ts";
+import { loadManagedBuildingIds } from "../scope.ts";
 
 export const listAllTransfers = implement(
   "billing.listAllTransfers",
   async ({ params, actor, store: { db } }) => {
-    const buildingId = { $in: await loadScope(db, actor, params.buildingIds) };
-    // First, so that no transfer is missed that is matched between the two reads.
-    const unmatched = await transfers(db).findOne(
+    const buildingId = {
+      $in: await loadManagedBuildingIds(db, actor, params.buildingIds),
+    };
+    // Check for unmatched transfers before reading the page. In the opposite order, a transfer that is matched between
+    // the two reads would be missed by both.
+    const unmatchedTransfer = await transfers(db).findOne(
       { buildingId, status: "new" },
       { projection: { _id: 1 } },
     );
     const page = await findPage(
       transfers(db),
-      { buildingId, ...filterTransfers(params) },
+      { buildingId, ...buildTransferFilter(params) },
       params,
       viewTransfer,
     );
-    const doubtful = await transfers(db).findOne(
-      { buildingId, ...filterTransfers({ doubtful: true, direction: "both" }) },
+    const doubtfulTransfer = await transfers(db).findOne(
+      { buildingId, ...buildTransferFilter({ doubtful: true, direction: "both" }) },
       { projection: { _id: 1 } },
     );
-    return { ...page, isMatching: unmatched !== null, hasDoubtful: doubtful !== null };
+    return {
+      ...page,
+      isMatching: unmatchedTransfer !== null,
+      hasDoubtful: doubtfulTransfer !== null,
+    };
   },
 );
 
-const locate = inWorker<typeof locateAccounts>(
+const locateInWorker = inWorker<typeof locateAccounts>(
   new URL("../../bank-files/locate.ts", import.meta.url),
   "locateAccounts",
 );
 
-/** Bounds the work for a file that nobody can read. */
-const MAX_READINGS = 20;
+/**
+ * The maximum number of different table settings that are tried on one file. This limits the work for a file that none
+ * of them can read.
+ */
+const MAX_PARSE_ATTEMPTS = 20;
 
-/** The different ways in which the buildings' imports read a table. */
-async function listReadings(
+/**
+ * Returns the distinct settings (country, currency and remembered column mapping) with which the buildings' imports
+ * would read a CSV or .xlsx file.
+ */
+async function listTableSettings(
   db: Db,
   buildings: readonly { id: string; iban: string; currency: string | null }[],
-): Promise<Omit<ExportSetting, "now">[]> {
-  const all = [];
+): Promise<Omit<ExportSettings, "now">[]> {
+  const allSettings = [];
   for (const { id, iban, currency } of buildings)
-    all.push({ own: iban, currency, ...(await loadRemembered(db, id)) });
-  const layouts = all.flatMap((one) => one.layouts ?? []);
-  const distinct = new Map(
-    all.map((one) => [
-      JSON.stringify([one.own.slice(0, 2), one.currency, one.remembered]),
-      one,
+    allSettings.push({ own: iban, currency, ...(await loadRememberedLayouts(db, id)) });
+  const layouts = allSettings.flatMap((settings) => settings.layouts ?? []);
+  const distinctSettings = new Map(
+    allSettings.map((settings) => [
+      JSON.stringify([settings.own.slice(0, 2), settings.currency, settings.remembered]),
+      settings,
     ]),
   );
-  return [...distinct.values()]
-    .slice(0, MAX_READINGS)
-    .map((one) => ({ ...one, layouts }));
+  return [...distinctSettings.values()]
+    .slice(0, MAX_PARSE_ATTEMPTS)
+    .map((settings) => ({ ...settings, layouts }));
 }
 
-/** CAMT and MT940 are read alike for every building, and all their faults have this code. */
-const isAboutTable = (error: unknown): boolean =>
+/**
+ * Returns true if a file was rejected as a table, so that another building's settings may be able to read it. CAMT and
+ * MT940 files are read in the same way for every building, and their errors have the code BANK_FILE_INVALID.
+ */
+const isTableError = (error: unknown): boolean =>
   error instanceof AppError &&
   error.code === "STATEMENT_INVALID" &&
   (error.data.errors as Partial<Finding>[])[0]?.code !== "BANK_FILE_INVALID";
@@ -75,24 +91,31 @@ export const locateStatement = implement(
   async ({ params, actor, store: { db }, now, upload }) => {
     if (!upload || !params.sha256) throw new MalformedUploadError();
     const file = await readAll(upload);
-    const found = await settingsOf(db)
+    const buildingSettings = await settingsOf(db)
       .find(
-        { _id: { $in: await loadScope(db, actor, undefined) } },
+        { _id: { $in: await loadManagedBuildingIds(db, actor, undefined) } },
         { projection: { iban: 1, currency: 1 } },
       )
       .toArray();
-    const buildings = found.flatMap(({ _id: id, iban, currency }) =>
+    const buildings = buildingSettings.flatMap(({ _id: id, iban, currency }) =>
       iban ? { id, iban, currency } : [],
     );
     try {
       return {
-        accounts: await locate(file, buildings, { own: "", now, currency: "EUR" }),
+        accounts: await locateInWorker(file, buildings, {
+          own: "",
+          now,
+          currency: "EUR",
+        }),
       };
     } catch (error) {
-      if (!isAboutTable(error)) throw error;
-      for (const reading of await listReadings(db, buildings)) {
-        const accounts = await locate(file, buildings, { ...reading, now }).catch(
-          (next: unknown) => (isAboutTable(next) ? undefined : Promise.reject(next)),
+      if (!isTableError(error)) throw error;
+      for (const tableSettings of await listTableSettings(db, buildings)) {
+        const accounts = await locateInWorker(file, buildings, {
+          ...tableSettings,
+          now,
+        }).catch((retryError: unknown) =>
+          isTableError(retryError) ? undefined : Promise.reject(retryError),
         );
         if (accounts) return { accounts };
       }

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { runs } from "../../house-fees/repository.ts";
 import { settingsOf } from "../../invoices/repository.ts";
-import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { accounts } from "../../payers/repository.ts";
 import {
@@ -13,10 +13,10 @@ import {
   worstFirst,
 } from "../../payers/standing.ts";
 import { loadUnitNames } from "../../payers/unit-names.ts";
-import { standingsOn } from "../../reports/standings-on.ts";
-import { loadScope } from "../scope.ts";
+import { loadBalancesOnDay } from "../../reports/standings-on.ts";
+import { loadManagedBuildingIds } from "../scope.ts";
 
-async function loadStandings(
+async function loadAccountBalances(
   db: Db,
   buildingIds: string[],
   date: string | undefined,
@@ -25,48 +25,54 @@ async function loadStandings(
     return readSnapshot(db, (db) =>
       standingsOf({ db }, { buildingId: { $in: buildingIds } }),
     );
-  const all: Standing[] = [];
+  const balances: Standing[] = [];
   for (const id of buildingIds) {
-    await completePostingsOf(db, id);
+    await completeBuildingPostings(db, id);
     const { timeZone } = await readCalendar(db, id);
-    all.push(...(await readSnapshot(db, (db) => standingsOn(db, id, date, timeZone))));
+    balances.push(
+      ...(await readSnapshot(db, (db) => loadBalancesOnDay(db, id, date, timeZone))),
+    );
   }
-  return all;
+  return balances;
 }
 
 export const listAllDebtors = implement(
   "billing.listAllDebtors",
   async ({ params, actor, store: { db }, call }) => {
     const { date, overdue, limit = 50 } = params;
-    const buildingIds = await loadScope(db, actor, params.buildingIds);
-    // Before the debts, so that none is missed of a run that ends in between.
-    const issuing = await runs(db).findOne({
+    const buildingIds = await loadManagedBuildingIds(db, actor, params.buildingIds);
+    // Check for an invoice run in progress before reading the debts. In the opposite order, the last debts of a run
+    // that ends between the two reads would be missed.
+    const issuingRun = await runs(db).findOne({
       buildingId: { $in: buildingIds },
       status: "issuing",
     });
-    const standings = await loadStandings(db, buildingIds, date);
-    const debts = standings
-      .filter((one) => (overdue ? one.overdue : one.open) > 0)
+    const balances = await loadAccountBalances(db, buildingIds, date);
+    const debts = balances
+      .filter((balance) => (overdue ? balance.overdue : balance.open) > 0)
       .sort(worstFirst);
-    const shown = debts.slice(0, limit);
+    const listedDebts = debts.slice(0, limit);
     const projection = { buildingId: 1, payerId: 1, name: 1, address: 1, unitIds: 1 };
-    const found = await accounts(db)
-      .find({ _id: { $in: shown.map(({ accountId }) => accountId) } }, { projection })
+    const payerAccounts = await accounts(db)
+      .find(
+        { _id: { $in: listedDebts.map(({ accountId }) => accountId) } },
+        { projection },
+      )
       .toArray();
-    const byId = new Map(found.map((account) => [account._id, account]));
+    const byId = new Map(payerAccounts.map((account) => [account._id, account]));
     const settings = await settingsOf(db)
       .find(
-        { _id: { $in: [...new Set(found.map(({ buildingId }) => buildingId))] } },
+        { _id: { $in: [...new Set(payerAccounts.map(({ buildingId }) => buildingId))] } },
         { projection: { "house.timeZone": 1 } },
       )
       .toArray();
     const zones = new Map(settings.map(({ _id, house }) => [_id, house.timeZone]));
     const names = await loadUnitNames(
       call,
-      found.flatMap(({ unitIds }) => unitIds),
+      payerAccounts.flatMap(({ unitIds }) => unitIds),
     );
     return {
-      items: shown.flatMap((debt) => {
+      items: listedDebts.flatMap((debt) => {
         const account = byId.get(debt.accountId);
         if (!account) return [];
         const { buildingId, payerId, name, address, unitIds } = account;
@@ -84,12 +90,12 @@ export const listAllDebtors = implement(
         };
       }),
       count: debts.length,
-      isIssuing: issuing !== null,
+      isIssuing: issuingRun !== null,
       totals: [...Map.groupBy(debts, ({ currency }) => currency)].map(
-        ([currency, own]) => ({
+        ([currency, currencyDebts]) => ({
           currency,
-          open: own.reduce((sum, { open }) => sum + open, 0),
-          overdue: own.reduce((sum, { overdue }) => sum + overdue, 0),
+          open: currencyDebts.reduce((sum, { open }) => sum + open, 0),
+          overdue: currencyDebts.reduce((sum, { overdue }) => sum + overdue, 0),
         }),
       ),
     };

@@ -8,28 +8,35 @@ import { plans, runs } from "../../house-fees/repository.ts";
 import { viewRuns } from "../../house-fees/view-runs.ts";
 import { settingsOf } from "../../invoices/repository.ts";
 import { MAX_PREVIEWS } from "../contract.ts";
-import { loadScope } from "../scope.ts";
+import { loadManagedBuildingIds } from "../scope.ts";
 
 type Fee = ResultOf<"billing.listFees">["items"][number];
 
-/** A manager of many buildings must not use up the connections of other services. */
-const PREVIEWS_AT_ONCE = 4;
+/**
+ * The number of previews that are calculated at the same time. It is limited so that a manager of many buildings
+ * doesn't use up the connections of other services.
+ */
+const MAX_CONCURRENT_PREVIEWS = 4;
 
-/** Asks for the plan's own preview, so both pages say the same. */
+/**
+ * Adds to a fee a preview of what is left to invoice. It calls the plan's own preview action, so that this list and the
+ * plan's page show the same figures.
+ */
 async function addPreview(call: Call, fee: Fee): Promise<Fee> {
   const { planId: id, period, run } = fee;
   try {
     const {
       missing,
       outdated,
-      total: owed,
+      total: owedTotal,
       open,
     } = await call("billing.previewPlan", { id, period });
     const invoices = missing.length + (run?.drafts ?? 0) - outdated;
-    // Outdated drafts are replaced, so their sum says nothing.
+    // If some drafts are outdated, they will be replaced, so the total is derived from what is owed instead of from the
+    // drafts.
     const total =
       outdated > 0
-        ? Math.max(0, owed - (run?.issuedTotal ?? 0))
+        ? Math.max(0, owedTotal - (run?.issuedTotal ?? 0))
         : missing.reduce((sum, { amount }) => sum + amount, run?.draftTotal ?? 0);
     return { ...fee, preview: { invoices, total, open } };
   } catch (error) {
@@ -41,8 +48,8 @@ async function addPreview(call: Call, fee: Fee): Promise<Fee> {
 export const listFees = implement(
   "billing.listFees",
   async ({ params: { buildingIds, month, preview }, actor, store: { db }, call }) => {
-    const $in = await loadScope(db, actor, buildingIds);
-    const [all, settings] = await Promise.all([
+    const $in = await loadManagedBuildingIds(db, actor, buildingIds);
+    const [chargePlans, settings] = await Promise.all([
       plans(db)
         .find(
           { buildingId: { $in } },
@@ -54,29 +61,31 @@ export const listFees = implement(
         .toArray(),
     ]);
     const currencies = new Map(settings.map(({ _id, currency }) => [_id, currency]));
-    const due = all.flatMap(({ _id: planId, buildingId, name, interval, from, to }) => {
-      const period = periodOf(interval, `${month}-01`);
-      const currency = currencies.get(buildingId);
-      const isDue = from.slice(0, 7) <= month && (to === null || to >= month);
-      return isDue && currency ? { buildingId, planId, name, period, currency } : [];
-    });
-    const made = await runs(db)
+    const dueFees = chargePlans.flatMap(
+      ({ _id: planId, buildingId, name, interval, from, to }) => {
+        const period = periodOf(interval, `${month}-01`);
+        const currency = currencies.get(buildingId);
+        const isDue = from.slice(0, 7) <= month && (to === null || to >= month);
+        return isDue && currency ? { buildingId, planId, name, period, currency } : [];
+      },
+    );
+    const existingRuns = await runs(db)
       .find({
-        planId: { $in: due.map(({ planId }) => planId) },
-        period: { $in: [...new Set(due.map(({ period }) => period))] },
+        planId: { $in: dueFees.map(({ planId }) => planId) },
+        period: { $in: [...new Set(dueFees.map(({ period }) => period))] },
       })
       .toArray();
     const views = new Map(
-      (await viewRuns(db, made)).map((run) => [run.planId + run.period, run]),
+      (await viewRuns(db, existingRuns)).map((run) => [run.planId + run.period, run]),
     );
-    const items = due.map((fee) => ({
+    const items = dueFees.map((fee) => ({
       ...fee,
       run: views.get(fee.planId + fee.period) ?? null,
     }));
     if (!preview) return { items };
     return {
-      items: await pLimit(PREVIEWS_AT_ONCE).map(items, (fee, at) =>
-        at < MAX_PREVIEWS ? addPreview(call, fee) : fee,
+      items: await pLimit(MAX_CONCURRENT_PREVIEWS).map(items, (fee, index) =>
+        index < MAX_PREVIEWS ? addPreview(call, fee) : fee,
       ),
     };
   },

@@ -2,35 +2,37 @@ import { implement } from "#shared/domain/implement";
 import { parseCallerWords } from "#shared/text/caller-words";
 import { filterByName } from "#shared/text/spellings";
 import { accounts } from "../../payers/repository.ts";
-import { loadScope } from "../scope.ts";
+import { loadManagedBuildingIds } from "../scope.ts";
 
-const MOST = 10;
+const MAX_RESULTS = 10;
 
 export const findPayers = implement(
   "billing.findPayers",
   async ({ params: { q }, actor, store: { db } }) => {
-    const buildingId = { $in: await loadScope(db, actor, undefined) };
+    const buildingId = { $in: await loadManagedBuildingIds(db, actor, undefined) };
     const words = parseCallerWords(q);
-    // A street alone would find everybody who lives there.
+    // At least one word must match the name, because a search for a street alone would find everybody who lives there.
     const $or = words.map((word) => filterByName(word, ["name"]));
-    const found = await accounts(db)
+    const matches = await accounts(db)
       .find(
         {
           buildingId,
           ...filterByName(words.join(" "), ["name", "address"]),
           ...($or.length > 0 && { $or }),
         },
-        { projection: { buildingId: 1, name: 1, address: 1 }, limit: MOST + 1 },
+        { projection: { buildingId: 1, name: 1, address: 1 }, limit: MAX_RESULTS + 1 },
       )
       .toArray();
     return {
-      items: found.slice(0, MOST).map(({ _id: id, buildingId, name, address }) => ({
-        id,
-        buildingId,
-        name,
-        address,
-      })),
-      isMore: found.length > MOST,
+      items: matches
+        .slice(0, MAX_RESULTS)
+        .map(({ _id: id, buildingId, name, address }) => ({
+          id,
+          buildingId,
+          name,
+          address,
+        })),
+      isMore: matches.length > MAX_RESULTS,
     };
   },
 );

@@ -4,7 +4,7 @@ import { checkManages } from "../../invoices/repository.ts";
 import { accounts } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
 import { loadEmails, loadNotices } from "../notice.ts";
-import { createPlanner, findLastReminder, findWait, isLetterDue } from "../plan.ts";
+import { createPlanner, findLastReminder, findWaitReason, isLetterDue } from "../plan.ts";
 import { printLetters } from "../print.ts";
 
 export const listReminders = implement(
@@ -13,27 +13,28 @@ export const listReminders = implement(
     checkManages(actor, id);
     const { db } = store;
     const settings = await knownSettings({ db, call, now }, id);
-    const { accounts: late, bank } = await store.inTransaction((tx) =>
+    const { accounts: debtGroups, bank } = await store.inTransaction((tx) =>
       loadArrears(tx, settings),
     );
-    const found = await accounts(db)
-      .find({ _id: { $in: late.map(([first]) => first.accountId) } })
+    const payerAccounts = await accounts(db)
+      .find({ _id: { $in: debtGroups.map(([firstDebt]) => firstDebt.accountId) } })
       .toArray();
-    const byId = new Map(found.map((one) => [one._id, one]));
-    const emails = await loadEmails({ db, call }, id, found);
-    const plan = createPlanner(settings.reminderDays, settings.house.timeZone, bank);
-    const items = late.flatMap((debts) => {
+    const byId = new Map(payerAccounts.map((account) => [account._id, account]));
+    const emails = await loadEmails({ db, call }, id, payerAccounts);
+    const planSteps = createPlanner(settings.reminderDays, settings.house.timeZone, bank);
+    const items = debtGroups.flatMap((debts) => {
       const [{ accountId, currency }] = debts;
       const account = byId.get(accountId);
       if (!account) return [];
-      const steps = plan(debts);
-      const next = steps.find(({ at, wait }) => at <= now && !wait) ?? steps[0];
-      // The statement after a reminder is missed only when the next one is due.
-      const debt = next && {
-        ...next.debt,
-        ...(next.at > now && { remindedOn: undefined }),
+      const steps = planSteps(debts);
+      const nextStep = steps.find(({ at, wait }) => at <= now && !wait) ?? steps[0];
+      // While the next reminder is not due yet, ignore the day of the previous reminder. A bank statement for the days
+      // after it should be reported as missing only when it delays a reminder.
+      const debt = nextStep && {
+        ...nextStep.debt,
+        ...(nextStep.at > now && { remindedOn: undefined }),
       };
-      const waitsFor = debt ? findWait(debt, bank) : null;
+      const waitsFor = debt ? findWaitReason(debt, bank) : null;
       const isReachable = account.payerId !== null || emails.has(accountId);
       return {
         accountId,
@@ -43,7 +44,7 @@ export const listReminders = implement(
         overdue: debts.reduce((sum, { rest }) => sum + rest, 0),
         level: Math.max(...debts.map(({ reminders }) => reminders)),
         remindedAt: findLastReminder(debts)?.toISOString() ?? null,
-        nextAt: next?.at.toISOString() ?? null,
+        nextAt: nextStep?.at.toISOString() ?? null,
         waitsFor,
         waitingDueOn: debt && waitsFor ? (debt.remindedOn ?? debt.dueOn) : null,
         isLetterDue: !isReachable && isLetterDue(account, debts),
@@ -68,7 +69,7 @@ export const reminderNotice = implement(
     const notices = await store.inTransaction((tx) => loadNotices(tx, settings, account));
     const email = (await loadEmails({ db, call }, buildingId, [account])).get(id);
     return {
-      notice: notices.find((one) => one.currency === currency) ?? null,
+      notice: notices.find((notice) => notice.currency === currency) ?? null,
       addressee: email ? { email, name, language: settings.language } : null,
     };
   },

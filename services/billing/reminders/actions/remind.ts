@@ -10,28 +10,34 @@ import {
 import { accounts, findAccount, findManagedAccount } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
 import { loadEmails } from "../notice.ts";
-import { isLetterDue, listProven } from "../plan.ts";
+import { isLetterDue, listRemindableDebts } from "../plan.ts";
 import { sendReminders } from "../send.ts";
 
-/** It is none of the building's planned reminders: it waits for no statement, and their levels and fees stay as they are. */
+/**
+ * Sends a reminder at a manager's request. Unlike a scheduled reminder, it does not wait for bank statements, does not
+ * raise the reminder level, and charges no fee.
+ */
 export const remindPayer = implement(
   "billing.remindPayer",
   async ({ params: { id, way }, actor, ifMatch, store, call }) => {
     const { db } = store;
-    const known = await findAccount(db, id, actor);
-    const { buildingId } = known;
+    const storedAccount = await findAccount(db, id, actor);
+    const { buildingId } = storedAccount;
     checkManages(actor, buildingId);
-    const emails = await loadEmails({ db, call }, buildingId, [known]);
+    const emails = await loadEmails({ db, call }, buildingId, [storedAccount]);
     return store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
       const settings = await findSettings(tx, buildingId);
-      const { accounts: inArrears, bank } = await loadArrears(tx, settings, id);
+      const { accounts: debtGroups, bank } = await loadArrears(tx, settings, id);
       const isLetter = way === "letter";
       const isReachable = account.payerId !== null || emails.has(id);
-      // A planned reminder that has reached nobody only needs printing.
+      // If a scheduled reminder could not reach the payer, this letter is only its printout, so no further reminder is
+      // recorded.
       const isPlanned =
-        isLetter && !isReachable && isLetterDue(account, inArrears.flat());
-      const groups = inArrears.map((all) => listProven(all, isPlanned ? bank : null));
+        isLetter && !isReachable && isLetterDue(account, debtGroups.flat());
+      const groups = debtGroups.map((accountDebts) =>
+        listRemindableDebts(accountDebts, isPlanned ? bank : null),
+      );
       const debts = groups.flat();
       if (debts.length === 0) throw new NothingToRemindError();
       if (isLetter)
@@ -40,19 +46,23 @@ export const remindPayer = implement(
         if (!isReachable) throw new PayerUnreachableError();
         const { timeZone } = settings.house;
         const today = dayIn(tx.now, timeZone);
-        if (debts.every(({ remindedAt: at }) => at && dayIn(at, timeZone) === today))
+        if (
+          debts.every(
+            ({ remindedAt }) => remindedAt && dayIn(remindedAt, timeZone) === today,
+          )
+        )
           throw new RemindedTodayError();
       }
-      const sendings = groups.map((some) => ({
-        debts: some,
-        steps: some.map((debt) => ({
+      const reminders = groups.map((group) => ({
+        debts: group,
+        steps: group.map((debt) => ({
           debt,
           level: Math.max(1, debt.reminders),
           isRepeat: true,
         })),
         isLetter,
       }));
-      if (!isPlanned) await sendReminders(tx, settings, sendings);
+      if (!isPlanned) await sendReminders(tx, settings, reminders);
       publishCorrection(tx, "payer_reminded", account, { count: debts.length });
       return {
         invoiceIds: debts.flatMap(({ id, invoice }) => (invoice ? id : [])),

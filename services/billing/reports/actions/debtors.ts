@@ -1,35 +1,35 @@
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { checkManages } from "../../invoices/repository.ts";
-import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
-import { balancesOf } from "../../ledger/trial-balance.ts";
+import { loadTrialBalance } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
 import { standingsOf, viewStanding, worstFirst } from "../../payers/standing.ts";
-import { standingsOn } from "../standings-on.ts";
+import { loadBalancesOnDay } from "../standings-on.ts";
 
 export const listDebtors = implement(
   "billing.listDebtors",
   async ({ params: { id: buildingId, date }, actor, store: { db } }) => {
     checkManages(actor, buildingId);
-    if (date) await completePostingsOf(db, buildingId);
+    if (date) await completeBuildingPostings(db, buildingId);
     const { timeZone } = await readCalendar(db, buildingId);
-    const [standings, lines] = await readSnapshot(db, (db) =>
+    const [accountBalances, lines] = await readSnapshot(db, (db) =>
       Promise.all([
         date
-          ? standingsOn(db, buildingId, date, timeZone)
+          ? loadBalancesOnDay(db, buildingId, date, timeZone)
           : standingsOf({ db }, { buildingId }),
-        balancesOf(db, buildingId, date),
+        loadTrialBalance(db, buildingId, date),
       ]),
     );
-    const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
-    const found = await accounts(db)
+    const debts = accountBalances.filter(({ open }) => open > 0).sort(worstFirst);
+    const payerAccounts = await accounts(db)
       .find(
         { _id: { $in: debts.map(({ accountId }) => accountId) } },
         { projection: { payerId: 1, name: 1, address: 1 } },
       )
       .toArray();
-    const byId = new Map(found.map((account) => [account._id, account]));
+    const byId = new Map(payerAccounts.map((account) => [account._id, account]));
     const receivables = lines.filter(({ account }) => account === "receivable");
     return {
       items: debts.map((debt) => {
@@ -42,8 +42,9 @@ export const listDebtors = implement(
       }),
       totals: receivables.map(({ currency, balance }) => {
         const sum = (field: "open" | "overdue" | "credit"): number =>
-          standings.reduce(
-            (all, one) => all + (one.currency === currency ? one[field] : 0),
+          accountBalances.reduce(
+            (total, accountBalance) =>
+              total + (accountBalance.currency === currency ? accountBalance[field] : 0),
             0,
           );
         const [open, overdue, credit] = [sum("open"), sum("overdue"), sum("credit")];

@@ -6,7 +6,7 @@ import { statements, transfers } from "../../bank-files/repository.ts";
 import { listPeriods } from "../../house-fees/open-periods.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
-import { type Calendar, dayIn } from "../../ledger/calendar.ts";
+import { type Calendar, toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { countFailedPayouts } from "../../payouts/due.ts";
 import { AGES, type MoneyOverview } from "../contract.ts";
@@ -15,12 +15,12 @@ import {
   CHARGED,
   classifyAge,
   INVOICE_ROW,
+  ISSUED_NOT_VOID,
   matchMonths,
   RECEIVED,
-  STANDS,
 } from "../receivables.ts";
 
-const MONTHS = 6;
+const OVERVIEW_MONTHS = 6;
 
 interface DebtSum {
   _id: { currency: string; dueAt: Date };
@@ -37,27 +37,37 @@ export const getOverview = implement(
   async ({ params: { buildingId }, store: { db }, now }) => {
     const calendar = await readCalendar(db, buildingId);
     const zone = calendar.timeZone;
-    const nameMonth = (index: number): string =>
+    const formatMonth = (index: number): string =>
       DateTime.fromJSDate(now, { zone })
-        .minus({ months: MONTHS - 1 - index })
+        .minus({ months: OVERVIEW_MONTHS - 1 - index })
         .toFormat("yyyy-MM");
-    const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
-    const [[debts, sums], uncharged, openTransfers, again] = await Promise.all([
-      readSnapshot(db, (db) =>
-        Promise.all([
-          sumDebts(db, buildingId, zone),
-          sumMonths(db, buildingId, nameMonth(0), zone),
-        ]),
-      ),
-      findUnchargedPeriods(db, buildingId, calendar, dayIn(now, zone), drafted),
-      transfers(db).countDocuments({ buildingId, status: "open" }),
-      statements(db).findOne(
-        { buildingId, uploadAgain: true },
-        { projection: { _id: 1 } },
-      ),
-    ]);
-    const used = new Set([...debts, ...sums].map(({ _id }) => _id.currency));
-    const currencies = [...used].toSorted().map((currency) => ({
+    const draftRunIds = await invoices(db).distinct("runId", {
+      buildingId,
+      status: "draft",
+    });
+    const [[debts, sums], uncharged, openTransfers, statementToReimport] =
+      await Promise.all([
+        readSnapshot(db, (db) =>
+          Promise.all([
+            sumDebts(db, buildingId, zone),
+            sumMonths(db, buildingId, formatMonth(0), zone),
+          ]),
+        ),
+        findUnchargedPeriods(
+          db,
+          buildingId,
+          calendar,
+          toLocalDay(now, zone),
+          draftRunIds,
+        ),
+        transfers(db).countDocuments({ buildingId, status: "open" }),
+        statements(db).findOne(
+          { buildingId, uploadAgain: true },
+          { projection: { _id: 1 } },
+        ),
+      ]);
+    const usedCurrencies = new Set([...debts, ...sums].map(({ _id }) => _id.currency));
+    const currencies = [...usedCurrencies].toSorted().map((currency) => ({
       currency,
       arrears: AGES.map((age) => ({
         age,
@@ -67,12 +77,16 @@ export const getOverview = implement(
           )
           .reduce((sum, { open }) => sum + open, 0),
       })),
-      months: Array.from({ length: MONTHS }, (_, index) => {
-        const month = nameMonth(index);
-        const found = sums.find(
+      months: Array.from({ length: OVERVIEW_MONTHS }, (_, index) => {
+        const month = formatMonth(index);
+        const monthSum = sums.find(
           ({ _id }) => _id.currency === currency && _id.month === month,
         );
-        return { month, charged: found?.charged ?? 0, received: found?.received ?? 0 };
+        return {
+          month,
+          charged: monthSum?.charged ?? 0,
+          received: monthSum?.received ?? 0,
+        };
       }),
     }));
     return {
@@ -80,8 +94,8 @@ export const getOverview = implement(
       uncharged,
       openTransfers,
       failedPayouts: await countFailedPayouts(db, buildingId, now),
-      draftRuns: drafted.length,
-      uploadAgain: again !== null,
+      draftRuns: draftRunIds.length,
+      uploadAgain: statementToReimport !== null,
       closedUntil: calendar.closedUntil,
     };
   },
@@ -107,16 +121,16 @@ function sumDebts(db: Db, buildingId: string, timezone: string): Promise<DebtSum
 function sumMonths(
   db: Db,
   buildingId: string,
-  first: string,
+  firstMonth: string,
   timezone: string,
 ): Promise<MonthSum[]> {
   const issuedOn = { $dateToString: { date: "$issuedAt", format: "%Y-%m-%d", timezone } };
   const month = {
-    $substrBytes: [{ $ifNull: ["$period.from", issuedOn] }, 0, first.length],
+    $substrBytes: [{ $ifNull: ["$period.from", issuedOn] }, 0, firstMonth.length],
   };
   return invoices(db)
     .aggregate<MonthSum>([
-      { $match: matchMonths(buildingId, first, MONTHS, timezone) },
+      { $match: matchMonths(buildingId, firstMonth, OVERVIEW_MONTHS, timezone) },
       {
         $group: {
           _id: { currency: "$currency", month },
@@ -128,29 +142,35 @@ function sumMonths(
     .toArray();
 }
 
-/** Looks at whole runs. The check before a close compares every flat, which is too slow for each visit. */
+/**
+ * Finds the periods of the fee plans that have no issued invoices, or that still have drafts. Unlike the check before a
+ * close, it does not compare each unit, because that is too slow for every visit to the overview.
+ */
 async function findUnchargedPeriods(
   db: Db,
   buildingId: string,
   calendar: Calendar,
   today: string,
-  drafted: readonly unknown[],
+  draftRunIds: readonly unknown[],
 ): Promise<MoneyOverview["uncharged"]> {
-  const found: MoneyOverview["uncharged"] = [];
+  const unchargedPeriods: MoneyOverview["uncharged"] = [];
   const isIssued = async (runId: string): Promise<boolean> =>
-    !drafted.includes(runId) &&
-    (await invoices(db).findOne({ runId, ...STANDS }, { projection: { _id: 1 } })) !==
-      null;
+    !draftRunIds.includes(runId) &&
+    (await invoices(db).findOne(
+      { runId, ...ISSUED_NOT_VOID },
+      { projection: { _id: 1 } },
+    )) !== null;
   for (const plan of await plans(db).find({ buildingId }).toArray()) {
     const { _id: planId, name } = plan;
     const periods = listPeriods(plan, calendar, today);
-    const made = await runs(db)
+    const planRuns = await runs(db)
       .find({ planId, period: { $in: periods } }, { projection: { period: 1 } })
       .toArray();
     for (const period of periods) {
-      const run = made.find((one) => one.period === period);
-      if (!run || !(await isIssued(run._id))) found.push({ planId, name, period });
+      const run = planRuns.find((planRun) => planRun.period === period);
+      if (!run || !(await isIssued(run._id)))
+        unchargedPeriods.push({ planId, name, period });
     }
   }
-  return found;
+  return unchargedPeriods;
 }

@@ -5,19 +5,21 @@ import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoices/errors.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
 import { type PostingDoc, postings } from "../../ledger/postings.ts";
-import { balancesOf } from "../../ledger/trial-balance.ts";
+import { loadTrialBalance } from "../../ledger/trial-balance.ts";
 import { JournalTooLongError } from "../errors.ts";
-import { journalRow, MAX_LINES } from "../journal.ts";
+import { buildJournalRow, MAX_JOURNAL_LINES } from "../journal.ts";
 import { loadPaidDocuments } from "../paid-documents.ts";
 
 export const buildingBalances = implement(
   "billing.buildingBalances",
   async ({ params: { id, date }, actor, store }) => {
     checkManages(actor, id);
-    return { lines: await readSnapshot(store.db, (db) => balancesOf(db, id, date)) };
+    return {
+      lines: await readSnapshot(store.db, (db) => loadTrialBalance(db, id, date)),
+    };
   },
 );
 
@@ -28,37 +30,43 @@ export const exportJournal = implement(
     checkManages(actor, buildingId);
     if (to < from) throw new PeriodBackwardsError();
     const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
-    await completePostingsOf(db, buildingId);
+    await completeBuildingPostings(db, buildingId);
     const {
-      closed,
-      postings: found,
-      paid,
+      closed: closedPeriods,
+      postings: journalPostings,
+      paid: paidDocuments,
     } = await readSnapshot(db, async (db) => {
-      const closed = await periods(db)
+      const closedPeriods = await periods(db)
         .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
         .toArray();
-      const found = await postings(db)
+      const journalPostings = await postings(db)
         .find({ buildingId, day: { $gte: from, $lte: to } })
         .sort({ day: 1, at: 1, _id: 1 })
-        .limit(MAX_LINES + 1)
+        .limit(MAX_JOURNAL_LINES + 1)
         .batchSize(PIECE)
         .toArray();
-      if (found.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
+      if (journalPostings.length > MAX_JOURNAL_LINES)
+        throw new JournalTooLongError(MAX_JOURNAL_LINES);
       return {
-        closed,
-        postings: found,
-        paid: await loadPaidDocuments(db, found, closed),
+        closed: closedPeriods,
+        postings: journalPostings,
+        paid: await loadPaidDocuments(db, journalPostings, closedPeriods),
       };
     });
-    const rowOf = (posting: PostingDoc) => {
-      const period = closed.find(({ until }) => until >= (posting.day ?? ""));
-      const row = journalRow(posting, period?.accountNumbers ?? accountNumbers);
+    const buildRow = (posting: PostingDoc) => {
+      const period = closedPeriods.find(({ until }) => until >= (posting.day ?? ""));
+      const row = buildJournalRow(posting, period?.accountNumbers ?? accountNumbers);
       const [debit, credit] = [row.debit, row.credit].map((sum) =>
         sheetNumber(sum, acceptLanguage),
       );
-      return { ...row, document: paid.get(row.entry) ?? row.document, debit, credit };
+      return {
+        ...row,
+        document: paidDocuments.get(row.entry) ?? row.document,
+        debit,
+        credit,
+      };
     };
-    return { csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage) };
+    return { csv: await longSheetOf(journalPostings, COLUMNS, buildRow, acceptLanguage) };
   },
 );
 
@@ -78,4 +86,4 @@ const COLUMNS = [
   "movedOn",
   "late",
   "subject",
-] as const satisfies (keyof ReturnType<typeof journalRow>)[];
+] as const satisfies (keyof ReturnType<typeof buildJournalRow>)[];

@@ -8,22 +8,25 @@ import { filtersOf } from "../../invoices/search.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { accounts } from "../../payers/repository.ts";
 
-const byName = new Intl.Collator("en", { numeric: true });
+const nameCollator = new Intl.Collator("en", { numeric: true });
 
-/** An invoice that names no unit counts for the first of its payer's units, as it does in a unit's balance. */
-async function matchUnit(
+/**
+ * Builds the filter for a unit's invoices. An invoice without a unit counts for the first of its payer's units by name,
+ * as it does in the units' balances.
+ */
+async function buildUnitFilter(
   db: Db,
   call: Call,
   unitId: string,
 ): Promise<Filter<InvoiceDoc>> {
   const payers = await accounts(db).find({ unitIds: unitId }).toArray();
-  const several = payers.find(({ unitIds }) => unitIds.length > 1);
-  const { units } = several
-    ? await call("residency.occupancy", { buildingId: several.buildingId })
+  const multiUnitPayer = payers.find(({ unitIds }) => unitIds.length > 1);
+  const { units } = multiUnitPayer
+    ? await call("residency.occupancy", { buildingId: multiUnitPayer.buildingId })
     : { units: [{ id: unitId, name: "" }] };
-  const inOrder = units.toSorted((a, b) => byName.compare(a.name, b.name));
+  const sortedUnits = units.toSorted((a, b) => nameCollator.compare(a.name, b.name));
   const $in = payers.flatMap(({ _id, unitIds }) =>
-    inOrder.find(({ id }) => unitIds.includes(id))?.id === unitId ? _id : [],
+    sortedUnits.find(({ id }) => unitIds.includes(id))?.id === unitId ? _id : [],
   );
   if ($in.length === 0) return { unitId };
   return {
@@ -37,9 +40,10 @@ async function matchUnit(
 export const listInvoices = implement(
   "billing.listInvoices",
   async ({ params: { unitId, ...params }, actor, store: { db }, call }) => {
-    const visible = visibleInvoices(actor, params.buildingId);
-    const ofUnit = unitId === undefined ? [] : [await matchUnit(db, call, unitId)];
-    const filter = { $and: [visible, ...ofUnit, ...filtersOf(params)] };
+    const visibilityFilter = visibleInvoices(actor, params.buildingId);
+    const unitFilters =
+      unitId === undefined ? [] : [await buildUnitFilter(db, call, unitId)];
+    const filter = { $and: [visibilityFilter, ...unitFilters, ...filtersOf(params)] };
     return findPage(invoices(db), filter, params, viewInvoice);
   },
 );

@@ -14,7 +14,10 @@ interface Row extends Pick<Receivable, "currency" | "charged" | "received" | "op
   name?: string;
 }
 
-const OLDEST = [{ $sort: { dueAt: 1, _id: 1 } }, { $limit: MAX_RECEIVABLES + 1 }];
+const OLDEST_FIRST_STAGES = [
+  { $sort: { dueAt: 1, _id: 1 } },
+  { $limit: MAX_RECEIVABLES + 1 },
+];
 const oldestFirst = (a: Row, b: Row): number =>
   a.dueAt.getTime() - b.dueAt.getTime() || (a._id < b._id ? -1 : 1);
 
@@ -29,22 +32,22 @@ export const listReceivables = implement(
             .aggregate<Row>([
               { $match: matchMonths(buildingId, month, 1, timeZone) },
               { $project: INVOICE_ROW },
-              ...OLDEST,
+              ...OLDEST_FIRST_STAGES,
             ])
             .toArray()
         : aggregateDebts<Row>(
             db,
             { buildingId, timezone: timeZone },
             INVOICE_ROW,
-            OLDEST,
+            OLDEST_FIRST_STAGES,
           ),
     );
     rows.sort(oldestFirst);
-    const unnamed = rows.flatMap(({ name, accountId }) =>
+    const unnamedAccountIds = rows.flatMap(({ name, accountId }) =>
       name ? [] : (accountId ?? []),
     );
     const payers = await accounts(db)
-      .find({ _id: { $in: unnamed } }, { projection: { name: 1 } })
+      .find({ _id: { $in: unnamedAccountIds } }, { projection: { name: 1 } })
       .toArray();
     const names = new Map(payers.map(({ _id, name }) => [_id, name]));
     return {

@@ -13,15 +13,15 @@ interface OpenAmount {
   overdue: number;
 }
 
-const KEY = { accountId: "$accountId", unitId: "$unitId", currency: "$currency" };
+const GROUP_KEY = { accountId: "$accountId", unitId: "$unitId", currency: "$currency" };
 const IS_DEBT = { $eq: ["$side", "debt"] };
 const SUM_INVOICES = {
-  _id: KEY,
+  _id: GROUP_KEY,
   balance: { $sum: REST },
   overdue: { $sum: { $cond: [{ $eq: ["$status", "overdue"] }, REST, 0] } },
 };
 const SUM_ITEMS = {
-  _id: KEY,
+  _id: GROUP_KEY,
   balance: { $sum: { $cond: [IS_DEBT, "$open", { $subtract: [0, "$open"] }] } },
   overdue: { $sum: { $cond: [IS_DEBT, "$open", 0] } },
 };
@@ -29,8 +29,8 @@ const ONE_BATCH = { batchSize: 2_000 };
 
 export const listUnitFigures = implement(
   "billing.listUnitFigures",
-  async ({ params: { buildingId, unitIds, inOrder }, store: { db } }) => {
-    const [open, measured] = await Promise.all([
+  async ({ params: { buildingId, unitIds, inOrder: sortedUnitIds }, store: { db } }) => {
+    const [openAmounts, feeUnitDocs] = await Promise.all([
       readSnapshot(db, (db) => loadOpenAmounts(db, buildingId, unitIds)),
       feeUnits(db)
         .find(
@@ -39,18 +39,20 @@ export const listUnitFigures = implement(
         )
         .toArray(),
     ]);
-    const unplaced = open.flatMap(({ _id }) => (_id.unitId ? [] : _id.accountId));
-    const firstUnits = await findFirstUnits(db, unplaced, inOrder);
-    const owed = Map.groupBy(
-      open,
+    const accountsWithoutUnit = openAmounts.flatMap(({ _id }) =>
+      _id.unitId ? [] : _id.accountId,
+    );
+    const firstUnits = await findFirstUnits(db, accountsWithoutUnit, sortedUnitIds);
+    const amountsByUnit = Map.groupBy(
+      openAmounts,
       ({ _id }) => _id.unitId ?? firstUnits.get(_id.accountId),
     );
-    const measures = new Map(measured.map((unit) => [unit._id, unit]));
+    const feeUnitsById = new Map(feeUnitDocs.map((unit) => [unit._id, unit]));
     return {
       units: unitIds.map((id) => ({
-        area: measures.get(id)?.area ?? null,
-        feeShare: measures.get(id)?.share ?? null,
-        balances: sumByCurrency(owed.get(id) ?? []),
+        area: feeUnitsById.get(id)?.area ?? null,
+        feeShare: feeUnitsById.get(id)?.share ?? null,
+        balances: sumByCurrency(amountsByUnit.get(id) ?? []),
       })),
     };
   },
@@ -62,10 +64,13 @@ async function loadOpenAmounts(
   unitIds: string[],
 ): Promise<OpenAmount[]> {
   const unitId = { $in: [...unitIds, null] };
-  const owed = { buildingId, unitId, accountId: { $exists: true }, ...OWED };
+  const unpaidFilter = { buildingId, unitId, accountId: { $exists: true }, ...OWED };
   const sums = await Promise.all([
     invoices(db)
-      .aggregate<OpenAmount>([{ $match: owed }, { $group: SUM_INVOICES }], ONE_BATCH)
+      .aggregate<OpenAmount>(
+        [{ $match: unpaidFilter }, { $group: SUM_INVOICES }],
+        ONE_BATCH,
+      )
       .toArray(),
     items(db)
       .aggregate<OpenAmount>(
@@ -77,28 +82,33 @@ async function loadOpenAmounts(
   return sums.flat();
 }
 
-/** An amount counts for one unit only, so that the units add up to what their payers owe. */
+/**
+ * Returns the first unit of each payer account, in the order of `sortedUnitIds`. An amount without a unit counts only
+ * for that unit, so that the units' balances add up to what the payers owe.
+ */
 async function findFirstUnits(
   db: Db,
   accountIds: string[],
-  inOrder: readonly string[],
+  sortedUnitIds: readonly string[],
 ): Promise<Map<string, string | undefined>> {
   if (accountIds.length === 0) return new Map();
-  const found = await accounts(db)
+  const payerAccounts = await accounts(db)
     .find({ _id: { $in: accountIds } }, { projection: { unitIds: 1 }, ...ONE_BATCH })
     .toArray();
-  const ranks = new Map(inOrder.map((id, rank) => [id, rank]));
+  const ranks = new Map(sortedUnitIds.map((id, rank) => [id, rank]));
   return new Map(
-    found.map(({ _id, unitIds }) => [
+    payerAccounts.map(({ _id, unitIds }) => [
       _id,
-      inOrder[Math.min(...unitIds.flatMap((id) => ranks.get(id) ?? []))],
+      sortedUnitIds[Math.min(...unitIds.flatMap((id) => ranks.get(id) ?? []))],
     ]),
   );
 }
 
 const sumByCurrency = (amounts: readonly OpenAmount[]): UnitFigures["balances"] =>
-  [...Map.groupBy(amounts, ({ _id }) => _id.currency)].map(([currency, some]) => ({
-    currency,
-    balance: some.reduce((sum, { balance }) => sum + balance, 0),
-    overdue: some.reduce((sum, { overdue }) => sum + overdue, 0),
-  }));
+  [...Map.groupBy(amounts, ({ _id }) => _id.currency)].map(
+    ([currency, currencyAmounts]) => ({
+      currency,
+      balance: currencyAmounts.reduce((sum, { balance }) => sum + balance, 0),
+      overdue: currencyAmounts.reduce((sum, { overdue }) => sum + overdue, 0),
+    }),
+  );
