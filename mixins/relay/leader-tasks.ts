@@ -10,7 +10,7 @@ import { SetupError } from "../util/errors/setup-error.ts";
 import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
 import type { LeaderTaskContext } from "./resend-to-queue.ts";
 import { SkippedResender } from "./skipped-resender.ts";
-import { UNSHARDED } from "./unsharded-collections.ts";
+import { UNSHARDED_COLLECTIONS } from "./unsharded-collections.ts";
 
 export function startLeaderTasks(options: LeaderTaskContext): NodeJS.Timeout[] {
   const { settings, connection } = options.backbone;
@@ -67,7 +67,7 @@ async function logShardedCollections({
   logger,
 }: LeaderTaskContext): Promise<void> {
   for (const name of databases)
-    await refuseSharded(client, client.db(name), UNSHARDED.service).catch(
+    await refuseSharded(client, client.db(name), UNSHARDED_COLLECTIONS.service).catch(
       (error: unknown) => {
         if (error instanceof SetupError) logger.error(`Relay: ${error.message}`);
       },

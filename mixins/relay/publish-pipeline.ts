@@ -6,7 +6,7 @@
  * lists published rows). For any other row, the reason for the failure is stored in the row itself.
  */
 import type { Outcome } from "../amqp/publisher.ts";
-import { type Entry, Watermark } from "./watermark.ts";
+import { Watermark, type WatermarkEntry } from "./watermark.ts";
 
 export type PipelineCommand = { do: "publish" } | ReceiptCommand;
 /**
@@ -30,7 +30,7 @@ const PUBLISH_COMMANDS: readonly PipelineCommand[] = [{ do: "publish" }];
  * move past the gap.
  */
 interface Gap<T> {
-  entry: Entry<T | undefined>;
+  entry: WatermarkEntry<T | undefined>;
   /**
    * The rows that must finish before the gap closes: those in progress when the gap opened, and those that the sweep
    * has found since.
@@ -50,7 +50,7 @@ export class PublishPipeline<T> {
    * The ids of the rows being published, each with its positions in the change stream. A row that only the sweep (a
    * search for unpublished rows) has found has no position.
    */
-  readonly #inProgress = new Map<string, Entry<T | undefined>[]>();
+  readonly #inProgress = new Map<string, WatermarkEntry<T | undefined>[]>();
   /**
    * The ids of the rows that finished while the sweep was publishing. The sweep may have read them earlier, and must
    * not send them again.

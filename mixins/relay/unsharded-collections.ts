@@ -1,6 +1,7 @@
 /**
- * The backbone's collections must each stay on one shard. MongoDB keeps an `_id` unique only there, on which inbox, keys,
- * jobs and lease rely, and the sweep reads an outbox by the clock of one shard.
+ * Lists the library's collections that must not be sharded. MongoDB keeps an `_id` unique only within one shard, and
+ * the inbox, the idempotency keys, the jobs and the relay's lease rely on that uniqueness. The relay also searches an
+ * outbox by timestamps, which must come from one shard's clock.
  */
 import { ATTEMPTS, DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
@@ -12,9 +13,10 @@ import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 
 /**
- * Each list applies only to the databases of its user. In others, an application may shard its own collections of these names.
+ * The collections that must not be sharded, for three kinds of database: a service's, one with background jobs, and the
+ * relay's. In other databases, an application may shard its own collections with the same names.
  */
-export const UNSHARDED = {
+export const UNSHARDED_COLLECTIONS = {
   service: [OUTBOX, RECEIPTS, INBOX, IDEMPOTENCY, ATTEMPTS, DEAD_LETTERS],
   jobs: [JOBS, "gates"],
   relay: [OUTBOX, SERVICES, RELEASES, "leases"],

@@ -1,28 +1,35 @@
 /**
- * Tracks how far the change stream is finished: the longest prefix of events that are confirmed AND have their receipt. Resuming
- * from a token up to the watermark loses nothing, whenever the process dies. Finished neighbours are merged, so a single open
- * entry does not cause the list to grow.
+ * One change event in the `Watermark`'s linked list. `done` is true once the event's row is published and recorded as
+ * such.
  */
-export interface Entry<T> {
+export interface WatermarkEntry<T> {
   readonly token: T;
-  /** Its number in the stream. */
+  /** The event's position in the change stream, counted from 0. */
   readonly index: number;
   done: boolean;
-  previous: Entry<T> | undefined;
-  next: Entry<T> | undefined;
+  previous: WatermarkEntry<T> | undefined;
+  next: WatermarkEntry<T> | undefined;
 }
 
+/**
+ * Tracks the watermark: the latest change event that is finished together with all events before it. If the process
+ * crashes, resuming from that event's token loses nothing. Events finish out of order. Adjacent finished entries are
+ * merged, so that one unfinished event does not make the list grow.
+ */
 export class Watermark<T> {
-  #head: Entry<T> | undefined;
-  #tail: Entry<T> | undefined;
-  #passed: T | undefined;
-  #added = 0;
+  #head: WatermarkEntry<T> | undefined;
+  #tail: WatermarkEntry<T> | undefined;
+  #finishedToken: T | undefined;
+  #addedCount = 0;
 
-  /** Add events in stream order. @returns the entry to pass to `done` */
-  add(token: T): Entry<T> {
-    const entry: Entry<T> = {
+  /**
+   * Adds an unfinished event. Call it in the order of the change stream.
+   * @returns the entry to pass to `done` when the event is finished
+   */
+  add(token: T): WatermarkEntry<T> {
+    const entry: WatermarkEntry<T> = {
       token,
-      index: this.#added++,
+      index: this.#addedCount++,
       done: false,
       previous: this.#tail,
       next: undefined,
@@ -33,32 +40,35 @@ export class Watermark<T> {
     return entry;
   }
 
-  done(entry: Entry<T>): void {
+  done(entry: WatermarkEntry<T>): void {
     if (entry.done) return;
     entry.done = true;
     if (entry.previous?.done) this.#remove(entry.previous);
     if (entry.next?.done) this.#remove(entry);
     while (this.#head?.done) {
-      this.#passed = this.#head.token;
+      this.#finishedToken = this.#head.token;
       this.#remove(this.#head);
     }
   }
 
-  isLast(entry: Entry<T>): boolean {
+  isLast(entry: WatermarkEntry<T>): boolean {
     return entry === this.#tail;
   }
 
-  /** Token of the last event in the finished prefix, if there is one. */
+  /**
+   * The resume token of the latest event that is finished together with all events before it, or undefined if there is
+   * none yet.
+   */
   get token(): T | undefined {
-    return this.#passed;
+    return this.#finishedToken;
   }
 
-  /** Events read that are not in the finished prefix. */
+  /** The number of events that were added from the oldest unfinished event on. */
   get pending(): number {
-    return this.#head ? this.#added - this.#head.index : 0;
+    return this.#head ? this.#addedCount - this.#head.index : 0;
   }
 
-  #remove(entry: Entry<T>): void {
+  #remove(entry: WatermarkEntry<T>): void {
     if (entry.previous) entry.previous.next = entry.next;
     else this.#head = entry.next;
     if (entry.next) entry.next.previous = entry.previous;

@@ -11,7 +11,7 @@ import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.
 import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
-import { UNSHARDED } from "../relay/unsharded-collections.ts";
+import { UNSHARDED_COLLECTIONS } from "../relay/unsharded-collections.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { backboneOf } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
@@ -31,10 +31,10 @@ export async function checkCollections(service: Service): Promise<void> {
   const { database, refuseSharded } = backboneOf(service);
   const db = database(normalizeServiceName(service));
   await checkCollectionNames(db);
-  await refuseSharded(normalizeServiceName(service), UNSHARDED.service);
+  await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.service);
   if (!(partOf(service, "jobs") instanceof JobRunner)) return;
   await checkJobsName(db);
-  await refuseSharded(normalizeServiceName(service), UNSHARDED.jobs);
+  await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.jobs);
 }
 
 /** @throws SetupError */
@@ -44,7 +44,7 @@ export async function enterInstallation(backbone: Backbone): Promise<void> {
   const hasLease = async (): Promise<boolean> =>
     (await ownCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
   await refuseForeignCollections(db, FOREIGN, hasLease);
-  await backbone.refuseSharded("relay", UNSHARDED.relay);
+  await backbone.refuseSharded("relay", UNSHARDED_COLLECTIONS.relay);
   if (!backbone.settings.hasAmqp || !backbone.declarations.hasServices) return;
   const identity = await readIdentity(db);
   await saveIdentity(db, identity);

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
-import { type Entry, Watermark } from "../../mixins/relay/watermark.ts";
+import { Watermark, type WatermarkEntry } from "../../mixins/relay/watermark.ts";
 
 describe("the watermark", () => {
   it("is the last event of the finished prefix, whatever the order of the confirms", () => {
@@ -13,7 +13,7 @@ describe("the watermark", () => {
         fc.infiniteStream(fc.nat()),
         (steps, picks) => {
           const mark = new Watermark<number>();
-          const open: Entry<number>[] = [];
+          const open: WatermarkEntry<number>[] = [];
           let added = 0;
           for (const add of steps) {
             if (add || open.length === 0) open.push(mark.add(added++));
@@ -22,7 +22,7 @@ describe("the watermark", () => {
                 open.splice(
                   (picks.next().value as number) % open.length,
                   1,
-                )[0] as Entry<number>,
+                )[0] as WatermarkEntry<number>,
               );
             const firstOpen =
               open.length === 0 ? added : Math.min(...open.map(({ index }) => index));
@@ -40,7 +40,8 @@ describe("the watermark", () => {
     const open = mark.add(0);
     for (let n = 1; n <= 10_000; n++) mark.done(mark.add(n));
     let kept = 0;
-    for (let entry: Entry<number> | undefined = open; entry; entry = entry.next) kept++;
+    for (let entry: WatermarkEntry<number> | undefined = open; entry; entry = entry.next)
+      kept++;
     expect([kept, mark.token, mark.pending]).toEqual([2, undefined, 10_001]);
     mark.done(open);
     expect([mark.token, mark.pending]).toEqual([10_000, 0]);
@@ -53,7 +54,7 @@ describe("the watermark", () => {
     for (const handle of handles) mark.done(handle);
     expect([mark.token, mark.pending]).toEqual(["4999", 0]);
     mark.add("next");
-    mark.done(handles[0] as Entry<string>);
+    mark.done(handles[0] as WatermarkEntry<string>);
     expect([mark.token, mark.pending]).toEqual(["4999", 1]);
   });
 });
