@@ -31,59 +31,76 @@ export const ReadingSchema = Type.Object(
         "The number of entries that the bank has not booked yet. They are not stored.",
     }),
     reversedCredits: Type.Integer({
-      description: "How many of the debits take back an incoming payment.",
+      description: "The number of debits that reverse an incoming payment.",
     }),
     otherAccounts: Type.Array(Type.String(), {
       description:
         "The first 20 other accounts in the file. Their entries are not imported.",
     }),
     otherFiles: Type.Array(Type.String(), {
-      description: "The first 20 files of an archive that are no statements.",
+      description:
+        "The names of the first 20 files in an archive that were skipped because they are not statements.",
     }),
     balanced: nullable(
       Type.Boolean({
         description:
-          "Whether the booked entries lead from each opening to its closing balance. null: the file has no balances.",
+          "Whether each statement's opening balance plus its booked entries equals its closing balance. It is null if the file has no balances.",
       }),
     ),
   },
   {
-    description: "What else was read. Absent in statements from earlier releases.",
+    description:
+      "Further details of how the file was read. Absent in statements from earlier releases.",
   },
 );
 
 export const DifferenceSchema = Type.Object({
   kind: described(
     oneOf("opening", "gap", "entries", "recorded"),
-    "`opening`: the opening balance does not lead to the first statement. `gap`: a statement between these days is missing. `entries`: the day's transfers are not the bank's. `recorded`: the ledger has money that no statement shows.",
+    "The cause of the difference. `opening`: the first statement does not begin with the account's opening balance. `gap`: a statement between these days is missing. `entries`: the day's imported transfers don't add up to the change in the bank's balance. `recorded`: the ledger has money that no statement shows.",
   ),
-  from: nullable(described(Day, "null: the bank account has no first day.")),
+  from: nullable(
+    described(
+      Day,
+      "The first day on which the difference may have arisen. It is null if the bank account has no first day.",
+    ),
+  ),
   to: Day,
-  amount: described(Amount, "Minor units that the bank has more than the ledger."),
+  amount: described(
+    Amount,
+    "The difference in minor units. It is positive if the bank has more money than the ledger.",
+  ),
 });
 
 export const ReconciliationSchema = Type.Object({
   day: described(
     Day,
-    "The balances are those at its end. It is earlier than asked if the bank's files end there.",
+    "The day at whose end the balances are compared. It is earlier than the requested day if the imported files end earlier.",
   ),
   currency: Currency,
   ledger: Amount,
-  balance: nullable(described(Amount, "The bank's. null: no file gives one.")),
+  balance: nullable(
+    described(
+      Amount,
+      "The bank's balance. It is null if no imported file gives a balance.",
+    ),
+  ),
   difference: nullable(described(Amount, "`balance` less `ledger`.")),
   differences: Type.Array(DifferenceSchema, {
-    description: "The days that explain it, and a gap that follows `day`. At most 100.",
+    description:
+      "The days on which the difference arose, including a gap in the statements that follows `day`. At most 100 are listed.",
   }),
 });
 
 const FirstDay = described(
   Day,
-  "Entries of earlier days are in the opening balance, and are not imported.",
+  "The first day for which the books are kept. Entries of earlier days are included in the opening balance, and are not imported.",
 );
 const OpeningBalance = Type.Integer({
   minimum: -(10 ** 14),
   maximum: 10 ** 14,
-  description: "Minor units at the start of the first day; below 0 if it was overdrawn.",
+  description:
+    "The bank's balance at the start of the first day, in minor units. It is negative if the account was overdrawn.",
 });
 
 export const BankAccountSchema = Type.Object({
@@ -91,12 +108,16 @@ export const BankAccountSchema = Type.Object({
   firstDay: nullable(FirstDay),
   openingBalance: nullable(OpeningBalance),
   differences: Type.Array(DifferenceSchema, {
-    description: "Where the statements don't follow each other. The latest 100.",
+    description:
+      "The places where the statements' balances don't fit together. The latest 100 are listed.",
   }),
   suggestion: nullable(
     Type.Object(
       { firstDay: Day, openingBalance: Amount },
-      { description: "What follows from the imported files, if any has a balance." },
+      {
+        description:
+          "The first day and the opening balance as calculated from the imported files, if any of them has a balance.",
+      },
     ),
   ),
 });
@@ -110,7 +131,8 @@ export const StatementSchema = Type.Object({
     description: "The number of incoming payments in the file.",
   }),
   fresh: Type.Integer({
-    description: "The number of them not imported before. Only these are booked.",
+    description:
+      "The number of incoming payments that were not imported before. Only these are booked.",
   }),
   debits: Type.Integer({
     description: "The number of outgoing payments in the file.",
@@ -118,15 +140,17 @@ export const StatementSchema = Type.Object({
   freshDebits: Type.Optional(
     Type.Integer({
       description:
-        "The number of them not imported before. Absent in statements from earlier releases, which booked none.",
+        "The number of outgoing payments that were not imported before. Absent in statements from earlier releases, which booked no outgoing payments.",
     }),
   ),
   from: Type.Optional(described(Day, "The first day with an entry or a balance.")),
-  to: Type.Optional(described(Day, "The last one.")),
+  to: Type.Optional(described(Day, "The last day with an entry or a balance.")),
   openingBalance: Type.Optional(
     described(Amount, "The bank's balance before the first entry, if the file gives it."),
   ),
-  closingBalance: Type.Optional(described(Amount, "And that after the last one.")),
+  closingBalance: Type.Optional(
+    described(Amount, "The bank's balance after the last entry, if the file gives it."),
+  ),
   reading: Type.Optional(ReadingSchema),
   beforeFirstDay: Type.Optional(
     described(
@@ -137,26 +161,31 @@ export const StatementSchema = Type.Object({
   warnings: Type.Optional(
     Type.Array(DifferenceSchema, {
       description:
-        "In the answer to an import or a dry run: where the file's balances don't fit the other statements.",
+        "The places where the file's balances don't fit the other statements. Only the response to an import or a dry run has this field.",
     }),
   ),
   withdrawal: Type.Optional(
     Type.Object({
       at: Time,
       reason: Type.String(),
-      isDone: described(Type.Boolean(), "false: its entries are still being undone."),
+      isDone: described(
+        Type.Boolean(),
+        "It is false while the statement's entries are still being undone.",
+      ),
     }),
   ),
   uploadAgain: Type.Optional(
     described(
       Type.Boolean(),
-      "Some of its entries may not be booked. Importing the same file again books them.",
+      "True if some of the statement's entries may not be booked. Import the same file again to book them.",
     ),
   ),
   table: tableResult.table,
   leftOut: Type.Optional(tableResult.leftOut),
   leftOutCount: Type.Optional(tableResult.leftOutCount),
-  dryRun: Type.Optional(described(Type.Boolean(), "true: nothing was stored.")),
+  dryRun: Type.Optional(
+    described(Type.Boolean(), "True if this was a dry run, so nothing was stored."),
+  ),
   preview: Type.Optional(
     Type.Array(
       Type.Object({
@@ -180,7 +209,10 @@ export const TransferSchema = Type.Object({
   statementId: Id,
   status: StatusSchema,
   payoutId: Type.Optional(
-    described(Id, "It is this payout of the payment provider, and so pays no invoice."),
+    described(
+      Id,
+      "Set if the transfer is a payout of the payment provider, and so pays no invoice. It is the payout's id.",
+    ),
   ),
   day: Day,
   amount: described(Amount, "Minor units; below 0 for a debit."),
@@ -188,30 +220,38 @@ export const TransferSchema = Type.Object({
   name: nullable(Type.String()),
   iban: nullable(Type.String()),
   text: Type.String({ description: "The payer's remittance information." }),
-  invoiceId: nullable(described(Id, "The first invoice that it has paid.")),
+  invoiceId: nullable(described(Id, "The first invoice that the transfer has paid.")),
   parts: Type.Optional(
     Type.Array(Type.Object({ accountId: Id, amount: Amount }), {
-      description: "The payer accounts that it was booked on.",
+      description:
+        "The payer accounts that the transfer was booked on, each with its amount.",
     }),
   ),
   confirms: Type.Optional(
     Type.Array(Type.String(), {
-      description: "The recorded payments that are the same money.",
+      description:
+        "The ids of the payments that were recorded earlier and are the same money as this transfer.",
     }),
   ),
   pairId: Type.Optional(
     nullable(
       described(
         Id,
-        "The debit that has taken it back, or the credit that it takes back.",
+        "For a returned credit, the id of the debit that reverses it. For that debit, the id of the credit.",
       ),
     ),
   ),
   fee: Type.Optional(
-    described(Amount, "The bank's fee in a debit that takes back a credit."),
+    described(
+      Amount,
+      "The bank's fee that is included in a debit which reverses a credit.",
+    ),
   ),
   isCash: Type.Optional(
-    described(Type.Boolean(), "It is the building's cash, paid in or taken out."),
+    described(
+      Type.Boolean(),
+      "True if the transfer is the building's own cash, paid in or withdrawn.",
+    ),
   ),
   doubt: Type.Optional(
     nullable(
@@ -219,7 +259,7 @@ export const TransferSchema = Type.Object({
         { reason: oneOf("booked_twice", "fits_other"), buildingName: Type.String() },
         {
           description:
-            "An upgrade has found that this other building of the bank account has booked it too, or has an unpaid invoice that it fits.",
+            "Set if an upgrade has found that the transfer may belong to another building with the same bank account. That building has either booked the transfer too (`booked_twice`), or has an unpaid invoice that the transfer fits (`fits_other`).",
         },
       ),
     ),
@@ -227,7 +267,7 @@ export const TransferSchema = Type.Object({
   held: Type.Optional(
     described(
       oneOf("reversal", "reversed", "batch", "recorded", "elsewhere", "conflict"),
-      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, it seems to be another building's or is booked there, or its details point to different payers.",
+      "Why the transfer was not matched automatically. `reversal`: it reverses another payment. `reversed`: a debit in the same file reverses it. `batch`: it consists of several payments whose amounts the file does not give. `recorded`: it may have been recorded by hand. `elsewhere`: it seems to belong to another building, or is booked there. `conflict`: its details point to different payers.",
     ),
   ),
 });
@@ -254,16 +294,22 @@ export const SuggestionsSchema = Type.Object({
       invoiceId: nullable(Id),
       reasons: Type.Array(oneOf("invoice", "iban", "name", "amount")),
     }),
-    { description: "For `assign` or `match`, the likeliest first." },
+    {
+      description:
+        "The payer accounts that the transfer may belong to, the most likely first. Use them with `assign` or `match`.",
+    },
   ),
   recorded: Type.Array(ExpectedSchema, {
     description:
-      "For `confirm`: what the ledger has on the bank account without a statement.",
+      "Payments that the ledger has on the bank account, but that no statement has shown yet. Use them with `confirm`.",
   }),
   credits: Type.Array(TransferSchema, {
-    description: "For `return`: the credits that a debit may take back.",
+    description: "The credits that this debit may reverse. Use them with `return`.",
   }),
-  rest: described(Amount, "What no other building with this bank account has booked."),
+  rest: described(
+    Amount,
+    "The part of the transfer's amount that no other building with this bank account has booked.",
+  ),
 });
 
 const PartSchema = Type.Object(
@@ -274,11 +320,14 @@ const PartSchema = Type.Object(
         minimum: 1,
         maximum: Number.MAX_SAFE_INTEGER,
         description:
-          "Minor units. Default: the whole transfer, less what another building has booked.",
+          "The amount in minor units. The default is the whole transfer, minus what another building has booked.",
       }),
     ),
     invoiceIds: Type.Optional(
-      Type.Array(Id, { maxItems: 20, description: "Paid before the oldest debts." }),
+      Type.Array(Id, {
+        maxItems: 20,
+        description: "The invoices to pay before the account's oldest debts.",
+      }),
     ),
   },
   closed,
@@ -311,7 +360,10 @@ export const statementEvents = {
 
 const importOptions = {
   dryRun: Type.Optional(
-    described(Type.Boolean(), "Answer what would be imported, and store nothing."),
+    described(
+      Type.Boolean(),
+      "If true, the response shows what would be imported, and nothing is stored.",
+    ),
   ),
   ...tableOptions,
   columns: Type.Optional({
@@ -324,8 +376,15 @@ export const MAX_FILE_BYTES = 20 * 1024 * 1024;
 
 export const transferFilter = {
   status: Type.Optional(StatusSchema),
-  direction: Type.Optional(described(oneOf("in", "out", "both"), "Default: in.")),
-  doubtful: Type.Optional(described(Type.Boolean(), "true: only those with a `doubt`.")),
+  direction: Type.Optional(
+    described(
+      oneOf("in", "out", "both"),
+      "Whether to list incoming transfers, outgoing transfers or both. The default is `in`.",
+    ),
+  ),
+  doubtful: Type.Optional(
+    described(Type.Boolean(), "If true, only transfers with a `doubt` are listed."),
+  ),
 };
 
 export const statementActions = {
@@ -422,7 +481,8 @@ export const statementActions = {
       recordedIds: Type.Array(Type.String({ minLength: 1, maxLength: 80 }), {
         minItems: 1,
         maxItems: 200,
-        description: "From the transfer's suggestions.",
+        description:
+          "The ids of the recorded payments, from the field `recorded` of the transfer's suggestions.",
       }),
     },
     result: TransferSchema,

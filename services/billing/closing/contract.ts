@@ -21,28 +21,39 @@ export const PeriodCheckSchema = Type.Object({
     ),
     {
       description:
-        "Empty if all is in order. `bank_unproven`: no file gives the bank's balance for the last day.",
+        "The problems that the check has found. The list is empty if there are none. `bank_unproven` means that no imported file gives the bank's balance for the last day.",
     },
   ),
   bank: nullable(
-    described(ReconciliationSchema, "null: the building keeps no bank account."),
+    described(
+      ReconciliationSchema,
+      "The comparison of the ledger with the bank's balance. It is null if the building has no bank account.",
+    ),
   ),
   waitingTransfers: Type.Integer({
     description: "The number of transfers up to the last day that await a decision.",
   }),
   unchargedFees: Type.Array(
     Type.Object({
-      planId: nullable(described(Id, "null: charges from a spreadsheet.")),
+      planId: nullable(
+        described(
+          Id,
+          "The fee plan's id. It is null for charges that were imported from a spreadsheet.",
+        ),
+      ),
       name: nullable(Type.String()),
       period: Type.String(),
       runId: nullable(Id),
       withoutPayer: Type.Optional(
-        Type.Array(OpenUnitSchema, { description: "Their fees are part of `amount`." }),
+        Type.Array(OpenUnitSchema, {
+          description:
+            "The units that have no payer for some days. Their fees are included in `amount`.",
+        }),
       ),
       amount: nullable(
         described(
           Amount,
-          "Minor units that are not issued, tax included. null: that can't be computed.",
+          "The amount that is not issued, in minor units and including tax. It is null if the amount can't be calculated.",
         ),
       ),
     }),
@@ -61,15 +72,20 @@ export const PeriodCheckSchema = Type.Object({
   ),
   feeCorrections: Type.Integer({
     description:
-      "The number of invoices for the open days that charge days which are not their payer's.",
+      "The number of invoices for the open days that charge a payer for days on which they were not the unit's payer.",
   }),
 });
 
 export const PeriodSchema = Type.Object({
   ...resource,
   buildingId: Id,
-  from: nullable(described(Day, "Its first day. null: it covers all earlier days.")),
-  until: described(Day, "Its last day."),
+  from: nullable(
+    described(
+      Day,
+      "The period's first day. It is null for the first period, which covers all earlier days.",
+    ),
+  ),
+  until: described(Day, "The period's last day."),
   accountNumbers: AccountNumbersSchema,
   // The result of the check at the time of the close. It is absent in periods that earlier releases have closed.
   ...Type.Partial(PeriodCheckSchema).properties,

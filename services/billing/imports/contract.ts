@@ -34,7 +34,7 @@ const signWordOption = (side: string) =>
   Type.Optional(
     described(
       line(MAX_SIGN_WORD),
-      `What the column \`direction\` says for ${side}. If only the other word is sent, a blank does. Default: as in the last import with these headings.`,
+      `The word in the column \`direction\` that marks ${side}. If only the word for the opposite side is sent, an empty cell marks this side. The default is the word from the last import with the same headings.`,
     ),
   );
 const signOptions = {
@@ -42,27 +42,36 @@ const signOptions = {
   creditWord: signWordOption("credit"),
 };
 const warnings = Type.Optional(
-  described(RejectedSchema, "Columns that may say which amounts are credit."),
+  described(
+    RejectedSchema,
+    "Warnings about columns that were not understood, but may say which amounts are credit.",
+  ),
 );
 const balanceOptions = {
   day: described(Day, "The balances are those at the beginning of this day."),
   payer: Type.Optional(
-    described(oneOf("owner", "tenant"), "Whose balances they are. Default: the owner's."),
+    described(
+      oneOf("owner", "tenant"),
+      "Whether the balances belong to the units' owners or tenants. The default is `owner`.",
+    ),
   ),
   positive: Type.Optional(
-    described(oneOf("debt", "credit"), "What an amount above 0 is. Default: debt."),
+    described(
+      oneOf("debt", "credit"),
+      "Whether a positive amount in the file is a debt or credit. The default is `debt`.",
+    ),
   ),
   replace: Type.Optional(
     described(
       Type.Boolean(),
-      "Reverse a payer's opening balance that differs, instead of refusing the file.",
+      "If true, an existing opening balance that differs from the file is reversed and replaced. Otherwise the file is rejected.",
     ),
   ),
   ...commonOptions,
   ...signOptions,
 };
 const amountOptions = {
-  period: described(Period, "The first period of the amounts."),
+  period: described(Period, "The first period to which the amounts apply."),
   ...commonOptions,
 };
 
@@ -102,7 +111,7 @@ export const sheetActions = {
     },
     result: Type.Object({
       debt: described(Amount, "The sum of the file's debts, in minor units."),
-      credit: described(Amount, "The sum of its credit."),
+      credit: described(Amount, "The sum of the file's credit balances, in minor units."),
       changes: Type.Array(
         Type.Object({
           unitNames: Type.Array(Type.String()),
@@ -113,7 +122,10 @@ export const sheetActions = {
           ),
           amount: Amount,
         }),
-        { description: "By payer. An amount below 0 is credit." },
+        {
+          description:
+            "The new or changed opening balances, one for each payer. A negative amount is credit.",
+        },
       ),
       warnings,
       ...reportFields,
@@ -136,10 +148,11 @@ export const sheetActions = {
     result: Type.Object({
       total: described(
         Amount,
-        "What all units then pay for a whole period, in minor units.",
+        "The total that all units pay for one full period after the import, in minor units.",
       ),
       unlisted: Type.Integer({
-        description: "Units without a row. They keep their amounts.",
+        description:
+          "The number of units that have no row in the file. They keep their amounts.",
       }),
       changes: Type.Array(
         Type.Object({
@@ -164,12 +177,12 @@ const flag = (description: string) => Type.Optional(Type.Boolean({ description }
 const chargeOptions = {
   dryRun: flag("Return the charges and errors without writing anything."),
   partial: flag(
-    "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
+    "If true, the valid rows are imported and the invalid rows are reported. Otherwise, one invalid row causes the whole file to be rejected.",
   ),
   payer: Type.Optional(
     described(
       oneOf("owner", "tenant"),
-      "Who is asked to pay, as of the due day. Default: the owner.",
+      "Whether to charge each unit's owner or tenant, as of the due day. The default is `owner`.",
     ),
   ),
   taxRate: Type.Optional(TaxRate),
@@ -209,7 +222,10 @@ export const chargeActions = {
         described(Id, "The run with the new drafts; null if none were written."),
       ),
       added: Type.Integer(),
-      unchanged: Type.Integer({ description: "Rows that were imported before." }),
+      unchanged: Type.Integer({
+        description:
+          "The number of rows that were imported before, and are not charged again.",
+      }),
       total: described(
         Amount,
         "The sum of the added charges less refunds, in minor units.",
@@ -225,7 +241,7 @@ export const chargeActions = {
           amount: Amount,
           due: Day,
         }),
-        { description: `The first ${TABLE_LIMITS.maxTold} that are added.` },
+        { description: `The first ${TABLE_LIMITS.maxTold} of the added charges.` },
       ),
       rejected: RejectedSchema,
       warnings,

@@ -8,7 +8,10 @@ export const AccountBalanceSchema = Type.Object({
     description: "Per-person accounts are grouped as receivable and payable.",
   }),
   currency: Currency,
-  balance: Type.Integer({ description: "Minor units; debits are positive." }),
+  balance: Type.Integer({
+    description:
+      "The balance in minor units. Debit balances are positive, and credit balances are negative.",
+  }),
 });
 
 export const MisdatedSchema = Type.Array(
@@ -22,6 +25,6 @@ export const MisdatedSchema = Type.Array(
   }),
   {
     description:
-      "Reversals that release 1.0.0 booked after the day of their mistake. The closed days between the two still count the amount.",
+      "Reversals that release 1.0.0 booked later than the mistake that they correct. The balances of the closed days in between still include the wrong amount.",
   },
 );

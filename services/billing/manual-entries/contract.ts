@@ -20,13 +20,21 @@ export const manualEvents = {
     buildingId: Id,
     subjectId: described(
       Id,
-      "The item, invoice, run or other thing that the step names.",
+      "The id of the item, invoice, run or other record that the step applies to.",
     ),
     amount: Type.Optional(Amount),
     currency: Type.Optional(Currency),
-    day: Type.Optional(described(Day, "The day that it concerns, or the first one.")),
+    day: Type.Optional(
+      described(
+        Day,
+        "The day that the step concerns, or the first day if it concerns several.",
+      ),
+    ),
     count: Type.Optional(
-      Type.Integer({ description: "How many invoices or transfers it concerns." }),
+      Type.Integer({
+        description:
+          "The number of records, such as invoices or transfers, that the step concerns.",
+      }),
     ),
   }),
 };

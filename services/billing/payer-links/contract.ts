@@ -10,29 +10,42 @@ const MAX_MOVE_IDS = 1_000;
 export const LinkSchema = Type.Object({
   status: described(
     oneOf("suggested", "unconfirmed"),
-    "suggested: the login has the payer's name, and no access. unconfirmed: it has the account, without a verified address or a recorded decision.",
+    "`suggested`: the user has the same name as the payer, but has no access to the payer account. `unconfirmed`: the user has access, although there is no verified e-mail address or recorded decision for the link.",
   ),
   accountId: Id,
   accountName: Type.String(),
   payerId: Id,
   displayName: Type.String(),
-  email: nullable(Type.String({ description: "The login's verified address." })),
+  email: nullable(Type.String({ description: "The user's verified e-mail address." })),
   unitName: Type.String(),
-  relation: Type.String({ description: "Of the login to the flat: owner, tenant, …" }),
+  relation: Type.String({
+    description: "The user's relation to the unit, such as owner or tenant.",
+  }),
 });
 
 export const SplitSchema = Type.Object({
-  accountId: described(Id, "The account on which none of the flat's payers is charged."),
+  accountId: described(
+    Id,
+    "The payer account that may be a duplicate. None of the unit's payers is charged on it.",
+  ),
   accountName: Type.String(),
   unitId: Id,
   unitName: Type.String(),
-  name: Type.String({ description: "Who pays for its days by now." }),
-  payerId: nullable(described(Id, "Their login.")),
-  intoId: nullable(described(Id, "Their account. null: they have none yet.")),
+  name: Type.String({
+    description:
+      "The name of the person who is now recorded as the unit's payer for the days that this account was charged for.",
+  }),
+  payerId: nullable(described(Id, "The id of that person's user account.")),
+  intoId: nullable(
+    described(
+      Id,
+      "The id of that person's payer account, into which this account can be merged. It is null if they have none yet.",
+    ),
+  ),
 });
 
 export const MovableSchema = Type.Object({
-  id: described(Id, "Of an invoice or an item."),
+  id: described(Id, "The id of an invoice, or of another item on the account."),
   kind: Type.Union([Type.Literal("invoice"), ItemSchema.properties.kind]),
   day: Day,
   text: Type.String(),
@@ -40,7 +53,7 @@ export const MovableSchema = Type.Object({
   currency: Currency,
   moves: described(
     oneOf("always", "by_default", "if_named"),
-    "Whether it goes with the login. Its bookings and card payments always do.",
+    "Whether this line moves to the user's new account when the link is undone. The user's bookings and card payments always move.",
   ),
 });
 
@@ -53,7 +66,10 @@ export const linkEvents = {
   "payer_account.unlinked": event({
     ...linkFields,
     movedTo: nullable(
-      described(Id, "The login's new account. null: the link was only suggested."),
+      described(
+        Id,
+        "The user's new payer account. It is null if the link was only suggested.",
+      ),
     ),
   }),
 };
@@ -87,7 +103,8 @@ export const linkActions = {
       moveIds: Type.Optional(
         Type.Array(Id, {
           maxItems: MAX_MOVE_IDS,
-          description: "The login's own invoices and items. Default: as in the preview.",
+          description:
+            "The ids of the invoices and items that belong to the user, and move to their new account. The default is what the preview shows.",
         }),
       ),
     },

@@ -20,7 +20,10 @@ const idList = (maxItems: number) =>
   Type.Array(Id, { minItems: 1, maxItems, uniqueItems: true });
 const scopeParams = {
   buildingIds: Type.Optional(
-    described(idList(100), "Default: all that the caller manages."),
+    described(
+      idList(100),
+      "The buildings to include. The default is all buildings that the caller manages.",
+    ),
   ),
 };
 
@@ -37,16 +40,17 @@ const FeeSchema = Type.Object({
   preview: Type.Optional(
     Type.Object({
       invoices: Type.Integer({
-        description: "How many there would be to issue, with the drafts.",
+        description:
+          "The number of invoices that are left to issue, including existing drafts.",
       }),
-      total: described(Amount, "Their sum."),
+      total: described(Amount, "The total of those invoices."),
       open: Type.Array(OpenUnitSchema),
     }),
   ),
   refusal: Type.Optional(
     Type.Object(
       { code: Type.String(), message: Type.String() },
-      { description: "Why there is no preview." },
+      { description: "The error that prevented a preview." },
     ),
   ),
 });
@@ -65,10 +69,15 @@ export const portfolioActions = {
     params: {
       ...scopeParams,
       date: Type.Optional(
-        described(Day, "At the end of this day of the journal. Default: now."),
+        described(
+          Day,
+          "Return the debts as they were at the end of this day. The default is now.",
+        ),
       ),
       overdue: Type.Optional(
-        Type.Boolean({ description: "true: only those with an overdue debt." }),
+        Type.Boolean({
+          description: "If true, only debtors with an overdue debt are listed.",
+        }),
       ),
       limit: Type.Optional(
         Type.Integer({ minimum: 1, maximum: MAX_DEBTORS, default: 50 }),
@@ -82,7 +91,9 @@ export const portfolioActions = {
           units: Type.Array(Type.Object({ unitId: Id, unitName: Type.String() })),
         }),
       ),
-      count: Type.Integer({ description: "With those beyond the limit." }),
+      count: Type.Integer({
+        description: "The total number of debtors, including those beyond the limit.",
+      }),
       totals: Type.Array(
         Type.Object({ currency: Currency, open: Amount, overdue: Amount }),
       ),
@@ -99,7 +110,8 @@ export const portfolioActions = {
     result: Type.Object({
       ...pageOf(TransferSchema).properties,
       isMatching: Type.Boolean({
-        description: "A statement is still being matched, so more may follow.",
+        description:
+          "True if a statement is still being matched, so that the list may still change.",
       }),
       hasDoubtful: Type.Boolean({
         description: "These buildings have transfers with a `doubt`.",
@@ -126,7 +138,7 @@ export const portfolioActions = {
       ),
       preview: Type.Optional(
         Type.Boolean({
-          description: `true: also what is left to charge, for the first ${MAX_PREVIEWS} plans. Nothing is written.`,
+          description: `If true, the first ${MAX_PREVIEWS} plans also get a preview of what is left to charge. Nothing is stored.`,
         }),
       ),
     },
@@ -141,10 +153,16 @@ export const portfolioActions = {
     result: Type.Object({
       accounts: Type.Array(
         Type.Object({
-          account: described(Type.String(), "As the file writes it."),
+          account: described(
+            Type.String(),
+            "The account number or IBAN, as the file gives it.",
+          ),
           buildingIds: Type.Array(Id),
         }),
-        { description: "Empty: the file names no account, as some exports do." },
+        {
+          description:
+            "The bank accounts in the file, each with the buildings that use it. The list is empty if the file names no account, as with some exports.",
+        },
       ),
     }),
     rest: {

@@ -7,7 +7,7 @@ import { LanguageSchema } from "../invoices/schemas.ts";
 
 export const WaitSchema = described(
   oneOf("statement", "gap", "transfers", "payment"),
-  "`statement`: the bank is not booked past the due day. `gap`: a statement of the days until then is missing. `transfers`: a credit of these days awaits a decision. `payment`: a payment by the provider is under way.",
+  "Why the reminder is delayed. `statement`: the imported bank statements include no day after the due day. `gap`: a statement for the days up to the due day is missing. `transfers`: an incoming transfer of those days waits for a decision. `payment`: an online payment is still being processed.",
 );
 
 /** The content of a payment reminder: the overdue debts, and how to pay them. */
@@ -38,13 +38,18 @@ export const reminderEvents = {
     buildingId: Id,
     payerId: PayerId,
     currency: Currency,
-    overdue: described(Amount, "The sum of all debts that it names, in minor units."),
-    level: Type.Integer({ description: "1: the first reminder." }),
+    overdue: described(
+      Amount,
+      "The sum of all debts that the reminder lists, in minor units.",
+    ),
+    level: Type.Integer({
+      description: "The number of the reminder, which is 1 for the first.",
+    }),
     fee: Amount,
     invoiceIds: Type.Array(Id),
     way: described(
       oneOf("account", "invoice", "letter"),
-      "`account`: one message lists all debts. `invoice`: there is one, whose `invoice.overdue` is sent. `letter`: a manager prints it.",
+      "How the reminder is delivered. `account`: one message lists all debts. `invoice`: the only debt is an invoice, and the message is sent for its event `invoice.overdue`. `letter`: a manager prints the reminder.",
     ),
   }),
 };
@@ -56,7 +61,10 @@ export const reminderActions = {
     params: byId,
     result: Type.Object({
       bankBookedUntil: nullable(
-        described(Day, "null: nobody is late, or reminders do not wait for the bank."),
+        described(
+          Day,
+          "The last day that the imported bank statements cover. It is null if nobody has overdue debts, or if reminders don't wait for the bank.",
+        ),
       ),
       items: Type.Array(
         Type.Object({
@@ -64,19 +72,30 @@ export const reminderActions = {
           name: Type.String(),
           currency: Currency,
           overdue: Amount,
-          level: Type.Integer({ description: "The highest so far. 0: none." }),
+          level: Type.Integer({
+            description:
+              "The number of the highest reminder so far, or 0 before the first.",
+          }),
           remindedAt: nullable(Time),
-          nextAt: nullable(described(Time, "null: no further one is planned.")),
+          nextAt: nullable(
+            described(
+              Time,
+              "When the next reminder is due. It is null if no further reminder is scheduled.",
+            ),
+          ),
           waitsFor: nullable(WaitSchema),
           waitingDueOn: nullable(
             described(
               Day,
-              "The due day of the debt that waits, or the day of its last reminder.",
+              "The due day of the debt whose reminder is delayed, or the day of that debt's last reminder.",
             ),
           ),
-          isReachable: Type.Boolean({ description: "By a login or an e-mail address." }),
+          isReachable: Type.Boolean({
+            description: "True if the payer has a user account or an e-mail address.",
+          }),
           isLetterDue: Type.Boolean({
-            description: "The last reminder has reached nobody, and is not printed yet.",
+            description:
+              "True if the last reminder could not reach the payer, and has not been posted as a letter yet.",
           }),
         }),
       ),
@@ -91,13 +110,16 @@ export const reminderActions = {
       way: Type.Optional(
         described(
           oneOf("message", "letter"),
-          "`letter` sends nothing, and records that `reminder.pdf` goes by post. Default: `message`.",
+          "With `letter`, nothing is sent, and the request only records that you are posting `reminder.pdf`. The default is `message`.",
         ),
       ),
     },
     result: Type.Object({
       invoiceIds: Type.Array(Id),
-      itemIds: Type.Array(Id, { description: "The debts that are no invoices." }),
+      itemIds: Type.Array(Id, {
+        description:
+          "The ids of the debts that have no invoice, such as opening balances.",
+      }),
     }),
     rest: command("/payer-accounts/{id}/remind"),
   }),

@@ -14,11 +14,20 @@ import { BalanceSchema } from "../payers/schemas.ts";
 
 export const MAX_RECEIVABLES = 5_000;
 export const AGES = ["not_due", "up_to_30", "up_to_60", "up_to_90", "over_90"] as const;
-const Age = described(oneOf(...AGES), "The days since it was due.");
+const Age = described(
+  oneOf(...AGES),
+  "How long the debt has been overdue, as a range of days.",
+);
 
 const sumFields = {
-  charged: described(Amount, "Minor units with tax, less credit notes."),
-  received: described(Amount, "What has been paid of that, without write-offs."),
+  charged: described(
+    Amount,
+    "The charged amount in minor units, including tax and minus credit notes.",
+  ),
+  received: described(
+    Amount,
+    "The part of `charged` that has been paid. Write-offs don't count as paid.",
+  ),
 };
 
 export const MoneyOverviewSchema = Type.Object({
@@ -48,8 +57,13 @@ export const MoneyOverviewSchema = Type.Object({
         "Marketplace jobs that are unpaid because the payment provider has rejected their transfer.",
     }),
   ),
-  draftRuns: Type.Integer({ description: "Runs with drafts, also of imported charges." }),
-  uploadAgain: Type.Boolean({ description: "A statement has to be uploaded again." }),
+  draftRuns: Type.Integer({
+    description:
+      "The number of runs that have draft invoices, including runs of imported charges.",
+  }),
+  uploadAgain: Type.Boolean({
+    description: "True if a bank statement has to be imported again.",
+  }),
   closedUntil: nullable(described(Day, "The last closed day.")),
 });
 export type MoneyOverview = Static<typeof MoneyOverviewSchema>;
@@ -58,11 +72,12 @@ const ReceivableSchema = Type.Object({
   id: Id,
   number: nullable(
     Type.String({
-      description: "null: a debt that is no invoice, such as an opening balance.",
+      description:
+        "The invoice's number. It is null for a debt without an invoice, such as an opening balance.",
     }),
   ),
   accountId: nullable(Id),
-  name: Type.String({ description: "The payer." }),
+  name: Type.String({ description: "The payer's name." }),
   dueAt: Time,
   age: Age,
   currency: Currency,
@@ -81,12 +96,15 @@ export const DebtorSchema = Type.Object({
   overdue: Type.Integer({
     description: "The overdue part of the open amount, in minor units.",
   }),
-  credit: Type.Integer({ description: "Minor units that are not allocated." }),
+  credit: Type.Integer({
+    description:
+      "The money that the payer has paid and that is not allocated to any debt, in minor units.",
+  }),
   invoices: Type.Integer({ description: "The number of open invoices." }),
   oldestDueAt: nullable({
     ...Time,
     description:
-      "When the oldest open debt was or is due. One that is no invoice, such as an opening balance, is due on its own day.",
+      "When the oldest open debt was or is due. A debt without an invoice, such as an opening balance, is due on the day for which it was entered.",
   }),
   reminders: Type.Integer({
     description: "The highest number of reminders sent for one of the invoices.",
@@ -117,7 +135,7 @@ export const reportActions = {
     result: Type.Object({
       items: Type.Array(ReceivableSchema),
       isMore: Type.Boolean({
-        description: `There are more than these ${MAX_RECEIVABLES}.`,
+        description: `True if there are more rows than the ${MAX_RECEIVABLES} that are listed.`,
       }),
     }),
     rest: { method: "GET", path: "/buildings/{id}/receivables" },
@@ -130,14 +148,15 @@ export const reportActions = {
       date: Type.Optional(
         described(
           Day,
-          "At the end of this day of the journal; `reminders` is then 0. Default: now.",
+          "Return the debts as they were at the end of this day. `reminders` is then 0. The default is now.",
         ),
       ),
     },
     result: Type.Object({
       items: Type.Array(DebtorSchema),
       totals: Type.Array(BalanceSchema, {
-        description: "Of all accounts. balance is that of the ledger's receivables.",
+        description:
+          "The totals of all payer accounts, for each currency. `balance` equals the balance of the ledger account `receivable`.",
       }),
     }),
     rest: { method: "GET", path: "/buildings/{id}/debtors" },
@@ -148,7 +167,10 @@ export const reportActions = {
     params: {
       id: Id,
       date: Type.Optional(
-        Type.String({ format: "date", description: "A day of the journal." }),
+        Type.String({
+          format: "date",
+          description: "Return the balances at the end of this day. The default is now.",
+        }),
       ),
     },
     result: Type.Object({ lines: Type.Array(AccountBalanceSchema) }),
