@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The package's command. Plain JavaScript for the system's Node (>= 20), which runs a script with Node 24. */
+/**
+ * The `residents` command of the npm package. It is plain JavaScript so that the system's Node (20 or later) can run
+ * it, and it starts each command's script with Node 24.
+ */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -7,7 +10,10 @@ import { constants } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** Script, options and purpose of each command. The build takes the scripts named here, with all that they import. */
+/**
+ * The script, the options and the description of each command. The package's build includes the scripts that are named
+ * here, with everything that they import.
+ */
 // biome-ignore format: one line for each command
 const COMMANDS = {
   init: ["./commands/init.ts", "[--url https://HOST] [--admin EMAIL] [--smtp URL|none] [--from ADDRESS] [--port N] [--listen IP] [--certificate FILE --key FILE] [--backups FOLDER] [--keep N] [--mongo URL] [--amqp URL] [--keep-data]", "writes settings, systemd units and proxy files for production on this server; asks for what is missing"],
@@ -21,7 +27,7 @@ const COMMANDS = {
   model: ["./commands/model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
   team: ["./commands/team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],
 };
-const NODE = 24;
+const MIN_NODE_VERSION = 24;
 
 const require = createRequire(import.meta.url);
 const [name = "--help", ...args] = process.argv.slice(2);
@@ -29,45 +35,51 @@ const isHelp = (word) => word === "--help" || word === "-h";
 
 if (name === "--version" || name === "-v")
   console.log(require("../package.json").version);
-else if (isHelp(name)) console.log(help());
+else if (isHelp(name)) console.log(formatHelp());
 else if (!Object.hasOwn(COMMANDS, name))
-  stop(
+  exitWithError(
     `${name} is not a command; remedy: use one of ${Object.keys(COMMANDS).join(", ")}.`,
   );
-else if (args.some(isHelp)) console.log(usageOf(name));
+else if (args.some(isHelp)) console.log(formatUsage(name));
 else if (args.length > 0 && COMMANDS[name][1] === "")
-  stop(`${name} has no options; remedy: put settings in .env or in the environment.`);
+  exitWithError(
+    `${name} has no options; remedy: put settings in .env or in the environment.`,
+  );
 else run(COMMANDS[name][0]);
 
-function stop(sentence) {
-  console.error(`✗ ${sentence}`);
+function exitWithError(message) {
+  console.error(`✗ ${message}`);
   process.exit(1);
 }
 
-function usageOf(command) {
+function formatUsage(command) {
   const [, options, purpose] = COMMANDS[command];
   return `${`residents ${command} ${options}`.trim()}\n    ${purpose}`;
 }
 
-function help() {
+function formatHelp() {
   return [
-    ...Object.keys(COMMANDS).map(usageOf),
+    ...Object.keys(COMMANDS).map(formatUsage),
     "residents --help | --version",
     "",
     "Settings come from the environment and from .env in the current folder; the data are kept in .data there.",
   ].join("\n");
 }
 
-/** The dependency `node` gets its program from an install script, which npm may have skipped. */
+/**
+ * Returns the path of Node 24, preferably from the npm dependency `node`. That package gets its binary from an install
+ * script, which npm may have skipped, so the running Node is the fallback if it is new enough.
+ */
 function findNode() {
-  const own = require.resolve
+  const bundledNode = require.resolve
     .paths("node")
     .map((folder) => join(folder, "node", "bin", "node"))
     .find(existsSync);
-  if (own) return own;
-  if (Number.parseInt(process.versions.node, 10) >= NODE) return process.execPath;
-  return stop(
-    `Node ${NODE} is missing, because npm has skipped the install script of the package \`node\`; remedy: allow that script, then run npm rebuild node --ignore-scripts=false.`,
+  if (bundledNode) return bundledNode;
+  if (Number.parseInt(process.versions.node, 10) >= MIN_NODE_VERSION)
+    return process.execPath;
+  return exitWithError(
+    `Node ${MIN_NODE_VERSION} is missing, because npm has skipped the install script of the package \`node\`; remedy: allow that script, then run npm rebuild node --ignore-scripts=false.`,
   );
 }
 
@@ -85,10 +97,10 @@ function run(script) {
   for (const signal of ["SIGINT", "SIGTERM"])
     process.on(signal, () => child.kill(signal));
   if (process.env.npm_lifecycle_event === "npx")
-    whenOrphaned(() => child.kill("SIGTERM"));
+    onParentExit(() => child.kill("SIGTERM"));
   child.on("error", (error) =>
-    stop(
-      `Node ${NODE} could not be run (${error.message}); remedy: install the package again.`,
+    exitWithError(
+      `Node ${MIN_NODE_VERSION} could not be run (${error.message}); remedy: install the package again.`,
     ),
   );
   child.on("exit", (code, signal) =>
@@ -96,12 +108,15 @@ function run(script) {
   );
 }
 
-/** npx passes a signal only to the shell between it and us, and that shell ends without passing it on. */
-function whenOrphaned(react) {
-  const parent = process.ppid;
-  const watch = setInterval(() => {
-    if (process.ppid === parent) return;
-    clearInterval(watch);
-    react();
+/**
+ * Calls `callback` when the parent process has exited. Under npx, this is the only sign of a SIGTERM: npx signals only
+ * the shell that runs this script, and that shell exits without forwarding the signal.
+ */
+function onParentExit(callback) {
+  const parentPid = process.ppid;
+  const timer = setInterval(() => {
+    if (process.ppid === parentPid) return;
+    clearInterval(timer);
+    callback();
   }, 250);
 }

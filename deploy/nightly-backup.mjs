@@ -3,13 +3,13 @@
  * With `--health` it is the container's health check, which fails if a backup is two hours late.
  */
 import { fork } from "node:child_process";
-import { foldersIn } from "../cli/backup/folder.ts";
+import { listFolders } from "../cli/backup/folder.ts";
 import { isBackupDue } from "../cli/backup/schedule.ts";
 import { fetchReadiness, servesAll } from "../cli/supervisor/readiness.ts";
 
 const MINUTE = 60_000;
 const { BACKUP_FOLDER: folder, BACKUP_KEEP: keep, GATEWAY_URL: gateway } = process.env;
-const wasDue = (agoMs) => isBackupDue(foldersIn(folder), new Date(Date.now() - agoMs));
+const wasDue = (agoMs) => isBackupDue(listFolders(folder), new Date(Date.now() - agoMs));
 
 if (process.argv.includes("--health")) process.exit(wasDue(120 * MINUTE) ? 1 : 0);
 
@@ -19,7 +19,7 @@ let notBefore = 0;
 /** Before the very first backup, the services must have made their databases. One that never starts must not prevent it. */
 const isTooEarly = async () =>
   gateway &&
-  foldersIn(folder).length === 0 &&
+  listFolders(folder).length === 0 &&
   performance.now() < 30 * MINUTE &&
   !servesAll(await fetchReadiness(gateway));
 

@@ -1,6 +1,7 @@
 /**
- * Lists collections with their options and indexes. MongoDB only knows the current ones, not those of an earlier
- * snapshot, and reads a deleted collection as an empty one. So the lists before and after are compared (`take.ts`).
+ * Lists collections with their options and indexes. MongoDB can list only the current collections, not those of an
+ * earlier snapshot, and a snapshot read returns a dropped collection as empty. So a backup reads this list before and
+ * after its work, and starts again if a collection was dropped.
  */
 import { BSON, type Db, type MongoClient } from "mongodb";
 import { UNFINISHED_RESTORE } from "#shared/mongo/unfinished-restore";
@@ -8,54 +9,60 @@ import { UNFINISHED_RESTORE } from "#shared/mongo/unfinished-restore";
 export interface CatalogEntry {
   service: string;
   name: string;
-  /** Changes when a collection is dropped and created again. */
+  /** MongoDB's id of the collection. It changes when the collection is dropped and created again. */
   uuid: string;
   options: Record<string, unknown>;
   indexes: Record<string, unknown>[];
 }
 
-/** Another installation's prefix may begin with ours. After our prefix, only a service name without `_` follows. */
-const servicesAmong = (databases: readonly string[], prefix: string): string[] =>
+/**
+ * Returns the service names in a list of database names: with the prefix `app`, `app_tickets` gives `tickets`. A name
+ * such as `app_test_tickets` is skipped, because it belongs to another installation with the prefix `app_test`.
+ */
+const toServiceNames = (databases: readonly string[], prefix: string): string[] =>
   databases
     .filter((name) => name.startsWith(`${prefix}_`))
     .map((name) => name.slice(prefix.length + 1))
     .filter((service) => /^[a-z]+$/.test(service))
     .sort();
 
-async function servicesOf(client: MongoClient, prefix: string): Promise<string[]> {
+async function listServices(client: MongoClient, prefix: string): Promise<string[]> {
   const { databases } = await client
     .db("admin")
     .admin()
     .listDatabases({ nameOnly: true });
-  return servicesAmong(
+  return toServiceNames(
     databases.map(({ name }) => name),
     prefix,
   );
 }
 
-/** Services with at least one collection. */
-export async function filledServices(
+/** Returns the names of the services whose database has at least one collection. */
+export async function listNonEmptyServices(
   client: MongoClient,
   prefix: string,
 ): Promise<string[]> {
-  const filled: string[] = [];
-  for (const service of await servicesOf(client, prefix))
-    if ((await collectionsOf(client.db(`${prefix}_${service}`))).length > 0)
-      filled.push(service);
-  return filled;
+  const services: string[] = [];
+  for (const service of await listServices(client, prefix))
+    if ((await listCollections(client.db(`${prefix}_${service}`))).length > 0)
+      services.push(service);
+  return services;
 }
 
-type Listed = Omit<CatalogEntry, "service" | "indexes">;
+type CollectionInfo = Omit<CatalogEntry, "service" | "indexes">;
 
-/** Excludes system collections, views, and the marker of a restore. */
-export async function collectionsOf(db: Db): Promise<Listed[]> {
-  const found = await db.listCollections({ type: "collection" }).toArray();
-  return found
+/**
+ * Returns a database's collections, sorted by name. Leaves out system collections, views, and the collection that
+ * records an unfinished restore.
+ */
+export async function listCollections(db: Db): Promise<CollectionInfo[]> {
+  const collections = await db.listCollections({ type: "collection" }).toArray();
+  return collections
     .filter(({ name }) => !name.startsWith("system.") && name !== UNFINISHED_RESTORE)
-    .map((one) => ({
-      name: one.name,
-      uuid: "info" in one ? String(one.info?.uuid) : "",
-      options: ("options" in one && { ...one.options }) || {},
+    .map((collection) => ({
+      name: collection.name,
+      uuid: "info" in collection ? String(collection.info?.uuid) : "",
+      options: ("options" in collection && { ...collection.options }) || {},
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
@@ -65,14 +72,14 @@ export async function readCatalog(
   prefix: string,
 ): Promise<CatalogEntry[]> {
   const entries: CatalogEntry[] = [];
-  for (const service of await servicesOf(client, prefix)) {
+  for (const service of await listServices(client, prefix)) {
     const db = client.db(`${prefix}_${service}`);
-    const listed = await collectionsOf(db);
-    const all = listed.map(async (one) => {
-      const indexes = await db.collection(one.name).listIndexes().toArray();
-      return { service, ...one, indexes };
+    const collections = await listCollections(db);
+    const pendingEntries = collections.map(async (collection) => {
+      const indexes = await db.collection(collection.name).listIndexes().toArray();
+      return { service, ...collection, indexes };
     });
-    entries.push(...(await Promise.all(all)));
+    entries.push(...(await Promise.all(pendingEntries)));
   }
   return entries;
 }
@@ -82,21 +89,21 @@ export const isSameCatalog = (
   b: readonly CatalogEntry[],
 ): boolean => BSON.EJSON.stringify(a) === BSON.EJSON.stringify(b);
 
-/** Names of collections that were deleted or recreated. */
-export async function goneSince(
+/** Returns the collections in `catalog` that have since been dropped or recreated, as `service/collection`. */
+export async function findDroppedCollections(
   client: MongoClient,
   prefix: string,
-  before: readonly CatalogEntry[],
+  catalog: readonly CatalogEntry[],
 ): Promise<string[]> {
-  const gone: string[] = [];
-  for (const [service, entries] of Map.groupBy(before, (entry) => entry.service)) {
-    const now = await collectionsOf(client.db(`${prefix}_${service}`));
-    const there = new Set(now.map(({ uuid }) => uuid));
-    gone.push(
+  const droppedNames: string[] = [];
+  for (const [service, entries] of Map.groupBy(catalog, (entry) => entry.service)) {
+    const collections = await listCollections(client.db(`${prefix}_${service}`));
+    const currentUuids = new Set(collections.map(({ uuid }) => uuid));
+    droppedNames.push(
       ...entries
-        .filter(({ uuid }) => !there.has(uuid))
+        .filter(({ uuid }) => !currentUuids.has(uuid))
         .map(({ name }) => `${service}/${name}`),
     );
   }
-  return gone;
+  return droppedNames;
 }

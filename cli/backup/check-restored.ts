@@ -1,4 +1,7 @@
-/** What a drill asks of the restored data. The restore has already counted the documents and built the unique indexes. */
+/**
+ * The checks that a drill (a test restore of a backup) runs on the restored data. Document counts and unique indexes
+ * are not checked here, because the restore itself has verified them.
+ */
 import type { Db } from "mongodb";
 import {
   computeBalancesFromPostings,
@@ -9,9 +12,9 @@ import { users } from "../../services/iam/repository.ts";
 import type { Databases } from "../installation/transaction.ts";
 import type { Report } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
-import { collectionsOf } from "./catalog.ts";
+import { listCollections } from "./catalog.ts";
 
-const LIVE_TOO = "check whether the live data have the same fault";
+const CHECK_LIVE_DATA_REMEDY = "check whether the live data have the same fault";
 
 export async function checkRestored(
   report: Report,
@@ -27,7 +30,8 @@ export async function checkRestored(
 }
 
 async function checkAccounts(db: Db): Promise<string> {
-  if (!(await hasAdmin(db))) throw new StartError("There is no administrator", LIVE_TOO);
+  if (!(await hasAdmin(db)))
+    throw new StartError("There is no administrator", CHECK_LIVE_DATA_REMEDY);
   return `${await users(db).countDocuments()}, with an administrator`;
 }
 
@@ -40,17 +44,17 @@ async function checkLedger(db: Db): Promise<string> {
     if (findImbalances(lines).length > 0)
       throw new StartError(
         `The postings of building ${buildingId} do not balance`,
-        LIVE_TOO,
+        CHECK_LIVE_DATA_REMEDY,
       );
   return `${postings} postings, which balance in every building`;
 }
 
-/** Uploads and invoices are GridFS files. */
+/** Checks that the chunks of every GridFS file, such as an upload or an invoice, add up to the file's length. */
 async function checkFiles(databases: readonly Db[]): Promise<string> {
   let count = 0;
   for (const db of databases)
-    for (const { name } of (await collectionsOf(db)).filter((one) =>
-      one.name.endsWith(".files"),
+    for (const { name } of (await listCollections(db)).filter((collection) =>
+      collection.name.endsWith(".files"),
     )) {
       const files = db.collection(name);
       const chunks = {
@@ -60,17 +64,17 @@ async function checkFiles(databases: readonly Db[]): Promise<string> {
         pipeline: [{ $project: { bytes: { $binarySize: "$data" } } }],
         as: "chunks",
       };
-      const cut = await files
+      const incompleteFile = await files
         .aggregate([
           { $lookup: chunks },
           { $match: { $expr: { $ne: ["$length", { $sum: "$chunks.bytes" }] } } },
           { $limit: 1 },
         ])
         .next();
-      if (cut)
+      if (incompleteFile)
         throw new StartError(
-          `The file ${cut._id} in ${files.namespace} is incomplete`,
-          LIVE_TOO,
+          `The file ${incompleteFile._id} in ${files.namespace} is incomplete`,
+          CHECK_LIVE_DATA_REMEDY,
         );
       count += await files.countDocuments();
     }

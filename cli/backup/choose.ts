@@ -1,40 +1,53 @@
 /** Selects a backup in a folder: the latest, or the latest before a given time. */
 import { join } from "node:path";
 import { StartError } from "../terminal/say.ts";
-import { foldersIn } from "./folder.ts";
+import { listFolders } from "./folder.ts";
 
-/** `2026-12-18T20-15-03Z`, a time without characters that file systems refuse. */
-const NAME = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z$/;
+/**
+ * Matches the name of a backup's folder, such as `2026-12-18T20-15-03Z`. The time has hyphens because some file systems
+ * don't allow colons.
+ */
+const BACKUP_NAME = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z$/;
 
-export const nameOf = (at: string): string => `${at.slice(0, 19).replaceAll(":", "-")}Z`;
-const momentOf = (name: string): number => Date.parse(name.replace(NAME, "$1:$2:$3Z"));
+export const toBackupName = (isoTime: string): string =>
+  `${isoTime.slice(0, 19).replaceAll(":", "-")}Z`;
+const parseBackupTime = (name: string): number =>
+  Date.parse(name.replace(BACKUP_NAME, "$1:$2:$3Z"));
 
-/** Latest first. */
-export const backupsAmong = (names: readonly string[]): string[] =>
+/** Returns the folder names that belong to complete backups, with the latest backup first. */
+export const filterBackupNames = (names: readonly string[]): string[] =>
   names
-    .filter((name) => NAME.test(name))
+    .filter((name) => BACKUP_NAME.test(name))
     .sort()
     .reverse();
 
-/** @returns undefined if there is no backup that old */
-export const latestBefore = (
+/**
+ * Returns the name of the latest backup taken at or before `maxTime`, or undefined if there is none. Without `maxTime`,
+ * all backups count.
+ */
+export const findLatestBackupName = (
   names: readonly string[],
-  moment: Date | undefined,
+  maxTime: Date | undefined,
 ): string | undefined =>
-  backupsAmong(names).find(
-    (name) => moment === undefined || momentOf(name) <= moment.getTime(),
+  filterBackupNames(names).find(
+    (name) => maxTime === undefined || parseBackupTime(name) <= maxTime.getTime(),
   );
 
-/** @param from a backup, or the folder with all backups @throws StartError */
-export function chooseBackup(from: string, moment: Date | undefined): string {
-  const names = foldersIn(from);
-  const found = latestBefore(names, moment);
-  if (found) return join(from, found);
-  const all = backupsAmong(names);
-  if (moment && all.length > 0)
+/**
+ * Returns the folder of the backup to restore: the latest backup in `from` up to `maxTime`, or `from` itself if it has
+ * no backups as subfolders.
+ * @param from the folder of one backup, or the folder that contains all backups
+ * @throws StartError if all backups are later than `maxTime`
+ */
+export function chooseBackup(from: string, maxTime: Date | undefined): string {
+  const names = listFolders(from);
+  const backupName = findLatestBackupName(names, maxTime);
+  if (backupName) return join(from, backupName);
+  const backupNames = filterBackupNames(names);
+  if (maxTime && backupNames.length > 0)
     throw new StartError(
-      `${from} has no backup of ${moment.toISOString()} or before`,
-      `the earliest one is ${all.at(-1)}`,
+      `${from} has no backup of ${maxTime.toISOString()} or before`,
+      `the earliest one is ${backupNames.at(-1)}`,
     );
   return from;
 }

@@ -1,6 +1,6 @@
 /**
- * Tries a backup on a temporary MongoDB. It starts no node and uses neither MONGO_URL nor AMQP_URL, so it can't send
- * anything or disturb the live installation.
+ * Runs a drill, which tests a backup by restoring it into a temporary MongoDB. A drill starts no Moleculer node and
+ * uses neither MONGO_URL nor AMQP_URL, so it can't send anything or disturb the live installation.
  */
 import { rmSync, statfsSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -10,48 +10,54 @@ import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { claimDataDir } from "../installation/run-file.ts";
 import { loadDataSettings } from "../servers/connect.ts";
 import { mongoFolder, startMongod } from "../servers/mongod.ts";
-import { stopLeftOver } from "../system/left-over.ts";
-import { randomPort } from "../system/ports.ts";
+import { stopLeftovers } from "../system/left-over.ts";
+import { claimRandomPort } from "../system/ports.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
 import { Report } from "../terminal/report.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { checkRestored } from "./check-restored.ts";
-import { filesOf, type Manifest, sumOf } from "./manifest.ts";
-import { megabytes } from "./progress.ts";
+import { computeTotals, listStoredFiles, type Manifest } from "./manifest.ts";
+import { formatBytes } from "./progress.ts";
 import { restoreServices } from "./restore.ts";
 
-/** For the temporary server's journal, and for the live servers on the same disk. */
+/**
+ * The disk space that a drill needs in addition to the data: for the temporary server's journal, and for the live
+ * servers on the same disk.
+ */
 const RESERVE_BYTES = 2e9;
 
-/** @throws StartError if the backup fails it */
+/**
+ * Restores the backup into a temporary MongoDB, checks the restored data, and deletes the copy.
+ * @throws StartError if the backup fails a check
+ */
 export async function runDrill(
   folder: string,
   manifest: Manifest,
   services: string[],
 ): Promise<void> {
-  const since = performance.now();
+  const startedAt = performance.now();
   const dataDir = join(resolve(WORK_DIR, loadDataSettings().DATA_DIR), "drill");
   await claimDataDir(dataDir);
   const remove = async (path: string): Promise<void> => {
-    await stopLeftOver(mongoFolder(dataDir), 0);
+    await stopLeftovers(mongoFolder(dataDir), 0);
     rmSync(path, { recursive: true, force: true });
   };
   onInterrupt(() => remove(dataDir));
   const report = new Report(HOUR_MS);
   try {
-    // What a killed drill has left.
+    // Removes the server and the data that an earlier drill may have left if it was killed.
     await remove(mongoFolder(dataDir));
-    refuseLackOfSpace(dataDir, manifest);
+    assertEnoughSpace(dataDir, manifest);
     const { url } = await startMongod({
       dataDir,
       binDir: BIN_DIR,
-      port: await randomPort(),
+      port: await claimRandomPort(),
       requiresLogin: true,
     });
     await using client = new MongoClient(url);
-    const copy = { client, prefix: manifest.prefix };
+    const databases = { client, prefix: manifest.prefix };
     await restoreServices({
-      ...copy,
+      ...databases,
       folder,
       manifest,
       services,
@@ -59,7 +65,7 @@ export async function runDrill(
       skipNumbers: 0,
       lastly: async () => {},
     });
-    await checkRestored(report, copy, services);
+    await checkRestored(report, databases, services);
   } finally {
     await remove(dataDir);
   }
@@ -69,17 +75,19 @@ export async function runDrill(
       "keep the earlier backups, and try them with --at",
     );
   say(
-    `the backup of ${manifest.at} has passed the drill in ${seconds(since)}; the copy is deleted`,
+    `the backup of ${manifest.at} has passed the drill in ${seconds(startedAt)}; the copy is deleted`,
   );
 }
 
-function refuseLackOfSpace(dataDir: string, { services }: Manifest): void {
-  // Each document is also written to the oplog.
-  const needed = 2 * sumOf(filesOf(Object.values(services).flat())).bytes + RESERVE_BYTES;
+function assertEnoughSpace(dataDir: string, { services }: Manifest): void {
+  // The data need twice their size, because each document is also written to the oplog.
+  const neededBytes =
+    2 * computeTotals(listStoredFiles(Object.values(services).flat())).bytes +
+    RESERVE_BYTES;
   const { bavail, bsize } = statfsSync(dataDir);
-  if (bavail * bsize < needed)
+  if (bavail * bsize < neededBytes)
     throw new StartError(
-      `The drill needs ${megabytes(needed)} in ${dataDir}, but ${megabytes(bavail * bsize)} are free`,
+      `The drill needs ${formatBytes(neededBytes)} in ${dataDir}, but ${formatBytes(bavail * bsize)} are free`,
       "run it with a DATA_DIR on another disk",
     );
 }

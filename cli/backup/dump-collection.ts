@@ -7,26 +7,35 @@ import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import type { StoredFile } from "./manifest.ts";
 
-/** BSON per file, and per chunk, in bytes. */
-const FILE_BYTES = 256 * 1024 ** 2;
+/** The number of uncompressed BSON bytes after which the dump continues in a new file. */
+const MAX_FILE_BYTES = 256 * 1024 ** 2;
+/** Documents are passed to gzip in chunks of about this size. */
 const CHUNK_BYTES = 1024 ** 2;
-/** Twice as fast as gzip's default of 6, for a tenth more space (measured with tickets). */
-const LEVEL = 1;
+/**
+ * Level 1 is twice as fast as gzip's default level 6, and needs only 10 % more space (measured with ticket documents).
+ */
+const GZIP_LEVEL = 1;
 
-export interface Dump {
-  /** Folder of the backup. */
+export interface DumpOptions {
+  /** The folder of the backup. */
   folder: string;
-  /** Path below it without number and extension: `tickets/outbox`. */
+  /**
+   * The path of the dump's files within `folder`, without number and extension. For example, `tickets/outbox` gives
+   * `tickets/outbox.1.bson.gz`.
+   */
   name: string;
-  /** Reports the number of additional bytes read. */
+  /** Called after each chunk of documents, with the chunk's size in bytes. */
   onRead: (bytes: number) => void;
   fileBytes?: number;
 }
 
-/** Empty collections have no file. Memory use is limited to one MongoDB batch and one chunk. */
+/**
+ * Writes a collection's documents to numbered gzip files, and returns a description of each file. An empty collection
+ * gets no file. Only one MongoDB batch and one chunk are in memory at a time.
+ */
 export async function dumpCollection(
   documents: AsyncIterable<unknown>,
-  { folder, name, onRead, fileBytes = FILE_BYTES }: Dump,
+  { folder, name, onRead, fileBytes = MAX_FILE_BYTES }: DumpOptions,
 ): Promise<StoredFile[]> {
   const source = documents[Symbol.asyncIterator]();
   const files: StoredFile[] = [];
@@ -39,13 +48,13 @@ export async function dumpCollection(
       bytes: 0,
       storedBytes: 0,
     };
-    const sum = createHash("sha256");
+    const hash = createHash("sha256");
     await pipeline(
-      Readable.from(chunksOf(first.value, source, fileBytes, file, onRead)),
-      createGzip({ level: LEVEL }),
-      async function* (packed: AsyncIterable<Buffer>) {
-        for await (const part of packed) {
-          sum.update(part);
+      Readable.from(readChunks(first.value, source, fileBytes, file, onRead)),
+      createGzip({ level: GZIP_LEVEL }),
+      async function* (compressedChunks: AsyncIterable<Buffer>) {
+        for await (const part of compressedChunks) {
+          hash.update(part);
           file.storedBytes += part.length;
           yield part;
         }
@@ -56,39 +65,39 @@ export async function dumpCollection(
         flush: true,
       }),
     );
-    files.push({ ...file, sha256: sum.digest("hex") });
+    files.push({ ...file, sha256: hash.digest("hex") });
   }
 }
 
-async function* chunksOf(
+async function* readChunks(
   first: unknown,
   source: AsyncIterator<unknown>,
   fileBytes: number,
   file: { documents: number; bytes: number },
   onRead: (bytes: number) => void,
 ): AsyncGenerator<Buffer> {
-  let waiting = [rawOf(first)];
-  let size = waiting[0]?.length ?? 0;
-  const chunk = (): Buffer => {
-    file.documents += waiting.length;
+  let pendingDocs = [asRawBson(first)];
+  let size = pendingDocs[0]?.length ?? 0;
+  const toChunk = (): Buffer => {
+    file.documents += pendingDocs.length;
     file.bytes += size;
     onRead(size);
-    return Buffer.concat(waiting, size);
+    return Buffer.concat(pendingDocs, size);
   };
   while (file.bytes + size < fileBytes) {
     const next = await source.next();
     if (next.done) break;
-    const raw = rawOf(next.value);
-    waiting.push(raw);
+    const raw = asRawBson(next.value);
+    pendingDocs.push(raw);
     size += raw.length;
     if (size < CHUNK_BYTES) continue;
-    yield chunk();
-    [waiting, size] = [[], 0];
+    yield toChunk();
+    [pendingDocs, size] = [[], 0];
   }
-  if (size > 0) yield chunk();
+  if (size > 0) yield toChunk();
 }
 
-function rawOf(document: unknown): Uint8Array {
+function asRawBson(document: unknown): Uint8Array {
   if (document instanceof Uint8Array) return document;
   throw new TypeError("The driver returned a parsed document.");
 }

@@ -1,4 +1,4 @@
-/** The folder with the backups: incomplete backups, and errors of the disk. */
+/** Helpers for the folder that contains the backups. They clean up incomplete backups and explain disk errors. */
 import { readdirSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
@@ -6,21 +6,23 @@ import { partOf } from "#backbone/basics";
 import { findCommand } from "../installation/holder.ts";
 import { StartError, say } from "../terminal/say.ts";
 
-const UNFINISHED = `unfinished-${hostname()}-`;
+const UNFINISHED_PREFIX = `unfinished-${hostname()}-`;
 
-export const unfinishedName = (): string => `${UNFINISHED}${process.pid}`;
+export const getUnfinishedName = (): string => `${UNFINISHED_PREFIX}${process.pid}`;
 
-/** Only backups of this machine whose process has died. */
-export function removeUnfinished(to: string): void {
-  for (const name of foldersIn(to)) {
-    const pid = name.startsWith(UNFINISHED) ? Number(name.slice(UNFINISHED.length)) : 0;
+/** Deletes the incomplete backups that were started on this machine by a process that has since died. */
+export function removeUnfinished(backupsDir: string): void {
+  for (const name of listFolders(backupsDir)) {
+    const pid = name.startsWith(UNFINISHED_PREFIX)
+      ? Number(name.slice(UNFINISHED_PREFIX.length))
+      : 0;
     if (!(pid > 0) || findCommand(pid)) continue;
-    rmSync(join(to, name), { recursive: true, force: true });
+    rmSync(join(backupsDir, name), { recursive: true, force: true });
     say(`removed ${name}, an incomplete backup`);
   }
 }
 
-export function foldersIn(folder: string): string[] {
+export function listFolders(folder: string): string[] {
   try {
     const entries = readdirSync(folder, { withFileTypes: true });
     return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
@@ -29,20 +31,26 @@ export function foldersIn(folder: string): string[] {
   }
 }
 
-/** Includes file size limits, which have the same effect. */
-const NO_ROOM = ["ENOSPC", "EDQUOT", "EFBIG"];
+/**
+ * The error codes for a lack of disk space. Exceeded quotas and file size limits are included, because they have the
+ * same effect.
+ */
+const NO_SPACE_CODES = ["ENOSPC", "EDQUOT", "EFBIG"];
 
-/** @returns undefined if the disk is not the cause */
-export function diskFault(error: unknown, to: string): StartError | undefined {
+/**
+ * Converts a file system error of a backup into an error that tells the user what to do. Returns undefined for any
+ * other error.
+ */
+export function toDiskError(error: unknown, backupsDir: string): StartError | undefined {
   const code = String(partOf(error, "code"));
-  if (NO_ROOM.includes(code))
+  if (NO_SPACE_CODES.includes(code))
     return new StartError(
-      `Not enough space for the backup in ${to} (${code}); the incomplete backup was deleted`,
+      `Not enough space for the backup in ${backupsDir} (${code}); the incomplete backup was deleted`,
       "free some space, or choose another folder",
     );
   if (code === "ENOTEMPTY")
     return new StartError(
-      `${to} already contains a backup of this second`,
+      `${backupsDir} already contains a backup of this second`,
       "use that one, or run it again",
     );
   return undefined;

@@ -1,60 +1,69 @@
 /**
- * Extends the history that MongoDB keeps for snapshots (`minSnapshotHistoryWindowInSeconds`, default 300). It is raised
- * step by step during a backup, so that a killed one has little effect, and restored at the end. Without the role
- * `hostManager`, the backup must finish within the existing time.
+ * Extends the time for which MongoDB keeps a snapshot readable (`minSnapshotHistoryWindowInSeconds`, 300 by default),
+ * so that a long backup can finish. The value is raised in small steps, so that a killed backup doesn't leave a large
+ * value behind, and is reset at the end. If the MongoDB user lacks the role `hostManager`, the backup must finish
+ * within the existing window.
  */
 import { type Db, MongoServerError } from "mongodb";
 import { isUnauthorized } from "#backbone/support";
 import { say } from "../terminal/say.ts";
 
 const PARAMETER = "minSnapshotHistoryWindowInSeconds";
-/** Additional time at each step, in seconds. */
-const AHEAD_S = 600;
-const STEP_MS = 60_000;
+/** Each time the history window is raised, it is set to the backup's duration so far plus this margin. */
+const MARGIN_SECONDS = 600;
+const RAISE_INTERVAL_MS = 60_000;
 
 export class HistoryWindow {
   readonly #admin: Db;
-  readonly #before: number;
-  readonly #since = performance.now();
+  readonly #originalSeconds: number;
+  readonly #startedAt = performance.now();
   #timer: NodeJS.Timeout | undefined;
   #isRaised = false;
 
-  private constructor(admin: Db, before: number) {
+  private constructor(admin: Db, originalSeconds: number) {
     this.#admin = admin;
-    this.#before = before;
+    this.#originalSeconds = originalSeconds;
   }
 
   static async open(admin: Db): Promise<HistoryWindow> {
-    // Without permission, assume MongoDB's default.
-    const asked = await admin.command({ getParameter: 1, [PARAMETER]: 1 }).catch(unasked);
-    const window = new HistoryWindow(admin, Number(asked[PARAMETER]));
+    // If the user may not read the parameter, MongoDB's default value is assumed.
+    const response = await admin
+      .command({ getParameter: 1, [PARAMETER]: 1 })
+      .catch(fallBackToDefault);
+    const window = new HistoryWindow(admin, Number(response[PARAMETER]));
     await window.#raise();
     if (window.#isRaised)
-      window.#timer = setInterval(() => void window.#raise().catch(() => {}), STEP_MS);
+      window.#timer = setInterval(
+        () => void window.#raise().catch(() => {}),
+        RAISE_INTERVAL_MS,
+      );
     else
       say(
-        `MongoDB's user may not set ${PARAMETER} (nor can a mongos), so the backup must finish within ${window.#before} s`,
+        `MongoDB's user may not set ${PARAMETER} (nor can a mongos), so the backup must finish within ${window.#originalSeconds} s`,
       );
     return window;
   }
 
-  /** Maximum duration of a backup in seconds. undefined: no limit. */
+  /**
+   * The maximum duration of the backup. It is undefined if there is no limit, because the history window keeps being
+   * raised.
+   */
   get limit(): number | undefined {
-    return this.#isRaised ? undefined : this.#before;
+    return this.#isRaised ? undefined : this.#originalSeconds;
   }
 
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    if (this.#isRaised) await this.#set(this.#before);
+    if (this.#isRaised) await this.#set(this.#originalSeconds);
   }
 
   async #raise(): Promise<void> {
-    const elapsed = Math.ceil((performance.now() - this.#since) / 1_000);
+    const elapsedSeconds = Math.ceil((performance.now() - this.#startedAt) / 1_000);
     try {
-      await this.#set(Math.max(this.#before, elapsed + AHEAD_S));
+      await this.#set(Math.max(this.#originalSeconds, elapsedSeconds + MARGIN_SECONDS));
       this.#isRaised = true;
     } catch (error) {
-      if (!isRefusal(error)) throw error;
+      if (!isParameterDenied(error)) throw error;
     }
   }
 
@@ -63,15 +72,15 @@ export class HistoryWindow {
   }
 }
 
-/** Returned by mongos, which does not have the parameter. */
+/** The error code that a mongos returns for the history window's parameter, which only a mongod has. */
 const INVALID_OPTIONS = 72;
-const DEFAULT_S = 300;
+const DEFAULT_WINDOW_SECONDS = 300;
 
-const isRefusal = (error: unknown): boolean =>
+const isParameterDenied = (error: unknown): boolean =>
   error instanceof MongoServerError &&
   (isUnauthorized(error) || error.code === INVALID_OPTIONS);
 
-function unasked(error: unknown): Record<string, unknown> {
-  if (!isRefusal(error)) throw error;
-  return { [PARAMETER]: DEFAULT_S };
+function fallBackToDefault(error: unknown): Record<string, unknown> {
+  if (!isParameterDenied(error)) throw error;
+  return { [PARAMETER]: DEFAULT_WINDOW_SECONDS };
 }

@@ -4,32 +4,44 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { BSON, type Collection, type Document } from "mongodb";
 
-/** BSON per insert, in bytes. */
+/** The approximate number of BSON bytes in one `insertMany`. */
 const BATCH_BYTES = 4 * 1024 ** 2;
-/** Preserves all types. Otherwise 3.0 would become the integer 3, and a 64-bit integer a float. */
-const EXACT = { promoteValues: false, promoteLongs: false, bsonRegExp: true } as const;
-/** Batches do not wait for the disk, because the last write of the restore waits for all of them. */
-const QUICK = { writeConcern: { w: 1 }, ordered: false, forceServerObjectId: true };
+/**
+ * BSON options that preserve all types. Without them, the double 3.0 would be restored as the integer 3, and a 64-bit
+ * integer as a double.
+ */
+const PRESERVE_TYPES = {
+  promoteValues: false,
+  promoteLongs: false,
+  bsonRegExp: true,
+} as const;
+/**
+ * Insert options that don't wait for the disk. This is safe because the restore ends with a journaled write, which also
+ * makes all earlier writes durable.
+ */
+const FAST_INSERT = { writeConcern: { w: 1 }, ordered: false, forceServerObjectId: true };
 
 export async function loadFile(
   path: string,
   collection: Collection<Document>,
   onWritten: (bytes: number) => void,
 ): Promise<number> {
-  let documents = 0;
+  let documentCount = 0;
   await pipeline(createReadStream(path), createGunzip(), async (source) => {
-    for await (const batch of batchesOf(source)) {
-      const decoded = batch.map((raw) => BSON.deserialize(raw, EXACT));
-      await collection.insertMany(decoded, QUICK);
-      documents += batch.length;
+    for await (const batch of readBatches(source)) {
+      const documents = batch.map((raw) => BSON.deserialize(raw, PRESERVE_TYPES));
+      await collection.insertMany(documents, FAST_INSERT);
+      documentCount += batch.length;
       onWritten(batch.reduce((sum, { length }) => sum + length, 0));
     }
   });
-  return documents;
+  return documentCount;
 }
 
-/** Splits the stream into documents, which begin with their length. */
-export async function* batchesOf(
+/**
+ * Splits a stream of concatenated BSON documents into batches of whole documents. Each document begins with its length.
+ */
+export async function* readBatches(
   source: AsyncIterable<Buffer>,
   batchBytes = BATCH_BYTES,
 ): AsyncGenerator<Buffer[]> {
@@ -39,24 +51,24 @@ export async function* batchesOf(
     parts.push(part);
     size += part.length;
     if (size < batchBytes) continue;
-    const { documents, rest } = split(Buffer.concat(parts, size));
+    const { documents, rest } = splitDocuments(Buffer.concat(parts, size));
     if (documents.length > 0) yield documents;
     [parts, size] = [[rest], rest.length];
   }
-  const { documents, rest } = split(Buffer.concat(parts, size));
+  const { documents, rest } = splitDocuments(Buffer.concat(parts, size));
   if (documents.length > 0) yield documents;
   if (rest.length > 0)
     throw new Error(`The file ends with an incomplete document (${rest.length} bytes).`);
 }
 
-function split(bytes: Buffer): { documents: Buffer[]; rest: Buffer } {
+function splitDocuments(bytes: Buffer): { documents: Buffer[]; rest: Buffer } {
   const documents: Buffer[] = [];
-  let at = 0;
-  while (at + 4 <= bytes.length) {
-    const end = at + bytes.readInt32LE(at);
+  let offset = 0;
+  while (offset + 4 <= bytes.length) {
+    const end = offset + bytes.readInt32LE(offset);
     if (end > bytes.length) break;
-    documents.push(bytes.subarray(at, end));
-    at = end;
+    documents.push(bytes.subarray(offset, end));
+    offset = end;
   }
-  return { documents, rest: bytes.subarray(at) };
+  return { documents, rest: bytes.subarray(offset) };
 }

@@ -1,30 +1,38 @@
-/** Says what a restore is about to delete although others know of it, as far as the replaced databases can tell. */
+/**
+ * Prints what a restore is about to delete: the invoices and the numbers of events since the backup. Operators need
+ * this list, because people and other systems already know about these changes. The list is read from the databases
+ * that will be replaced.
+ */
 import { events as eventLog } from "../../services/analytics/repository.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { say } from "../terminal/say.ts";
 
-const MOST_NAMED = 200;
+const MAX_LISTED_INVOICES = 200;
 
 export async function printLosses(
   { client, prefix }: Databases,
   services: readonly string[],
-  at: Date,
+  backupTime: Date,
 ): Promise<void> {
   if (services.includes("billing")) {
     const invoices = await client
       .db(`${prefix}_billing`)
       .collection<{ number: string; issuedAt: Date }>("invoices")
-      .find({ issuedAt: { $gte: at } }, { projection: { number: 1 } })
+      .find({ issuedAt: { $gte: backupTime } }, { projection: { number: 1 } })
       .toArray();
-    const named = invoices.slice(0, MOST_NAMED).map(({ number }) => number);
-    if (invoices.length > MOST_NAMED)
-      named.push(`and ${invoices.length - MOST_NAMED} more`);
-    if (named.length > 0)
-      say(`invoices and credit notes issued since the backup: ${named.join(", ")}`);
+    const invoiceNumbers = invoices
+      .slice(0, MAX_LISTED_INVOICES)
+      .map(({ number }) => number);
+    if (invoices.length > MAX_LISTED_INVOICES)
+      invoiceNumbers.push(`and ${invoices.length - MAX_LISTED_INVOICES} more`);
+    if (invoiceNumbers.length > 0)
+      say(
+        `invoices and credit notes issued since the backup: ${invoiceNumbers.join(", ")}`,
+      );
   }
   const events = await eventLog(client.db(`${prefix}_analytics`))
     .aggregate([
-      { $match: { receivedAt: { $gte: at }, producer: { $in: services } } },
+      { $match: { receivedAt: { $gte: backupTime }, producer: { $in: services } } },
       { $sortByCount: "$eventType" },
     ])
     .toArray();

@@ -1,22 +1,28 @@
-/** The steps after a restore, as described in docs/operators/backup.md. */
+/** Builds the instructions that the operator is shown after a restore. They follow docs/operators/backup.md. */
 import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
 
-export interface Restored {
-  /** Time of the backup. */
+export interface RestoreSummary {
+  /** The time at which the backup was taken. */
   at: Date;
   now: Date;
-  /** undefined: all of them. */
+  /** The services that were restored, or undefined if all were restored. */
   services: readonly string[] | undefined;
-  /** What has become of the pauses. The operator must know it before the start. */
+  /**
+   * Sentences that say which services or jobs the restore has paused or resumed. The operator must read them before
+   * starting the nodes.
+   */
   pauses?: readonly string[];
-  /** OUTBOX_RETENTION_DAYS and INBOX_RETENTION_DAYS. */
+  /** `outboxDays` and `inboxDays` are the settings OUTBOX_RETENTION_DAYS and INBOX_RETENTION_DAYS. */
   outboxDays: number;
   inboxDays: number;
 }
 
-/** What may have left the house since the backup, by the service that has forgotten it. */
-const OUTSIDE = [
+/**
+ * Pairs of a service and an instruction that is printed if that service was restored. The instructions deal with
+ * effects that a restore can't undo, such as invoices that were sent after the backup.
+ */
+const STEPS_BY_SERVICE = [
   [
     "billing",
     "Take a backup, so that a later restore knows which numbers have been skipped.",
@@ -47,46 +53,55 @@ const OUTSIDE = [
   ],
 ] as const;
 
-export function nextSteps(restored: Restored): string[] {
-  const { at, now, services, pauses = [] } = restored;
-  const since = `since ${at.toISOString()} (${spanOf(now.getTime() - at.getTime())} ago)`;
-  const gone = services
-    ? `What ${services.join(", ")} wrote ${since} is lost; the other services still have their part of it.`
-    : `Everything written ${since} is lost; external systems still have their part of it, see docs/operators/backup.md.`;
+export function buildNextSteps(summary: RestoreSummary): string[] {
+  const { at, now, services, pauses = [] } = summary;
+  const sinceText = `since ${at.toISOString()} (${formatDuration(now.getTime() - at.getTime())} ago)`;
+  const lossText = services
+    ? `What ${services.join(", ")} wrote ${sinceText} is lost; the other services still have their part of it.`
+    : `Everything written ${sinceText} is lost; external systems still have their part of it, see docs/operators/backup.md.`;
   const nodes = services ? `the nodes with ${services.join(", ")}` : "the nodes";
   return [
-    gone,
+    lossText,
     ...pauses,
     `Start ${nodes} (${serviceCommand("start")}), and wait until they are ready.`,
-    ...republishing(restored),
-    ...OUTSIDE.flatMap(([service, step]) =>
+    ...buildRepublishSteps(summary),
+    ...STEPS_BY_SERVICE.flatMap(([service, step]) =>
       !services || services.includes(service) ? step : [],
     ),
   ];
 }
 
-/** Starts an hour earlier, because events published shortly before the backup may not have been handled. */
-function republishing({ at, now, services, outboxDays, inboxDays }: Restored): string[] {
+/**
+ * Returns the instructions for publishing the outboxes' events again. The printed command starts an hour before the
+ * backup, because events from shortly before the backup may not have been handled yet.
+ */
+function buildRepublishSteps({
+  at,
+  now,
+  services,
+  outboxDays,
+  inboxDays,
+}: RestoreSummary): string[] {
   const from = earlier(at, HOUR_MS);
-  const age = now.getTime() - from.getTime();
-  const why = services
+  const ageMs = now.getTime() - from.getTime();
+  const purpose = services
     ? "they receive what the other services have published since"
     : "sends again what RabbitMQ held at that time";
-  const first = new Date(now.getTime() - inboxDays * DAY_MS + HOUR_MS);
-  const begin = age > inboxDays * DAY_MS ? first : from;
-  const reach =
-    age > outboxDays * DAY_MS
+  const earliestAllowed = new Date(now.getTime() - inboxDays * DAY_MS + HOUR_MS);
+  const republishFrom = ageMs > inboxDays * DAY_MS ? earliestAllowed : from;
+  const retentionNotes =
+    ageMs > outboxDays * DAY_MS
       ? [
           `The outboxes cover ${outboxDays} days (OUTBOX_RETENTION_DAYS); earlier events can't be sent again.`,
         ]
       : [];
   return [
-    `In ${commandLine("repl")}: outbox republish --from ${begin.toISOString()}   (${why}; nothing takes effect twice)`,
-    ...reach,
+    `In ${commandLine("repl")}: outbox republish --from ${republishFrom.toISOString()}   (${purpose}; nothing takes effect twice)`,
+    ...retentionNotes,
   ];
 }
 
-function spanOf(ms: number): string {
+function formatDuration(ms: number): string {
   const minutes = Math.max(0, Math.round(ms / 60_000));
   if (minutes < 120) return `${minutes} min`;
   return minutes < 48 * 60

@@ -1,6 +1,7 @@
 /**
- * Invoices and tickets from after a backup are lost with a restore, but people still hold their numbers and pay with
- * their references. So the counters never go back: they keep their values if those survive, and jump ahead otherwise.
+ * Keeps a restore from reusing invoice and ticket numbers. Invoices and tickets created after the backup are lost, but
+ * people still quote their numbers, for example when they pay. So the counters keep their values from before the
+ * restore if these are readable, and otherwise jump ahead.
  */
 import { DAY_MS } from "#backbone/basics";
 import type { IssuedNumbers } from "#shared/mongo/unfinished-restore";
@@ -9,16 +10,22 @@ import { findLatestBackup } from "../../services/ops/backups.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { say } from "../terminal/say.ts";
 
-const NUMBERING = ["billing", "tickets"];
-/** More than one building issues between a backup and its restore. */
-const SKIPPED = 10_000;
+const SERVICES_WITH_COUNTERS = ["billing", "tickets"];
+/**
+ * How many numbers are skipped if the last issued number is unknown. This is more than one building issues between a
+ * backup and its restore.
+ */
+const DEFAULT_SKIP_COUNT = 10_000;
 
 type Counter = IssuedNumbers["counters"][string][number];
 
-interface Target extends Databases {
+interface RestoreTarget extends Databases {
   services: readonly string[];
   manifest: { at: string };
-  /** The operator's choice. undefined: SKIPPED, unless the counters have survived. */
+  /**
+   * The value of `--skip-numbers`. If it is undefined, DEFAULT_SKIP_COUNT numbers are skipped, unless the last issued
+   * numbers are known.
+   */
   skipNumbers?: number | undefined;
 }
 
@@ -29,59 +36,75 @@ const prefixes = ({ client, prefix }: Databases) =>
     .db(`${prefix}_billing`)
     .collection<IssuedNumbers["prefixes"][number]>("prefixes");
 
-/** Call it before the databases are replaced. */
-export async function readIssuedNumbers(target: Target): Promise<IssuedNumbers> {
-  const latest = await findLatestBackup(target.client.db(`${target.prefix}_ops`));
-  const issued: IssuedNumbers = {
-    followBackup: latest?.place ? latest.at >= new Date(target.manifest.at) : false,
+/**
+ * Reads the current counters of invoice and ticket numbers, and the invoice prefixes. Call it before the restore
+ * replaces the databases.
+ */
+export async function readIssuedNumbers(target: RestoreTarget): Promise<IssuedNumbers> {
+  const latestBackup = await findLatestBackup(target.client.db(`${target.prefix}_ops`));
+  const issuedNumbers: IssuedNumbers = {
+    followBackup: latestBackup?.place
+      ? latestBackup.at >= new Date(target.manifest.at)
+      : false,
     counters: {},
     prefixes: await prefixes(target).find().toArray(),
   };
-  for (const service of NUMBERING)
-    issued.counters[service] = await counters(target, service).find().toArray();
-  return issued;
+  for (const service of SERVICES_WITH_COUNTERS)
+    issuedNumbers.counters[service] = await counters(target, service).find().toArray();
+  return issuedNumbers;
 }
 
-/** Repeating it after an interruption only widens the gap. */
-export async function protectNumbers(
-  target: Target,
-  issued: IssuedNumbers | undefined,
+/**
+ * Advances the restored counters past all numbers that may have been issued after the backup. It is safe to repeat
+ * after an interruption, which only skips more numbers.
+ */
+export async function preventNumberReuse(
+  target: RestoreTarget,
+  issuedNumbers: IssuedNumbers | undefined,
   now: Date,
 ): Promise<void> {
-  for (const service of NUMBERING.filter((name) => target.services.includes(name))) {
-    const isKnown =
-      (await carryCounters(target, service, issued?.counters[service] ?? [])) &&
-      issued?.followBackup;
-    const skipped = target.skipNumbers ?? (isKnown ? 0 : SKIPPED);
-    if (service === "billing") await carryPrefixes(target, issued?.prefixes ?? []);
-    if (skipped > 0) await skipNumbers(target, service, skipped, now);
+  for (const service of SERVICES_WITH_COUNTERS.filter((name) =>
+    target.services.includes(name),
+  )) {
+    const areLastNumbersKnown =
+      (await mergeCounters(target, service, issuedNumbers?.counters[service] ?? [])) &&
+      issuedNumbers?.followBackup;
+    const skipCount =
+      target.skipNumbers ?? (areLastNumbersKnown ? 0 : DEFAULT_SKIP_COUNT);
+    if (service === "billing") await mergePrefixes(target, issuedNumbers?.prefixes ?? []);
+    if (skipCount > 0) await skipNumbers(target, service, skipCount, now);
     else say(`${service}: numbers continue after the last ones that are known`);
   }
 }
 
-/** @returns false if the backup is ahead of the surviving counters, which then can't be complete */
-async function carryCounters(
-  target: Target,
+/**
+ * Raises the restored counters to the values that they had before the restore. Returns false if a counter in the backup
+ * is higher, because the previous counters then don't show the last issued numbers.
+ */
+async function mergeCounters(
+  target: RestoreTarget,
   service: string,
-  surviving: Counter[],
+  previousCounters: Counter[],
 ): Promise<boolean> {
   const collection = counters(target, service);
-  const restored = await collection.find().toArray();
-  const values = new Map(surviving.map(({ _id, value }) => [_id, value]));
-  if (surviving.length > 0)
+  const restoredCounters = await collection.find().toArray();
+  const previousValues = new Map(previousCounters.map(({ _id, value }) => [_id, value]));
+  if (previousCounters.length > 0)
     await collection.bulkWrite(
-      surviving.map(({ _id, value }) => ({
+      previousCounters.map(({ _id, value }) => ({
         updateOne: { filter: { _id }, update: { $max: { value } }, upsert: true },
       })),
     );
-  return restored.every(({ _id, value }) => (values.get(_id) ?? 0) >= value);
+  return restoredCounters.every(
+    ({ _id, value }) => (previousValues.get(_id) ?? 0) >= value,
+  );
 }
 
-async function carryPrefixes(
-  target: Target,
-  surviving: IssuedNumbers["prefixes"],
+async function mergePrefixes(
+  target: RestoreTarget,
+  previousPrefixes: IssuedNumbers["prefixes"],
 ): Promise<void> {
-  for (const { _id, buildingIds } of surviving)
+  for (const { _id, buildingIds } of previousPrefixes)
     await prefixes(target).updateOne(
       { _id },
       { $addToSet: { buildingIds: { $each: buildingIds } } },
@@ -90,16 +113,17 @@ async function carryPrefixes(
 }
 
 async function skipNumbers(
-  target: Target,
+  target: RestoreTarget,
   service: string,
   count: number,
   now: Date,
 ): Promise<void> {
   const collection = counters(target, service);
-  // A building's year depends on its time zone.
-  const first = new Date(now.getTime() - DAY_MS).getUTCFullYear();
-  const last = new Date(now.getTime() + DAY_MS).getUTCFullYear();
-  for (const year of service === "billing" ? [first, last] : [])
+  // Around New Year, the current year depends on a building's time zone, so both possible years get a starting value
+  // for new invoice series.
+  const firstYear = new Date(now.getTime() - DAY_MS).getUTCFullYear();
+  const lastYear = new Date(now.getTime() + DAY_MS).getUTCFullYear();
+  for (const year of service === "billing" ? [firstYear, lastYear] : [])
     await collection.updateOne(
       { _id: floorId(year) },
       { $max: { value: 0 } },

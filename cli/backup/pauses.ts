@@ -1,22 +1,25 @@
-/** Pauses are stored in the relay's database, so a restore replaces today's with those of the backup. */
+/**
+ * Tells the operator how a restore has changed which services and jobs are paused. Pauses are stored in the relay's
+ * database, so a restore replaces the current pauses with those in the backup.
+ */
 import { describePause, type PauseDoc } from "#backbone/operations";
 
-/** @returns a sentence for each pause that was in force before the restore, or is in force after it */
+/** Returns one sentence for each pause that was active before the restore or is active after it. */
 export function describePauseChanges(
-  before: readonly PauseDoc[],
-  after: readonly PauseDoc[],
+  pausesBefore: readonly PauseDoc[],
+  pausesAfter: readonly PauseDoc[],
 ): string[] {
-  // The `_id` of a pause in force names what is paused.
-  const isAmong = (pauses: readonly PauseDoc[], { _id }: PauseDoc): boolean =>
-    pauses.some((one) => one._id === _id);
-  const ended = before.filter((pause) => !isAmong(after, pause));
+  // Comparing `_id` is enough, because the `_id` of an active pause names the service or job type that is paused.
+  const includesPause = (pauses: readonly PauseDoc[], { _id }: PauseDoc): boolean =>
+    pauses.some((pause) => pause._id === _id);
+  const endedPauses = pausesBefore.filter((pause) => !includesPause(pausesAfter, pause));
   return [
-    ...ended.map(
+    ...endedPauses.map(
       (pause) =>
         `The restore has ended a pause, so its work begins with the start. Pause it again if you still need to. (${describePause(pause)})`,
     ),
-    ...after.map((pause) =>
-      isAmong(before, pause)
+    ...pausesAfter.map((pause) =>
+      includesPause(pausesBefore, pause)
         ? `A pause stays in force. (${describePause(pause)})`
         : `The restore has brought back a pause. Resume it after the start if its reason is gone. (${describePause(pause)})`,
     ),

@@ -1,25 +1,37 @@
-/** Deletes accounts again that were deleted after the backup and would return with it. */
+/**
+ * Repeats the deletion of user accounts that were deleted after the backup, because the restore would otherwise bring
+ * them back.
+ */
 import type { MongoClient } from "mongodb";
 import { ERASED, type ErasedDoc } from "#backbone/support";
 import { DELETE_AGAIN_JOB } from "../../services/iam/contract.ts";
 import { writeAs } from "../installation/transaction.ts";
 
-/** Reads the ids from the databases that will be replaced, before that happens. @returns ids */
-export async function leftSince(
+/**
+ * Returns the ids of the users whose accounts were deleted since `backupTime`. Call it before the restore replaces the
+ * databases. Documents whose id begins with `meeting:` only serve as locks, so they are skipped.
+ */
+export async function findUsersDeletedSince(
   client: MongoClient,
   prefix: string,
-  at: Date,
+  backupTime: Date,
 ): Promise<string[]> {
-  const found = await client
+  const deletions = await client
     .db(`${prefix}_iam`)
     .collection<ErasedDoc>(ERASED)
-    .find({ at: { $gte: at }, _id: { $not: /^meeting:/ } }, { projection: { _id: 1 } })
+    .find(
+      { at: { $gte: backupTime }, _id: { $not: /^meeting:/ } },
+      { projection: { _id: 1 } },
+    )
     .toArray();
-  return found.map(({ _id }) => _id);
+  return deletions.map(({ _id }) => _id);
 }
 
-/** Creates a job in iam for each account. The first node then deletes it as its owner had requested, in all services. */
-export async function deleteOnceMore(
+/**
+ * Schedules a job in the `iam` service for each account. After the next start, the job deletes the account in all
+ * services, as its owner had requested.
+ */
+export async function scheduleAccountDeletions(
   client: MongoClient,
   prefix: string,
   userIds: readonly string[],

@@ -1,59 +1,70 @@
-/** Deletes old backups: those beyond `--keep`, and more of them if the new one would otherwise fill the disk. */
+/**
+ * Deletes old backups. It keeps the number given with `--keep`, or fewer if the new backup would otherwise fill the
+ * disk.
+ */
 import { globSync, rmSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { StartError, say, warn } from "../terminal/say.ts";
-import { backupsAmong } from "./choose.ts";
-import { foldersIn } from "./folder.ts";
-import { megabytes } from "./progress.ts";
+import { filterBackupNames } from "./choose.ts";
+import { listFolders } from "./folder.ts";
+import { formatBytes } from "./progress.ts";
 
-/** The servers may share the disk. RabbitMQ stops accepting events at 200 MB, and a start needs 300 MB. */
+/**
+ * The disk space that a backup must leave free, because MongoDB and RabbitMQ may use the same disk. RabbitMQ stops
+ * accepting events below 200 MB, and Residents needs 300 MB to start.
+ */
 const RESERVE_BYTES = 500e6;
 
 export type DiskSpace = Record<"bavail" | "blocks" | "bsize", number>;
 
-export function removeEarlier(to: string, keep: number): void {
-  for (const name of backupsAmong(foldersIn(to)).slice(keep)) {
-    rmSync(join(to, name), { recursive: true, force: true });
-    say(`removed ${name}; the latest ${keep} backups are kept`);
+export function removeOldBackups(backupsDir: string, keepCount: number): void {
+  for (const name of filterBackupNames(listFolders(backupsDir)).slice(keepCount)) {
+    rmSync(join(backupsDir, name), { recursive: true, force: true });
+    say(`removed ${name}; the latest ${keepCount} backups are kept`);
   }
 }
 
 /**
- * Called while a backup is being written. Deletes the oldest backups until the reserve is free again, but never the
- * latest, and none if the new one is unlikely to fit even then.
- * @param mayDelete whether the user has asked for old backups to be deleted
- * @throws StartError if the reserve can't be kept
+ * Frees disk space while a backup is being written, by deleting the oldest backups until the reserve is free again. The
+ * latest complete backup is never deleted. Nothing is deleted if the new backup is unlikely to fit even then.
+ * @param mayDelete whether the user has allowed old backups to be deleted, with `--keep`
+ * @throws StartError if not enough space can be freed
  */
-export function keepReserve(
-  to: string,
-  unfinished: string,
+export function ensureFreeSpace(
+  backupsDir: string,
+  unfinishedDir: string,
   mayDelete: boolean,
   measure: (folder: string) => DiskSpace = statfsSync,
 ): void {
-  const { bavail, blocks, bsize } = measure(to);
-  const reserve = Math.min(RESERVE_BYTES, (blocks * bsize) / 4);
-  let missing = reserve - bavail * bsize;
-  if (missing <= 0) return;
-  const [latest, ...older] = backupsAmong(foldersIn(to)).map((name) => {
-    const folder = join(to, name);
-    return { name, folder, bytes: sumFiles(folder) };
-  });
-  const toCome = Math.max(0, (latest?.bytes ?? 0) - sumFiles(unfinished));
-  const gain = older.reduce((sum, { bytes }) => sum + bytes, 0);
-  if (!mayDelete || gain < missing + toCome)
+  const { bavail, blocks, bsize } = measure(backupsDir);
+  const reserveBytes = Math.min(RESERVE_BYTES, (blocks * bsize) / 4);
+  let missingBytes = reserveBytes - bavail * bsize;
+  if (missingBytes <= 0) return;
+  const [latestBackup, ...olderBackups] = filterBackupNames(listFolders(backupsDir)).map(
+    (name) => {
+      const folder = join(backupsDir, name);
+      return { name, folder, bytes: computeFolderSize(folder) };
+    },
+  );
+  const remainingBytes = Math.max(
+    0,
+    (latestBackup?.bytes ?? 0) - computeFolderSize(unfinishedDir),
+  );
+  const reclaimableBytes = olderBackups.reduce((sum, { bytes }) => sum + bytes, 0);
+  if (!mayDelete || reclaimableBytes < missingBytes + remainingBytes)
     throw new StartError(
-      `Not enough space for the backup in ${to}, where ${megabytes(reserve)} must stay free; the incomplete backup was deleted`,
+      `Not enough space for the backup in ${backupsDir}, where ${formatBytes(reserveBytes)} must stay free; the incomplete backup was deleted`,
       "free some space, or choose another folder",
     );
-  for (const { name, folder, bytes } of older.reverse()) {
-    if (missing <= 0) return;
+  for (const { name, folder, bytes } of olderBackups.reverse()) {
+    if (missingBytes <= 0) return;
     rmSync(folder, { recursive: true, force: true });
     warn(`removed ${name} early, because the disk is almost full`);
-    missing -= bytes;
+    missingBytes -= bytes;
   }
 }
 
-const sumFiles = (folder: string): number =>
+const computeFolderSize = (folder: string): number =>
   globSync("**/*.*", { cwd: folder }).reduce(
     (sum, file) => sum + statSync(join(folder, file)).size,
     0,

@@ -12,31 +12,40 @@ import { amqpUrls, tlsFilesOf } from "#backbone/support";
 import { parseLogin } from "#shared/node/amqp-login";
 import { contracts } from "../../services/contracts.ts";
 
-const TIMEOUT_MS = 5_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 
-/** @returns the services of which one of these queues has a consumer, and which are therefore running */
+/**
+ * Returns the services that are running, judged by whether one of their queues has a consumer. Each function in
+ * `queueNamers` gives the name of one queue to check.
+ */
 export const consumedAmong = (
   amqpUrl: string,
   services: readonly string[],
-  names: readonly ((service: string) => string)[] = [mainQueueName],
+  queueNamers: readonly ((service: string) => string)[] = [mainQueueName],
 ): Promise<string[]> =>
-  connected(amqpUrl, async (connection) => {
-    const found = new Set<string>();
+  withConnection(amqpUrl, async (connection) => {
+    const runningServices = new Set<string>();
     for (const service of services)
-      for (const queue of names.map((nameOf) => nameOf(service))) {
-        const state = await onQueue(connection, (channel) => channel.checkQueue(queue));
-        if (state && state.consumerCount > 0) found.add(service);
+      for (const queue of queueNamers.map((toQueueName) => toQueueName(service))) {
+        const state = await withChannel(connection, (channel) =>
+          channel.checkQueue(queue),
+        );
+        if (state && state.consumerCount > 0) runningServices.add(service);
       }
-    return [...found];
+    return [...runningServices];
   });
 
-/** A restore of a copy must not empty the queues of the original. @throws SetupError */
+/**
+ * Records in RabbitMQ that this installation owns the queues. This check keeps the restore of a copy, such as a test
+ * system, from emptying the queues of the original.
+ * @throws SetupError if another installation owns the queues and `takeOver` is false
+ */
 export const claimForRestore = (
   amqpUrl: string,
   relayDb: Db,
   takeOver: boolean,
 ): Promise<unknown> =>
-  connected(amqpUrl, async (connection) => {
+  withConnection(amqpUrl, async (connection) => {
     const queues = contracts.flatMap(({ service, consumes }) =>
       consumes.length > 0 ? mainQueueName(service) : [],
     );
@@ -47,57 +56,65 @@ export const claimForRestore = (
     });
   });
 
-/** Empties all queues of these services: events, retries, unarchived dead letters. @returns the number of messages */
+/**
+ * Purges the services' queues of events, retries and dead letters, and the shared queue of dead letters that could not
+ * be archived. Returns the number of removed messages.
+ */
 export const emptyQueues = (
   amqpUrl: string,
   services: readonly string[],
 ): Promise<number> =>
-  connected(amqpUrl, async (connection) => {
+  withConnection(amqpUrl, async (connection) => {
     const names = services.flatMap((service) =>
       buildQueueSpecs(service).map(({ name }) => name),
     );
-    let messages = 0;
+    let messageCount = 0;
     for (const name of [...names, PARKED_QUEUE]) {
-      const purged = await onQueue(connection, (channel) => channel.purgeQueue(name));
-      messages += purged?.messageCount ?? 0;
+      const purgeResult = await withChannel(connection, (channel) =>
+        channel.purgeQueue(name),
+      );
+      messageCount += purgeResult?.messageCount ?? 0;
     }
-    return messages;
+    return messageCount;
   });
 
-async function connected<R>(
+async function withConnection<R>(
   amqpUrl: string,
   work: (connection: ChannelModel) => Promise<R>,
 ): Promise<R> {
-  let last: unknown;
+  let lastError: unknown;
   for (const url of amqpUrls(amqpUrl)) {
     try {
       const connection = await connect(url, {
-        timeout: TIMEOUT_MS,
+        timeout: CONNECT_TIMEOUT_MS,
         ...tlsFilesOf(url),
         ...parseLogin(url),
       });
       connection.on("error", () => {});
       return await work(connection).finally(() => connection.close().catch(() => {}));
     } catch (error) {
-      last = error;
+      lastError = error;
     }
   }
-  throw last;
+  throw lastError;
 }
 
 const NOT_FOUND = /404|NOT.FOUND/;
 
-/** Uses a new channel for each queue, because a missing queue closes it. */
-async function onQueue<R>(
+/**
+ * Runs an operation on a queue, and returns undefined if the queue doesn't exist. Each call opens its own channel,
+ * because RabbitMQ closes the channel when a queue is missing.
+ */
+async function withChannel<R>(
   connection: ChannelModel,
-  ask: (channel: Channel) => Promise<R>,
+  operation: (channel: Channel) => Promise<R>,
 ): Promise<R | undefined> {
   const channel = await connection.createChannel();
   channel.on("error", () => {});
   try {
-    const answer = await ask(channel);
+    const result = await operation(channel);
     await channel.close();
-    return answer;
+    return result;
   } catch (error) {
     if (error instanceof Error && NOT_FOUND.test(error.message)) return undefined;
     throw error;

@@ -12,34 +12,40 @@ import {
 import { StartError, warn } from "../terminal/say.ts";
 import { consumedAmong } from "./queues.ts";
 
-export interface Target {
+export interface RestoreTarget {
   client: MongoClient;
   prefix: string;
   amqpUrl: string | undefined;
   services: readonly string[];
 }
 
-/** @throws StartError */
-export async function refuseWhileWorking(target: Target): Promise<void> {
+/**
+ * Checks that none of the services to restore is running. A running service is recognised by a consumer on its queues,
+ * and the relay by its unexpired lock in MongoDB.
+ * @throws StartError if a service is running
+ */
+export async function assertServicesStopped(target: RestoreTarget): Promise<void> {
   const { client, prefix, amqpUrl, services } = target;
-  const working: string[] = [];
-  if (services.includes("relay") && (await hasRelay(client, prefix)))
-    working.push("relay");
-  // A paused service still takes its dead letters.
-  const queues = [mainQueueName, deadLetterQueueName];
-  if (amqpUrl) working.push(...(await consumedAmong(amqpUrl, services, queues)));
+  const runningServices: string[] = [];
+  if (services.includes("relay") && (await isRelayRunning(client, prefix)))
+    runningServices.push("relay");
+  // The dead-letter queue is checked too, because a paused service stops consuming its main queue but still consumes
+  // its dead letters.
+  const queueNamers = [mainQueueName, deadLetterQueueName];
+  if (amqpUrl)
+    runningServices.push(...(await consumedAmong(amqpUrl, services, queueNamers)));
   else
     warn(
       "AMQP_URL is not set, so only the relay can be detected; make sure that no other node runs these services",
     );
-  if (working.length > 0)
+  if (runningServices.length > 0)
     throw new StartError(
-      `Nodes still run ${working.join(", ")}; nothing was restored`,
+      `Nodes still run ${runningServices.join(", ")}; nothing was restored`,
       "stop them, wait a few seconds, then run it again",
     );
 }
 
-const hasRelay = async (client: MongoClient, prefix: string): Promise<boolean> =>
+const isRelayRunning = async (client: MongoClient, prefix: string): Promise<boolean> =>
   (await client
     .db(`${prefix}_relay`)
     .collection<LeaseDoc>("leases")

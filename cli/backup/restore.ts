@@ -1,6 +1,6 @@
 /**
- * Restores databases from a backup. Existing data are replaced only on request. An interrupted restore is recorded
- * (`services/shared/mongo/unfinished-restore.ts`), prevents nodes from starting, and continues when it is run again.
+ * Restores databases from a backup. Existing data are replaced only on request. The progress is recorded in MongoDB, so
+ * that an interrupted restore keeps the nodes from starting, and continues when it is run again.
  */
 import { join } from "node:path";
 import type { Db, MongoClient } from "mongodb";
@@ -13,65 +13,87 @@ import {
 import { skipPositions } from "../../services/stream/repository.ts";
 import { findPauses } from "../installation/find-pauses.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
-import { collectionsOf } from "./catalog.ts";
+import { listCollections } from "./catalog.ts";
 import { loadFile } from "./load-collection.ts";
 import { printLosses } from "./losses.ts";
-import { filesOf, type Manifest, type StoredCollection, sumOf } from "./manifest.ts";
-import { protectNumbers, readIssuedNumbers } from "./numbers.ts";
+import {
+  computeTotals,
+  listStoredFiles,
+  type Manifest,
+  type StoredCollection,
+} from "./manifest.ts";
+import { preventNumberReuse, readIssuedNumbers } from "./numbers.ts";
 import { describePauseChanges } from "./pauses.ts";
-import { deleteOnceMore, leftSince } from "./people.ts";
-import { megabytes, Progress } from "./progress.ts";
+import { findUsersDeletedSince, scheduleAccountDeletions } from "./people.ts";
+import { formatBytes, Progress } from "./progress.ts";
 
 export interface RestoreOptions {
   client: MongoClient;
   prefix: string;
-  /** Folder of the backup. */
+  /** The folder of the backup. */
   folder: string;
   manifest: Manifest;
-  /** Services to restore. */
+  /** The names of the services whose databases are restored. */
   services: readonly string[];
-  /** Existing data may be deleted. */
+  /** Whether existing data may be deleted. If false, the restore fails when a database contains data. */
   replace: boolean;
-  /** See `numbers.ts`. */
+  /** How many invoice and ticket numbers to skip, so that numbers issued after the backup are not used again. */
   skipNumbers?: number | undefined;
-  /** Remaining steps before any node may start. Repeated after an interruption. */
+  /**
+   * Runs after the data are restored, and before any node may start. It runs again if the restore is interrupted and
+   * repeated.
+   */
   lastly: () => Promise<void>;
 }
 
-/** Number of simultaneous collections. Most are small, and creating one waits for the disk. */
-const AT_ONCE = 8;
+/**
+ * The number of collections that are restored at the same time. Concurrency helps because most collections are small,
+ * and creating each one waits for the disk.
+ */
+const COLLECTION_CONCURRENCY = 8;
 const DURABLE = { writeConcern: { w: "majority", journal: true } } as const;
 
 /**
- * The files must be verified first (`verify.ts`).
- * @returns what has become of the pauses, in sentences
- * @throws StartError
+ * Restores the services' databases from a backup. The caller must have checked the backup's files with `verifyFiles`.
+ * @returns sentences for the operator that say which services or jobs the restore has paused or resumed
+ * @throws StartError if existing data or another interrupted restore are in the way
  */
 export async function restoreServices(options: RestoreOptions): Promise<string[]> {
   const { client, prefix, manifest, services } = options;
-  const since = performance.now();
-  const marks = unfinishedRestores(client, prefix);
-  const { done, left, numbers, pauses = [] } = await begin(options);
-  const files = filesOf(services.flatMap((service) => manifest.services[service] ?? []));
-  const { documents, bytes } = sumOf(files);
+  const startedAt = performance.now();
+  const restoreRecords = unfinishedRestores(client, prefix);
+  const {
+    done,
+    left: deletedUserIds,
+    numbers,
+    pauses = [],
+  } = await beginOrResume(options);
+  const files = listStoredFiles(
+    services.flatMap((service) => manifest.services[service] ?? []),
+  );
+  const { documents, bytes } = computeTotals(files);
   const progress = new Progress("restore", bytes);
   for (const service of services.filter((name) => !done.includes(name))) {
     await restoreService(options, service, progress);
-    await marks.updateOne({ _id: "restore" }, { $addToSet: { done: service } }, DURABLE);
+    await restoreRecords.updateOne(
+      { _id: "restore" },
+      { $addToSet: { done: service } },
+      DURABLE,
+    );
   }
-  if (services.includes("relay")) await forgetPlace(client, prefix);
+  if (services.includes("relay")) await deleteResumeToken(client, prefix);
   if (services.includes("stream")) await skipPositions(client.db(`${prefix}_stream`));
-  await protectNumbers(options, numbers, new Date());
-  if (left.length > 0) {
-    await deleteOnceMore(client, prefix, left);
+  await preventNumberReuse(options, numbers, new Date());
+  if (deletedUserIds.length > 0) {
+    await scheduleAccountDeletions(client, prefix, deletedUserIds);
     say(
-      `${left.length} accounts were deleted after the backup; the next start deletes them again`,
+      `${deletedUserIds.length} accounts were deleted after the backup; the next start deletes them again`,
     );
   }
   await options.lastly();
-  await marks.drop(DURABLE);
+  await restoreRecords.drop(DURABLE);
   say(
-    `restore: ${documents} documents, ${megabytes(bytes)}, ${seconds(since)}: ${services.join(", ")}`,
+    `restore: ${documents} documents, ${formatBytes(bytes)}, ${seconds(startedAt)}: ${services.join(", ")}`,
   );
   return services.includes("relay")
     ? describePauseChanges(pauses, await findPauses(options))
@@ -79,73 +101,83 @@ export async function restoreServices(options: RestoreOptions): Promise<string[]
 }
 
 /**
- * Deletes the relay's resume token. MongoDB still has the replaced history, and the relay would publish everything
- * written since the backup. Without a token it starts at the present, and finds waiting events in the outboxes.
+ * Deletes the relay's resume token for MongoDB's change stream. The oplog still has the changes made after the backup,
+ * so with the restored token the relay would publish their events again. Without a token, the relay starts at the
+ * current time and finds unpublished events by scanning the outboxes.
  */
-const forgetPlace = async (client: MongoClient, prefix: string): Promise<void> =>
+const deleteResumeToken = async (client: MongoClient, prefix: string): Promise<void> =>
   void (await client
     .db(`${prefix}_relay`)
     .collection<LeaseDoc>("leases")
     .updateOne({ _id: LEASE_ID }, FORGET_TOKEN_UPDATE, DURABLE));
 
-/** @returns the remaining work, including services restored by an interrupted run */
-async function begin(options: RestoreOptions): Promise<UnfinishedRestore> {
+/**
+ * Records the start of this restore in MongoDB, and returns that record. If the same restore was interrupted earlier,
+ * returns the existing record, whose `done` lists the services that are already restored.
+ */
+async function beginOrResume(options: RestoreOptions): Promise<UnfinishedRestore> {
   const { client, prefix, manifest, services, replace } = options;
-  const marks = unfinishedRestores(client, prefix);
-  const mine: UnfinishedRestore = {
+  const restoreRecords = unfinishedRestores(client, prefix);
+  const record: UnfinishedRestore = {
     _id: "restore",
     at: manifest.at,
     services: [...services],
     done: [],
     left: services.includes("iam")
-      ? await leftSince(client, prefix, new Date(manifest.at))
+      ? await findUsersDeletedSince(client, prefix, new Date(manifest.at))
       : [],
   };
-  const cut = await marks.findOne();
-  if (cut && isSame(cut, mine)) {
+  const interruptedRestore = await restoreRecords.findOne();
+  if (interruptedRestore && isSameRestore(interruptedRestore, record)) {
     say(
-      `continuing an interrupted restore; ${cut.done.length} services are already restored`,
+      `continuing an interrupted restore; ${interruptedRestore.done.length} services are already restored`,
     );
-    return cut;
+    return interruptedRestore;
   }
-  const begun = cut?.services ?? [];
-  const left = begun.filter((name) => !services.includes(name));
-  if (left.length > 0)
+  const interruptedServices = interruptedRestore?.services ?? [];
+  const omittedServices = interruptedServices.filter((name) => !services.includes(name));
+  if (omittedServices.length > 0)
     throw new StartError(
-      `A restore of ${cut?.at} was interrupted, and ${left.join(", ")} would stay partly restored`,
+      `A restore of ${interruptedRestore?.at} was interrupted, and ${omittedServices.join(", ")} would stay partly restored`,
       "run that one again, or restore everything",
     );
-  // Data left by an interrupted restore may be deleted.
-  const kept = services.filter((name) => !begun.includes(name));
-  if (!replace) await refuseData(client, prefix, kept);
-  mine.left = [...new Set([...mine.left, ...(cut?.left ?? [])])];
-  mine.numbers = cut?.numbers ?? (await readIssuedNumbers(options));
-  mine.pauses = cut?.pauses ?? (await findPauses(options));
+  // Databases that an interrupted restore was writing to may be overwritten without `--replace`, so only the other
+  // databases must be empty.
+  const untouchedServices = services.filter(
+    (name) => !interruptedServices.includes(name),
+  );
+  if (!replace) await assertDatabasesEmpty(client, prefix, untouchedServices);
+  record.left = [...new Set([...record.left, ...(interruptedRestore?.left ?? [])])];
+  record.numbers = interruptedRestore?.numbers ?? (await readIssuedNumbers(options));
+  record.pauses = interruptedRestore?.pauses ?? (await findPauses(options));
   await printLosses(options, services, new Date(manifest.at));
-  await marks.replaceOne({ _id: "restore" }, mine, { upsert: true, ...DURABLE });
-  return mine;
+  await restoreRecords.replaceOne({ _id: "restore" }, record, {
+    upsert: true,
+    ...DURABLE,
+  });
+  return record;
 }
 
-const isSame = (a: UnfinishedRestore, b: UnfinishedRestore): boolean =>
+const isSameRestore = (a: UnfinishedRestore, b: UnfinishedRestore): boolean =>
   a.at === b.at && a.services.join() === b.services.join();
 
-async function refuseData(
+async function assertDatabasesEmpty(
   client: MongoClient,
   prefix: string,
   services: readonly string[],
 ): Promise<void> {
-  const full: string[] = [];
+  const nonEmptyDatabases: string[] = [];
   for (const service of services) {
     const db = client.db(`${prefix}_${service}`);
-    for (const { name } of await collectionsOf(db))
+    for (const { name } of await listCollections(db))
       if (await db.collection(name).findOne({}, { projection: { _id: 1 } })) {
-        full.push(db.databaseName);
+        nonEmptyDatabases.push(db.databaseName);
         break;
       }
   }
-  if (full.length > 0)
+  if (nonEmptyDatabases.length > 0)
     throw new StartError(
-      `The databases of ${full.join(", ")} contain data; nothing was restored`,
+      `The databases of ${nonEmptyDatabases.join(", ")} contain data; nothing was restored`,
       "delete them with --replace, or set another DB_PREFIX or MONGO_URL",
     );
 }
@@ -156,10 +188,10 @@ async function restoreService(
   progress: Progress,
 ): Promise<void> {
   const db = client.db(`${prefix}_${service}`);
-  const there = await collectionsOf(db);
-  await Promise.all(there.map(({ name }) => db.dropCollection(name)));
+  const existingCollections = await listCollections(db);
+  await Promise.all(existingCollections.map(({ name }) => db.dropCollection(name)));
   const collections = manifest.services[service] ?? [];
-  await pLimit(AT_ONCE).map(collections, (collection) =>
+  await pLimit(COLLECTION_CONCURRENCY).map(collections, (collection) =>
     restoreCollection(db, folder, collection, (bytes) =>
       progress.add(bytes, `${service}/${collection.name}`),
     ),
@@ -174,11 +206,15 @@ async function restoreCollection(
 ): Promise<void> {
   const collection = await db.createCollection(name, options);
   for (const { path, documents } of files) {
-    const loaded = await loadFile(join(folder, path), collection, onWritten);
-    if (loaded !== documents)
-      throw new Error(`${path} contains ${loaded} documents instead of ${documents}.`);
+    const loadedCount = await loadFile(join(folder, path), collection, onWritten);
+    if (loadedCount !== documents)
+      throw new Error(
+        `${path} contains ${loadedCount} documents instead of ${documents}.`,
+      );
   }
-  // Created after the documents, because building an index once is faster than updating it.
-  const own = indexes.filter((index) => index.name !== "_id_");
-  if (own.length > 0) await db.command({ createIndexes: name, indexes: own });
+  // The indexes are created after the documents are loaded, because building an index once is faster than updating it
+  // for each insert.
+  const secondaryIndexes = indexes.filter((index) => index.name !== "_id_");
+  if (secondaryIndexes.length > 0)
+    await db.command({ createIndexes: name, indexes: secondaryIndexes });
 }

@@ -1,6 +1,6 @@
 /**
- * Creates a backup of all databases with a prefix as of one moment. Snapshot reads with the same cluster time are
- * consistent across databases and do not block writes.
+ * Takes a backup of all databases with a given prefix, as they were at one point in time. It uses MongoDB's snapshot
+ * reads, which are consistent across databases and do not block writes.
  */
 
 import { renameSync, rmSync } from "node:fs";
@@ -15,25 +15,36 @@ import {
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { makeFolder } from "../system/make-folder.ts";
 import { StartError, say, seconds, warn } from "../terminal/say.ts";
-import { type CatalogEntry, goneSince, isSameCatalog, readCatalog } from "./catalog.ts";
-import { nameOf } from "./choose.ts";
+import {
+  type CatalogEntry,
+  findDroppedCollections,
+  isSameCatalog,
+  readCatalog,
+} from "./catalog.ts";
+import { toBackupName } from "./choose.ts";
 import { dumpCollection } from "./dump-collection.ts";
-import { diskFault, removeUnfinished, unfinishedName } from "./folder.ts";
+import { getUnfinishedName, removeUnfinished, toDiskError } from "./folder.ts";
 import { HistoryWindow } from "./history-window.ts";
-import { FORMAT, filesOf, type Manifest, sumOf, writeManifest } from "./manifest.ts";
-import { megabytes, Progress } from "./progress.ts";
-import { keepReserve } from "./prune.ts";
+import {
+  computeTotals,
+  FORMAT_VERSION,
+  listStoredFiles,
+  type Manifest,
+  writeManifest,
+} from "./manifest.ts";
+import { formatBytes, Progress } from "./progress.ts";
+import { ensureFreeSpace } from "./prune.ts";
 
 export interface BackupOptions {
   client: MongoClient;
   prefix: string;
-  /** Folder for the backups. Each gets a subfolder named after its moment. */
+  /** The folder that contains all backups. Each backup gets a subfolder that is named after the time of its snapshot. */
   to: string;
-  /** Version of the program. */
+  /** The version of Residents, which is recorded in the backup's manifest. */
   product: string;
-  /** Old backups may be deleted to make room. */
+  /** Whether old backups may be deleted if the disk is almost full. */
   mayDelete?: boolean;
-  /** Aborting deletes the incomplete backup. */
+  /** Cancels the backup and deletes the files that it has written so far. */
   signal?: AbortSignal;
 }
 
@@ -42,35 +53,43 @@ export interface Backup {
   manifest: Manifest;
 }
 
-const ATTEMPTS = 5;
-const AGAIN_MS = 1_000;
+const MAX_ATTEMPTS = 5;
+const RETRY_DELAY_MS = 1_000;
 const SNAPSHOT_TOO_OLD = 239;
-/** A collection was created, changed or dropped: SnapshotUnavailable, QueryPlanKilled, CursorNotFound. */
-const MOVED = [246, 175, 43];
+/**
+ * MongoDB's error codes for a collection that was created, changed or dropped during a read: SnapshotUnavailable,
+ * QueryPlanKilled and CursorNotFound.
+ */
+const COLLECTION_CHANGED_CODES = [246, 175, 43];
 
 class CollectionsGoneError extends Error {}
 
-/** @throws StartError */
+/**
+ * Writes a new backup, and returns its folder and manifest. If collections are created or dropped in the meantime, the
+ * backup starts again, with up to five attempts.
+ * @throws StartError for a failure that the user can fix, such as a full disk
+ */
 export async function takeBackup(options: BackupOptions): Promise<Backup> {
-  const { client, prefix, to } = options;
+  const { client, prefix, to: backupsDir } = options;
   await refuseHalfRestored(client, prefix);
-  const unfinished = join(to, unfinishedName());
+  const unfinishedDir = join(backupsDir, getUnfinishedName());
   const window = await HistoryWindow.open(client.db("admin"));
   try {
-    removeUnfinished(to);
-    makeFolder(to);
-    keepReserve(to, unfinished, options.mayDelete ?? false);
+    removeUnfinished(backupsDir);
+    makeFolder(backupsDir);
+    ensureFreeSpace(backupsDir, unfinishedDir, options.mayDelete ?? false);
     for (let attempt = 1; ; attempt++) {
       try {
-        makeFolder(unfinished);
-        return await dumpAll(options, unfinished);
+        makeFolder(unfinishedDir);
+        return await dumpAll(options, unfinishedDir);
       } catch (error) {
-        rmSync(unfinished, { recursive: true, force: true });
-        if (attempt === ATTEMPTS || !isMoved(error)) throw told(error, to, window);
+        rmSync(unfinishedDir, { recursive: true, force: true });
+        if (attempt === MAX_ATTEMPTS || !isCollectionChange(error))
+          throw toUserError(error, backupsDir, window);
         warn(
-          `collections have changed during the backup (${messageOf(error)}); starting again`,
+          `collections have changed during the backup (${getErrorMessage(error)}); starting again`,
         );
-        await delay(AGAIN_MS);
+        await delay(RETRY_DELAY_MS);
       }
     }
   } finally {
@@ -78,52 +97,58 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
   }
 }
 
-const messageOf = (error: unknown): string =>
+const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
-const isMoved = (error: unknown): boolean =>
+const isCollectionChange = (error: unknown): boolean =>
   error instanceof CollectionsGoneError ||
-  (error instanceof MongoServerError && MOVED.includes(Number(error.code)));
+  (error instanceof MongoServerError &&
+    COLLECTION_CHANGED_CODES.includes(Number(error.code)));
 
-function told(error: unknown, to: string, { limit }: HistoryWindow): unknown {
+function toUserError(
+  error: unknown,
+  backupsDir: string,
+  { limit: limitSeconds }: HistoryWindow,
+): unknown {
   if (error instanceof MongoServerError && error.code === SNAPSHOT_TOO_OLD)
     return new StartError(
-      `MongoDB no longer has the snapshot for this backup (it keeps ${limit ?? "too few"} s)`,
+      `MongoDB no longer has the snapshot for this backup (it keeps ${limitSeconds ?? "too few"} s)`,
       "give the user the role hostManager, or increase minSnapshotHistoryWindowInSeconds (in a sharded cluster, on every shard)",
     );
-  return diskFault(error, to) ?? error;
+  return toDiskError(error, backupsDir) ?? error;
 }
 
-async function dumpAll(options: BackupOptions, unfinished: string): Promise<Backup> {
-  const { client, prefix, to, product } = options;
-  const since = performance.now();
+async function dumpAll(options: BackupOptions, unfinishedDir: string): Promise<Backup> {
+  const { client, prefix, to: backupsDir, product } = options;
+  const startedAt = performance.now();
   const session = client.startSession({ snapshot: true });
   try {
-    const { catalog, clusterTime } = await momentOf(client, prefix, session);
+    const { catalog, clusterTime } = await openSnapshot(client, prefix, session);
     const at = new Date(clusterTime.t * 1_000).toISOString();
     say(`backup: ${catalog.length} collections of ${prefix}_* as of ${at}`);
-    const services = await dumpServices(options, session, catalog, unfinished);
-    const gone = await goneSince(client, prefix, catalog);
-    if (gone.length > 0) throw new CollectionsGoneError(`${gone.join(", ")} dropped`);
+    const services = await dumpServices(options, session, catalog, unfinishedDir);
+    const droppedNames = await findDroppedCollections(client, prefix, catalog);
+    if (droppedNames.length > 0)
+      throw new CollectionsGoneError(`${droppedNames.join(", ")} dropped`);
     const { version } = await client.db("admin").command({ buildInfo: 1 });
     const manifest: Manifest = {
-      format: FORMAT,
+      format: FORMAT_VERSION,
       product,
       mongodb: version,
       prefix,
       at,
       clusterTime: { t: clusterTime.t, i: clusterTime.i },
-      took: Math.round(performance.now() - since) / 1_000,
+      took: Math.round(performance.now() - startedAt) / 1_000,
       services,
     };
-    writeManifest(unfinished, manifest);
-    const folder = join(to, nameOf(at));
-    renameSync(unfinished, folder);
-    const { documents, bytes, storedBytes } = sumOf(
-      filesOf(Object.values(services).flat()),
+    writeManifest(unfinishedDir, manifest);
+    const folder = join(backupsDir, toBackupName(at));
+    renameSync(unfinishedDir, folder);
+    const { documents, bytes, storedBytes } = computeTotals(
+      listStoredFiles(Object.values(services).flat()),
     );
     say(
-      `backup: ${documents} documents, ${megabytes(bytes)} in ${megabytes(storedBytes)}, ${seconds(since)}: ${folder}`,
+      `backup: ${documents} documents, ${formatBytes(bytes)} in ${formatBytes(storedBytes)}, ${seconds(startedAt)}: ${folder}`,
     );
     return { folder, manifest };
   } finally {
@@ -132,20 +157,21 @@ async function dumpAll(options: BackupOptions, unfinished: string): Promise<Back
 }
 
 /**
- * The first read determines the snapshot. The list of collections is valid for it if it is the same before and after.
+ * Fixes the session's snapshot with a first read, and returns the snapshot's time and list of collections. MongoDB
+ * can't list collections as of a snapshot, so the list is read before and after that read, and must be the same.
  */
-async function momentOf(client: MongoClient, prefix: string, session: ClientSession) {
+async function openSnapshot(client: MongoClient, prefix: string, session: ClientSession) {
   const catalog = await readCatalog(client, prefix);
-  const [first] = catalog;
-  if (!first)
+  const [firstCollection] = catalog;
+  if (!firstCollection)
     throw new StartError(
       `MongoDB has no databases with the prefix ${prefix}`,
       "check MONGO_URL and DB_PREFIX",
     );
-  const read = { find: first.name, limit: 1 };
+  const findCommand = { find: firstCollection.name, limit: 1 };
   const { cursor } = await client
-    .db(`${prefix}_${first.service}`)
-    .command(read, { session });
+    .db(`${prefix}_${firstCollection.service}`)
+    .command(findCommand, { session });
   const clusterTime: Timestamp = cursor.atClusterTime;
   if (!isSameCatalog(catalog, await readCatalog(client, prefix)))
     throw new CollectionsGoneError("collections or indexes are being created");
@@ -153,12 +179,12 @@ async function momentOf(client: MongoClient, prefix: string, session: ClientSess
 }
 
 async function dumpServices(
-  { client, prefix, to, mayDelete = false, signal }: BackupOptions,
+  { client, prefix, to: backupsDir, mayDelete = false, signal }: BackupOptions,
   session: ClientSession,
   catalog: readonly CatalogEntry[],
   folder: string,
 ): Promise<Manifest["services"]> {
-  const progress = new Progress("backup", await sizeOf(client, prefix, catalog));
+  const progress = new Progress("backup", await loadDataSize(client, prefix, catalog));
   const services: Manifest["services"] = {};
   for (const { service, name, options, indexes } of catalog) {
     makeFolder(join(folder, service));
@@ -169,7 +195,7 @@ async function dumpServices(
     const path = `${service}/${encodeURIComponent(name)}`;
     const onRead = (bytes: number): void => {
       signal?.throwIfAborted();
-      keepReserve(to, folder, mayDelete);
+      ensureFreeSpace(backupsDir, folder, mayDelete);
       progress.add(bytes, `${service}/${name}`);
     };
     const files = await dumpCollection(documents, { folder, name: path, onRead });
@@ -179,7 +205,7 @@ async function dumpServices(
   return services;
 }
 
-async function sizeOf(
+async function loadDataSize(
   client: MongoClient,
   prefix: string,
   catalog: readonly CatalogEntry[],

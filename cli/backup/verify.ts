@@ -5,14 +5,17 @@ import { join } from "node:path";
 import { StartError } from "../terminal/say.ts";
 import type { StoredFile } from "./manifest.ts";
 
-/** Reports all damaged files. @throws StartError */
+/**
+ * Checks the size and the SHA-256 of each file of a backup.
+ * @throws StartError that lists all missing or damaged files
+ */
 export async function verifyFiles(
   folder: string,
   files: readonly StoredFile[],
 ): Promise<void> {
   const faults: string[] = [];
   for (const file of files) {
-    const fault = await faultOf(folder, file);
+    const fault = await findFileDamage(folder, file);
     if (fault) faults.push(`${file.path} ${fault}`);
   }
   if (faults.length > 0)
@@ -22,14 +25,14 @@ export async function verifyFiles(
     );
 }
 
-async function faultOf(
+async function findFileDamage(
   folder: string,
   { path, storedBytes, sha256 }: StoredFile,
 ): Promise<string | undefined> {
   const size = statSync(join(folder, path), { throwIfNoEntry: false })?.size;
   if (size === undefined) return "is missing";
   if (size !== storedBytes) return `has ${size} bytes instead of ${storedBytes}`;
-  const sum = createHash("sha256");
-  for await (const part of createReadStream(join(folder, path))) sum.update(part);
-  return sum.digest("hex") === sha256 ? undefined : "has a different SHA-256";
+  const hash = createHash("sha256");
+  for await (const part of createReadStream(join(folder, path))) hash.update(part);
+  return hash.digest("hex") === sha256 ? undefined : "has a different SHA-256";
 }

@@ -1,4 +1,7 @@
-/** `residents admin EMAIL [--reset]`: works on the database, so it needs neither mail nor a running node. */
+/**
+ * `residents admin EMAIL [--reset]` makes a user an administrator, or resets a user's credentials. It writes directly
+ * to the database, so it needs neither e-mail nor a running node.
+ */
 import { parseArgs } from "node:util";
 import { operatorId } from "#backbone/repl";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
@@ -20,13 +23,13 @@ run(async () => {
       `There is no account with the address ${email}`,
       "correct it, or leave out --reset to make a new administrator",
     );
-  const keeps = `Its password is unchanged; \`${commandLine("admin", `${email} --reset`)}\` gives it a new one.`;
-  const shown = `It is shown only here:\n  password ${password}`;
+  const unchangedPasswordText = `Its password is unchanged; \`${commandLine("admin", `${email} --reset`)}\` gives it a new one.`;
+  const newPasswordText = `It is shown only here:\n  password ${password}`;
   const sentences = {
-    created: `${email} is an administrator, with a new password. ${shown}`,
-    promoted: `${email} has become an administrator. ${keeps}`,
-    unchanged: `${email} is an administrator already. ${keeps}`,
-    reset: `${email} has no sessions, second factor or passkeys left, and a new password. ${shown}`,
+    created: `${email} is an administrator, with a new password. ${newPasswordText}`,
+    promoted: `${email} has become an administrator. ${unchangedPasswordText}`,
+    unchanged: `${email} is an administrator already. ${unchangedPasswordText}`,
+    reset: `${email} has no sessions, second factor or passkeys left, and a new password. ${newPasswordText}`,
   };
   say(sentences[outcome]);
   process.exit(0);

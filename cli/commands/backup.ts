@@ -10,63 +10,64 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { VERSION } from "#shared/node/version";
 import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
-import { removeEarlier } from "../backup/prune.ts";
+import { removeOldBackups } from "../backup/prune.ts";
 import { takeBackup } from "../backup/take.ts";
 import { commandLine } from "../installation/command-line.ts";
-import { YIELD_SIGNAL } from "../installation/run-file.ts";
+import { CANCEL_BACKUP_SIGNAL } from "../installation/run-file.ts";
 import { reachMongo } from "../servers/connect.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
 import { describeFailure, run, StartError, say, warn } from "../terminal/say.ts";
 
 run(async () => {
   const { to, keep } = readArguments();
-  const interrupted = new AbortController();
-  process.on(YIELD_SIGNAL, () =>
-    interrupted.abort(
+  const abortController = new AbortController();
+  process.on(CANCEL_BACKUP_SIGNAL, () =>
+    abortController.abort(
       new StartError(
         "The service is starting and needs the data, so the incomplete backup was deleted",
         "run the backup again; the nightly one does so by itself",
       ),
     ),
   );
-  const work = backUp(resolve(to), keep !== undefined, interrupted.signal);
+  const backupDone = backUp(resolve(to), keep !== undefined, abortController.signal);
   onInterrupt(async () => {
-    interrupted.abort();
+    abortController.abort();
     say("interrupted; the incomplete backup was deleted");
-    await work.catch(() => {});
+    await backupDone.catch(() => {});
   });
-  await work;
-  if (keep !== undefined) removeEarlier(resolve(to), keep);
+  await backupDone;
+  if (keep !== undefined) removeOldBackups(resolve(to), keep);
   process.exit(0);
 });
 
 async function backUp(
-  to: string,
+  backupsDir: string,
   mayDelete: boolean,
   signal: AbortSignal,
 ): Promise<void> {
   const { client, prefix, close } = await reachMongo({ mayBeNew: false });
-  const ops = client.db(`${prefix}_ops`);
+  const opsDb = client.db(`${prefix}_ops`);
   try {
     const { folder, manifest } = await takeBackup({
       client,
       prefix,
-      to,
+      to: backupsDir,
       product: VERSION,
       mayDelete,
       signal,
     });
     if (!manifest.services.ops) return;
     const backup = { at: new Date(manifest.at), place: { host: hostname(), folder } };
-    await recordBackup(ops, backup).catch(() =>
+    await recordBackup(opsDb, backup).catch(() =>
       warn(
         `The backup is complete, but its time could not be recorded for monitoring; the user needs readWrite on ${prefix}_ops`,
       ),
     );
   } catch (error) {
     const failure = { at: new Date(), reason: describeFailure(error) };
-    // If this fails too, the age of the latest backup gives the fault away.
-    if (!signal.aborted) await recordBackupFailure(ops, failure).catch(() => {});
+    // A failure to record the error is ignored, because monitoring also raises an alarm when the latest backup gets too
+    // old.
+    if (!signal.aborted) await recordBackupFailure(opsDb, failure).catch(() => {});
     throw error;
   } finally {
     await close();

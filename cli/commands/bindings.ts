@@ -33,33 +33,36 @@ run(async () => {
   const { values } = parseArgs({
     options: { remove: { type: "boolean", default: false } },
   });
-  const { api, record } = reach();
-  if (!record)
+  const { api, record: relayDb } = createClients();
+  if (!relayDb)
     warn(
       "MONGO_URL is not set, so running releases are not seen, and the relay binds the queue of a removed service again",
     );
-  await listStale(api, record, values.remove).finally(() => record?.client.close());
+  await listStale(api, relayDb, values.remove).finally(() => relayDb?.client.close());
 });
 
 async function listStale(
   api: Management,
-  record: Db | undefined,
+  relayDb: Db | undefined,
   remove: boolean,
 ): Promise<void> {
   const { vhost } = api;
-  const found = await readBindings(api, EVENTS_EXCHANGE);
+  const exchange = await readBindings(api, EVENTS_EXCHANGE);
   const queues = await api.get<FoundQueue[]>(["queues", vhost]);
-  if (!found || !queues)
+  if (!exchange || !queues)
     throw new StartError(
       `the vhost ${vhost} has no exchange ${EVENTS_EXCHANGE}`,
       "set EVENTS_VHOST to the vhost of AMQP_URL",
     );
-  const releases = record ? await readReleases(record) : [];
-  const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
-  if (remove && record) await retireOthers(record, releases, wanted);
+  const releases = relayDb ? await readReleases(relayDb) : [];
+  const activeContracts = [
+    ...contracts,
+    ...releases.filter(({ isRunning }) => isRunning),
+  ];
+  if (remove && relayDb) await retireRemovedServices(relayDb, releases, activeContracts);
   const stale = findStaleTopology(
-    { queues, bindings: found.bindings },
-    buildTopology({ contracts: wanted }),
+    { queues, bindings: exchange.bindings },
+    buildTopology({ contracts: activeContracts }),
   );
   for (const queue of stale.queues)
     say(
@@ -67,7 +70,7 @@ async function listStale(
     );
   for (const binding of stale.bindings) {
     const { queue, pattern } = binding;
-    if (remove) await found.remove(binding);
+    if (remove) await exchange.remove(binding);
     say(
       `${queue} <- ${pattern}: ${remove ? "removed" : "not in the contracts of this version"}`,
     );
@@ -80,16 +83,23 @@ async function listStale(
     );
 }
 
-type Named = readonly { service: string }[];
+type ServiceList = readonly { service: string }[];
 
-/** Otherwise the relay would bind their queues again. */
-async function retireOthers(record: Db, recorded: Named, wanted: Named): Promise<void> {
-  for (const { service } of recorded)
-    if (!wanted.some((one) => one.service === service))
-      await retireService(record, service);
+/**
+ * Retires the services that the installation has recorded but no longer runs. Otherwise the relay would bind their
+ * queues again.
+ */
+async function retireRemovedServices(
+  relayDb: Db,
+  releases: ServiceList,
+  activeContracts: ServiceList,
+): Promise<void> {
+  for (const { service } of releases)
+    if (!activeContracts.some((contract) => contract.service === service))
+      await retireService(relayDb, service);
 }
 
-function reach(): { api: Management; record: Db | undefined } {
+function createClients(): { api: Management; record: Db | undefined } {
   intoEnvironment(WORK_DIR, [
     "RABBITMQ_ROOT_URL",
     "EVENTS_VHOST",
@@ -100,10 +110,10 @@ function reach(): { api: Management; record: Db | undefined } {
   const { RABBITMQ_ROOT_URL, DATA_DIR, DB_PREFIX, MONGO_URL } = process.env;
   const env = readEnv({ DATA_DIR, DB_PREFIX });
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
-  const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
-  const url = MONGO_URL || own?.mongoUrl;
+  const runFile = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
+  const url = MONGO_URL || runFile?.mongoUrl;
   return {
-    api: managementOf(process.env, dataDir, URL.parse(own?.amqpUrl ?? "")),
+    api: managementOf(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
     record: url
       ? new MongoClient(url, mongoFilesOf(url)).db(`${env.DB_PREFIX}_relay`)
       : undefined,

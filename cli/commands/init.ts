@@ -1,15 +1,15 @@
 /**
- * `residents init`: writes what production on one server needs. It overwrites nothing: run again, it writes the missing
- * files for the existing `.env`.
+ * `residents init` writes the files for running in production on one server: `.env`, systemd units and proxy
+ * configurations. It never overwrites a file. A second run writes only the missing files, based on the existing `.env`.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import type { Env, Source } from "#shared/settings/env";
 import { findModelFolder, isInstalled } from "../../services/ai/encoder/files.ts";
-import { latestBefore } from "../backup/choose.ts";
-import { foldersIn } from "../backup/folder.ts";
-import type { Plan } from "../init/plan.ts";
+import { findLatestBackupName } from "../backup/choose.ts";
+import { listFolders } from "../backup/folder.ts";
+import type { InitPlan } from "../init/plan.ts";
 import { renderCaddyfile, renderNginx } from "../init/proxies.ts";
 import {
   type Ask,
@@ -20,13 +20,13 @@ import {
 } from "../init/questions.ts";
 import { createSettings, renderSettings } from "../init/settings.ts";
 import { BACKUP_TIMER, renderBackupService, renderService } from "../init/systemd.ts";
-import { commandLine, enableCommand } from "../installation/command-line.ts";
+import { commandLine, formatEnableCommand } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { checkUserAndFolder, SERVICE_UNIT } from "../installation/installation.ts";
 import { addressOf } from "../installation/listen.ts";
 import { loadSettings, readCommandSettings } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
-import { sayIfModelIsMissing } from "../model/folder.ts";
+import { printIfModelMissing } from "../model/folder.ts";
 import { installModel } from "../model/install.ts";
 import { mongoFolder } from "../servers/mongod.ts";
 import { findMongod } from "../servers/mongod-binary.ts";
@@ -38,8 +38,10 @@ import { updatePrograms } from "../servers/updates.ts";
 import { makeFolder } from "../system/make-folder.ts";
 import { run, StartError, say, warn } from "../terminal/say.ts";
 
-/** systemd, the shell and the two proxies each give these characters a meaning. */
-const SPECIAL = /["'`$%{}\\\n]/;
+/**
+ * Characters that are not allowed in paths, because they have a special meaning for systemd, the shell, Caddy or nginx.
+ */
+const UNSAFE_PATH_CHARS = /["'`$%{}\\\n]/;
 
 run(async () => {
   const options = parseOptions(process.argv.slice(2));
@@ -47,25 +49,25 @@ run(async () => {
   checkUserAndFolder(WORK_DIR);
   const ask = process.stdin.isTTY ? askAtTerminal : undefined;
   const isNew = !existsSync(join(WORK_DIR, ".env"));
-  if (isNew && !options["keep-data"]) refuseTrialData();
+  if (isNew && !options["keep-data"]) assertNoTrialData();
   const settings = isNew ? await createSettings(options, ask) : undefined;
-  const env = settings ? readCommandSettings(settings) : loadExisting(options);
+  const env = settings ? readCommandSettings(settings) : loadExistingSettings(options);
   const plan = makePlan(env, options);
   makeFolder(plan.dataDir);
   makeFolder(plan.backups);
-  await tryServers(plan.dataDir, settings ?? process.env);
-  if (settings) writeNew(".env", renderSettings(settings), 0o600);
-  writeNew(SERVICE_UNIT, renderService(plan));
-  writeNew("etc/systemd/residents-backup.service", renderBackupService(plan));
-  writeNew("etc/systemd/residents-backup.timer", BACKUP_TIMER);
-  writeNew("etc/Caddyfile", renderCaddyfile(plan));
-  writeNew("etc/nginx.conf", renderNginx(plan));
+  await prepareServerPrograms(plan.dataDir, settings ?? process.env);
+  if (settings) writeIfMissing(".env", renderSettings(settings), 0o600);
+  writeIfMissing(SERVICE_UNIT, renderService(plan));
+  writeIfMissing("etc/systemd/residents-backup.service", renderBackupService(plan));
+  writeIfMissing("etc/systemd/residents-backup.timer", BACKUP_TIMER);
+  writeIfMissing("etc/Caddyfile", renderCaddyfile(plan));
+  writeIfMissing("etc/nginx.conf", renderNginx(plan));
   if (env.OPTIONAL_SERVICES.includes("ai")) await offerModel(env, ask);
   printNextSteps(plan, env);
   process.exit(0);
 });
 
-function refuseTrialData(): void {
+function assertNoTrialData(): void {
   if (existsSync(mongoFolder(join(WORK_DIR, ".data"))))
     throw new StartError(
       ".data holds the data of an earlier start, which may include the demo building and its accounts",
@@ -73,11 +75,11 @@ function refuseTrialData(): void {
     );
 }
 
-function loadExisting(options: Options): Env {
-  const given = Object.keys(SETTING_OPTIONS).filter((name) => name in options);
-  if (given.length > 0)
+function loadExistingSettings(options: Options): Env {
+  const settingOptions = Object.keys(SETTING_OPTIONS).filter((name) => name in options);
+  if (settingOptions.length > 0)
     throw new StartError(
-      `.env exists and is never overwritten, so --${given.join(", --")} would have no effect`,
+      `.env exists and is never overwritten, so --${settingOptions.join(", --")} would have no effect`,
       "change the settings there, and leave these options out",
     );
   const env = loadSettings(WORK_DIR);
@@ -88,45 +90,50 @@ function loadExisting(options: Options): Env {
   );
 }
 
-function makePlan(env: Env, { listen, certificate, key, backups, keep }: Options): Plan {
-  const node = toPath(process.execPath);
+function makePlan(
+  env: Env,
+  { listen, certificate, key, backups, keep }: Options,
+): InitPlan {
+  const node = toSafePath(process.execPath);
   return {
     url: new URL(env.PUBLIC_URL),
     upstream: `${addressOf(env.HOST)}:${env.PORT}`,
     listen,
     tls:
       certificate && key
-        ? { certificate: toPath(certificate), key: toPath(key) }
+        ? { certificate: toSafePath(certificate), key: toSafePath(key) }
         : undefined,
     user: userInfo().username,
-    folder: toPath(WORK_DIR),
-    dataDir: toPath(env.DATA_DIR),
-    backups: toPath(backups),
+    folder: toSafePath(WORK_DIR),
+    dataDir: toSafePath(env.DATA_DIR),
+    backups: toSafePath(backups),
     keep: Number(keep),
-    command: [node, toPath(join(ROOT, "scripts/residents.mjs"))],
+    command: [node, toSafePath(join(ROOT, "scripts/residents.mjs"))],
     build: IS_BUILT ? undefined : [node, join(ROOT, "scripts/build-portal.ts")],
     path: (process.env.PATH ?? "")
       .split(":")
       .filter(
-        (one) =>
-          one.startsWith("/") && !/node_modules|node-gyp/.test(one) && !SPECIAL.test(one),
+        (directory) =>
+          directory.startsWith("/") &&
+          !/node_modules|node-gyp/.test(directory) &&
+          !UNSAFE_PATH_CHARS.test(directory),
       )
       .join(":"),
   };
 }
 
-function toPath(given: string): string {
-  const path = resolve(WORK_DIR, given);
-  const [special] = SPECIAL.exec(path) ?? [];
-  if (special)
+function toSafePath(inputPath: string): string {
+  const path = resolve(WORK_DIR, inputPath);
+  const [unsafeChar] = UNSAFE_PATH_CHARS.exec(path) ?? [];
+  if (unsafeChar)
     throw new StartError(
-      `The path ${path} contains ${special}`,
+      `The path ${path} contains ${unsafeChar}`,
       "use one without it; nothing was written",
     );
   return path;
 }
 
-function writeNew(name: string, content: string, mode = 0o644): void {
+function writeIfMissing(name: string, content: string, mode = 0o644): void {
   const file = join(WORK_DIR, name);
   const exists = existsSync(file);
   makeFolder(dirname(file));
@@ -139,8 +146,11 @@ function writeNew(name: string, content: string, mode = 0o644): void {
     );
 }
 
-/** A download, or a program that is missing or does not run, is better met here than in the journal. */
-async function tryServers(dataDir: string, settings: Source): Promise<void> {
+/**
+ * Finds or downloads the MongoDB and RabbitMQ programs that Residents will run, and tests them. A failure then shows
+ * during `init`, and not later in systemd's journal.
+ */
+async function prepareServerPrograms(dataDir: string, settings: Source): Promise<void> {
   await updatePrograms(BIN_DIR, settings);
   if (!settings.MONGO_URL) {
     const mongod = await findMongod(BIN_DIR, mongoFolder(dataDir));
@@ -152,7 +162,10 @@ async function tryServers(dataDir: string, settings: Source): Promise<void> {
   }
 }
 
-/** The product works without it, so a failed download does not end the setup. */
+/**
+ * Asks whether to install the language model. A failed download only prints a warning, because Residents also works
+ * without the model.
+ */
 async function offerModel(env: Env, ask: Ask): Promise<void> {
   const folder = findModelFolder(env, WORK_DIR);
   if (folder === null || isInstalled(folder)) return;
@@ -161,18 +174,21 @@ async function offerModel(env: Env, ask: Ask): Promise<void> {
   );
   if (/^y/i.test(answer ?? ""))
     await installModel(folder).catch((error: Error) => warn(error.message));
-  sayIfModelIsMissing(env);
+  printIfModelMissing(env);
 }
 
-function printNextSteps({ folder, url, tls, backups, dataDir }: Plan, env: Env): void {
-  const etc = (name: string): string => `"${folder}/etc/${name}"`;
+function printNextSteps(
+  { folder, url, tls, backups, dataDir }: InitPlan,
+  env: Env,
+): void {
+  const quoteEtcPath = (name: string): string => `"${folder}/etc/${name}"`;
   const certbot = tls
     ? ""
     : `sudo certbot certonly --nginx -d ${url.hostname} --deploy-hook 'systemctl reload nginx'\n       `;
   const isRestoreDue =
     !existsSync(mongoFolder(dataDir)) &&
     !process.env.MONGO_URL &&
-    latestBefore(foldersIn(backups), undefined) !== undefined;
+    findLatestBackupName(listFolders(backups), undefined) !== undefined;
   const login =
     existsSync(mongoFolder(dataDir)) || isRestoreDue || !env.ADMIN_PASSWORD
       ? `with an existing account, or make one with \`${commandLine("admin", env.ADMIN_EMAIL)}\``
@@ -180,11 +196,11 @@ function printNextSteps({ folder, url, tls, backups, dataDir }: Plan, env: Env):
   console.log(`
 Next steps${isRestoreDue ? `, after \`${commandLine("restore", `--from "${backups}"`)}\`` : ""}:
   1. Start the service and its nightly backup:
-       ${enableCommand(folder)}
+       ${formatEnableCommand(folder)}
   2. Give the site to Caddy:
-       sudo sh -c 'cat ${etc("Caddyfile")} >> /etc/caddy/Caddyfile && systemctl reload caddy'
+       sudo sh -c 'cat ${quoteEtcPath("Caddyfile")} >> /etc/caddy/Caddyfile && systemctl reload caddy'
      or to nginx:
-       ${certbot}sudo cp ${etc("nginx.conf")} /etc/nginx/conf.d/residents.conf && sudo systemctl reload nginx
+       ${certbot}sudo cp ${quoteEtcPath("nginx.conf")} /etc/nginx/conf.d/residents.conf && sudo systemctl reload nginx
   3. Check everything, as this user and in this folder:
        ${commandLine("doctor", env.SMTP_URL && `--mail-to ${env.ADMIN_EMAIL}`)}
   4. Log in at ${url.origin}/app/ ${login}.

@@ -1,6 +1,6 @@
 /**
- * `npm run repl`: joins the running cluster as a node without services, and opens the Moleculer REPL. With `--
- * --read-only`, our commands refuse changes; Moleculer's own `call` does not.
+ * `npm run repl` joins the running cluster as a node without services, and opens the Moleculer REPL. With the option
+ * `--read-only`, our own REPL commands reject changes, but Moleculer's built-in `call` still works.
  */
 import { resolve } from "node:path";
 import { ServiceBroker } from "moleculer";
@@ -31,7 +31,7 @@ run(async () => {
       }),
     });
   }
-  // Must be set before the configuration is loaded, because that reads the environment.
+  // These variables are set before the Moleculer configuration is imported, because it reads the environment.
   Object.assign(process.env, {
     NODE_ID: `repl-${process.pid}`,
     LOG_LEVEL: process.env.LOG_LEVEL ?? "error",

@@ -17,47 +17,62 @@ import { SetupError } from "#backbone";
 import { VERSION } from "#shared/node/version";
 import { forgetBackupFailure } from "../../services/ops/backups.ts";
 import { readEnv } from "../../services/settings.ts";
-import { filledServices } from "../backup/catalog.ts";
+import { listNonEmptyServices } from "../backup/catalog.ts";
 import { chooseBackup } from "../backup/choose.ts";
 import { runDrill } from "../backup/drill.ts";
-import { filesOf, type Manifest, readManifest, sumOf } from "../backup/manifest.ts";
-import { nextSteps } from "../backup/next-steps.ts";
-import { megabytes } from "../backup/progress.ts";
+import {
+  computeTotals,
+  listStoredFiles,
+  type Manifest,
+  readManifest,
+} from "../backup/manifest.ts";
+import { buildNextSteps } from "../backup/next-steps.ts";
+import { formatBytes } from "../backup/progress.ts";
 import { claimForRestore, emptyQueues } from "../backup/queues.ts";
-import { refuseWhileWorking } from "../backup/refuse-running.ts";
+import { assertServicesStopped } from "../backup/refuse-running.ts";
 import { type RestoreOptions, restoreServices } from "../backup/restore.ts";
 import { verifyFiles } from "../backup/verify.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
-import { type Reached, reachMongo } from "../servers/connect.ts";
+import { type MongoConnection, reachMongo } from "../servers/connect.ts";
 import { rabbitFolder } from "../servers/rabbitmq.ts";
 import { isLater } from "../servers/versions.ts";
-import { stopLeftOver } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/left-over.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 
-const STOP_MS = 6_000;
+const RABBIT_STOP_TIMEOUT_MS = 6_000;
 
 run(async () => {
-  const { from, moment, only, check, drill, ...choices } = readArguments();
-  const folder = chooseBackup(resolve(from), moment);
+  const {
+    from,
+    moment: maxTime,
+    only: selectedServices,
+    check,
+    drill,
+    ...restoreFlags
+  } = readArguments();
+  const folder = chooseBackup(resolve(from), maxTime);
   const manifest = readManifest(folder);
   if (!manifest)
     throw new StartError(`${folder} contains no backup`, "use the folder of --to");
   checkVersion(manifest);
-  const services = servicesIn(manifest, only);
-  const files = filesOf(services.flatMap((name) => manifest.services[name] ?? []));
-  const { documents, storedBytes } = sumOf(files);
+  const services = selectServices(manifest, selectedServices);
+  const files = listStoredFiles(
+    services.flatMap((name) => manifest.services[name] ?? []),
+  );
+  const { documents, storedBytes } = computeTotals(files);
   await verifyFiles(folder, files);
   say(
-    `${folder}: ${documents} documents in ${megabytes(storedBytes)}, as of ${manifest.at}, undamaged`,
+    `${folder}: ${documents} documents in ${formatBytes(storedBytes)}, as of ${manifest.at}, undamaged`,
   );
   if (drill) await runDrill(folder, manifest, services);
-  else if (!check) await restore({ folder, manifest, services, ...choices }, only);
+  else if (!check)
+    await restore({ folder, manifest, services, ...restoreFlags }, selectedServices);
   process.exit(0);
 });
 
 async function restore(
-  chosen: Omit<RestoreOptions, "client" | "prefix" | "lastly">,
-  only: readonly string[] | undefined,
+  request: Omit<RestoreOptions, "client" | "prefix" | "lastly">,
+  selectedServices: readonly string[] | undefined,
 ): Promise<void> {
   const target = await reachMongo({ mayBeNew: true });
   let pauses: string[];
@@ -67,25 +82,36 @@ async function restore(
         "The product is running on this data directory; nothing was restored",
         `stop it first (${serviceCommand("stop")}); the restore starts MongoDB itself`,
       );
-    // Includes services that were added after the backup.
-    const since = only ? [] : await filledServices(target.client, target.prefix);
-    const all = [...new Set([...chosen.services, ...since])];
-    const lastly = async (): Promise<void> => {
-      if (all.includes("ops"))
+    // A full restore also covers services that were added after the backup, so that their databases are emptied.
+    const existingServices = selectedServices
+      ? []
+      : await listNonEmptyServices(target.client, target.prefix);
+    const allServices = [...new Set([...request.services, ...existingServices])];
+    const beforeFinish = async (): Promise<void> => {
+      if (allServices.includes("ops"))
         await forgetBackupFailure(target.client.db(`${target.prefix}_ops`));
-      if (!only) await takeMessages(target, all);
+      if (!selectedServices) await discardQueuedMessages(target, allServices);
     };
-    const options = { ...target, ...chosen, services: all, lastly };
-    if (target.how === "given") await refuseWhileWorking(options);
-    if (target.how === "given" && !only) await refuseOthersQueues(target);
+    const options = {
+      ...target,
+      ...request,
+      services: allServices,
+      lastly: beforeFinish,
+    };
+    if (target.how === "given") await assertServicesStopped(options);
+    if (target.how === "given" && !selectedServices) await assertOwnsQueues(target);
     pauses = await restoreServices(options);
   } finally {
     await target.close();
   }
-  tell(chosen.manifest, only, pauses);
+  printNextSteps(request.manifest, selectedServices, pauses);
 }
 
-async function refuseOthersQueues({ amqpUrl, client, prefix }: Reached): Promise<void> {
+async function assertOwnsQueues({
+  amqpUrl,
+  client,
+  prefix,
+}: MongoConnection): Promise<void> {
   if (!amqpUrl) return;
   const { TAKE_OVER_QUEUES } = readEnv({
     TAKE_OVER_QUEUES: process.env.TAKE_OVER_QUEUES,
@@ -101,14 +127,17 @@ async function refuseOthersQueues({ amqpUrl, client, prefix }: Reached): Promise
   );
 }
 
-/** Otherwise messages from after the backup would be handled like new ones. */
-async function takeMessages(
-  { how, amqpUrl, dataDir }: Reached,
+/**
+ * Removes the messages that wait in RabbitMQ. They may be about changes that the restore has undone, and would
+ * otherwise be handled after the next start.
+ */
+async function discardQueuedMessages(
+  { how: source, amqpUrl, dataDir }: MongoConnection,
   services: readonly string[],
 ): Promise<void> {
-  if (how === "resting") {
+  if (source === "resting") {
     const folder = rabbitFolder(dataDir);
-    await stopLeftOver(folder, STOP_MS);
+    await stopLeftovers(folder, RABBIT_STOP_TIMEOUT_MS);
     rmSync(folder, { recursive: true, force: true });
     say(
       "RabbitMQ starts with empty queues, because its messages were newer than the backup",
@@ -118,14 +147,14 @@ async function takeMessages(
   else say("AMQP_URL is not set: empty the queues before you start a node");
 }
 
-function tell(
+function printNextSteps(
   { at }: Manifest,
   services: readonly string[] | undefined,
   pauses: string[],
 ): void {
   const { OUTBOX_RETENTION_DAYS, INBOX_RETENTION_DAYS } = process.env;
   const env = readEnv({ OUTBOX_RETENTION_DAYS, INBOX_RETENTION_DAYS });
-  const steps = nextSteps({
+  const steps = buildNextSteps({
     at: new Date(at),
     now: new Date(),
     services,
@@ -148,18 +177,21 @@ function checkVersion({ product }: Manifest): void {
   say(`${sentence}: the next start upgrades the data (docs/operators/upgrades.md)`);
 }
 
-function servicesIn(
+function selectServices(
   { services }: Manifest,
-  only: readonly string[] | undefined,
+  selectedServices: readonly string[] | undefined,
 ): string[] {
-  const held = Object.keys(services);
-  const unknown = only?.filter((name) => !held.includes(name)) ?? [];
-  if (unknown.length > 0)
+  const availableServices = Object.keys(services);
+  const unknownServices =
+    selectedServices?.filter((name) => !availableServices.includes(name)) ?? [];
+  if (unknownServices.length > 0)
     throw new StartError(
-      `The backup does not contain ${unknown.join(", ")}`,
-      `it holds ${held.join(", ")}`,
+      `The backup does not contain ${unknownServices.join(", ")}`,
+      `it holds ${availableServices.join(", ")}`,
     );
-  return only ? held.filter((name) => only.includes(name)) : held;
+  return selectedServices
+    ? availableServices.filter((name) => selectedServices.includes(name))
+    : availableServices;
 }
 
 function readArguments() {
@@ -177,15 +209,23 @@ function readArguments() {
   const { from, at, service, replace, check, drill, "skip-numbers": skip } = values;
   if (!from)
     throw new StartError("--from is missing", commandLine("restore", "--from FOLDER"));
-  const moment = at === undefined ? undefined : new Date(at);
-  if (moment && Number.isNaN(moment.getTime()))
+  const maxTime = at === undefined ? undefined : new Date(at);
+  if (maxTime && Number.isNaN(maxTime.getTime()))
     throw new StartError(
       `--at ${at} is not a valid time`,
       "write it as 2026-12-18T20:00:00Z",
     );
-  const only = service?.split(",").map((name) => name.trim());
+  const selectedServices = service?.split(",").map((name) => name.trim());
   if (skip !== undefined && !/^\d{1,5}$/.test(skip))
     throw new StartError(`--skip-numbers is ${skip}`, "use a number from 0 to 99999");
   const skipNumbers = skip === undefined ? undefined : Number(skip);
-  return { from, moment, only, replace, check, drill, skipNumbers };
+  return {
+    from,
+    moment: maxTime,
+    only: selectedServices,
+    replace,
+    check,
+    drill,
+    skipNumbers,
+  };
 }

@@ -1,4 +1,7 @@
-/** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. `npm run dev` adds `--watch`. */
+/**
+ * `npm start` runs MongoDB, RabbitMQ and the Moleculer nodes, and supervises them until SIGINT or SIGTERM. `npm run
+ * dev` runs the same script with `--watch`.
+ */
 
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
@@ -12,47 +15,61 @@ import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
 import { demoSettings, runDemo } from "../demo/start.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
-import { addressOf, portOf, refuseForeignAddresses } from "../installation/listen.ts";
+import {
+  addressOf,
+  assertLocalAddresses,
+  claimGatewayPort,
+} from "../installation/listen.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
-import { claimDataDir, keepRunFile, removeRunFile } from "../installation/run-file.ts";
+import {
+  claimDataDir,
+  removeRunFile,
+  tryWriteRunFile,
+} from "../installation/run-file.ts";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
-import { sayIfModelIsMissing } from "../model/folder.ts";
+import { printIfModelMissing } from "../model/folder.ts";
 import { reportBadSettings } from "../self-check/bad-settings.ts";
-import { type Running, SelfCheck } from "../self-check/self-check.ts";
+import { type Endpoints, SelfCheck } from "../self-check/self-check.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
-import { type Servers, startServers, stopStarting } from "../servers/servers.ts";
+import { type Servers, startServers, stopStartingServers } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
 import {
-  compileCacheOf,
-  knownServices,
+  buildNodeId,
+  getCompileCacheDir,
+  listServiceNames,
   NODE_FLAGS,
   Nodes,
-  nameNode,
-  PRELOAD,
+  PRELOAD_FLAGS,
   planNodes,
-  stopLeftOverNodes,
+  stopLeftoverNodes,
 } from "../supervisor/nodes.ts";
 import { waitUntilReady } from "../supervisor/readiness.ts";
 import { reloadOnSave } from "../supervisor/reload.ts";
-import { sandboxOf } from "../supervisor/sandbox.ts";
-import { keepRotating } from "../system/logs.ts";
-import { freePorts } from "../system/ports.ts";
+import { startSandboxIfNeeded } from "../supervisor/sandbox.ts";
+import { startLogRotation } from "../system/logs.ts";
+import { claimPorts } from "../system/ports.ts";
 import { run, say, seconds } from "../terminal/say.ts";
 
-/** Time limit per node. With 6 s for the servers afterwards, a shutdown takes 15 s. Killing a process loses nothing. */
-const STOP_MS = 8_000;
+/**
+ * How long a node may take to shut down before it is killed, which loses no data. MongoDB and RabbitMQ get another 6 s
+ * afterwards, so a shutdown takes up to about 15 s.
+ */
+const NODE_STOP_TIMEOUT_MS = 8_000;
 
 const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
   NODE_ENV === "production" && !(process.env.MONGO_URL && process.env.AMQP_URL);
 
-/** The default of NODE_ID changes with every start, so only a given one names the machine. */
+/**
+ * Returns NODE_ID as this machine's name, if the user has set it. The default of NODE_ID is not used, because it
+ * changes with every start.
+ */
 const readMachineName = (): string | undefined =>
   process.env.NODE_ID?.trim() || undefined;
 
 run(async () => {
-  const since = performance.now();
-  const env = await loadOrReport();
+  const startedAt = performance.now();
+  const env = await loadSettingsOrReport();
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
   await claimDataDir(dataDir, { stopsBackup: true });
@@ -60,20 +77,21 @@ run(async () => {
     env.NODE_ENV === "production"
       ? new SelfCheck({ env, dataDir, binDir: BIN_DIR, machine: readMachineName() })
       : undefined;
-  await supervise(env, dataDir, since, selfCheck).catch(async (error: unknown) => {
+  await supervise(env, dataDir, startedAt, selfCheck).catch(async (error: unknown) => {
     await selfCheck?.reportFailedStart(error);
     throw error;
   });
   process.exit(0);
 });
 
-async function loadOrReport(): Promise<Env> {
+async function loadSettingsOrReport(): Promise<Env> {
   try {
     const env = loadSettings(WORK_DIR);
     await loadFirm(env);
     return env;
   } catch (error) {
-    // The settings may be too broken for a mail, and then their error is what counts.
+    // E-mails the error to the administrators. If the settings are too broken even for that, the mail's failure is
+    // ignored so that the settings error is shown.
     await reportBadSettings(WORK_DIR, error).catch(() => {});
     throw error;
   }
@@ -82,70 +100,74 @@ async function loadOrReport(): Promise<Env> {
 async function supervise(
   env: Env,
   dataDir: string,
-  since: number,
+  startedAt: number,
   selfCheck: SelfCheck | undefined,
 ): Promise<void> {
-  const stopped = Promise.withResolvers<void>();
-  const stopping = new AbortController();
-  void stopped.promise.then(() => stopping.abort());
+  const stopSignal = Promise.withResolvers<void>();
+  const abortController = new AbortController();
+  void stopSignal.promise.then(() => abortController.abort());
   for (const signal of ["SIGINT", "SIGTERM"] as const)
-    process.on(signal, () => stopped.resolve());
+    process.on(signal, () => stopSignal.resolve());
   const makePlan = (): string[][] =>
-    planNodes(env.NODES, env.SERVICES, knownServices(ROOT), listOmitted(env));
+    planNodes(env.NODES, env.SERVICES, listServiceNames(ROOT), listOmitted(env));
   const plan = makePlan();
   const logDir = join(dataDir, "logs");
-  await stopLeftOverNodes(logDir, STOP_MS);
-  await refuseForeignAddresses(env);
+  await stopLeftoverNodes(logDir, NODE_STOP_TIMEOUT_MS);
+  await assertLocalAddresses(env);
   const hasGateway = plan.flat().includes("gateway");
-  const port = hasGateway ? await portOf(env) : env.PORT;
-  const updating = updatePrograms(BIN_DIR).then(() => true);
-  if (!(await Promise.race([updating, stopped.promise]))) return;
+  const port = hasGateway ? await claimGatewayPort(env) : env.PORT;
+  const programsUpdated = updatePrograms(BIN_DIR).then(() => true);
+  if (!(await Promise.race([programsUpdated, stopSignal.promise]))) return;
   const url = `http://${env.HOST}:${port}`;
-  const running: Running = { url: hasGateway ? url : undefined };
-  selfCheck?.start(running);
-  let note = (): void => {};
-  const starting = startServers({
+  const endpoints: Endpoints = { url: hasGateway ? url : undefined };
+  selfCheck?.start(endpoints);
+  let updateRunFile = (): void => {};
+  const pendingServers = startServers({
     dataDir,
     binDir: BIN_DIR,
     ports: { mongo: 27_017, amqp: 5_672 },
     requiresLogin: runsProductionServers(env),
-    // Only if configured; otherwise we start our own servers.
+    // These URLs are passed only if the user has set them. Without a URL, `startServers` starts a server of its own.
     mongoUrl: process.env.MONGO_URL && env.MONGO_URL,
     amqpUrl: process.env.AMQP_URL && env.AMQP_URL,
     transporterUrl: process.env.AMQP_URL && env.TRANSPORTER_URL,
     managementUrl: process.env.RABBITMQ_MANAGEMENT_URL,
-    onChange: () => note(),
+    onChange: () => updateRunFile(),
   });
-  const servers = await Promise.race([starting, stopped.promise]);
-  if (!servers) return stopEarly(starting, dataDir);
-  running.mongoUrl = servers.mongoUrl;
-  const sandbox = await sandboxOf(env, dataDir, `http://${addressOf(env.HOST)}:${port}`);
-  const metricsPorts = await freePorts(
+  const servers = await Promise.race([pendingServers, stopSignal.promise]);
+  if (!servers) return stopEarly(pendingServers, dataDir);
+  endpoints.mongoUrl = servers.mongoUrl;
+  const sandbox = await startSandboxIfNeeded(
+    env,
+    dataDir,
+    `http://${addressOf(env.HOST)}:${port}`,
+  );
+  const metricsPorts = await claimPorts(
     plan.length,
     env.METRICS_PORT,
     [port],
     env.METRICS_HOST,
   );
   const nodeUrls = metricsPorts.map(
-    (one) => `http://${addressOf(env.METRICS_HOST)}:${one}`,
+    (metricsPort) => `http://${addressOf(env.METRICS_HOST)}:${metricsPort}`,
   );
-  if (env.SERVICES.length > 0) running.nodeUrls = nodeUrls;
-  const adminPassword = adminPasswordOf(env, dataDir);
+  if (env.SERVICES.length > 0) endpoints.nodeUrls = nodeUrls;
+  const adminPassword = ensureAdminPassword(env, dataDir);
   const specs = plan.map((services, index) => ({
     id: `node-${index + 1}`,
     services,
-    env: nodeEnv(env, servers, {
-      id: nameNode(readMachineName(), index),
+    env: buildNodeEnv(env, servers, {
+      id: buildNodeId(readMachineName(), index),
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
       more: { ...sandbox?.settings, ...demoSettings(env, dataDir) },
     }),
   }));
-  const stopMs = env.DRAIN_NOTICE_MS + STOP_MS;
-  const nodes = new Nodes({ logDir, specs, stopMs, onChange: () => note() });
-  note = () =>
-    keepRunFile(dataDir, {
+  const stopMs = env.DRAIN_NOTICE_MS + NODE_STOP_TIMEOUT_MS;
+  const nodes = new Nodes({ logDir, specs, stopMs, onChange: () => updateRunFile() });
+  updateRunFile = () =>
+    tryWriteRunFile(dataDir, {
       url,
       mongoUrl: servers.mongoUrl,
       amqpUrl: servers.amqpUrl,
@@ -158,42 +180,49 @@ async function supervise(
   say(
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
-  sayWhatIsMissing(env, plan.flat());
+  printMissingFeatures(env, plan.flat());
   servers.keep();
-  keepRotating([
+  startLogRotation([
     join(dataDir, "mongod.log"),
     join(dataDir, "rabbitmq.log"),
     ...specs.map(({ id }) => nodes.logOf(id)),
   ]);
   let stopWatching = async (): Promise<void> => {};
   try {
-    await checkData(servers.mongoUrl, env, plan.flat());
+    await checkDatabases(servers.mongoUrl, env, plan.flat());
     nodes.start();
     if (process.argv.includes("--watch"))
       stopWatching = reloadOnSave({
-        // Planned again, because there may be a new domain.
+        // The services are assigned to the nodes again, because the developer may have added a service.
         restartNodes: () => nodes.restart(makePlan()),
-        waitUntilReady: () => waitUntilReady(running),
+        waitUntilReady: () => waitUntilReady(endpoints),
       });
     const isReady = await Promise.race([
-      waitUntilReady(running, () => findRelayFault(servers.mongoUrl, plan.flat())),
+      waitUntilReady(endpoints, () => findRelayFault(servers.mongoUrl, plan.flat())),
       nodes.waitForRefusal(),
-      stopped.promise.then(() => false),
+      stopSignal.promise.then(() => false),
     ]);
     if (isReady && !hasGateway) {
       console.log(`ready ${nodeUrls[0]}`);
       say("no gateway runs here, so that address has only /health/ready and /metrics");
     } else if (isReady) {
-      const node = { flags: [...NODE_FLAGS, ...PRELOAD], env: specs[0]?.env };
-      const demo = { env, url, dataDir, adminPassword, node, signal: stopping.signal };
+      const node = { flags: [...NODE_FLAGS, ...PRELOAD_FLAGS], env: specs[0]?.env };
+      const demo = {
+        env,
+        url,
+        dataDir,
+        adminPassword,
+        node,
+        signal: abortController.signal,
+      };
       await runDemo(demo, (accounts) => {
         console.log(`ready ${url}`);
         const payments = sandbox ? [["test payments", sandbox.url]] : [];
         const home = env.PUBLIC_URL ? homeUrl(env) : url;
-        printLinks(home, env, adminPassword, [...payments, ...accounts], since);
+        printLinks(home, env, adminPassword, [...payments, ...accounts], startedAt);
       });
     }
-    await stopped.promise;
+    await stopSignal.promise;
     say("stopping");
   } finally {
     selfCheck?.stop();
@@ -201,20 +230,27 @@ async function supervise(
     await nodes.stop();
     await sandbox?.close();
     await servers.stop();
-    note = () => {};
+    updateRunFile = () => {};
     removeRunFile(dataDir);
   }
 }
 
-function sayWhatIsMissing(env: Env, services: string[]): void {
-  const omitted = listOmitted(env);
-  if (omitted.length > 0)
-    say(`without ${omitted.join(", ")}; OPTIONAL_SERVICES adds them`);
-  if (services.includes("ai")) sayIfModelIsMissing(env);
+function printMissingFeatures(env: Env, services: string[]): void {
+  const omittedServices = listOmitted(env);
+  if (omittedServices.length > 0)
+    say(`without ${omittedServices.join(", ")}; OPTIONAL_SERVICES adds them`);
+  if (services.includes("ai")) printIfModelMissing(env);
 }
 
-/** Every node checks this too. Doing it here avoids restarting them again and again. */
-async function checkData(mongoUrl: string, env: Env, services: string[]): Promise<void> {
+/**
+ * Throws if a restore is unfinished, or if the first administrator is needed but can't be created. The nodes check this
+ * too, but a failing node would be restarted again and again.
+ */
+async function checkDatabases(
+  mongoUrl: string,
+  env: Env,
+  services: string[],
+): Promise<void> {
   const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
   try {
     await refuseHalfRestored(client, env.DB_PREFIX);
@@ -234,21 +270,27 @@ async function findRelayFault(
   return await findStreamRefusal(client);
 }
 
-/** Handles a signal that arrives while the servers are still starting. */
-async function stopEarly(starting: Promise<Servers>, dataDir: string): Promise<never> {
-  starting.catch(() => {});
+/** Stops the servers and exits. It is called when SIGINT or SIGTERM arrives while the servers are still starting. */
+async function stopEarly(
+  pendingServers: Promise<Servers>,
+  dataDir: string,
+): Promise<never> {
+  pendingServers.catch(() => {});
   say("stopping");
-  await stopStarting(dataDir);
+  await stopStartingServers(dataDir);
   process.exit(0);
 }
 
-/** In development, a password is generated once per data directory. */
-function adminPasswordOf(env: Env, dataDir: string): string {
+/**
+ * Returns the first administrator's password. Outside production, a missing ADMIN_PASSWORD is generated once and stored
+ * in the data directory.
+ */
+function ensureAdminPassword(env: Env, dataDir: string): string {
   if (env.ADMIN_PASSWORD || env.NODE_ENV === "production") return env.ADMIN_PASSWORD;
   return ensureSecret(join(dataDir, "admin-password"), generatePassword);
 }
 
-function nodeEnv(
+function buildNodeEnv(
   env: Env,
   servers: Servers,
   node: {
@@ -259,18 +301,20 @@ function nodeEnv(
     more: NodeJS.ProcessEnv;
   },
 ): NodeJS.ProcessEnv {
-  // moleculer-runner also reads SERVICES, but expects other values.
-  const { SERVICES: _, ...inherited } = process.env;
+  // SERVICES is not passed on, because moleculer-runner reads a variable of the same name and expects other values in
+  // it.
+  const { SERVICES: _, ...inheritedEnv } = process.env;
   return {
-    ...inherited,
+    ...inheritedEnv,
     NODE_ENV: env.NODE_ENV,
-    NODE_COMPILE_CACHE: compileCacheOf(WORK_DIR),
+    NODE_COMPILE_CACHE: getCompileCacheDir(WORK_DIR),
     NODE_ID: node.id,
     PORT: String(node.port),
     METRICS_PORT: String(node.metricsPort),
     MONGO_URL: servers.mongoUrl,
     AMQP_URL: servers.amqpUrl,
-    // The private RabbitMQ serves only this data directory, whose MongoDB may get another port.
+    // A RabbitMQ that we start ourselves serves only this data directory, so the nodes may always take over its queues.
+    // Otherwise a new MongoDB port would make the queues look like those of another installation.
     ...(!process.env.AMQP_URL && { TAKE_OVER_QUEUES: "true" }),
     TRANSPORTER_URL: servers.transporterUrl,
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
@@ -283,10 +327,10 @@ function printLinks(
   url: string,
   env: Env,
   adminPassword: string,
-  demo: string[][],
-  since: number,
+  extraRows: string[][],
+  startedAt: number,
 ): void {
-  const admin =
+  const adminRows =
     env.NODE_ENV === "production"
       ? []
       : [["admin", `${env.ADMIN_EMAIL}  password ${adminPassword}`]];
@@ -297,13 +341,13 @@ function printLinks(
     ["operations", `${url}/console`],
     ["health", `${url}/health/ready`],
     ["REPL", commandLine("repl")],
-    ...admin,
-    ...demo,
+    ...adminRows,
+    ...extraRows,
   ];
   for (const [name = "", value] of rows) console.log(`  ${name.padEnd(15)} ${value}`);
   if (IS_BUILT && env.NODE_ENV === "development")
     say(
       `this is a trial with development settings; \`${commandLine("init")}\` sets up production`,
     );
-  say(`started in ${seconds(since)}; Ctrl-C stops it`);
+  say(`started in ${seconds(startedAt)}; Ctrl-C stops it`);
 }

@@ -1,10 +1,10 @@
-/** One site for Caddy, and the same for nginx. Pure. */
+/** Renders the reverse proxy's configuration for the site, in equivalent versions for Caddy and nginx. */
 import { isIPv6 } from "node:net";
 import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
 import { PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
-import type { Plan } from "./plan.ts";
+import type { InitPlan } from "./plan.ts";
 
-export function renderCaddyfile({ url, upstream, listen, tls }: Plan): string {
+export function renderCaddyfile({ url, upstream, listen, tls }: InitPlan): string {
   const lines = [
     ...(listen ? [`bind ${listen}`] : []),
     ...(tls ? [`tls "${tls.certificate}" "${tls.key}"`] : []),
@@ -18,16 +18,16 @@ ${url.origin} {
 `;
 }
 
-export function renderNginx({ url, upstream, listen, tls }: Plan): string {
-  const certbot = `/etc/letsencrypt/live/${url.hostname}`;
+export function renderNginx({ url, upstream, listen, tls }: InitPlan): string {
+  const certbotDir = `/etc/letsencrypt/live/${url.hostname}`;
   const addresses = listen
     ? [isIPv6(listen) ? `[${listen}]:` : `${listen}:`]
     : ["", "[::]:"];
-  const listenAt = (port: string): string =>
+  const renderListen = (port: string): string =>
     addresses.map((address) => `listen ${address}${port};`).join("\n    ");
   const redirect = `
 server {
-    ${listenAt("80")}
+    ${renderListen("80")}
     server_name ${url.hostname};
     location / { return 308 ${url.origin}$request_uri; }
 }
@@ -35,10 +35,10 @@ server {
   return `# Residents
 server {
     # nginx 1.25.1 and later prefer "http2 on;" and say so, but earlier ones know only this form.
-    ${listenAt(`${url.port || 443} ssl http2`)}
+    ${renderListen(`${url.port || 443} ssl http2`)}
     server_name ${url.hostname};
-    ssl_certificate "${tls?.certificate ?? `${certbot}/fullchain.pem`}";
-    ssl_certificate_key "${tls?.key ?? `${certbot}/privkey.pem`}";
+    ssl_certificate "${tls?.certificate ?? `${certbotDir}/fullchain.pem`}";
+    ssl_certificate_key "${tls?.key ?? `${certbotDir}/privkey.pem`}";
     ssl_protocols TLSv1.2 TLSv1.3;
     client_max_body_size ${PROXY_LIMIT_MIB}m;
     # Links to files and calendars contain their secret.

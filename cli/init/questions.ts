@@ -1,4 +1,4 @@
-/** The options of `init`. At a terminal, it asks for those that are missing. */
+/** Parses the options of `residents init`. In a terminal, the user is prompted for required options that are missing. */
 import { statSync } from "node:fs";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline/promises";
@@ -8,39 +8,48 @@ import { SettingsError, type Source } from "#shared/settings/env";
 import { readEnv } from "../../services/settings.ts";
 import { StartError, warn } from "../terminal/say.ts";
 
-const text = { type: "string" } as const;
-/** The options that become settings. */
+const stringOption = { type: "string" } as const;
+/** The options whose values are written to `.env`. */
 export const SETTING_OPTIONS = {
-  url: text,
-  admin: text,
-  smtp: text,
-  from: text,
-  port: text,
-  mongo: text,
-  amqp: text,
+  url: stringOption,
+  admin: stringOption,
+  smtp: stringOption,
+  from: stringOption,
+  port: stringOption,
+  mongo: stringOption,
+  amqp: stringOption,
 };
-/** A restore can repeat the deletion of accounts for this many days. */
-const MOST_KEPT = 30;
+/**
+ * The upper limit for `--keep`. Deletions of user accounts are remembered for 30 days, so restoring an older nightly
+ * backup would bring deleted accounts back.
+ */
+const MAX_KEPT_BACKUPS = 30;
 
 export type Options = ReturnType<typeof parseOptions>;
 
-/** @throws StartError */
+/**
+ * Parses and validates the command line of `init`.
+ * @throws StartError if an option is invalid
+ */
 export function parseOptions(args: string[]) {
   const { values } = parseArgs({
     args,
     options: {
       ...SETTING_OPTIONS,
-      listen: text,
-      certificate: text,
-      key: text,
-      backups: { ...text, default: "backups" },
-      keep: { ...text, default: "14" },
+      listen: stringOption,
+      certificate: stringOption,
+      key: stringOption,
+      backups: { ...stringOption, default: "backups" },
+      keep: { ...stringOption, default: "14" },
       "keep-data": { type: "boolean", default: false },
     },
   });
   const { keep, port, listen, certificate, key } = values;
-  if (!/^[1-9]\d?$/.test(keep) || Number(keep) > MOST_KEPT)
-    throw new StartError(`--keep is ${keep}`, `use 1 to ${MOST_KEPT} nightly backups`);
+  if (!/^[1-9]\d?$/.test(keep) || Number(keep) > MAX_KEPT_BACKUPS)
+    throw new StartError(
+      `--keep is ${keep}`,
+      `use 1 to ${MAX_KEPT_BACKUPS} nightly backups`,
+    );
   if (port !== undefined && !(Number(port) >= 1_024))
     throw new StartError(
       `--port is ${port}`,
@@ -59,7 +68,10 @@ export function parseOptions(args: string[]) {
   return values;
 }
 
-/** A key is often in a folder that only the proxy may open. */
+/**
+ * Returns whether the file is missing. A file that we may not access counts as present, because a TLS key is often in a
+ * folder that only the proxy may open.
+ */
 function isMissing(file: string): boolean {
   try {
     return !statSync(file).isFile();
@@ -68,7 +80,7 @@ function isMissing(file: string): boolean {
   }
 }
 
-function findFault(settings: Source): string | undefined {
+function validateSettings(settings: Source): string | undefined {
   try {
     readEnv(settings);
     return undefined;
@@ -83,25 +95,25 @@ const QUESTIONS = {
     prompt: "Public address, such as https://residents.example.com",
     check: (PUBLIC_URL: string) =>
       /^https:\/\/[\w.:[\]-]+\/[^?#]*$/.test(URL.parse(PUBLIC_URL)?.href ?? "")
-        ? findFault({ PUBLIC_URL })
+        ? validateSettings({ PUBLIC_URL })
         : "the address must be https:// and a host name",
   },
   admin: {
     prompt: "E-mail address of the first administrator",
-    check: (ADMIN_EMAIL: string) => findFault({ ADMIN_EMAIL }),
+    check: (ADMIN_EMAIL: string) => validateSettings({ ADMIN_EMAIL }),
   },
   smtp: {
     prompt: "Mail server, such as smtp://user:password@mail.example.com:587, or none",
     check: (SMTP_URL: string) =>
-      SMTP_URL === "none" ? undefined : findFault({ SMTP_URL }),
+      SMTP_URL === "none" ? undefined : validateSettings({ SMTP_URL }),
   },
   from: {
     prompt: "Sender of the e-mails, such as Elm Court <office@example.com>",
-    check: (SMTP_FROM: string) => findFault({ SMTP_FROM }),
+    check: (SMTP_FROM: string) => validateSettings({ SMTP_FROM }),
   },
 };
 
-/** undefined: nobody is there to answer. */
+/** A function that prompts the user and returns the answer. It is undefined if the command doesn't run in a terminal. */
 export type Ask = ((prompt: string) => Promise<string>) | undefined;
 
 export async function askAtTerminal(prompt: string): Promise<string> {
@@ -109,19 +121,22 @@ export async function askAtTerminal(prompt: string): Promise<string> {
   return (await terminal.question(`${prompt}: `).finally(() => terminal.close())).trim();
 }
 
-/** A wrong answer is asked for again. @throws StartError for a wrong or missing option */
+/**
+ * Returns an option's value from the command line, or else prompts the user until the answer is valid.
+ * @throws StartError if the value on the command line is invalid, or if it is missing and there is no terminal
+ */
 export async function getAnswer(
   name: keyof typeof QUESTIONS,
   options: Options,
   ask: Ask,
 ): Promise<string> {
   const { prompt, check } = QUESTIONS[name];
-  const given = options[name]?.trim();
-  if (given) {
-    const fault = check(given);
+  const optionValue = options[name]?.trim();
+  if (optionValue) {
+    const fault = check(optionValue);
     if (fault)
       throw new StartError(`--${name}: ${fault}`, "correct it; nothing was written");
-    return given;
+    return optionValue;
   }
   if (!ask)
     throw new StartError(

@@ -1,10 +1,10 @@
-/** The `.env` of a new installation. */
+/** Creates the contents of the `.env` file for a new installation. */
 import { randomBytes } from "node:crypto";
 import { parseEnv } from "node:util";
 import webPush from "web-push";
 import { canonicalEmail } from "#shared/formats/email";
 import { generatePassword } from "../installation/secrets.ts";
-import { freePort } from "../system/ports.ts";
+import { findFreePort } from "../system/ports.ts";
 import { StartError } from "../terminal/say.ts";
 import { type Ask, getAnswer, type Options } from "./questions.ts";
 
@@ -15,11 +15,11 @@ export async function createSettings(
   const url = await getAnswer("url", options, ask);
   const admin = canonicalEmail(await getAnswer("admin", options, ask));
   const smtp = await getAnswer("smtp", options, ask);
-  const push = webPush.generateVAPIDKeys();
+  const vapidKeys = webPush.generateVAPIDKeys();
   return {
     NODE_ENV: "production",
     PUBLIC_URL: new URL(url).origin,
-    PORT: options.port ?? String(await freePort(3_000)),
+    PORT: options.port ?? String(await findFreePort(3_000)),
     TRUST_PROXY: "true",
     HSTS_SECONDS: String(180 * 86_400),
     ...(options.mongo && { MONGO_URL: options.mongo }),
@@ -31,8 +31,8 @@ export async function createSettings(
     ADMIN_EMAIL: admin,
     ADMIN_PASSWORD: generatePassword(),
     SECRETS_KEY: randomBytes(32).toString("base64"),
-    VAPID_PUBLIC_KEY: push.publicKey,
-    VAPID_PRIVATE_KEY: push.privateKey,
+    VAPID_PUBLIC_KEY: vapidKeys.publicKey,
+    VAPID_PRIVATE_KEY: vapidKeys.privateKey,
     VAPID_SUBJECT: `mailto:${admin}`,
   };
 }
@@ -45,11 +45,14 @@ export const renderSettings = (settings: Record<string, string>): string =>
     "",
   ].join("\n");
 
-/** The format has no escapes, only three kinds of quotes. */
+/**
+ * Formats one line of `.env`. The format has no escape sequences, so this tries no quotes and then each kind of quotes,
+ * until the value is parsed back unchanged.
+ */
 function renderLine(name: string, value: string): string {
   const line = ["", "'", '"', "`"]
     .map((quote) => `${name}=${quote}${value}${quote}`)
-    .find((one) => parseEnv(one)[name] === value);
+    .find((candidate) => parseEnv(candidate)[name] === value);
   if (!line)
     throw new StartError(`${name} can't be written to .env`, "leave out its quotes");
   return line;

@@ -1,11 +1,17 @@
-/** The units of the service and of its nightly backup. Pure. */
-import type { Plan } from "./plan.ts";
+/** Renders the systemd units for the Residents service and its nightly backup. */
+import type { InitPlan } from "./plan.ts";
 
 const quote = (words: readonly string[]): string =>
   words.map((word) => `"${word}"`).join(" ");
 
-/** Without MemoryDenyWriteExecute, because V8 and Erlang compile at run time. */
-const renderContext = (plan: Plan, ...writable: string[]): string => `User=${plan.user}
+/**
+ * Returns the `[Service]` settings that both units share. The hardening option MemoryDenyWriteExecute is left out,
+ * because V8 and Erlang compile code at run time.
+ */
+const renderCommonSettings = (
+  plan: InitPlan,
+  ...writablePaths: string[]
+): string => `User=${plan.user}
 WorkingDirectory=${plan.folder}
 Environment="PATH=${plan.path}"
 # The command stops its own processes, in the right order.
@@ -17,9 +23,9 @@ NoNewPrivileges=true
 PrivateTmp=true
 PrivateDevices=true
 ProtectSystem=strict
-ReadWritePaths=${quote([plan.folder, plan.dataDir, ...writable])}`;
+ReadWritePaths=${quote([plan.folder, plan.dataDir, ...writablePaths])}`;
 
-export const renderService = (plan: Plan): string => `[Unit]
+export const renderService = (plan: InitPlan): string => `[Unit]
 Description=Residents
 Wants=network-online.target
 After=network-online.target
@@ -33,13 +39,13 @@ Restart=always
 RestartSec=10
 # A process that the kernel has killed is restarted alone.
 OOMPolicy=continue
-${renderContext(plan)}
+${renderCommonSettings(plan)}
 
 [Install]
 WantedBy=multi-user.target
 `;
 
-export const renderBackupService = (plan: Plan): string => `[Unit]
+export const renderBackupService = (plan: InitPlan): string => `[Unit]
 Description=Backup of Residents
 After=residents.service
 StartLimitIntervalSec=12h
@@ -54,7 +60,7 @@ TimeoutStartSec=6h
 Restart=on-failure
 RestartSec=10min
 Nice=10
-${renderContext(plan, plan.backups)}
+${renderCommonSettings(plan, plan.backups)}
 `;
 
 export const BACKUP_TIMER = `[Unit]

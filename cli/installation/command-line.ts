@@ -3,9 +3,12 @@ import { join } from "node:path";
 import { IS_BUILT, WORK_DIR } from "./folders.ts";
 import { isInstallation } from "./installation.ts";
 
-const UNITS = "/etc/systemd/system";
+const SYSTEMD_UNIT_DIR = "/etc/systemd/system";
 
-/** What the user types to run a command: a checkout has npm scripts, a build has `residents`. */
+/**
+ * Returns the text that the user must type to run a command, for use in messages. For example, `npm run backup` in a
+ * git checkout is `residents backup` or `npx residents backup` in the installed package.
+ */
 export function commandLine(name: string, options?: string): string {
   const npx =
     process.env.npm_lifecycle_event === "npx" || isInstallation(WORK_DIR) ? "npx " : "";
@@ -14,21 +17,28 @@ export function commandLine(name: string, options?: string): string {
   return options ? `${script} -- ${options}` : script;
 }
 
-/** What puts the units of `init` to work. */
-export const enableCommand = (folder: string): string =>
+/** Returns the shell command that installs and starts the systemd units that `residents init` has written. */
+export const formatEnableCommand = (folder: string): string =>
   `sudo cp -rT "${folder}/etc/systemd" /etc/systemd/system && sudo systemctl enable --now residents residents-backup.timer`;
 
-/** As on a new server, onto which a backup has been restored. */
-const lacksUnits = (folder: string, system: string): boolean =>
-  isInstallation(folder) && !existsSync(join(system, "residents.service"));
+/**
+ * Returns whether `init` has written the systemd units but they are not installed yet. This happens on a new server
+ * onto which a backup has just been restored.
+ */
+const needsUnitsInstalled = (folder: string, unitDir: string): boolean =>
+  isInstallation(folder) && !existsSync(join(unitDir, "residents.service"));
 
-/** How the user starts or stops the product. systemd would restart a killed service, and knows none that is started by hand. */
+/**
+ * Returns the instruction for starting or stopping Residents, for use in messages. A server that `init` has set up must
+ * use systemctl, because systemd would restart a killed service and can't manage a manually started process.
+ */
 export function serviceCommand(
   verb: "start" | "stop",
   folder = WORK_DIR,
-  system = UNITS,
+  unitDir = SYSTEMD_UNIT_DIR,
 ): string {
-  if (verb === "start" && lacksUnits(folder, system)) return enableCommand(folder);
+  if (verb === "start" && needsUnitsInstalled(folder, unitDir))
+    return formatEnableCommand(folder);
   if (isInstallation(folder)) return `sudo systemctl ${verb} residents`;
   return verb === "start"
     ? commandLine("start")

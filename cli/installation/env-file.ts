@@ -6,36 +6,47 @@ import { SettingsError, type Source } from "#shared/settings/env";
 import { fileSettingOf } from "#shared/settings/setting-files";
 import { typosBetween } from "#shared/text/typos";
 
-/** An unquoted value in which # follows another character. Node's parser would cut it off there. */
-const CUT = /^\s*(?:export\s+)?(\w+)\s*=(?![^\S\n]*["'`])[^#\n]*[^\s#]#/gm;
-const LONG = 8;
+/**
+ * Matches an unquoted value with a # directly after another character, such as `KEY=abc#def`. Node's parser would
+ * silently cut the value off at the #.
+ */
+const TRUNCATED_VALUE = /^\s*(?:export\s+)?(\w+)\s*=(?![^\S\n]*["'`])[^#\n]*[^\s#]#/gm;
+const LONG_NAME_LENGTH = 8;
 
-/** The known name that was probably meant. */
-const meant = (name: string, known: readonly string[]): string | undefined => {
-  const limit = name.length < LONG ? 1 : 2;
-  return known.find((one) => typosBetween(name, one, limit) <= limit);
+/** Returns the known setting that `name` is probably a misspelling of. One typo is allowed, or two in a long name. */
+const findIntendedName = (
+  name: string,
+  knownNames: readonly string[],
+): string | undefined => {
+  const maxTypos = name.length < LONG_NAME_LENGTH ? 1 : 2;
+  return knownNames.find(
+    (knownName) => typosBetween(name, knownName, maxTypos) <= maxTypos,
+  );
 };
 
 /**
- * @param known names of all settings
- * @throws SettingsError for another encoding, values that would be cut off, and misspelt names
+ * Reads and parses a `.env` file. Returns an empty object if the file doesn't exist.
+ * @param knownNames the names of all settings
+ * @throws SettingsError if the file is not UTF-8, a value would be cut off at a #, or a name is misspelt
  */
-export function readEnvFile(path: string, known: readonly string[]): Source {
+export function readEnvFile(path: string, knownNames: readonly string[]): Source {
   if (!existsSync(path)) return {};
   const bytes = readFileSync(path);
-  // UTF-16 contains zeros.
+  // A UTF-16 file can pass as valid UTF-8, so it is recognised by its zero bytes.
   if (!isUtf8(bytes) || bytes.includes(0))
     throw new SettingsError([".env must be saved in UTF-8"]);
   const text = bytes.toString().replace(/^\ufeff/, "");
   const values = parseEnv(text);
-  const names = known.flatMap((name) => [name, fileSettingOf(name)]);
+  const names = knownNames.flatMap((name) => [name, fileSettingOf(name)]);
   const faults = [
-    ...[...text.matchAll(CUT)].map(
+    ...[...text.matchAll(TRUNCATED_VALUE)].map(
       ([, name]) => `${name} must be in quotes in .env, because it contains #`,
     ),
     ...Object.keys(values).flatMap((name) => {
-      const other = names.includes(name) ? undefined : meant(name, names);
-      return other ? [`${name} in .env must be spelt ${other}`] : [];
+      const intendedName = names.includes(name)
+        ? undefined
+        : findIntendedName(name, names);
+      return intendedName ? [`${name} in .env must be spelt ${intendedName}`] : [];
     }),
   ];
   if (faults.length > 0) throw new SettingsError(faults);

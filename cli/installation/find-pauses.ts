@@ -1,7 +1,10 @@
 import { PAUSES, type PauseDoc } from "#backbone/operations";
 import type { Databases } from "./transaction.ts";
 
-/** Reads the pauses that are in force, without a running node. */
+/**
+ * Returns the active pauses, with which operators have suspended a service's events or a type of job. They are read
+ * directly from MongoDB, so no node needs to run.
+ */
 export const findPauses = ({ client, prefix }: Databases): Promise<PauseDoc[]> =>
   client
     .db(`${prefix}_relay`)

@@ -1,21 +1,31 @@
-/** Which process works on a data directory. Its files outlive a crash or a power cut, so they prove nothing by themselves. */
+/**
+ * Finds out which process is using a data directory. That process writes its pid into the directory. The file survives
+ * a crash or a power cut, so the pid is always checked against the running processes.
+ */
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { identifyProcess } from "../system/lock.mjs";
 import { isAlive } from "../system/processes.ts";
 
+/** The process that is currently using a data directory. */
 export interface Holder {
   pid: number;
-  /** Such as `start` or `backup`. */
+  /** The command that the process runs, such as `start` or `backup`. */
   command: string;
   since: Date;
 }
 
-/** `admin`, `backup` and `restore` may start their own MongoDB on the data directory. */
-const WORKS_ON_DATA = /(?:scripts|commands)\/(start|admin|backup|restore)\.[jt]s/;
+/**
+ * Matches the command line of a process that may use the data directory. Besides `start`, the commands `admin`,
+ * `backup` and `restore` count, because they may start their own MongoDB there.
+ */
+const DATA_COMMAND_PATTERN = /(?:scripts|commands)\/(start|admin|backup|restore)\.[jt]s/;
 
 const PID_FILE = "supervisor.pid";
-/** Releases up to 1.1.0 write only the pid. */
+/**
+ * The file with the process's pid, boot id and start time, which reveal a reused pid. It may be missing, because
+ * releases up to 1.1.0 write only the pid file.
+ */
 const IDENTITY_FILE = "supervisor.id";
 
 export function recordHolder(dataDir: string): void {
@@ -23,12 +33,15 @@ export function recordHolder(dataDir: string): void {
   writeFileSync(join(dataDir, PID_FILE), String(process.pid));
 }
 
-/** @param pid default: the recorded one @returns undefined unless that is another process, and lives */
+/**
+ * Returns the other process that is using the data directory, or undefined if that process is no longer running.
+ * @param pid the process to check, by default the pid that is recorded in the directory
+ */
 export function findHolder(
   dataDir: string,
-  pid = Number(read(join(dataDir, PID_FILE))),
+  pid = Number(tryReadFile(join(dataDir, PID_FILE))),
 ): Holder | undefined {
-  const identity = read(join(dataDir, IDENTITY_FILE));
+  const identity = tryReadFile(join(dataDir, IDENTITY_FILE));
   if (identity?.startsWith(`${pid}-`) && identity !== identifyProcess(pid))
     return undefined;
   const command = findCommand(pid);
@@ -37,14 +50,19 @@ export function findHolder(
   return { pid, command, since: file?.mtime ?? new Date(0) };
 }
 
-/** Which of these commands another process runs. In a restarted container, an old pid may be our own. */
+/**
+ * Returns the Residents command that the process runs, such as `backup`, or undefined if it runs none or has ended. Our
+ * own pid also gives undefined, because a restarted container may reuse the pid of the previous run.
+ */
 export function findCommand(pid: number): string | undefined {
   if (!(pid > 0) || pid === process.pid || !isAlive(pid)) return undefined;
-  // Without /proc, any living process counts.
-  return WORKS_ON_DATA.exec(read(`/proc/${pid}/cmdline`) ?? "scripts/start.ts")?.[1];
+  // On a system without /proc, the command line can't be read, so any living process is assumed to run `start`.
+  return DATA_COMMAND_PATTERN.exec(
+    tryReadFile(`/proc/${pid}/cmdline`) ?? "scripts/start.ts",
+  )?.[1];
 }
 
-function read(file: string): string | undefined {
+function tryReadFile(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8");
   } catch {

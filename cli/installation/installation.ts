@@ -1,4 +1,7 @@
-/** The folder that `init` has set up, whose service runs under systemd as a user of its own. */
+/**
+ * Recognises a folder that `residents init` has set up for production. Residents runs there under systemd, as a
+ * dedicated user.
+ */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { StartError } from "../terminal/say.ts";
@@ -10,21 +13,22 @@ export const isInstallation = (folder: string): boolean =>
   [".env", SERVICE_UNIT].every((name) => existsSync(join(folder, name)));
 
 /**
- * npx also finds the command from a subfolder, where it would work on new, empty data and report success.
- * @throws StartError
+ * Checks that a command for a production installation is not run as root or from a subfolder. npx also finds the
+ * command from a subfolder, where it would work on new, empty data and report success.
+ * @throws StartError if the user or the folder is wrong
  */
 export function checkUserAndFolder(folder: string): void {
-  const home = findProject(folder);
-  if (!isInstallation(home)) return;
+  const projectDir = findProject(folder);
+  if (!isInstallation(projectDir)) return;
   refuseRoot();
-  if (home !== folder)
+  if (projectDir !== folder)
     throw new StartError(
-      `The settings and data are in ${home}, not in ${folder}`,
-      `run this in ${home}`,
+      `The settings and data are in ${projectDir}, not in ${folder}`,
+      `run this in ${projectDir}`,
     );
 }
 
-/** The nearest folder with settings or packages of its own. */
+/** Returns the nearest folder, from `folder` upwards, that contains `.env` or `package.json`. */
 function findProject(folder: string): string {
   const parent = dirname(folder);
   const isProject = [".env", "package.json"].some((name) =>

@@ -6,38 +6,43 @@ import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
 import { checkUserAndFolder } from "./installation.ts";
 
-const KNOWN = Object.keys(SETTINGS);
+const SETTING_NAMES = Object.keys(SETTINGS);
 
-/** @throws SettingsError */
+/**
+ * Loads all settings into `process.env`, and returns them parsed.
+ * @throws SettingsError if a setting is invalid
+ */
 export function loadSettings(root: string): Env {
-  intoEnvironment(root, KNOWN);
+  intoEnvironment(root, SETTING_NAMES);
   return readCommandSettings(process.env);
 }
 
 /**
- * In production, a node must be told its servers. A command may use the private ones, whose real addresses are known
- * only once they run.
- * @throws SettingsError
+ * Parses the settings for a command. Production requires MONGO_URL and AMQP_URL, but a command may start its own
+ * servers, whose addresses are not known yet. So missing URLs are replaced by placeholders that pass the validation.
+ * @throws SettingsError if a setting is invalid
  */
-export function readCommandSettings(given: Source): Env {
-  if (given.NODE_ENV !== "production") return readEnv(given);
+export function readCommandSettings(settings: Source): Env {
+  if (settings.NODE_ENV !== "production") return readEnv(settings);
   return readEnv({
-    ...given,
-    MONGO_URL: given.MONGO_URL || "mongodb://private.invalid/?tls=true",
-    AMQP_URL: given.AMQP_URL || "amqps://private.invalid",
+    ...settings,
+    MONGO_URL: settings.MONGO_URL || "mongodb://private.invalid/?tls=true",
+    AMQP_URL: settings.AMQP_URL || "amqps://private.invalid",
   });
 }
 
 /**
- * Puts these settings into the environment under their own names, for child processes.
- * @throws SettingsError, or StartError for the wrong user or folder
+ * Copies `.env` into `process.env`, so that child processes inherit the settings. For each setting in `names`, a
+ * variable such as `MONGO_URL_FILE` is replaced by `MONGO_URL` with the file's content.
+ * @throws SettingsError if `.env` or a setting's file is invalid
+ * @throws StartError if the command runs as the wrong user or in the wrong folder
  */
 export function intoEnvironment(root: string, names: readonly string[]): void {
   checkUserAndFolder(root);
-  // The environment takes precedence.
-  const given = { ...readEnvFile(join(root, ".env"), KNOWN), ...process.env };
-  Object.assign(process.env, given);
-  const { source, faults } = fromFiles(given, names);
+  // A variable in the environment takes precedence over the same setting in `.env`.
+  const settings = { ...readEnvFile(join(root, ".env"), SETTING_NAMES), ...process.env };
+  Object.assign(process.env, settings);
+  const { source, faults } = fromFiles(settings, names);
   if (faults.length > 0) throw new SettingsError(faults);
   for (const name of names) {
     const value = source[name];

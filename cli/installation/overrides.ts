@@ -1,19 +1,20 @@
 /**
- * Preloaded by the installed package, because npm ignores the `overrides` of a dependency. Moleculer's transporter and
- * moleculer-db's adapter would load the old drivers that they name, or find none; with this they get ours.
+ * Makes all imports of the packages listed under `overrides` in our package.json resolve to our versions. The installed
+ * package preloads this file, because npm ignores the `overrides` of a dependency. Without it, Moleculer's transporter
+ * and moleculer-db's adapter would load their own older drivers, or find none.
  */
 import { createRequire, registerHooks } from "node:module";
 import { pathToFileURL } from "node:url";
 
 const require = createRequire(import.meta.url);
 const { overrides } = require("../../package.json") as { overrides: object };
-const ours = new Map(
+const overrideUrls = new Map(
   Object.keys(overrides).map((name) => [name, pathToFileURL(require.resolve(name)).href]),
 );
 
 registerHooks({
   resolve(specifier, context, next) {
-    const url = ours.get(specifier);
+    const url = overrideUrls.get(specifier);
     return url ? { url, shortCircuit: true } : next(specifier, context);
   },
 });

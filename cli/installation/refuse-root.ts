@@ -1,6 +1,9 @@
 import { StartError } from "../terminal/say.ts";
 
-/** Besides the risk, root would leave files that the service's user can't open. @throws StartError */
+/**
+ * Rejects running as root. Root is a security risk, and would create files that the service's own user can't open.
+ * @throws StartError if the current user is root
+ */
 export function refuseRoot(): void {
   if (process.getuid?.() === 0)
     throw new StartError(

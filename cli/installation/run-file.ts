@@ -1,4 +1,7 @@
-/** `.data/run.json` describes the running processes for other programs, which rely on its field names. */
+/**
+ * Reads and writes `.data/run.json`, which lists the URLs and pids of the running processes. Other programs read this
+ * file, so its field names must not change.
+ */
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withLock } from "../system/lock.mjs";
@@ -12,10 +15,10 @@ export interface RunFile {
   mongoUrl: string;
   amqpUrl: string;
   transporterUrl: string;
-  /** null: AMQP_URL was configured without its management URL. */
+  /** The URL of RabbitMQ's management API. It is null if the user has set AMQP_URL but not RABBITMQ_MANAGEMENT_URL. */
   managementUrl: string | null;
   metricsUrl: string;
-  /** Those that the installation has. Absent before 1.4.0. */
+  /** The optional services that are enabled. Releases before 1.4.0 don't write this field. */
   optionalServices?: readonly string[];
   pids: {
     supervisor: number;
@@ -25,59 +28,69 @@ export interface RunFile {
   };
 }
 
-const pathOf = (dataDir: string): string => join(dataDir, "run.json");
+const getRunFilePath = (dataDir: string): string => join(dataDir, "run.json");
 
 export function readRunFile(dataDir: string): RunFile | undefined {
   try {
-    return JSON.parse(readFileSync(pathOf(dataDir), "utf8")) as RunFile;
+    return JSON.parse(readFileSync(getRunFilePath(dataDir), "utf8")) as RunFile;
   } catch {
     return undefined;
   }
 }
 
-/** Like `readRunFile`, but ignores what a killed start or a power cut has left. */
+/**
+ * Returns the content of run.json if the process that wrote it is still running. A file that was left by a crash or a
+ * power cut gives undefined.
+ */
 export function findRunning(dataDir: string): RunFile | undefined {
-  const run = readRunFile(dataDir);
-  return run && findHolder(dataDir, run.pids.supervisor) ? run : undefined;
+  const runFile = readRunFile(dataDir);
+  return runFile && findHolder(dataDir, runFile.pids.supervisor) ? runFile : undefined;
 }
 
-/** @returns when the living supervisor began, which is before it writes run.json */
+/**
+ * Returns when the running `start` command claimed the data directory, or undefined if none is running. This also works
+ * while that command is still starting and has not written run.json yet.
+ */
 export function findStartTime(dataDir: string): Date | undefined {
   const holder = findHolder(dataDir);
   return holder?.command === "start" ? holder.since : undefined;
 }
 
-/** Written atomically. Only its owner can read it, because it contains passwords. */
-function writeRunFile(dataDir: string, run: RunFile): void {
+/** Writes run.json atomically. Only the file's owner can read it, because its URLs contain passwords. */
+function writeRunFile(dataDir: string, runFile: RunFile): void {
   mkdirSync(dataDir, { recursive: true });
-  const temporary = `${pathOf(dataDir)}.${process.pid}`;
-  writeFileSync(temporary, `${JSON.stringify(run, null, 2)}\n`, { mode: 0o600 });
-  renameSync(temporary, pathOf(dataDir));
+  const tempPath = `${getRunFilePath(dataDir)}.${process.pid}`;
+  writeFileSync(tempPath, `${JSON.stringify(runFile, null, 2)}\n`, { mode: 0o600 });
+  renameSync(tempPath, getRunFilePath(dataDir));
 }
 
-/** During operation, a full disk only causes a warning. */
-export function keepRunFile(dataDir: string, run: RunFile): void {
+/** Writes run.json, and only prints a warning if that fails, so that a full disk doesn't stop the running services. */
+export function tryWriteRunFile(dataDir: string, runFile: RunFile): void {
   try {
-    writeRunFile(dataDir, run);
+    writeRunFile(dataDir, runFile);
   } catch (error) {
     warnOnce(
-      `${pathOf(dataDir)} can't be written (${(error as NodeJS.ErrnoException).code}), so its content is outdated`,
+      `${getRunFilePath(dataDir)} can't be written (${(error as NodeJS.ErrnoException).code}), so its content is outdated`,
     );
   }
 }
 
 export const removeRunFile = (dataDir: string): void =>
-  rmSync(pathOf(dataDir), { force: true });
-
-/** Asks a backup that has started its own MongoDB to give the data directory up. */
-export const YIELD_SIGNAL = "SIGUSR2";
-const YIELD_MS = 15_000;
+  rmSync(getRunFilePath(dataDir), { force: true });
 
 /**
- * Reserves the data directory before run.json exists. Otherwise a second supervisor would stop the processes of the
- * first as leftovers.
- * @param stopsBackup a backup can be repeated, and must not keep the service down
- * @throws StartError if another command uses this data directory
+ * The signal that tells a running backup to cancel, to stop the MongoDB that it has started, and so to release the data
+ * directory.
+ */
+export const CANCEL_BACKUP_SIGNAL = "SIGUSR2";
+const CANCEL_BACKUP_TIMEOUT_MS = 15_000;
+
+/**
+ * Reserves the data directory for this process. Without the reservation, a second `start` would mistake the processes
+ * of the first for leftovers of a crash, and stop them.
+ * @param stopsBackup whether to cancel a backup that is using the directory, because a backup can be repeated and must
+ * not keep the service down
+ * @throws StartError if another command is using the data directory
  */
 export async function claimDataDir(
   dataDir: string,
@@ -85,21 +98,21 @@ export async function claimDataDir(
 ): Promise<void> {
   makeFolder(dataDir);
   await withLock(join(dataDir, "supervisor.lock"), async () => {
-    const run = findRunning(dataDir);
-    const holder = findHolder(dataDir, run?.pids.supervisor);
+    const runFile = findRunning(dataDir);
+    const holder = findHolder(dataDir, runFile?.pids.supervisor);
     if (holder?.command === "backup" && stopsBackup) {
       say(`stopping the backup that has opened the data (pid ${holder.pid})`);
-      await stopProcess(holder.pid, YIELD_MS, YIELD_SIGNAL);
-    } else if (holder) throw describeRefusal(holder, run);
+      await stopProcess(holder.pid, CANCEL_BACKUP_TIMEOUT_MS, CANCEL_BACKUP_SIGNAL);
+    } else if (holder) throw createInUseError(holder, runFile);
     removeRunFile(dataDir);
     recordHolder(dataDir);
   });
 }
 
-const describeRefusal = ({ pid, command }: Holder, run?: RunFile): StartError =>
+const createInUseError = ({ pid, command }: Holder, runFile?: RunFile): StartError =>
   command === "start"
     ? new StartError(
-        `It is already running: pid ${pid}, ${run?.url ?? "still starting"}`,
+        `It is already running: pid ${pid}, ${runFile?.url ?? "still starting"}`,
         "use that one, or stop it first (Ctrl-C, or kill the pid), or set another DATA_DIR",
       )
     : new StartError(

@@ -4,7 +4,7 @@ import { inTransaction } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../services/contracts.ts";
 
-/** The databases of one installation. */
+/** Gives access to the databases of one installation, whose names are `{prefix}_{service}`. */
 export interface Databases {
   client: MongoClient;
   prefix: string;
@@ -12,7 +12,10 @@ export interface Databases {
 
 const registry = createRegistry(contracts);
 
-/** A command's transaction in the database of a service. It needs no node: its events and jobs wait for one. */
+/**
+ * Runs `work` in a transaction on a service's database, on behalf of `actorId`. No Moleculer node needs to run: the
+ * events and jobs that `work` creates are stored, and are processed once a node runs.
+ */
 export const writeAs = <S extends string, R>(
   { client, prefix }: Databases,
   service: S,

@@ -1,4 +1,4 @@
-/** Where the commands find the language model. */
+/** Finds the folder of the language model for the commands. */
 import type { Env } from "#shared/settings/env";
 import { findModelFolder, isInstalled } from "../../services/ai/encoder/files.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -7,7 +7,11 @@ import { WORK_DIR } from "../installation/folders.ts";
 import { intoEnvironment } from "../installation/load-settings.ts";
 import { StartError, say } from "../terminal/say.ts";
 
-/** Needs none of the settings that production requires, so it also works while an image is built. @throws StartError */
+/**
+ * Returns the folder of the language model. Only two settings are read, so that this also works while a Docker image is
+ * built, where the production settings are missing.
+ * @throws StartError if the model is turned off
+ */
 export function loadModelFolder(): string {
   intoEnvironment(WORK_DIR, ["AI_MODEL_DIR", "DATA_DIR"]);
   const { AI_MODEL_DIR, DATA_DIR } = process.env;
@@ -17,7 +21,7 @@ export function loadModelFolder(): string {
   return folder;
 }
 
-export function sayIfModelIsMissing(env: Env): void {
+export function printIfModelMissing(env: Env): void {
   const folder = findModelFolder(env, WORK_DIR);
   if (folder !== null && !isInstalled(folder))
     say(

@@ -1,4 +1,7 @@
-/** The model's files on the Hugging Face Hub. The settings are those of the hub's own clients. */
+/**
+ * Downloads the language model's files from the Hugging Face Hub. It respects the same environment variables as Hugging
+ * Face's own clients, such as HF_ENDPOINT and HF_TOKEN.
+ */
 import { createHash } from "node:crypto";
 import {
   createReadStream,
@@ -35,26 +38,29 @@ export const HUB_FILES: readonly HubFile[] = [
   },
 ];
 
-const SILENT_SECONDS = 60;
-const PROGRESS_BYTES = 50e6;
+const IDLE_TIMEOUT_SECONDS = 60;
+const PROGRESS_STEP_BYTES = 50e6;
 const PARTIAL_CONTENT = 206;
 
-const countBytes = (path: string): number =>
+const getFileSize = (path: string): number =>
   statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
 export async function isIntact(file: HubFile, folder: string): Promise<boolean> {
   const path = join(folder, file.name);
-  if (countBytes(path) !== file.bytes) return false;
+  if (getFileSize(path) !== file.bytes) return false;
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(path)) hash.update(chunk);
   return hash.digest("hex") === file.sha256;
 }
 
-/** The folder in which another client of the hub has left the files. */
-export function findCached(env: NodeJS.ProcessEnv): string | undefined {
-  const caches = env.XDG_CACHE_HOME || join(homedir(), ".cache");
+/**
+ * Returns the folder in Hugging Face's local cache that contains the model's files, or undefined if no other program
+ * has downloaded them.
+ */
+export function findCachedModel(env: NodeJS.ProcessEnv): string | undefined {
+  const cacheHome = env.XDG_CACHE_HOME || join(homedir(), ".cache");
   const cache =
-    env.HF_HUB_CACHE || join(env.HF_HOME || join(caches, "huggingface"), "hub");
+    env.HF_HUB_CACHE || join(env.HF_HOME || join(cacheHome, "huggingface"), "hub");
   const folder = join(
     cache,
     `models--${REPOSITORY.replace("/", "--")}`,
@@ -66,7 +72,10 @@ export function findCached(env: NodeJS.ProcessEnv): string | undefined {
     : undefined;
 }
 
-/** Continues an interrupted download. @throws StartError */
+/**
+ * Downloads a file into `folder` and verifies its checksum. An interrupted download continues where it stopped.
+ * @throws StartError if the download fails or the checksum is wrong
+ */
 export async function download(
   file: HubFile,
   folder: string,
@@ -74,8 +83,8 @@ export async function download(
 ): Promise<void> {
   const path = join(folder, file.name);
   const remedy = `run it again, set HF_ENDPOINT or HTTPS_PROXY, or bring the files of ${REPOSITORY} along: ${commandLine("model", "--from FOLDER")}`;
-  if (countBytes(path) < file.bytes)
-    await fetchRest(file, path, env).catch((error: Error) => {
+  if (getFileSize(path) < file.bytes)
+    await fetchRemainingBytes(file, path, env).catch((error: Error) => {
       const { message } = error.cause instanceof Error ? error.cause : error;
       throw new StartError(
         `${file.name} could not be downloaded (${message || error.message})`,
@@ -87,7 +96,7 @@ export async function download(
   throw new StartError(`${file.name} has arrived with a wrong checksum`, remedy);
 }
 
-async function fetchRest(
+async function fetchRemainingBytes(
   file: HubFile,
   path: string,
   env: NodeJS.ProcessEnv,
@@ -95,19 +104,21 @@ async function fetchRest(
   if (/^(?:1|on|yes|true)$/i.test(env.HF_HUB_OFFLINE ?? ""))
     throw new Error("HF_HUB_OFFLINE is set");
   const hub = (env.HF_ENDPOINT || "https://huggingface.co").replace(/\/$/, "");
-  const seconds = Number(env.HF_HUB_DOWNLOAD_TIMEOUT) || SILENT_SECONDS;
-  const stop = new AbortController();
-  const silence = setTimeout(
-    () => stop.abort(new Error(`nothing came for ${seconds} s`)),
+  const seconds = Number(env.HF_HUB_DOWNLOAD_TIMEOUT) || IDLE_TIMEOUT_SECONDS;
+  const abortController = new AbortController();
+  const idleTimer = setTimeout(
+    () => abortController.abort(new Error(`nothing came for ${seconds} s`)),
     seconds * 1_000,
   );
-  let bytes = countBytes(path);
-  async function* count(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let bytes = getFileSize(path);
+  async function* trackProgress(
+    chunks: AsyncIterable<Uint8Array>,
+  ): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
-      silence.refresh();
+      idleTimer.refresh();
       bytes += chunk.length;
       if (bytes > file.bytes) throw new Error("it is larger than the published file");
-      if (bytes % PROGRESS_BYTES < chunk.length)
+      if (bytes % PROGRESS_STEP_BYTES < chunk.length)
         say(
           `${file.name}: ${Math.round(bytes / 1e6)} of ${Math.round(file.bytes / 1e6)} MB`,
         );
@@ -122,16 +133,16 @@ async function fetchRest(
           ...(bytes > 0 && { range: `bytes=${bytes}-` }),
           ...(env.HF_TOKEN && { authorization: `Bearer ${env.HF_TOKEN}` }),
         },
-        signal: stop.signal,
+        signal: abortController.signal,
       },
     );
     if (!ok || !body) throw new Error(`${new URL(hub).host} answered ${status}`);
     if (status !== PARTIAL_CONTENT) bytes = 0;
     await pipeline(
-      count(body),
+      trackProgress(body),
       createWriteStream(path, { flags: bytes > 0 ? "a" : "w" }),
     );
   } finally {
-    clearTimeout(silence);
+    clearTimeout(idleTimer);
   }
 }

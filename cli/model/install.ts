@@ -3,29 +3,31 @@ import http from "node:http";
 import { join } from "node:path";
 import { makeFolder } from "../system/make-folder.ts";
 import { StartError, say } from "../terminal/say.ts";
-import { convert } from "./convert.ts";
-import { download, findCached, HUB_FILES, isIntact, REPOSITORY } from "./hub.ts";
+import { convertModel } from "./convert.ts";
+import { download, findCachedModel, HUB_FILES, isIntact, REPOSITORY } from "./hub.ts";
 
 /**
- * Gets the language model and converts it. The folder appears at once, so a running node never sees half a model.
- * @param from holds the published files; default: the hub's cache on this machine, or a download
- * @throws StartError
+ * Installs the language model in `folder`. The model is converted in a temporary folder that is then renamed, so a
+ * running node never sees an incomplete model.
+ * @param sourceDir a folder with the model's published files. By default, they are taken from Hugging Face's local
+ * cache, or else downloaded.
+ * @throws StartError if the files can't be downloaded or have wrong checksums
  */
 export async function installModel(
   folder: string,
-  from: string | undefined = findCached(process.env),
+  sourceDir: string | undefined = findCachedModel(process.env),
 ): Promise<void> {
-  if (from !== undefined) await checkFiles(from);
-  const partial = `${folder}.partial`;
-  makeFolder(partial);
-  if (from === undefined) await downloadFiles(partial);
+  if (sourceDir !== undefined) await checkFiles(sourceDir);
+  const partialDir = `${folder}.partial`;
+  makeFolder(partialDir);
+  if (sourceDir === undefined) await downloadFiles(partialDir);
   say("language model: the checksums are right, converting");
-  const converted = join(partial, "converted");
-  mkdirSync(converted, { recursive: true });
-  convert(from ?? partial, converted);
+  const convertedDir = join(partialDir, "converted");
+  mkdirSync(convertedDir, { recursive: true });
+  convertModel(sourceDir ?? partialDir, convertedDir);
   rmSync(folder, { recursive: true, force: true });
-  renameSync(converted, folder);
-  rmSync(partial, { recursive: true });
+  renameSync(convertedDir, folder);
+  rmSync(partialDir, { recursive: true });
   say(
     `language model: installed in ${folder}; running nodes use it from the next text on`,
   );

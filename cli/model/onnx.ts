@@ -1,7 +1,7 @@
-/** Writes an ONNX graph. */
+/** Builds a neural network's graph and encodes it in the ONNX format. */
 import protobuf from "protobufjs";
 
-/** The fields of onnx.proto that are needed here. */
+/** The subset of onnx.proto, the Protobuf schema of the ONNX format, that this file needs. */
 const SCHEMA = `syntax = "proto2";
   message Model { optional int64 irVersion = 1; optional Graph graph = 7; repeated Opset opsets = 8; }
   message Opset { optional string domain = 1; optional int64 version = 2; }
@@ -37,7 +37,10 @@ function toAttribute([name, value]: [string, Attribute]): object {
     : { name, kind: "FLOAT", f: value };
 }
 
-/** Values are passed by their names. */
+/**
+ * A builder for an ONNX graph. Each method that adds a constant or an operator returns the name of its value, which
+ * later operators take as an input.
+ */
 export class Graph {
   readonly #nodes: object[] = [];
   readonly #constants: object[] = [];
@@ -56,7 +59,10 @@ export class Graph {
     return this.constant(BigInt64Array.from(values, BigInt));
   }
 
-  /** @param name a standard operator, or `operator@domain` */
+  /**
+   * Adds an operator to the graph, and returns the name of its output.
+   * @param name a standard operator such as `MatMul`, or `operator@domain` for an extension
+   */
   apply(
     name: string,
     inputs: string[],
@@ -74,7 +80,11 @@ export class Graph {
     return output;
   }
 
-  /** @param output the name under which the graph returns `result` */
+  /**
+   * Returns the graph as the bytes of an ONNX file.
+   * @param input the name of the graph's input
+   * @param output the name under which the graph returns the value `result`
+   */
   encode(input: string, output: string, result: string): Uint8Array {
     const type = { tensor: { element: "Float32Array" } };
     const graph = {

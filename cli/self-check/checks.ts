@@ -1,4 +1,7 @@
-/** The checks of the self-check. They measure with the functions of `doctor`. */
+/**
+ * The checks that a production server runs on itself twice a minute. They share their measuring functions with the
+ * command `residents doctor`.
+ */
 import { existsSync, statfsSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
@@ -23,60 +26,63 @@ import {
 } from "../supervisor/readiness.ts";
 import { describeFailure } from "../terminal/say.ts";
 
-export interface Round extends HealthUrls {
-  /** undefined: the gateway does not answer. */
+export interface CheckContext extends HealthUrls {
+  /** The gateway's health report, or undefined if the gateway does not respond. */
   health: Health | undefined;
   connect: () => Promise<Databases>;
   now: number;
 }
 
-/** @returns undefined if it can't tell */
-export type Check = (round: Round) => Promise<Fault[] | undefined>;
+/** A check returns the faults that it has found, or undefined if it can't determine them at the moment. */
+export type Check = (context: CheckContext) => Promise<Fault[] | undefined>;
 
-export interface Server {
+export interface SelfCheckOptions {
   env: Env;
   dataDir: string;
   binDir: string;
-  /** NODE_ID, if it is set. */
+  /** The name of this machine, which is the setting NODE_ID if that is set. */
   machine?: string | undefined;
 }
 
-/** These checks would find the same on every machine, so only the leader makes them. */
-export const isShared = (check: string): boolean =>
+/**
+ * Returns whether a check gives the same result on every machine of the cluster. Only one machine, the leader, runs
+ * these checks.
+ */
+export const isClusterWide = (check: string): boolean =>
   ["outages", "progress", "backup", "failed work", "mail"].includes(check);
 
 export const createChecks = ({
   env,
   dataDir,
   binDir,
-}: Server): Record<string, Check> => ({
+}: SelfCheckOptions): Record<string, Check> => ({
   service: async ({ health, url, nodeUrls }) =>
-    url ? judgeService(health) : judgeNodes(nodeUrls),
+    url ? findServiceFaults(health) : findNodeFaults(nodeUrls),
   servers: async ({ health }) =>
-    health && listOutages(health).filter(isOfServer).map(toOutageFault),
-  outages: async ({ health }) => health && judgeOutages(health),
-  progress: async ({ health }) => health && judgeProgress(health),
-  disk: async () => judgeDisk(dataDir),
+    health && listOutages(health).filter(isServerProblem).map(toOutageFault),
+  outages: async ({ health }) => health && findOutageFaults(health),
+  progress: async ({ health }) => health && findProgressFaults(health),
+  disk: async () => findDiskFaults(dataDir),
   backup: async ({ connect, now }) => {
-    const latest = await loadBackup(await connect());
-    return latest ? judgeBackup(latest, now) : [];
+    const latestBackup = await loadBackup(await connect());
+    return latestBackup ? findBackupFaults(latestBackup, now) : [];
   },
   "backup disk": async ({ connect }) => {
-    const latest = await loadBackup(await connect());
-    return latest ? judgeBackupDisk(latest, dataDir) : [];
+    const latestBackup = await loadBackup(await connect());
+    return latestBackup ? findBackupDiskFaults(latestBackup, dataDir) : [];
   },
-  "failed work": cache(MINUTE_MS, async ({ connect }) =>
+  "failed work": cacheCheck(MINUTE_MS, async ({ connect }) =>
     (await countFailedWork(await connect())).map(({ code, service, count }) => ({
       code,
       subject: service,
       amount: count,
     })),
   ),
-  updates: cache(DAY_MS, async () => {
+  updates: cacheCheck(DAY_MS, async () => {
     const detail = (await findUpdates(binDir)).map(({ finding }) => finding).join(", ");
     return detail ? [{ code: "update_due", subject: "", detail }] : [];
   }),
-  mail: cache(DAY_MS, async () =>
+  mail: cacheCheck(DAY_MS, async () =>
     env.SMTP_URL
       ? checkMail(env, undefined).then(
           () => [],
@@ -95,45 +101,61 @@ export const toMailFault = (error: unknown): Fault => ({
   detail: describeFailure(error),
 });
 
-/** For costly checks. A fault is looked at again within ten minutes, so that its end is seen. */
-function cache(ms: number, check: Check): Check {
-  let last: { until: number; faults: Fault[] | undefined } | undefined;
-  return async (round) => {
-    if (last && round.now < last.until) return last.faults;
-    const faults = await check(round);
-    const validMs = faults?.length === 0 ? ms : Math.min(ms, 10 * MINUTE_MS);
-    last = { until: round.now + validMs, faults };
+/**
+ * Wraps an expensive check so that its result is reused for `ttlMs`. A result with faults is reused for at most ten
+ * minutes, so that a fix is noticed soon.
+ */
+function cacheCheck(ttlMs: number, check: Check): Check {
+  let cachedResult: { until: number; faults: Fault[] | undefined } | undefined;
+  return async (context) => {
+    if (cachedResult && context.now < cachedResult.until) return cachedResult.faults;
+    const faults = await check(context);
+    const validMs = faults?.length === 0 ? ttlMs : Math.min(ttlMs, 10 * MINUTE_MS);
+    cachedResult = { until: context.now + validMs, faults };
     return faults;
   };
 }
 
 const listOutages = (health: Health | undefined): Problem[] =>
   listProblems(health).filter(isOutage);
-const isOfServer = ({ subject }: Problem): boolean =>
+const isServerProblem = ({ subject }: Problem): boolean =>
   ["mongodb", "rabbitmq"].includes(subject);
 
-/** An outage often ends by itself, so it is `not_ready`, which has a grace period. The other problems have had theirs. */
+/**
+ * Converts an outage into a `not_ready` fault, which is reported only after a grace period, because outages often end
+ * without help. Other problems need no grace period here, because the health report lists them only after they have
+ * lasted a while.
+ */
 const toOutageFault = (problem: Problem): Fault => toFault("not_ready", problem);
 
-/** For a service that names no cause. */
-export const judgeService = (health: Health | undefined): Fault[] =>
+/**
+ * Returns a general `not_ready` fault if Residents is not ready and the health report names no outage as the cause.
+ * Named outages are reported by other checks.
+ */
+export const findServiceFaults = (health: Health | undefined): Fault[] =>
   hasStarted(health) || listOutages(health).length > 0
     ? []
     : [{ code: "not_ready", subject: "", detail: describeReadiness(health) }];
 
-const judgeNodes = async (urls: Round["nodeUrls"]): Promise<Fault[]> =>
+const findNodeFaults = async (urls: CheckContext["nodeUrls"]): Promise<Fault[]> =>
   (await areNodesReady(urls))
     ? []
     : [{ code: "not_ready", subject: "", detail: NODE_NOT_READY }];
 
-/** While a server is away, health names no other outage. */
-export function judgeOutages(health: Health): Fault[] | undefined {
+/**
+ * Returns a fault for each outage in the health report. While MongoDB or RabbitMQ is down, the report lists no other
+ * outages, so the result is undefined (unknown).
+ */
+export function findOutageFaults(health: Health): Fault[] | undefined {
   const outages = listOutages(health);
-  return outages.some(isOfServer) ? undefined : outages.map(toOutageFault);
+  return outages.some(isServerProblem) ? undefined : outages.map(toOutageFault);
 }
 
-/** Without a relay, nobody measures. Failing jobs are told as failed work. */
-export const judgeProgress = (health: Health): Fault[] | undefined =>
+/**
+ * Returns faults for work that is stalled or paused. The relay service measures the progress, so the result is
+ * undefined (unknown) while it is down. Failing jobs are left out, because the check "failed work" reports them.
+ */
+export const findProgressFaults = (health: Health): Fault[] | undefined =>
   health.dependencies.relay.state === "down"
     ? undefined
     : listProblems(health)
@@ -144,20 +166,23 @@ export const judgeProgress = (health: Health): Fault[] | undefined =>
             : toFault("no_progress", problem),
         );
 
-/** Each cause is a fault of its own, with its own history. */
+/**
+ * Converts a problem of the health report into a fault. The subject includes the problem's code, so that each cause is
+ * tracked and reported separately.
+ */
 const toFault = (code: Fault["code"], problem: Problem): Fault => ({
   code,
   subject: `${problem.subject}, ${problem.code}`,
   detail: `${problem.message}; remedy: ${problem.remedy}`,
 });
 
-function judgeDisk(folder: string): Fault[] {
+function findDiskFaults(folder: string): Fault[] {
   const space = statfsSync(folder);
-  const amount = Math.floor((space.bavail * space.bsize) / 1e8) / 10;
-  return isFilling(space) ? [{ code: "disk_low", subject: folder, amount }] : [];
+  const freeGb = Math.floor((space.bavail * space.bsize) / 1e8) / 10;
+  return isFilling(space) ? [{ code: "disk_low", subject: folder, amount: freeGb }] : [];
 }
 
-export function judgeBackup({ at, failure }: BackupDoc, now: number): Fault[] {
+export function findBackupFaults({ at, failure }: BackupDoc, now: number): Fault[] {
   const hours = (now - at.getTime()) / HOUR_MS;
   const faults: Fault[] = [];
   if (failure)
@@ -167,9 +192,9 @@ export function judgeBackup({ at, failure }: BackupDoc, now: number): Fault[] {
   return faults;
 }
 
-function judgeBackupDisk({ place }: BackupDoc, dataDir: string): Fault[] {
+function findBackupDiskFaults({ place }: BackupDoc, dataDir: string): Fault[] {
   const folder = place?.host === hostname() ? dirname(place.folder) : "";
   const isOtherDisk =
     existsSync(folder) && statSync(folder).dev !== statSync(dataDir).dev;
-  return isOtherDisk ? judgeDisk(folder) : [];
+  return isOtherDisk ? findDiskFaults(folder) : [];
 }

@@ -1,10 +1,13 @@
-/** Mails the news straight to the mail server, because the fault may be in the way of every notification. */
+/**
+ * E-mails the administrators about faults that have begun or ended. The mail goes directly to the SMTP server, because
+ * the fault may keep the notifications service from working.
+ */
 import { messages } from "#shared/messages";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { createSmtpTransport } from "../../services/notifications/channels/smtp.ts";
 import { describeFault } from "../../services/ops/self-check.ts";
-import type { News } from "./tracking.ts";
+import type { FaultChanges } from "./tracking.ts";
 
 export interface Administrator {
   email: string;
@@ -12,37 +15,43 @@ export interface Administrator {
 }
 
 export function composeMail(
-  { begun, ended }: News,
+  { begun: newFaults, ended: endedFaults }: FaultChanges,
   locale: string,
-  home: string,
+  portalUrl: string,
 ): { subject: string; text: string } {
   const t = messages(locale).selfCheck;
-  const host = new URL(home).host;
-  const faults = begun.map(({ fault }) => {
+  const host = new URL(portalUrl).host;
+  const newFaultLines = newFaults.map(({ fault }) => {
     const { message, remedy } = describeFault(fault, locale);
     const detail = fault.detail ? `\n  ${t.detail({ detail: fault.detail })}` : "";
     return `* ${message}\n  ${remedy}${detail}`;
   });
-  const ends = ended.map(({ fault }) => `* ${describeFault(fault, locale).message}`);
+  const endedFaultLines = endedFaults.map(
+    ({ fault }) => `* ${describeFault(fault, locale).message}`,
+  );
   const paragraphs = [
-    ...(faults.length > 0 ? [t.begun({ host }), ...faults] : []),
-    ...(ends.length > 0 ? [t.ended({ host }), ...ends] : []),
-    t.footer({ link: `${home}/app/admin/server` }),
+    ...(newFaultLines.length > 0 ? [t.begun({ host }), ...newFaultLines] : []),
+    ...(endedFaultLines.length > 0 ? [t.ended({ host }), ...endedFaultLines] : []),
+    t.footer({ link: `${portalUrl}/app/admin/server` }),
   ];
   return {
     subject:
-      begun.length > 0
-        ? t.begunSubject({ host, count: begun.length })
-        : t.endedSubject({ host, count: ended.length }),
+      newFaults.length > 0
+        ? t.begunSubject({ host, count: newFaults.length })
+        : t.endedSubject({ host, count: endedFaults.length }),
     text: `${paragraphs.join("\n\n")}\n`,
   };
 }
 
-/** One dead address must not have the others told again and again. @throws Error if nobody was reached */
-export async function mailNews(
+/**
+ * Sends the e-mail to each administrator. Reaching one of them counts as success, because otherwise one invalid address
+ * would make the others get the same e-mail again and again.
+ * @throws Error if no administrator could be reached
+ */
+export async function mailFaultChanges(
   env: Env,
   administrators: readonly Administrator[],
-  news: News,
+  changes: FaultChanges,
 ): Promise<void> {
   const transport = createSmtpTransport(env.SMTP_URL, env.SMTP_FROM);
   const results = await Promise.allSettled(
@@ -50,7 +59,7 @@ export async function mailNews(
       transport.sendMail({
         to: { name: "", address: email },
         headers: { "Auto-Submitted": "auto-generated" },
-        ...composeMail(news, locale, homeUrl(env)),
+        ...composeMail(changes, locale, homeUrl(env)),
       }),
     ),
   );

@@ -1,7 +1,8 @@
 /**
- * The supervisor checks its server, mails the administrators a new fault and its end, and stores the faults for the
- * portal. It needs no node for that, and keeps what it knows in a file, so it also works while MongoDB is down.
- * Each of several machines checks itself, and one of them, the leader, also checks what they share.
+ * The self-check, with which `residents start` monitors a production server. It e-mails the administrators when a fault
+ * begins or ends, and stores the current faults for the portal. It needs no Moleculer node and keeps its state in a
+ * file, so it also works while MongoDB is down. If there are several machines, each checks itself, and one of them (the
+ * leader) also runs the cluster-wide checks.
  */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,63 +20,77 @@ import {
 import type { Databases } from "../installation/transaction.ts";
 import { fetchReadiness, type HealthUrls } from "../supervisor/readiness.ts";
 import { describeFailure, warn } from "../terminal/say.ts";
-import { createChecks, isShared, type Server, toMailFault } from "./checks.ts";
-import { type Administrator, mailNews } from "./mail.ts";
 import {
-  findNews,
-  listPresent,
-  markTold,
-  type Results,
-  type Tracked,
-  track,
+  createChecks,
+  isClusterWide,
+  type SelfCheckOptions,
+  toMailFault,
+} from "./checks.ts";
+import { type Administrator, mailFaultChanges } from "./mail.ts";
+import {
+  type CheckResults,
+  findUnreportedChanges,
+  listActiveFaults,
+  markReported,
+  type TrackedFault,
+  trackFaults,
 } from "./tracking.ts";
 
 export const STATE_FILE = "self-check.json";
 
-const ROUND_MS = 30_000;
-const CHECK_MS = 20_000;
-const MONGO_MS = 5_000;
-const MAIL_AGAIN_MS = 10 * MINUTE_MS;
+const CHECK_INTERVAL_MS = 30_000;
+const CHECK_TIMEOUT_MS = 20_000;
+const MONGO_TIMEOUT_MS = 5_000;
+const MAIL_RETRY_MS = 10 * MINUTE_MS;
 
 interface State {
-  tracked: Tracked[];
+  tracked: TrackedFault[];
   administrators: Administrator[];
-  /** While news wait for the mail server. */
+  /**
+   * The time and the error of the last failed attempt to e-mail the administrators. It is set while that e-mail waits
+   * for its retry.
+   */
   unsent?: { at: number; fault: Fault } | undefined;
 }
 
-export interface Running extends HealthUrls {
-  /** undefined: the start still waits for the servers. */
+export interface Endpoints extends HealthUrls {
+  /** The URL of MongoDB. It is undefined while MongoDB and RabbitMQ are still starting. */
   mongoUrl?: string;
 }
 
 export class SelfCheck {
-  readonly #server: Server;
+  readonly #options: SelfCheckOptions;
   readonly #checks: ReturnType<typeof createChecks>;
   readonly #file: string;
   readonly #state: State;
-  #saved = "";
+  #savedJson = "";
   #isStopped = false;
-  /** While MongoDB does not answer, it stays as it was. */
+  /**
+   * Whether this machine runs the cluster-wide checks. The leader is chosen through MongoDB, so the value stays
+   * unchanged while MongoDB is down.
+   */
   #isLeader = true;
   #client: Promise<MongoClient> | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(server: Server) {
-    this.#server = server;
-    this.#checks = createChecks(server);
-    this.#file = join(server.dataDir, STATE_FILE);
+  constructor(options: SelfCheckOptions) {
+    this.#options = options;
+    this.#checks = createChecks(options);
+    this.#file = join(options.dataDir, STATE_FILE);
     this.#state = readState(this.#file);
   }
 
-  /** @param running is read anew in each round */
-  start(running: Running): void {
+  /**
+   * Runs the checks every 30 seconds until `stop` is called.
+   * @param endpoints is read again for each run, so the caller can add URLs later
+   */
+  start(endpoints: Endpoints): void {
     this.#timer = setTimeout(async () => {
-      await this.check(running).catch((error: unknown) =>
+      await this.check(endpoints).catch((error: unknown) =>
         warn(`The self-check has failed: ${describeFailure(error)}`),
       );
       if (!this.#isStopped) this.#timer?.refresh();
-    }, ROUND_MS).unref();
+    }, CHECK_INTERVAL_MS).unref();
   }
 
   stop(): void {
@@ -84,80 +99,91 @@ export class SelfCheck {
     this.#client?.then((client) => client.close()).catch(() => {});
   }
 
-  /** One round. */
-  async check({ url, nodeUrls, mongoUrl }: Running, now = Date.now()): Promise<void> {
+  /** Runs all checks once, e-mails the administrators about any changes, and stores the faults for the portal. */
+  async check({ url, nodeUrls, mongoUrl }: Endpoints, now = Date.now()): Promise<void> {
     const connect = () => this.#connect(mongoUrl);
     const health = url ? await fetchReadiness(url) : undefined;
-    const round = { url, nodeUrls, health, connect, now };
+    const context = { url, nodeUrls, health, connect, now };
     const results: Record<string, Fault[]> = {};
     const failures: Fault[] = [];
-    const attempt = (name: string, work: () => Promise<unknown>) =>
-      inTime(CHECK_MS, work(), () => new Error("No answer in time")).catch((error) =>
-        failures.push({
-          code: "check_failed",
-          subject: name,
-          detail: describeError(error),
-        }),
+    const runStep = (name: string, work: () => Promise<unknown>) =>
+      inTime(CHECK_TIMEOUT_MS, work(), () => new Error("No answer in time")).catch(
+        (error) =>
+          failures.push({
+            code: "check_failed",
+            subject: name,
+            detail: describeError(error),
+          }),
       );
-    // Only a gateway knows the health of the cluster.
-    if (url) await attempt("leader", async () => this.#elect(await connect(), now));
+    // Only a machine with a gateway can become the leader, because the cluster-wide checks need the gateway's health
+    // report.
+    if (url)
+      await runStep("leader", async () => this.#updateLeadership(await connect(), now));
     else this.#isLeader = false;
-    const isMine = (check: string): boolean => this.#isLeader || !isShared(check);
-    this.#state.tracked = this.#state.tracked.filter(({ check }) => isMine(check));
+    const runsHere = (check: string): boolean => this.#isLeader || !isClusterWide(check);
+    this.#state.tracked = this.#state.tracked.filter(({ check }) => runsHere(check));
     await Promise.all([
-      attempt("administrators", async () => {
+      runStep("administrators", async () => {
         this.#state.administrators = await listAdministrators(await connect());
       }),
       ...Object.entries(this.#checks).map(([name, check]) =>
-        attempt(name, async () => {
-          const faults = isMine(name) && (await check(round));
+        runStep(name, async () => {
+          const faults = runsHere(name) && (await check(context));
           if (faults) results[name] = faults;
         }),
       ),
     ]);
     if (this.#isStopped) return;
-    // While the service is down, that is the reason.
+    // Checks that threw or timed out are reported as faults only while Residents is ready. Otherwise the outage
+    // explains their failure.
     if (health?.status === "ready") results.itself = failures;
     this.#track(results, now);
-    await this.#tell(now);
-    await attempt("portal", async () => this.#publish(await connect(), now));
+    await this.#notifyAdministrators(now);
+    await runStep("portal", async () => this.#storeFaults(await connect(), now));
   }
 
-  /** systemd repeats a failing start every ten seconds, so mail goes out only if the file can remember that it has. */
+  /**
+   * Records a failed start as a fault, and e-mails the administrators when that is due. systemd repeats a failing start
+   * every ten seconds, so the e-mail is sent only if the state file is writable and can record that it was sent.
+   */
   async reportFailedStart(error: unknown, now = Date.now()): Promise<void> {
     const fault: Fault = { code: "not_ready", subject: "", detail: describeError(error) };
     this.#track({ service: [fault] }, now);
-    if (this.#save()) await this.#tell(now);
+    if (this.#save()) await this.#notifyAdministrators(now);
   }
 
-  async #elect({ client, prefix }: Databases, now: number): Promise<void> {
+  async #updateLeadership({ client, prefix }: Databases, now: number): Promise<void> {
     const db = client.db(`${prefix}_ops`);
-    this.#isLeader = await mayLead(db, this.#server.machine, new Date(now));
+    this.#isLeader = await mayLead(db, this.#options.machine, new Date(now));
   }
 
-  #track(results: Results, now: number): void {
+  #track(results: CheckResults, now: number): void {
     const addMachine = (fault: Fault): Fault => ({
       ...fault,
-      subject: [this.#server.machine, fault.subject].filter(Boolean).join(": "),
+      subject: [this.#options.machine, fault.subject].filter(Boolean).join(": "),
     });
-    const named = Object.entries(results).map(([check, faults]) => [
+    const resultEntries = Object.entries(results).map(([check, faults]) => [
       check,
-      isShared(check) ? faults : faults.map(addMachine),
+      isClusterWide(check) ? faults : faults.map(addMachine),
     ]);
-    this.#state.tracked = track(this.#state.tracked, Object.fromEntries(named), now);
+    this.#state.tracked = trackFaults(
+      this.#state.tracked,
+      Object.fromEntries(resultEntries),
+      now,
+    );
   }
 
-  async #tell(now: number): Promise<void> {
+  async #notifyAdministrators(now: number): Promise<void> {
     const state = this.#state;
-    const { env } = this.#server;
-    const news = findNews(state.tracked, now);
-    if (news.begun.length + news.ended.length === 0) state.unsent = undefined;
-    else if (!state.unsent || now - state.unsent.at >= MAIL_AGAIN_MS)
+    const { env } = this.#options;
+    const changes = findUnreportedChanges(state.tracked, now);
+    if (changes.begun.length + changes.ended.length === 0) state.unsent = undefined;
+    else if (!state.unsent || now - state.unsent.at >= MAIL_RETRY_MS)
       try {
-        for (const { fault } of news.begun)
+        for (const { fault } of changes.begun)
           warn(`self-check: ${describeFault(fault, "en").message} ${fault.detail ?? ""}`);
-        if (env.SMTP_URL) await mailNews(env, state.administrators, news);
-        state.tracked = markTold(state.tracked, news);
+        if (env.SMTP_URL) await mailFaultChanges(env, state.administrators, changes);
+        state.tracked = markReported(state.tracked, changes);
         state.unsent = undefined;
       } catch (error) {
         warn(`self-check: no administrator could be mailed (${describeError(error)})`);
@@ -166,45 +192,51 @@ export class SelfCheck {
     this.#save();
   }
 
-  #publish({ client, prefix }: Databases, now: number): Promise<void> {
+  #storeFaults({ client, prefix }: Databases, now: number): Promise<void> {
     const { tracked, unsent } = this.#state;
-    const faults = listPresent(tracked, now).map(({ fault, since }) => ({
+    const faults = listActiveFaults(tracked, now).map(({ fault, since }) => ({
       ...fault,
       since: new Date(since),
     }));
     if (unsent && !faults.some(({ code }) => code === unsent.fault.code))
       faults.push({ ...unsent.fault, since: new Date(unsent.at) });
-    const { machine } = this.#server;
+    const { machine } = this.#options;
     const result = { at: new Date(now), faults, ...(machine && { machine }) };
     return recordSelfCheck(client.db(`${prefix}_ops`), result, this.#isLeader);
   }
 
-  /** A client whose first connection has failed stays closed, so the next round makes another. */
+  /**
+   * Returns the shared MongoDB client, and connects on first use. A client whose first connection has failed stays
+   * closed, so it is discarded and the next call creates a new one.
+   */
   async #connect(url: string | undefined): Promise<Databases> {
     if (!url) throw new Error("MongoDB has not been started yet.");
     const options = {
       appName: "self-check",
-      socketTimeoutMS: CHECK_MS,
+      socketTimeoutMS: CHECK_TIMEOUT_MS,
       ...mongoFilesOf(url),
     };
     this.#client ??= MongoClient.connect(url, {
-      serverSelectionTimeoutMS: MONGO_MS,
+      serverSelectionTimeoutMS: MONGO_TIMEOUT_MS,
       ...options,
     }).catch((error: unknown) => {
       this.#client = undefined;
       throw error;
     });
-    return { client: await this.#client, prefix: this.#server.env.DB_PREFIX };
+    return { client: await this.#client, prefix: this.#options.env.DB_PREFIX };
   }
 
-  /** @returns false if the disk is full, which must not stop the check that says so */
+  /**
+   * Writes the state file if the state has changed. Returns false instead of throwing if that fails, because a full
+   * disk must not stop the check that reports it.
+   */
   #save(): boolean {
     const text = JSON.stringify(this.#state);
-    if (text === this.#saved) return true;
+    if (text === this.#savedJson) return true;
     try {
       writeFileSync(`${this.#file}.new`, text, { mode: 0o600, flush: true });
       renameSync(`${this.#file}.new`, this.#file);
-      this.#saved = text;
+      this.#savedJson = text;
       return true;
     } catch {
       return false;
@@ -212,19 +244,21 @@ export class SelfCheck {
   }
 }
 
-/** Without the passwords in URLs. */
+/** Returns the error's message, with the passwords in any URLs removed. */
 const describeError = (error: unknown): string => textOf([describeFailure(error)]);
 
 function readState(file: string): State {
   try {
     const state = JSON.parse(readFileSync(file, "utf8")) as State;
-    // Before 1.5.0, the check of the backup also looked at its disk.
-    for (const one of state.tracked)
-      if (one.check === "backup" && one.fault.code === "disk_low")
-        one.check = "backup disk";
+    // Releases before 1.5.0 stored a full backup disk under the check "backup", so such an entry is moved to the check
+    // "backup disk".
+    for (const entry of state.tracked)
+      if (entry.check === "backup" && entry.fault.code === "disk_low")
+        entry.check = "backup disk";
     if (Array.isArray(state.tracked) && Array.isArray(state.administrators)) return state;
   } catch {
-    // The first start, or a damaged file: present faults are told again.
+    // The file is missing at the first start, or is damaged. The state then starts empty, so existing faults are
+    // reported again.
   }
   return { tracked: [], administrators: [] };
 }

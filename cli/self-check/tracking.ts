@@ -1,108 +1,147 @@
-/** Decides from one round of checks after another what the administrators are told. Pure; times are in milliseconds. */
+/**
+ * Tracks faults across the runs of the self-check, and decides when the administrators get an e-mail about a fault's
+ * beginning or end. All functions are pure, and all times are in milliseconds.
+ */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import type { Fault, FaultCode } from "../../services/ops/self-check.ts";
 
-/** These often end by themselves, as when a process is restarted. */
+/**
+ * How long a fault with one of these codes must last before it is reported. Such faults often end without help, for
+ * example after a process has restarted.
+ */
 const GRACE_MS: Partial<Record<FaultCode, number>> = {
   not_ready: 1.5 * MINUTE_MS,
   check_failed: 30 * MINUTE_MS,
   paused: HOUR_MS,
 };
-/** A fault has ended once it has stayed away this long. One that has returned must stay away for a day. */
-const QUIET_MS = 10 * MINUTE_MS;
-/** Meanwhile, a further return is told only if it lasts this long. */
-const RELAPSE_MS = 15 * MINUTE_MS;
-/** The short spells of a fault add up, unless it stays away this long. */
-const SPELLS_MS = HOUR_MS;
+/**
+ * A fault is reported as ended after it has been absent for this long. If the fault has already ended and returned
+ * once, it must be absent for a whole day instead.
+ */
+const ENDED_AFTER_MS = 10 * MINUTE_MS;
+/**
+ * If a fault keeps disappearing and returning, the administrators are e-mailed about a further return only if it lasts
+ * this long.
+ */
+const MIN_RELAPSE_MS = 15 * MINUTE_MS;
+/**
+ * A fault that has not been reported yet is forgotten after it has been absent for this long. Until then its durations
+ * add up, so two outages of 50 s exceed a grace period of 90 s.
+ */
+const FORGET_UNREPORTED_MS = HOUR_MS;
 
-/** By check. A check that is missing could not tell, so its faults stay as they were. */
-export type Results = Readonly<Record<string, readonly Fault[]>>;
+/**
+ * The faults that each check has found, by the check's name. A check that could not determine its result has no entry,
+ * and its earlier faults stay unchanged.
+ */
+export type CheckResults = Readonly<Record<string, readonly Fault[]>>;
 
-export interface Tracked {
+export interface TrackedFault {
   check: string;
-  /** As it was last seen. */
+  /** The fault as the check last returned it. */
   fault: Fault;
   since: number;
   absentSince?: number;
-  /** What the administrators have last been told. */
+  /** What the administrators were last e-mailed about this fault: that it has begun, or that it has ended. */
   told?: "begun" | "ended";
   hasReturned?: true;
-  /** When it came back, if it had been quiet but its end was not told. */
+  /**
+   * When the fault returned after an absence of at least ten minutes, if the administrators had not yet been e-mailed
+   * that it had ended.
+   */
   relapsedAt?: number | undefined;
 }
 
-export interface News {
-  begun: Tracked[];
-  ended: Tracked[];
+export interface FaultChanges {
+  begun: TrackedFault[];
+  ended: TrackedFault[];
 }
 
-const isSame = (a: Fault, b: Fault): boolean =>
+const isSameFault = (a: Fault, b: Fault): boolean =>
   a.code === b.code && a.subject === b.subject;
 
-export function track(
-  before: readonly Tracked[],
-  results: Results,
+export function trackFaults(
+  trackedFaults: readonly TrackedFault[],
+  results: CheckResults,
   now: number,
-): Tracked[] {
-  const known = before.flatMap((one) => {
-    const faults = results[one.check];
-    if (!faults) return one;
-    const fault = faults.find((other) => isSame(other, one.fault));
-    return fault ? markPresent(one, fault, now) : markAbsent(one, now);
+): TrackedFault[] {
+  const updatedEntries = trackedFaults.flatMap((entry) => {
+    const faults = results[entry.check];
+    if (!faults) return entry;
+    const fault = faults.find((candidate) => isSameFault(candidate, entry.fault));
+    return fault ? markPresent(entry, fault, now) : markAbsent(entry, now);
   });
-  const added = Object.entries(results).flatMap(([check, faults]) =>
+  const newEntries = Object.entries(results).flatMap(([check, faults]) =>
     faults
       .filter(
-        (fault) => !before.some((one) => one.check === check && isSame(one.fault, fault)),
+        (fault) =>
+          !trackedFaults.some(
+            (entry) => entry.check === check && isSameFault(entry.fault, fault),
+          ),
       )
       .map((fault) => ({ check, fault, since: now })),
   );
-  return [...known, ...added];
+  return [...updatedEntries, ...newEntries];
 }
 
 function markPresent(
-  { absentSince, ...one }: Tracked,
+  { absentSince, ...entry }: TrackedFault,
   fault: Fault,
   now: number,
-): Tracked {
+): TrackedFault {
   const absentMs = now - (absentSince ?? now);
-  if (one.told === "ended")
-    return { check: one.check, fault, since: now, hasReturned: true };
-  // The time of its absence does not count towards its grace period.
-  if (!one.told) return { ...one, fault, since: one.since + absentMs };
-  return { ...one, fault, ...(absentMs >= QUIET_MS && { relapsedAt: now }) };
+  if (entry.told === "ended")
+    return { check: entry.check, fault, since: now, hasReturned: true };
+  // `since` moves forward by the time for which the fault was absent, so that this time does not count towards the
+  // grace period.
+  if (!entry.told) return { ...entry, fault, since: entry.since + absentMs };
+  return { ...entry, fault, ...(absentMs >= ENDED_AFTER_MS && { relapsedAt: now }) };
 }
 
-/** One that has ended is remembered for a day, to know it if it returns. */
-function markAbsent({ absentSince, ...one }: Tracked, now: number): Tracked[] {
+/**
+ * Marks a fault as absent, or returns an empty list if it can be forgotten. A fault that was reported as ended is kept
+ * for a day, so that its return is recognised.
+ */
+function markAbsent(
+  { absentSince, ...entry }: TrackedFault,
+  now: number,
+): TrackedFault[] {
   const absentMs = now - (absentSince ?? now);
-  const isForgotten = one.told !== "begun" && absentMs > (one.told ? DAY_MS : SPELLS_MS);
-  return isForgotten ? [] : [{ ...one, absentSince: absentSince ?? now }];
+  const isForgotten =
+    entry.told !== "begun" && absentMs > (entry.told ? DAY_MS : FORGET_UNREPORTED_MS);
+  return isForgotten ? [] : [{ ...entry, absentSince: absentSince ?? now }];
 }
 
-export const listPresent = (tracked: readonly Tracked[], now: number): Tracked[] =>
-  tracked.filter(
+export const listActiveFaults = (
+  trackedFaults: readonly TrackedFault[],
+  now: number,
+): TrackedFault[] =>
+  trackedFaults.filter(
     ({ fault, since, absentSince }) =>
       absentSince === undefined && now - since >= (GRACE_MS[fault.code] ?? 0),
   );
 
-export const findNews = (tracked: readonly Tracked[], now: number): News => ({
-  // Only the portal can tell that mail does not work.
-  begun: listPresent(tracked, now).filter(
+export const findUnreportedChanges = (
+  trackedFaults: readonly TrackedFault[],
+  now: number,
+): FaultChanges => ({
+  // `mail_failed` is left out, because it can't be reported by e-mail. Only the portal shows that fault.
+  begun: listActiveFaults(trackedFaults, now).filter(
     ({ told, fault, relapsedAt = now }) =>
-      (!told || now - relapsedAt >= RELAPSE_MS) && fault.code !== "mail_failed",
+      (!told || now - relapsedAt >= MIN_RELAPSE_MS) && fault.code !== "mail_failed",
   ),
-  ended: tracked.filter(
+  ended: trackedFaults.filter(
     ({ told, absentSince = now, hasReturned }) =>
-      told === "begun" && now - absentSince >= (hasReturned ? DAY_MS : QUIET_MS),
+      told === "begun" && now - absentSince >= (hasReturned ? DAY_MS : ENDED_AFTER_MS),
   ),
 });
 
-export const markTold = (
-  tracked: readonly Tracked[],
-  { begun, ended }: News,
-): Tracked[] =>
-  tracked.map((one) => {
-    if (begun.includes(one)) return { ...one, told: "begun", relapsedAt: undefined };
-    return ended.includes(one) ? { ...one, told: "ended" } : one;
+export const markReported = (
+  trackedFaults: readonly TrackedFault[],
+  { begun: newFaults, ended: endedFaults }: FaultChanges,
+): TrackedFault[] =>
+  trackedFaults.map((entry) => {
+    if (newFaults.includes(entry))
+      return { ...entry, told: "begun", relapsedAt: undefined };
+    return endedFaults.includes(entry) ? { ...entry, told: "ended" } : entry;
   });

@@ -1,6 +1,6 @@
 /**
- * Finds the MongoDB server for a backup or restore: that of `MONGO_URL`, that of `npm start`, or one started on its
- * data.
+ * Connects a command such as `backup` or `restore` to MongoDB. It uses MONGO_URL if that is set, or else the MongoDB of
+ * a running `npm start`. If neither exists, it starts a MongoDB on the data directory.
  */
 
 import { existsSync } from "node:fs";
@@ -19,20 +19,26 @@ import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import { mongoFolder, startMongod } from "./mongod.ts";
 
-const SERVERS_MS = 180_000;
+const SERVER_START_TIMEOUT_MS = 180_000;
 
-export interface Reached {
+export interface MongoConnection {
   client: MongoClient;
   prefix: string;
   dataDir: string;
-  /** `given`: MONGO_URL. `running`: the server of `npm start`. `resting`: started for this command. */
+  /**
+   * Where the server comes from. `given` means that MONGO_URL names it, `running` that a running `npm start` has
+   * started it, and `resting` that Residents is stopped and this command has started it.
+   */
   how: "given" | "running" | "resting";
-  /** URL for events. undefined: not configured. */
+  /** The RabbitMQ URL for events, or undefined if none is configured. */
   amqpUrl: string | undefined;
   close(): Promise<void>;
 }
 
-/** Only the necessary settings, because the command may run without those of a node. */
+/**
+ * Loads only the settings that are needed to reach the data, so that the command also works without the other settings
+ * that a node requires.
+ */
 export function loadDataSettings(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
   intoEnvironment(WORK_DIR, [
     "DB_PREFIX",
@@ -45,20 +51,32 @@ export function loadDataSettings(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
   return readEnv({ DB_PREFIX, DATA_DIR });
 }
 
-/** @param mayBeNew create the data directory if it does not exist @throws StartError */
-export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<Reached> {
+/**
+ * Connects to the installation's MongoDB, and starts that server first if necessary.
+ * @param mayBeNew whether MongoDB may be started on a data directory that has no data yet
+ * @throws StartError if there are no data, or the server can't be used
+ */
+export async function reachMongo({
+  mayBeNew,
+}: {
+  mayBeNew: boolean;
+}): Promise<MongoConnection> {
   const { DB_PREFIX: prefix, DATA_DIR } = loadDataSettings();
   const dataDir = resolve(WORK_DIR, DATA_DIR);
   const { MONGO_URL, AMQP_URL } = process.env;
-  const open = async (url: string, how: Reached["how"], amqpUrl = AMQP_URL) => {
+  const open = async (
+    url: string,
+    source: MongoConnection["how"],
+    amqpUrl = AMQP_URL,
+  ) => {
     await checkMongo(url);
     const client = new MongoClient(url, { appName: "backup", ...mongoFilesOf(url) });
-    return { client, prefix, dataDir, how, amqpUrl, close: () => client.close() };
+    return { client, prefix, dataDir, how: source, amqpUrl, close: () => client.close() };
   };
   if (MONGO_URL) return open(MONGO_URL, "given");
   await waitForServers(dataDir);
-  const running = findRunning(dataDir);
-  if (running) return open(running.mongoUrl, "running", running.amqpUrl);
+  const runFile = findRunning(dataDir);
+  if (runFile) return open(runFile.mongoUrl, "running", runFile.amqpUrl);
   if (!mayBeNew && !existsSync(mongoFolder(dataDir)))
     throw new StartError(
       `${dataDir} contains no MongoDB data`,
@@ -76,19 +94,22 @@ export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<R
     port: 27_017,
     requiresLogin,
   });
-  const reached = await open(server.url, "resting");
+  const connection = await open(server.url, "resting");
   const close = async (): Promise<void> => {
-    await reached.close();
+    await connection.close();
     await server.stop();
   };
-  return { ...reached, close };
+  return { ...connection, close };
 }
 
-/** After a boot, the timer may make up for a missed backup while the service is still starting. */
+/**
+ * If Residents is just starting, waits up to three minutes for its MongoDB. This happens after a boot, when systemd's
+ * timer runs a missed backup at once.
+ */
 async function waitForServers(dataDir: string): Promise<void> {
-  const isOver = async (): Promise<boolean> =>
+  const isStartFinished = async (): Promise<boolean> =>
     !findStartTime(dataDir) || findRunning(dataDir) !== undefined;
-  if (await isOver()) return;
+  if (await isStartFinished()) return;
   say("the service is starting; waiting for its MongoDB");
-  await becomesReady(SERVERS_MS, isOver);
+  await becomesReady(SERVER_START_TIMEOUT_MS, isStartFinished);
 }

@@ -1,30 +1,45 @@
-/** What the installations of MongoDB and RabbitMQ share: one lock, a safe way to replace them, and conda-forge. */
+/**
+ * Helpers for installing the MongoDB and RabbitMQ programs: a shared lock, an atomic way to replace a program, and
+ * downloads from conda-forge.
+ */
 import { existsSync, realpathSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { withLock } from "../system/lock.mjs";
-import { describeEnd, runToEnd } from "../system/processes.ts";
+import { describeExit, runProgram } from "../system/processes.ts";
 import { say } from "../terminal/say.ts";
 
-/** Shorter than the patience of those who wait for the lock. */
-export const DOWNLOAD_MS = 600_000;
+/**
+ * The time limit for a download. It is shorter than the 15 minutes for which other processes wait for the installation
+ * lock.
+ */
+export const DOWNLOAD_TIMEOUT_MS = 600_000;
 
-/** A downloaded program that is behind. */
+/** An available update for a MongoDB or RabbitMQ program that Residents has downloaded. */
 export interface Update {
-  /** Such as `MongoDB 8.0.21 is behind 8.0.23`. */
+  /** A message that says what is outdated, such as `MongoDB 8.0.21 is behind 8.0.23`. */
   finding: string;
-  /** By which starts find the program. */
+  /** The path of the symlink through which Residents finds the program. */
   link: string;
   install: () => Promise<unknown>;
 }
 
-/** One installation at a time. `install` must first check whether another start has done its work meanwhile. */
-export const installAlone = <T>(binDir: string, install: () => Promise<T>): Promise<T> =>
+/**
+ * Runs `install` under a lock, so that only one process installs at a time. `install` must first check whether another
+ * process has done the same installation while this one was waiting.
+ */
+export const withInstallLock = <T>(
+  binDir: string,
+  install: () => Promise<T>,
+): Promise<T> =>
   withLock(join(binDir, "install.lock"), install, (holder) => {
     if (Number(holder) !== process.pid)
       say(`waiting for the installation by process ${holder}`);
   });
 
-/** @returns the file or folder beside the link that holds its target; undefined: the link leads elsewhere or nowhere */
+/**
+ * Returns the downloaded file or folder that `link` points into, which is an entry of the link's own directory. Returns
+ * undefined if the link is broken or points outside that directory.
+ */
 export function findDownload(link: string): string | undefined {
   if (!existsSync(link)) return undefined;
   const binDir = realpathSync(dirname(link));
@@ -35,49 +50,55 @@ export function findDownload(link: string): string | undefined {
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true });
 
 /**
- * Installs a program beside the present one, and then points the link at it. Whatever fails on the way, starts find a
- * complete program. The new folder is not renamed, because conda-forge's programs contain their path.
- * @param install fills the folder, tries the program, and returns the link's target
+ * Installs a program next to its current version, and then switches the symlink to it. So the link points to a complete
+ * program even if a step fails. The versions alternate between the folders `.a` and `.b` and are not renamed, because
+ * conda-forge's programs contain their own path.
+ * @param install fills the folder, tests the program, and returns the path that the link should point to
  */
-export async function installBeside(
+export async function installAtomically(
   link: string,
   install: (folder: string) => Promise<string>,
 ): Promise<void> {
-  const old = findDownload(link);
-  const [folder, other] = old?.endsWith(".a")
+  const oldDownload = findDownload(link);
+  const [folder, spareFolder] = oldDownload?.endsWith(".a")
     ? [`${link}.b`, `${link}.a`]
     : [`${link}.a`, `${link}.b`];
-  const next = `${link}.next`;
-  for (const path of [folder, next]) remove(path);
+  const nextLink = `${link}.next`;
+  for (const path of [folder, nextLink]) remove(path);
   try {
-    symlinkSync(await install(folder), next);
+    symlinkSync(await install(folder), nextLink);
   } catch (error) {
     remove(folder);
     throw error;
   }
-  // Otherwise a power cut could leave a link to empty files.
-  await runToEnd("sync", ["-f", folder]);
-  // Releases up to 1.1.0 have a folder in the place of the link.
-  const isFolder = old !== undefined && basename(old) === basename(link);
+  // Flushes the files to disk before the link is switched, because a power cut could otherwise leave a link to empty
+  // files.
+  await runProgram("sync", ["-f", folder]);
+  // Releases up to 1.1.0 installed a real folder at the link's path. A link can't replace a folder, so that folder is
+  // moved aside first.
+  const isFolder = oldDownload !== undefined && basename(oldDownload) === basename(link);
   if (isFolder) {
-    remove(other);
-    renameSync(link, other);
+    remove(spareFolder);
+    renameSync(link, spareFolder);
   }
-  renameSync(next, link);
-  if (old) remove(isFolder ? other : old);
+  renameSync(nextLink, link);
+  if (oldDownload) remove(isFolder ? spareFolder : oldDownload);
 }
 
-/** Replaces the folder `prefix` by an environment with these packages. @returns the reason if that failed */
+/**
+ * Creates a conda environment with these packages in the folder `prefix`, after deleting that folder. Returns the
+ * reason if the installation failed, and otherwise undefined.
+ */
 export async function condaInstall(
   prefix: string,
   ...packages: string[]
 ): Promise<string | undefined> {
   remove(prefix);
   const options = ["--yes", "--quiet", "--override-channels", "--channel", "conda-forge"];
-  const ended = await runToEnd(
+  const result = await runProgram(
     "micromamba",
     ["create", ...options, "--prefix", prefix, ...packages],
-    { timeout: DOWNLOAD_MS },
+    { timeout: DOWNLOAD_TIMEOUT_MS },
   );
-  return ended.code === 0 ? undefined : describeEnd(ended);
+  return result.code === 0 ? undefined : describeExit(result);
 }

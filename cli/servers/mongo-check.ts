@@ -1,10 +1,10 @@
-/** Checks whether a MongoDB server is suitable. */
+/** Checks whether a MongoDB server is reachable and suitable for Residents. */
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { hintOfTls, isRefusedLogin, MONGO_TLS, tlsFault } from "#backbone/support";
 import { StartError, warn, warnOnce } from "../terminal/say.ts";
 
-export interface MongoFacts {
+export interface MongoServerInfo {
   version: string;
   setName: string | undefined;
   isMongos: boolean;
@@ -15,10 +15,11 @@ export type Verdict =
   | { ok: false; reason: string; remedy: string };
 
 /**
- * Requires a replica set or a sharded cluster (for transactions and change streams) of MongoDB 6.0 or later; production requires 7.0.32 or
- * 8.0.21.
+ * Decides whether Residents can use a server. It must be MongoDB 6.0 or later, and a replica set or sharded cluster,
+ * because transactions and change streams need that. A version older than production requires (7.0.32 or 8.0.21) gives
+ * a warning.
  */
-export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdict {
+export function assessMongo({ version, setName, isMongos }: MongoServerInfo): Verdict {
   const [major = 0, minor = 0, patch = 0] = version.split(/[.-]/).map(Number);
   if (major < 6)
     return {
@@ -34,11 +35,11 @@ export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdic
         "start it with --replSet rs0, run rs.initiate() once, and put ?replicaSet=rs0 into MONGO_URL",
     };
   }
-  const current =
+  const isProductionReady =
     major > 8 ||
     (major === 8 && (minor > 0 || patch >= 21)) ||
     (major === 7 && (minor > 0 || patch >= 32));
-  return current
+  return isProductionReady
     ? { ok: true }
     : {
         ok: true,
@@ -46,14 +47,17 @@ export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdic
       };
 }
 
-const RETRY_MS = 2_000;
+const RETRY_DELAY_MS = 2_000;
 
-/** Waits until the server answers. Fails if waiting can't help. */
+/**
+ * Waits until the server responds, checks that it is suitable, and returns its version and topology. Throws at once if
+ * waiting can't help, as with a wrong password, or if `waits` is false.
+ */
 export async function checkMongo(
   url: string,
   name = "MONGO_URL",
   { waits = true } = {},
-): Promise<MongoFacts> {
+): Promise<MongoServerInfo> {
   for (;;) {
     const client = new MongoClient(url, {
       serverSelectionTimeoutMS: 2_000,
@@ -61,33 +65,37 @@ export async function checkMongo(
       directConnection: !/replicaSet=|,/.test(url) && !url.startsWith("mongodb+srv"),
     });
     try {
-      const facts = await ask(client);
-      const verdict = mongoVerdict(facts);
+      const serverInfo = await fetchServerInfo(client);
+      const verdict = assessMongo(serverInfo);
       if (!verdict.ok)
         throw new StartError(`${verdict.reason} (${name})`, verdict.remedy);
       if (verdict.warning) warn(verdict.warning);
-      return facts;
+      return serverInfo;
     } catch (error) {
-      const final = finalErrorOf(error, name);
-      if (final) throw final;
-      // A standalone server never becomes the primary of a replica set, so check this before waiting.
-      await refuseStandalone(url, name);
+      const fatalError = toFatalError(error, name);
+      if (fatalError) throw fatalError;
+      // With `replicaSet` in the URL, a standalone server just looks unreachable. So that case is ruled out first, to
+      // avoid waiting forever.
+      await assertNotStandalone(url, name);
       if (!waits)
         throw new StartError(
-          `MongoDB does not answer (${shortReason(error)})`,
+          `MongoDB does not answer (${formatShortReason(error)})`,
           `see its log, and check ${name}`,
         );
       warnOnce(
-        `MongoDB at ${name} does not answer yet (${shortReason(error)}); waiting for it${hintOfTls(shortReason(error), url, MONGO_TLS)}`,
+        `MongoDB at ${name} does not answer yet (${formatShortReason(error)}); waiting for it${hintOfTls(formatShortReason(error), url, MONGO_TLS)}`,
       );
-      await delay(RETRY_MS);
+      await delay(RETRY_DELAY_MS);
     } finally {
       await client.close();
     }
   }
 }
 
-/** @returns undefined unless this user lacks the right to the relay's change stream */
+/**
+ * Returns an error message if the MongoDB user may not open the cluster-wide change stream that the relay needs, and
+ * otherwise undefined.
+ */
 export async function findStreamRefusal(
   client: MongoClient,
 ): Promise<string | undefined> {
@@ -97,8 +105,11 @@ export async function findStreamRefusal(
   return isDenied ? "MongoDB refuses the relay's change stream" : undefined;
 }
 
-/** The error to throw if waiting can't help. */
-function finalErrorOf(error: unknown, name: string): StartError | undefined {
+/**
+ * Returns the error to throw if retrying can't help, as with a rejected login or a TLS error. Returns undefined if the
+ * connection should be retried.
+ */
+function toFatalError(error: unknown, name: string): StartError | undefined {
   if (error instanceof StartError) return error;
   if (isRefusedLogin(error))
     return new StartError(
@@ -109,41 +120,41 @@ function finalErrorOf(error: unknown, name: string): StartError | undefined {
   return fault && new StartError(fault.reason, fault.remedy);
 }
 
-async function ask(client: MongoClient): Promise<MongoFacts> {
+async function fetchServerInfo(client: MongoClient): Promise<MongoServerInfo> {
   const admin = client.db("admin");
   const hello = await admin.command({ hello: 1 });
   const { version } = await admin.command({ buildInfo: 1 });
-  // Requires a login, which reveals a wrong password.
+  // This command is run only because it requires a login, so it reveals missing or wrong credentials.
   await admin.command({ listDatabases: 1, nameOnly: true, authorizedDatabases: true });
   return { version, setName: hello.setName, isMongos: hello.msg === "isdbgrid" };
 }
 
-async function refuseStandalone(url: string, name: string): Promise<void> {
+async function assertNotStandalone(url: string, name: string): Promise<void> {
   if (url.startsWith("mongodb+srv")) return;
-  const direct = url.replace(/([?&])replicaSet=[^&]*&?/, "$1");
-  const client = new MongoClient(direct, {
+  const directUrl = url.replace(/([?&])replicaSet=[^&]*&?/, "$1");
+  const client = new MongoClient(directUrl, {
     serverSelectionTimeoutMS: 1_000,
     connectTimeoutMS: 1_000,
-    ...(!direct.includes(",") && { directConnection: true }),
+    ...(!directUrl.includes(",") && { directConnection: true }),
   });
   try {
-    const facts = await ask(client);
-    const verdict = mongoVerdict(facts);
+    const serverInfo = await fetchServerInfo(client);
+    const verdict = assessMongo(serverInfo);
     if (!verdict.ok) throw new StartError(`${verdict.reason} (${name})`, verdict.remedy);
-    if (facts.isMongos && direct !== url)
+    if (serverInfo.isMongos && directUrl !== url)
       throw new StartError(
         `MongoDB is the router of a sharded cluster, but ${name} names a replica set`,
         `remove replicaSet from ${name}`,
       );
   } catch (error) {
     if (error instanceof StartError) throw error;
-    // The server is unreachable, not standalone.
+    // Any other error means that the server is unreachable, which the caller handles.
   } finally {
     await client.close();
   }
 }
 
-const shortReason = (error: unknown): string =>
+const formatShortReason = (error: unknown): string =>
   (error instanceof Error ? (error.message.split("\n")[0] ?? "") : String(error)).slice(
     0,
     120,

@@ -1,55 +1,71 @@
-/** Chooses the mongod to run: for new data the one in PATH or a download, and later always one of the same series. */
+/**
+ * Chooses the mongod program to run. New data use the mongod in PATH, or else a download. Existing data use a mongod of
+ * the release series (such as 8.0) that wrote them.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { which } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";
 import { downloadMongod } from "./mongod-download.ts";
 import { readMongodVersion } from "./mongod-program.ts";
-import { getDefaultSeries, isLater, seriesOf } from "./versions.ts";
+import { getDefaultSeries, isLater, toSeries } from "./versions.ts";
 
-const seriesFile = (dbPath: string): string => join(dbPath, "series");
+const getSeriesPath = (dbPath: string): string => join(dbPath, "series");
 
 export const hasMongoData = (dbPath: string): boolean =>
   existsSync(join(dbPath, "WiredTiger"));
 
-/** @returns undefined without data, and for those of releases up to 1.1.0 */
+/**
+ * Returns the MongoDB release series (such as 8.0) that is recorded in the data folder. Returns undefined for a new
+ * folder, and for data of Residents up to 1.1.0, which recorded no series.
+ */
 function readSeries(dbPath: string): string | undefined {
-  const file = seriesFile(dbPath);
-  return existsSync(file) ? seriesOf(readFileSync(file, "utf8")) : undefined;
+  const file = getSeriesPath(dbPath);
+  return existsSync(file) ? toSeries(readFileSync(file, "utf8")) : undefined;
 }
 
 export function recordSeries(dbPath: string, version: string): void {
-  const series = seriesOf(version);
+  const series = toSeries(version);
   if (series && series !== readSeries(dbPath))
-    writeFileSync(seriesFile(dbPath), series, { flush: true });
+    writeFileSync(getSeriesPath(dbPath), series, { flush: true });
 }
 
 /**
- * MONGODB_VERSION asks for a series, also against that of the data.
- * @param bin folder for downloads
- * @param dbPath the data that it will open
- * @throws StartError
+ * Returns the path of the mongod to run, and downloads it if necessary. The setting MONGODB_VERSION selects a release
+ * series, even if the data were written by another series.
+ * @param binDir the folder for downloads
+ * @param dbPath the data folder that mongod will open
+ * @throws StartError if no suitable mongod can be found or downloaded
  */
-export async function findMongod(bin: string, dbPath?: string): Promise<string> {
-  const data = dbPath !== undefined && hasMongoData(dbPath) ? dbPath : undefined;
-  const asked = readAskedSeries();
-  const series = asked ?? (data && readSeries(data));
+export async function findMongod(binDir: string, dbPath?: string): Promise<string> {
+  const existingDataDir =
+    dbPath !== undefined && hasMongoData(dbPath) ? dbPath : undefined;
+  const requestedSeries = readRequestedSeries();
+  const series = requestedSeries ?? (existingDataDir && readSeries(existingDataDir));
   if (series)
     return (
-      (await findOfSeries(bin, series)) ??
-      downloadMongod(bin, join(bin, `mongod-${series}`), series, asked ? undefined : data)
+      (await findMongodInSeries(binDir, series)) ??
+      downloadMongod(
+        binDir,
+        join(binDir, `mongod-${series}`),
+        series,
+        requestedSeries ? undefined : existingDataDir,
+      )
     );
-  const link = join(bin, "mongod");
-  const own = existsSync(link) ? link : undefined;
-  // There is a download only if PATH had no mongod, so that one has written the data.
-  const present = data ? (own ?? which("mongod")) : (which("mongod") ?? own);
-  return present ?? downloadMongod(bin, link, getDefaultSeries("MongoDB"));
+  const link = join(binDir, "mongod");
+  const downloadedPath = existsSync(link) ? link : undefined;
+  // For existing data, a downloaded mongod is preferred. It was downloaded only because PATH had no mongod, so it must
+  // have written these data.
+  const installedPath = existingDataDir
+    ? (downloadedPath ?? which("mongod"))
+    : (which("mongod") ?? downloadedPath);
+  return installedPath ?? downloadMongod(binDir, link, getDefaultSeries("MongoDB"));
 }
 
-function readAskedSeries(): string | undefined {
+function readRequestedSeries(): string | undefined {
   const version = process.env.MONGODB_VERSION;
   if (!version) return undefined;
-  const series = seriesOf(version);
+  const series = toSeries(version);
   if (series) return series;
   throw new StartError(
     `MONGODB_VERSION is ${version}`,
@@ -57,23 +73,29 @@ function readAskedSeries(): string | undefined {
   );
 }
 
-/** The one with the latest patch. If there is none, a program that does not run may be the one, so its fault is thrown. */
-async function findOfSeries(bin: string, series: string): Promise<string | undefined> {
-  let best: { path: string; version: string } | undefined;
-  let fault: unknown;
+/**
+ * Returns the installed mongod with the latest patch version in a release series (such as 8.0). If none matches and a
+ * candidate failed to run, that error is thrown, because the broken program may be the right one.
+ */
+async function findMongodInSeries(
+  binDir: string,
+  series: string,
+): Promise<string | undefined> {
+  let newestMongod: { path: string; version: string } | undefined;
+  let firstError: unknown;
   for (const path of [
     which("mongod"),
-    join(bin, `mongod-${series}`),
-    join(bin, "mongod"),
+    join(binDir, `mongod-${series}`),
+    join(binDir, "mongod"),
   ]) {
     if (!path || !existsSync(path)) continue;
     const version = await readMongodVersion(path).catch((error: unknown) => {
-      fault ??= error;
+      firstError ??= error;
       return "";
     });
-    if (seriesOf(version) === series && isLater(version, best?.version ?? ""))
-      best = { path, version };
+    if (toSeries(version) === series && isLater(version, newestMongod?.version ?? ""))
+      newestMongod = { path, version };
   }
-  if (!best && fault) throw fault;
-  return best?.path;
+  if (!newestMongod && firstError) throw firstError;
+  return newestMongod?.path;
 }

@@ -1,11 +1,14 @@
-/** Access control for a private mongod, because every user of the machine can reach a loopback port. */
+/**
+ * Sets up authentication for the mongod that Residents starts itself. Listening only on loopback is not enough, because
+ * every user of the machine can reach a loopback port.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Db, MongoClientOptions } from "mongodb";
 import { ensureSecret } from "../installation/secrets.ts";
 
 const USER = "residents";
-/** For nodes, backup and restore. */
+/** The MongoDB roles that the nodes and the commands `backup` and `restore` need. */
 const ROLES = [
   "readWriteAnyDatabase",
   "dbAdminAnyDatabase",
@@ -14,16 +17,22 @@ const ROLES = [
 ];
 
 export interface MongodLogin {
-  /** For mongod. */
+  /** The command-line arguments that make mongod require authentication. */
   args: string[];
-  /** Logs in with the replica set's key, which works before any user exists. So the server is never open. */
+  /**
+   * Client options that log in as MongoDB's internal user, with the replica set's key. This works before any user
+   * exists, so the server never has to run without authentication.
+   */
   asMember: MongoClientOptions;
-  /** `user:password@` */
+  /** The credentials for a connection URL, in the form `user:password@`. */
   userInfo: string;
   ensureUser: (admin: Db) => Promise<void>;
 }
 
-/** @returns undefined if none is required. Data that have had a login keep it. */
+/**
+ * Returns the credentials for mongod, and generates them on first use. Returns undefined if authentication is not
+ * required and has never been enabled for this data directory.
+ */
 export function prepareLogin(
   dataDir: string,
   isRequired: boolean,
@@ -40,8 +49,8 @@ export function prepareLogin(
     userInfo: `${USER}:${pwd}@`,
     async ensureUser(admin) {
       const { users } = await admin.command({ usersInfo: USER });
-      const verb = users.length > 0 ? "updateUser" : "createUser";
-      await admin.command({ [verb]: USER, pwd, roles: ROLES });
+      const commandName = users.length > 0 ? "updateUser" : "createUser";
+      await admin.command({ [commandName]: USER, pwd, roles: ROLES });
     },
   };
 }

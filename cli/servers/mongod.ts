@@ -1,4 +1,7 @@
-/** A private mongod: a replica set with one member on loopback, with its data in the data directory. */
+/**
+ * Starts Residents' own mongod, as a replica set with one member. It listens on loopback and keeps its data in the data
+ * directory.
+ */
 
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
@@ -6,92 +9,107 @@ import { totalmem } from "node:os";
 import { join } from "node:path";
 import { MongoClient, MongoServerError } from "mongodb";
 import { becomesReady } from "../system/becomes-ready.ts";
-import { Kept } from "../system/kept-process.ts";
-import { holds, stopLeftOver } from "../system/left-over.ts";
+import { SupervisedProcess } from "../system/kept-process.ts";
+import { buildFolderMarker, stopLeftovers } from "../system/left-over.ts";
 import { claimPort, isListening } from "../system/ports.ts";
-import { isAlive, lastLines, startServer } from "../system/processes.ts";
+import { isAlive, readLastLines, startServer } from "../system/processes.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { findMongod, hasMongoData, recordSeries } from "./mongod-binary.ts";
 import { type MongodLogin, prepareLogin } from "./mongod-login.ts";
 import { readMongodVersion } from "./mongod-program.ts";
 
-/** `totalmem` is the host's, also in a container. */
-const MEMORY = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-/** MongoDB stalls writers once changes fill a fifth of its cache, and the largest bank statement takes 200 MB. */
-const CACHE_GB = MEMORY > 6 * 2 ** 30 ? 2 : 1;
+/**
+ * The available memory. A container's limit is taken into account, because `totalmem` returns the host's memory even in
+ * a container.
+ */
+const MEMORY_BYTES = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+/**
+ * The size of MongoDB's cache. MongoDB stalls writers once changed data fill a fifth of the cache, and importing the
+ * largest bank statement takes 200 MB, so the cache has at least 1 GB.
+ */
+const CACHE_GB = MEMORY_BYTES > 6 * 2 ** 30 ? 2 : 1;
 
 export interface RunningServer {
   url: string;
-  /** null: it is not running. */
+  /** The server's process id, or null while it is not running. */
   readonly pid: number | null;
-  /** From now on it is restarted on the same port and data whenever it exits. */
+  /** After this call, the server is restarted with the same port and data whenever it exits. */
   keep: () => void;
-  /** Stops it completely. */
+  /** Stops the server and all its child processes, without a restart. */
   stop: () => Promise<void>;
 }
 
 export interface MongodOptions {
   dataDir: string;
-  /** Folder for downloaded programs. */
+  /** The folder for downloaded programs. */
   binDir: string;
-  /** First port to try. */
+  /** The preferred port. If it is busy, the next free port is used. */
   port: number;
-  /** Enables test commands (`failCommand`), and uses a smaller cache. */
+  /** Whether to enable MongoDB's test commands, such as `failCommand`, and to use a smaller cache. */
   forTests?: boolean;
   requiresLogin?: boolean | undefined;
-  /** Called when its pid has changed. */
+  /** Called when the server's process has started or exited. */
   onChange?: (() => void) | undefined;
 }
 
-const READY_MS = 60_000;
-/** The driver waits this long for a server that has died meanwhile, too. */
-const ANSWER_MS = 10_000;
-/** Together with the nodes' 8 s, a shutdown takes 15 s. Killing mongod loses nothing because of its journal. */
-export const SERVER_STOP_MS = 6_000;
-const LEFT_OVER_STOP_MS = 20_000;
+const READY_TIMEOUT_MS = 60_000;
+/**
+ * The driver's server selection timeout while mongod starts. It is short because the driver also waits this long for a
+ * mongod that has crashed.
+ */
+const SELECTION_TIMEOUT_MS = 10_000;
+/**
+ * How long MongoDB or RabbitMQ may take to shut down before it is killed. With the nodes' 8 s, a shutdown takes up to
+ * about 15 s. Killing mongod loses no data, because of its journal.
+ */
+export const SERVER_STOP_TIMEOUT_MS = 6_000;
+const LEFTOVER_STOP_TIMEOUT_MS = 20_000;
 
 export const mongoFolder = (dataDir: string): string => join(dataDir, "mongo");
 
 export async function startMongod({
   dataDir,
   binDir,
-  port: wanted,
+  port: preferredPort,
   forTests = false,
   requiresLogin = false,
   onChange,
 }: MongodOptions): Promise<RunningServer> {
-  const since = performance.now();
+  const startedAt = performance.now();
   const dbPath = mongoFolder(dataDir);
   const binary = await findMongod(binDir, dbPath);
   const version = await readMongodVersion(binary);
   mkdirSync(dbPath, { recursive: true });
-  // Before the first data, because this start may be interrupted.
+  // The release series is recorded before mongod writes any data, so that an interrupted start can't leave data of an
+  // unknown version.
   if (!hasMongoData(dbPath)) recordSeries(dbPath, version);
-  await stopLeftOver(dbPath, LEFT_OVER_STOP_MS, "mongod");
-  const port = await claimPort(wanted);
+  await stopLeftovers(dbPath, LEFTOVER_STOP_TIMEOUT_MS, "mongod");
+  const port = await claimPort(preferredPort);
   const log = join(dataDir, "mongod.log");
   const cacheGb = forTests ? 0.5 : CACHE_GB;
   const login = prepareLogin(dataDir, requiresLogin);
   const spec = { binary, dbPath, port, log, cacheGb, forTests, extra: login?.args ?? [] };
-  const server = new Kept({
+  const server = new SupervisedProcess({
     name: "mongod",
     launch: () => spawnMongod(spec),
     log,
     ...(onChange && { onChange }),
-    ready: (pid) => primary(port, pid, log, login),
+    ready: (pid) => waitForPrimary(port, pid, log, login),
   });
   const stop = async (): Promise<void> => {
-    await server.stop(SERVER_STOP_MS);
-    await stopLeftOver(dbPath, SERVER_STOP_MS);
+    await server.stop(SERVER_STOP_TIMEOUT_MS);
+    await stopLeftovers(dbPath, SERVER_STOP_TIMEOUT_MS);
   };
   try {
-    await primary(port, server.start() ?? notStarted(binary), log, login);
+    await waitForPrimary(port, server.start() ?? throwNotStarted(binary), log, login);
     recordSeries(dbPath, version);
   } catch (error) {
     await stop();
     throw error;
   }
-  say(`mongod: ready on port ${port}, ${seconds(since)} (version ${version}, ${binary})`);
+  say(
+    `mongod: ready on port ${port}, ${seconds(startedAt)} (version ${version}, ${binary})`,
+  );
   return {
     url: `mongodb://${login?.userInfo ?? ""}127.0.0.1:${port}/?replicaSet=rs0`,
     get pid() {
@@ -102,7 +120,7 @@ export async function startMongod({
   };
 }
 
-function notStarted(binary: string): never {
+function throwNotStarted(binary: string): never {
   throw new StartError(
     `mongod could not be started (${binary})`,
     "see its path and rights, or set MONGO_URL",
@@ -113,39 +131,42 @@ export interface MongodSpec {
   binary: string;
   dbPath: string;
   port: number;
-  /** File for stdout and stderr. */
+  /** The file that receives stdout and stderr. */
   log: string;
   cacheGb: number;
   forTests: boolean;
-  /** Default: `rs0`. */
+  /** The name of the replica set, `rs0` by default. */
   setName?: string;
-  /** Additional arguments. */
+  /** Additional command-line arguments for mongod. */
   extra?: readonly string[];
 }
 
 /**
- * By default, eviction starts when updates occupy 2.5 % of the cache. A small cache reaches that within half a minute.
- * The eviction thread then scans many small trees without evicting anything, and uses a third of mongod's CPU time.
+ * Raises the thresholds for WiredTiger's cache eviction. By default, eviction starts when updates occupy 2.5 % of the
+ * cache, which a small cache reaches within half a minute. The eviction thread then scans many small trees without
+ * evicting anything, and uses a third of mongod's CPU time.
  */
-const EVICTION =
+const EVICTION_CONFIG =
   "eviction_updates_target=10,eviction_updates_trigger=20,eviction_dirty_target=10";
 
-const FOR_TESTS = [
+const TEST_PARAMETERS = [
   "enableTestCommands=1",
-  // Every test file drops about a thousand collections and indexes. By default, MongoDB keeps their files open for
-  // another five minutes, until it reaches the limit.
+  // Closes the files of dropped collections at once. Every test file drops about a thousand collections and indexes,
+  // and by default MongoDB keeps their files open for five minutes, which exhausts the limit on open files.
   "minSnapshotHistoryWindowInSeconds=0",
-  // Nobody reads these statistics, and collecting them takes 1.4 % of a core.
+  // Turns off diagnostic statistics, which the tests don't need and which cost 1.4 % of a CPU core.
   "diagnosticDataCollectionEnabled=false",
-  // By default, two cores admit only a few operations at once. A file that creates its collections then keeps the open
-  // transactions of other files waiting, and these can in turn slow down every creation until they expire.
+  // Allows more concurrent operations than the few that MongoDB admits on two cores. Otherwise a test file that creates
+  // its collections blocks the open transactions of other test files, which in turn slow down the creation until they
+  // expire.
   "storageEngineConcurrentWriteTransactions=128",
   "storageEngineConcurrentReadTransactions=128",
-  // conda-forge's mongod is a debug build. If it may use the disk, it creates a table for even the smallest `$group`.
+  // Keeps aggregations in memory. conda-forge's mongod is a debug build, which creates a table on disk for even the
+  // smallest `$group` if it may use the disk.
   "allowDiskUseByDefault=false",
 ];
 
-/** A member of a replica set on loopback. */
+/** Spawns a mongod process as a replica set member that listens on loopback. */
 export function spawnMongod({
   binary,
   dbPath,
@@ -170,47 +191,53 @@ export function spawnMongod({
     "--wiredTigerCacheSizeGB",
     String(cacheGb),
     "--wiredTigerEngineConfigString",
-    EVICTION,
+    EVICTION_CONFIG,
     "--quiet",
-    // Slow operations would be logged with their names and addresses, which outlive an erased account there.
+    // Turns off the log of slow operations. It would contain people's names and addresses, which would remain in the
+    // log after their accounts are deleted.
     "--slowOpSampleRate",
     "0",
-    // A socket file that another user has left in /tmp would prevent the start.
+    // Turns off the Unix socket, because a socket file that another user has left in /tmp would prevent the start.
     "--nounixsocket",
     ...extra,
   );
-  if (forTests) args.push(...FOR_TESTS.flatMap((one) => ["--setParameter", one]));
+  if (forTests)
+    args.push(...TEST_PARAMETERS.flatMap((parameter) => ["--setParameter", parameter]));
   return startServer({
     file: binary,
     args,
-    env: { ...process.env, ...holds(dbPath) },
+    env: { ...process.env, ...buildFolderMarker(dbPath) },
     log,
   });
 }
 
 /** Initiates the replica set at the first start, updates its port if necessary, and waits for the primary. */
-async function primary(
+async function waitForPrimary(
   port: number,
   pid: number,
   log: string,
   login?: MongodLogin,
 ): Promise<void> {
-  const isReady = await becomesReady(READY_MS, async () => {
-    if (!isAlive(pid)) throw died(log);
+  const isReady = await becomesReady(READY_TIMEOUT_MS, async () => {
+    if (!isAlive(pid)) throw createCrashError(log);
     return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`, login);
   });
   if (!isReady)
     throw new StartError(
-      `mongod has no primary after ${READY_MS / 1000} s`,
+      `mongod has no primary after ${READY_TIMEOUT_MS / 1000} s`,
       `see ${log}`,
     );
 }
 
-/** Returns false while the server does not respond. */
+/**
+ * Sets up the replica set and the database user if necessary, and returns whether the server is a writable primary.
+ * Returns false while the server does not respond.
+ */
 async function isPrimary(host: string, login?: MongodLogin): Promise<boolean> {
-  // A client whose first connection failed stays closed (driver 7.9), so each attempt needs a new one.
+  // Each attempt creates a new client, because a client whose first connection has failed stays closed (as of driver
+  // 7.9).
   const client = new MongoClient(`mongodb://${host}/?directConnection=true`, {
-    serverSelectionTimeoutMS: ANSWER_MS,
+    serverSelectionTimeoutMS: SELECTION_TIMEOUT_MS,
     ...login?.asMember,
   });
   try {
@@ -228,13 +255,13 @@ async function ensurePrimary(client: MongoClient, host: string): Promise<boolean
   const admin = client.db("admin");
   const config = { _id: "rs0", members: [{ _id: 0, host }] };
   try {
-    const { config: present } = await admin.command({ replSetGetConfig: 1 });
-    if (present.members[0].host !== host) {
+    const { config: currentConfig } = await admin.command({ replSetGetConfig: 1 });
+    if (currentConfig.members[0].host !== host) {
       await admin.command({
         replSetReconfig: {
-          ...present,
-          version: present.version + 1,
-          members: [{ ...present.members[0], host }],
+          ...currentConfig,
+          version: currentConfig.version + 1,
+          members: [{ ...currentConfig.members[0], host }],
         },
         force: true,
       });
@@ -249,8 +276,8 @@ async function ensurePrimary(client: MongoClient, host: string): Promise<boolean
   return hello.isWritablePrimary === true;
 }
 
-function died(log: string): StartError {
-  const tail = lastLines(log, 40);
+function createCrashError(log: string): StartError {
+  const tail = readLastLines(log, 40);
   if (/No space left|disk.*full|errno.*28/i.test(tail))
     return new StartError(
       "mongod died: the disk is full",

@@ -5,17 +5,20 @@ import { AMQP_TLS, amqpUrls, hintOfTls, tlsFault, tlsFilesOf } from "#backbone/s
 import { parseLogin } from "#shared/node/amqp-login";
 import { StartError, warnOnce } from "../terminal/say.ts";
 
-const RETRY_MS = 2_000;
+const RETRY_DELAY_MS = 2_000;
 
-/** Waits until one of the hosts answers. Fails if waiting can't help. @returns its version */
+/**
+ * Waits until one of the RabbitMQ hosts in the URL accepts a connection, and returns the server's version. Throws at
+ * once if waiting can't help, as with a wrong password. If `waits` is false, each host is tried only once.
+ */
 export async function checkRabbit(
   text: string,
   name = "AMQP_URL",
   { waits = true } = {},
 ): Promise<string> {
   const urls = amqpUrls(text);
-  for (let turn = 0; ; turn++) {
-    const url = urls[turn % urls.length] as string;
+  for (let attempt = 0; ; attempt++) {
+    const url = urls[attempt % urls.length] as string;
     try {
       const connection = await connect(url, {
         timeout: 3_000,
@@ -26,10 +29,10 @@ export async function checkRabbit(
       await connection.close();
       return connection.connection.serverProperties.version;
     } catch (error) {
-      const final = finalErrorOf(error, name);
-      if (final) throw final;
-      const text = messageOf(error);
-      if (!waits && turn === urls.length - 1)
+      const fatalError = toFatalError(error, name);
+      if (fatalError) throw fatalError;
+      const text = getErrorMessage(error);
+      if (!waits && attempt === urls.length - 1)
         throw new StartError(
           `RabbitMQ does not answer (${text})`,
           `see its log, and check ${name}`,
@@ -37,17 +40,20 @@ export async function checkRabbit(
       warnOnce(
         `RabbitMQ at ${name} does not answer yet (${text.split("\n")[0]}); waiting for it${hintOfTls(text, url, AMQP_TLS)}`,
       );
-      // Tries the other hosts first, because a cluster may have unavailable members.
-      if (turn % urls.length === urls.length - 1) await delay(RETRY_MS);
+      // Pauses only after all hosts have been tried, because another member of the cluster may be available.
+      if (attempt % urls.length === urls.length - 1) await delay(RETRY_DELAY_MS);
     }
   }
 }
 
-/** The error to throw if waiting can't help. */
-function finalErrorOf(error: unknown, name: string): StartError | undefined {
+/**
+ * Returns the error to throw if retrying can't help: a TLS error, a rejected login or an inaccessible vhost. Returns
+ * undefined if the connection should be retried.
+ */
+function toFatalError(error: unknown, name: string): StartError | undefined {
   const fault = tlsFault(error, name, AMQP_TLS);
   if (fault) return new StartError(fault.reason, fault.remedy);
-  const text = messageOf(error);
+  const text = getErrorMessage(error);
   if (/ACCESS.REFUSED|403/.test(text))
     return new StartError(
       `RabbitMQ refuses the login of ${name}`,
@@ -61,5 +67,5 @@ function finalErrorOf(error: unknown, name: string): StartError | undefined {
   return undefined;
 }
 
-const messageOf = (error: unknown): string =>
+const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);

@@ -1,124 +1,161 @@
-/** Chooses the RabbitMQ to run: the one in PATH, then version 4 from conda-forge, then Debian's. */
+/**
+ * Chooses the RabbitMQ program to run. For new data, it prefers the program in PATH, then version 4 from the system or
+ * from conda-forge, and then Debian's package.
+ */
 import { realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { which } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";
-import { condaRabbit } from "./rabbitmq-conda.ts";
-import { debianRabbit, systemRabbit, unpackedRabbit } from "./rabbitmq-debian.ts";
-import { OR_ELSEWHERE, type Rabbit, rabbitAt } from "./rabbitmq-program.ts";
-import { getDefaultSeries, seriesOf } from "./versions.ts";
+import { ensureCondaRabbit } from "./rabbitmq-conda.ts";
+import {
+  ensureDebianRabbit,
+  findSystemRabbit,
+  findUnpackedRabbit,
+} from "./rabbitmq-debian.ts";
+import {
+  describeRabbit,
+  EXTERNAL_RABBIT_HINT,
+  type RabbitProgram,
+} from "./rabbitmq-program.ts";
+import { getDefaultSeries, toSeries } from "./versions.ts";
 
-const SERIES = getDefaultSeries("RabbitMQ");
+const DEFAULT_SERIES = getDefaultSeries("RabbitMQ");
 
-/** Data of a RabbitMQ that has run before. */
+/** Describes the existing data folder of a RabbitMQ that has run before. */
 export interface RabbitData {
   folder: string;
-  /** The series that wrote them. undefined: it was not recorded. */
+  /** The RabbitMQ release series (such as 4.2) that wrote the data, or undefined if it was not recorded. */
   series: string | undefined;
 }
 
-/** Each returns undefined if this machine can't get RabbitMQ in that way. */
+/**
+ * The ways to find or download a RabbitMQ program. Each function returns undefined if its source is not available on
+ * this machine.
+ */
 export interface RabbitSources {
-  /** In PATH, unless that is the system's package. */
-  path: () => Rabbit | undefined;
-  system: () => Rabbit | undefined;
-  unpacked: () => Rabbit | undefined;
-  conda: (series: string) => Promise<Rabbit | undefined>;
-  debian: () => Promise<Rabbit | undefined>;
+  /** Returns the RabbitMQ in PATH, unless that is the system's package, which `system` returns. */
+  path: () => RabbitProgram | undefined;
+  system: () => RabbitProgram | undefined;
+  unpacked: () => RabbitProgram | undefined;
+  conda: (series: string) => Promise<RabbitProgram | undefined>;
+  debian: () => Promise<RabbitProgram | undefined>;
 }
 
-/** @param binDir folder for downloads @throws StartError */
-export const findRabbit = (binDir: string, data?: RabbitData): Promise<Rabbit> =>
+/**
+ * Returns the RabbitMQ program to run, and downloads it if necessary.
+ * @param binDir the folder for downloads
+ * @throws StartError if no suitable program is found
+ */
+export const findRabbit = (binDir: string, data?: RabbitData): Promise<RabbitProgram> =>
   chooseRabbit(
     {
-      path: onPath,
-      system: systemRabbit,
-      unpacked: () => unpackedRabbit(binDir),
-      conda: (series) => condaRabbit(binDir, series),
-      debian: () => debianRabbit(binDir),
+      path: findRabbitInPath,
+      system: findSystemRabbit,
+      unpacked: () => findUnpackedRabbit(binDir),
+      conda: (series) => ensureCondaRabbit(binDir, series),
+      debian: () => ensureDebianRabbit(binDir),
     },
     { data, version: process.env.RABBITMQ_VERSION, platform: process.platform },
   );
 
-export interface RabbitNeeds {
+export interface RabbitRequirements {
   data?: RabbitData | undefined;
-  /** RABBITMQ_VERSION. Existing data take precedence. */
+  /** The setting RABBITMQ_VERSION. It is ignored if there are existing data, which need the version that wrote them. */
   version?: string | undefined;
   platform: NodeJS.Platform;
 }
 
-/** @throws StartError */
+/**
+ * Picks a RabbitMQ program from `sources`. Existing data need the release series (such as 4.2) that wrote them, and new
+ * data use the requested version, if there is one.
+ * @throws StartError if no source has a suitable program
+ */
 export async function chooseRabbit(
   sources: RabbitSources,
-  { data, version, platform }: RabbitNeeds,
-): Promise<Rabbit> {
-  const series = data ? data.series : askedSeries(version);
+  { data, version, platform }: RabbitRequirements,
+): Promise<RabbitProgram> {
+  const series = data ? data.series : parseRequestedSeries(version);
   const rabbit = series
-    ? await ofSeries(sources, series)
-    : await (data ? ofUnrecordedData(sources) : preferred(sources));
+    ? await findRabbitInSeries(sources, series)
+    : await (data ? findRabbitForOldData(sources) : findPreferredRabbit(sources));
   if (rabbit) return rabbit;
   if (data && series)
     throw new StartError(
       `RabbitMQ ${series}, which wrote ${data.folder}, was not found`,
       "put it first in PATH, or move that folder away and send its events again (docs/operators/upgrades.md)",
     );
-  const install =
+  const installHint =
     platform === "darwin"
       ? "brew install rabbitmq"
       : "install rabbitmq-server (or micromamba, which can download it)";
   throw new StartError(
     `RabbitMQ ${series ? `${series} ` : ""}was not found`,
-    `${install}, ${OR_ELSEWHERE}`,
+    `${installHint}, ${EXTERNAL_RABBIT_HINT}`,
   );
 }
 
-function askedSeries(version: string | undefined): string | undefined {
+function parseRequestedSeries(version: string | undefined): string | undefined {
   if (!version) return undefined;
-  const series = seriesOf(version);
+  const series = toSeries(version);
   if (series) return series;
   throw new StartError(
     `RABBITMQ_VERSION is ${version}`,
-    `set it to a major and minor version, such as 3.10 or ${SERIES}`,
+    `set it to a major and minor version, such as 3.10 or ${DEFAULT_SERIES}`,
   );
 }
 
-const isOld = (series: string | undefined): boolean => series?.startsWith("3.") ?? false;
+const isVersion3 = (series: string | undefined): boolean =>
+  series?.startsWith("3.") ?? false;
 
-async function preferred(sources: RabbitSources): Promise<Rabbit | undefined> {
+async function findPreferredRabbit(
+  sources: RabbitSources,
+): Promise<RabbitProgram | undefined> {
   const system = sources.system();
   return (
     sources.path() ??
-    (isOld(system?.series) ? undefined : system) ??
-    (await sources.conda(SERIES)) ??
+    (isVersion3(system?.series) ? undefined : system) ??
+    (await sources.conda(DEFAULT_SERIES)) ??
     (await sources.debian())
   );
 }
 
-async function ofSeries(
+async function findRabbitInSeries(
   sources: RabbitSources,
   series: string,
-): Promise<Rabbit | undefined> {
-  const fits = (rabbit: Rabbit | undefined): boolean => rabbit?.series === series;
+): Promise<RabbitProgram | undefined> {
+  const matchesSeries = (rabbit: RabbitProgram | undefined): boolean =>
+    rabbit?.series === series;
   const path = sources.path();
-  const present = [path, sources.system(), sources.unpacked()].find(fits);
-  if (present) return present;
-  const fetched = await (isOld(series) ? sources.debian() : sources.conda(series));
-  if (fits(fetched)) return fetched;
-  // One that doesn't tell its version may be the right one.
+  const installedRabbit = [path, sources.system(), sources.unpacked()].find(
+    matchesSeries,
+  );
+  if (installedRabbit) return installedRabbit;
+  const downloadedRabbit = await (isVersion3(series)
+    ? sources.debian()
+    : sources.conda(series));
+  if (matchesSeries(downloadedRabbit)) return downloadedRabbit;
+  // As a last resort, uses the RabbitMQ in PATH if its version is unknown, because it may be the right one.
   return path?.series === undefined ? path : undefined;
 }
 
-/** The releases that recorded no version chose in this order. */
-const ofUnrecordedData = async (sources: RabbitSources): Promise<Rabbit | undefined> =>
+/**
+ * Finds the RabbitMQ for data whose version was not recorded. It tries the sources in the same order as the earlier
+ * releases of Residents that wrote such data.
+ */
+const findRabbitForOldData = async (
+  sources: RabbitSources,
+): Promise<RabbitProgram | undefined> =>
   sources.system() ?? sources.path() ?? (await sources.debian());
 
-function onPath(): Rabbit | undefined {
-  const found = which("rabbitmq-server");
-  if (!found) return undefined;
-  const real = realpathSync(found);
-  if (/^\/usr\/(sbin|lib\/rabbitmq)\//.test(real) && systemRabbit()) return undefined;
-  // conda-forge's wrapper stands beside the real script, and its Erlang beside the link to it.
-  return basename(real) === "rabbitmq-script-wrapper"
-    ? rabbitAt(join(dirname(real), "rabbitmq-server"), dirname(found))
-    : rabbitAt(found);
+function findRabbitInPath(): RabbitProgram | undefined {
+  const scriptPath = which("rabbitmq-server");
+  if (!scriptPath) return undefined;
+  const realPath = realpathSync(scriptPath);
+  if (/^\/usr\/(sbin|lib\/rabbitmq)\//.test(realPath) && findSystemRabbit())
+    return undefined;
+  // conda-forge puts a symlink to a wrapper script in PATH. The real script is in the wrapper's folder, and Erlang is
+  // in the symlink's folder.
+  return basename(realPath) === "rabbitmq-script-wrapper"
+    ? describeRabbit(join(dirname(realPath), "rabbitmq-server"), dirname(scriptPath))
+    : describeRabbit(scriptPath);
 }

@@ -1,4 +1,6 @@
-/** Debian's RabbitMQ: installed by apt as root, or unpacked in a folder without root. */
+/**
+ * Provides RabbitMQ from Debian's packages. Root installs them with apt, and any other user unpacks them into a folder.
+ */
 import {
   existsSync,
   mkdirSync,
@@ -9,72 +11,98 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { aptInstall } from "../system/apt.ts";
-import { describeEnd, lastLine, runToEnd, which } from "../system/processes.ts";
+import { describeExit, lastLine, runProgram, which } from "../system/processes.ts";
 import { StartError, say } from "../terminal/say.ts";
-import { DOWNLOAD_MS, installAlone, installBeside, type Update } from "./install.ts";
 import {
-  OR_ELSEWHERE,
-  type Rabbit,
-  rabbitAt,
+  DOWNLOAD_TIMEOUT_MS,
+  installAtomically,
+  type Update,
+  withInstallLock,
+} from "./install.ts";
+import {
+  describeRabbit,
+  EXTERNAL_RABBIT_HINT,
+  type RabbitProgram,
   readRabbitVersion,
 } from "./rabbitmq-program.ts";
 
-/** /usr/sbin/rabbitmq-server changes to the user `rabbitmq`, but our node must own its files. */
-const INSTALLED = "/usr/lib/rabbitmq/bin/rabbitmq-server";
-/** Written last, so that the next start never finds an incomplete tree. It lists the packages' files; releases up to 1.1.0 leave it empty. */
-const COMPLETE = ".relocated";
+/**
+ * The real start script of Debian's package. The wrapper /usr/sbin/rabbitmq-server is avoided because it switches to
+ * the user `rabbitmq`, and our RabbitMQ must run as the owner of its files.
+ */
+const SYSTEM_SCRIPT_PATH = "/usr/lib/rabbitmq/bin/rabbitmq-server";
+/**
+ * The file that marks the unpacking as complete. It is written last, so that a half-unpacked folder is never used. It
+ * lists the unpacked .deb files, but is empty if a release up to 1.1.0 wrote it.
+ */
+const COMPLETION_MARKER = ".relocated";
 
-export const systemRabbit = (): Rabbit | undefined =>
-  existsSync(INSTALLED) ? rabbitAt(INSTALLED) : undefined;
+export const findSystemRabbit = (): RabbitProgram | undefined =>
+  existsSync(SYSTEM_SCRIPT_PATH) ? describeRabbit(SYSTEM_SCRIPT_PATH) : undefined;
 
-const treeIn = (binDir: string): string => join(binDir, "rabbitmq");
+const getUnpackDir = (binDir: string): string => join(binDir, "rabbitmq");
 
-export const unpackedRabbit = (binDir: string): Rabbit | undefined =>
-  existsSync(join(treeIn(binDir), COMPLETE)) ? rabbitIn(treeIn(binDir)) : undefined;
+export const findUnpackedRabbit = (binDir: string): RabbitProgram | undefined =>
+  existsSync(join(getUnpackDir(binDir), COMPLETION_MARKER))
+    ? describeUnpackedRabbit(getUnpackDir(binDir))
+    : undefined;
 
-function rabbitIn(tree: string): Rabbit {
-  const erlang = join(tree, "usr/lib/erlang");
-  const [home = ""] = foldersIn(join(tree, "usr/lib/rabbitmq/lib"), /^rabbitmq_server/);
-  const rabbit = rabbitAt(join(home, "sbin/rabbitmq-server"), join(erlang, "bin"));
+function describeUnpackedRabbit(unpackDir: string): RabbitProgram {
+  const erlang = join(unpackDir, "usr/lib/erlang");
+  const [home = ""] = listMatchingPaths(
+    join(unpackDir, "usr/lib/rabbitmq/lib"),
+    /^rabbitmq_server/,
+  );
+  const rabbit = describeRabbit(join(home, "sbin/rabbitmq-server"), join(erlang, "bin"));
   const LD_LIBRARY_PATH = ["lib", "usr/lib"]
-    .flatMap((folder) => foldersIn(join(tree, folder), /-linux-/))
+    .flatMap((folder) => listMatchingPaths(join(unpackDir, folder), /-linux-/))
     .concat(process.env.LD_LIBRARY_PATH || [])
     .join(":");
   return { ...rabbit, env: { ...rabbit.env, ERL_ROOTDIR: erlang, LD_LIBRARY_PATH } };
 }
 
-/** Gets it if it is not there yet. @returns undefined on other systems */
-export async function debianRabbit(binDir: string): Promise<Rabbit | undefined> {
-  const present = (): Rabbit | undefined => systemRabbit() ?? unpackedRabbit(binDir);
-  if (present() || !which("apt-get")) return present();
-  return installAlone(binDir, async () => {
-    if (present()) return present();
-    await (process.getuid?.() === 0 ? install() : installBeside(treeIn(binDir), unpack));
-    return present();
+/**
+ * Returns Debian's RabbitMQ, and installs or unpacks it first if necessary. Returns undefined on a system without apt.
+ */
+export async function ensureDebianRabbit(
+  binDir: string,
+): Promise<RabbitProgram | undefined> {
+  const findInstalled = (): RabbitProgram | undefined =>
+    findSystemRabbit() ?? findUnpackedRabbit(binDir);
+  if (findInstalled() || !which("apt-get")) return findInstalled();
+  return withInstallLock(binDir, async () => {
+    if (findInstalled()) return findInstalled();
+    await (process.getuid?.() === 0
+      ? install()
+      : installAtomically(getUnpackDir(binDir), unpack));
+    return findInstalled();
   });
 }
 
-/** Debian keeps a version and mends it, so this compares the unpacked packages with those in apt's lists. */
+/**
+ * Returns an update if apt offers other .deb files than those that were unpacked. File names are compared instead of
+ * RabbitMQ's version, because Debian ships fixes without changing that version.
+ */
 export async function findDebianUpdates(binDir: string): Promise<Update[]> {
-  const { series } = unpackedRabbit(binDir) ?? {};
+  const { series } = findUnpackedRabbit(binDir) ?? {};
   if (!series) return [];
-  const link = treeIn(binDir);
-  const present = readFileSync(join(link, COMPLETE), "utf8").split("\n");
-  const names = await packages().catch(() => []);
-  const { output } = await runToEnd("apt-get", ["download", "--print-uris", ...names], {
+  const link = getUnpackDir(binDir);
+  const installedFiles = readFileSync(join(link, COMPLETION_MARKER), "utf8").split("\n");
+  const names = await listRequiredPackages().catch(() => []);
+  const { output } = await runProgram("apt-get", ["download", "--print-uris", ...names], {
     cwd: link,
   });
-  const offered = [...output.matchAll(/^'\S+' (\S+\.deb) /gm)].map(
+  const availableFiles = [...output.matchAll(/^'\S+' (\S+\.deb) /gm)].map(
     ([, file = ""]) => file,
   );
-  if (offered.every((file) => present.includes(file))) return [];
+  if (availableFiles.every((file) => installedFiles.includes(file))) return [];
   const install = async (): Promise<void> => {
-    if (!offered.some((file) => file.startsWith(`rabbitmq-server_${series}.`)))
+    if (!availableFiles.some((file) => file.startsWith(`rabbitmq-server_${series}.`)))
       throw new StartError(
         `The system no longer offers RabbitMQ ${series}`,
         "change to its series, as docs/operators/upgrades.md says",
       );
-    await installBeside(link, unpack);
+    await installAtomically(link, unpack);
   };
   const finding = `RabbitMQ ${series} and its Erlang are not the system's current packages`;
   return [{ finding, link, install }];
@@ -82,56 +110,57 @@ export async function findDebianUpdates(binDir: string): Promise<Update[]> {
 
 async function install(): Promise<void> {
   say("RabbitMQ: not installed, apt-get install rabbitmq-server (about a minute)");
-  // Prevents Debian from starting its own node on port 5672 during the installation (exit code 101).
+  // A policy script that exits with 101 keeps Debian from starting its own RabbitMQ on port 5672 during the
+  // installation.
   const policy = "/usr/sbin/policy-rc.d";
-  const ours = !existsSync(policy);
-  if (ours) writeFileSync(policy, "#!/bin/sh\nexit 101\n", { mode: 0o755 });
+  const createsPolicy = !existsSync(policy);
+  if (createsPolicy) writeFileSync(policy, "#!/bin/sh\nexit 101\n", { mode: 0o755 });
   try {
     const reason = await aptInstall("rabbitmq-server");
     if (reason !== undefined) {
       throw new StartError(
         `apt-get could not install rabbitmq-server (${reason})`,
-        `install it by hand, ${OR_ELSEWHERE}`,
+        `install it by hand, ${EXTERNAL_RABBIT_HINT}`,
       );
     }
   } finally {
-    if (ours) rmSync(policy, { force: true });
+    if (createsPolicy) rmSync(policy, { force: true });
   }
 }
 
-/** Without root: unpacks the same packages in the data directory. */
-async function unpack(tree: string): Promise<string> {
+/** Downloads Debian's RabbitMQ and Erlang packages and unpacks them into `unpackDir`, which does not require root. */
+async function unpack(unpackDir: string): Promise<string> {
   say("RabbitMQ: unpacking Debian's packages in the data directory");
-  mkdirSync(tree, { recursive: true });
-  const names = await packages();
-  const download = await runToEnd("apt-get", ["download", ...names], {
-    cwd: tree,
-    timeout: DOWNLOAD_MS,
+  mkdirSync(unpackDir, { recursive: true });
+  const names = await listRequiredPackages();
+  const download = await runProgram("apt-get", ["download", ...names], {
+    cwd: unpackDir,
+    timeout: DOWNLOAD_TIMEOUT_MS,
   });
   if (download.code !== 0)
     throw new StartError(
-      `apt-get download failed (${describeEnd(download)})`,
-      `ask an administrator for rabbitmq-server, ${OR_ELSEWHERE}`,
+      `apt-get download failed (${describeExit(download)})`,
+      `ask an administrator for rabbitmq-server, ${EXTERNAL_RABBIT_HINT}`,
     );
-  const files = readdirSync(tree).filter((file) => file.endsWith(".deb"));
+  const files = readdirSync(unpackDir).filter((file) => file.endsWith(".deb"));
   for (const name of files) {
-    const result = await runToEnd("dpkg-deb", ["-x", join(tree, name), tree]);
+    const result = await runProgram("dpkg-deb", ["-x", join(unpackDir, name), unpackDir]);
     if (result.code !== 0)
       throw new StartError(
         `${name} could not be unpacked (${lastLine(result.output)})`,
         "free some disk space and try again",
       );
-    rmSync(join(tree, name));
+    rmSync(join(unpackDir, name));
   }
-  relocate(tree);
-  await readRabbitVersion(rabbitIn(tree));
-  writeFileSync(join(tree, COMPLETE), files.join("\n"));
-  return tree;
+  relocate(unpackDir);
+  await readRabbitVersion(describeUnpackedRabbit(unpackDir));
+  writeFileSync(join(unpackDir, COMPLETION_MARKER), files.join("\n"));
+  return unpackDir;
 }
 
-/** RabbitMQ and its Erlang dependencies. */
-async function packages(): Promise<string[]> {
-  const { output } = await runToEnd("apt-cache", [
+/** Returns the names of the Debian packages for RabbitMQ and its Erlang dependencies. */
+async function listRequiredPackages(): Promise<string[]> {
+  const { output } = await runProgram("apt-cache", [
     "depends",
     "--recurse",
     "--no-recommends",
@@ -148,17 +177,17 @@ async function packages(): Promise<string[]> {
   if (names.length === 0)
     throw new StartError(
       "apt does not know the package rabbitmq-server",
-      `run apt-get update as root once, ${OR_ELSEWHERE}`,
+      `run apt-get update as root once, ${EXTERNAL_RABBIT_HINT}`,
     );
   return [...new Set(names)].filter(
     (name) => !name.includes(":") && !name.startsWith("erlang-base-hipe"),
   );
 }
 
-/** Debian's Erlang scripts name /usr/lib/erlang, whatever ERL_ROOTDIR says. */
-function relocate(tree: string): void {
-  const erlang = join(tree, "usr/lib/erlang");
-  for (const folder of [erlang, ...foldersIn(erlang, /^erts-/)]) {
+/** Patches the unpacked Erlang start scripts to use ERL_ROOTDIR, because Debian's scripts hard-code /usr/lib/erlang. */
+function relocate(unpackDir: string): void {
+  const erlang = join(unpackDir, "usr/lib/erlang");
+  for (const folder of [erlang, ...listMatchingPaths(erlang, /^erts-/)]) {
     const script = join(folder, "bin/erl");
     if (!existsSync(script)) continue;
     const text = readFileSync(script, "utf8");
@@ -166,7 +195,7 @@ function relocate(tree: string): void {
   }
 }
 
-const foldersIn = (parent: string, name: RegExp): string[] =>
+const listMatchingPaths = (parent: string, pattern: RegExp): string[] =>
   (existsSync(parent) ? readdirSync(parent) : [])
-    .filter((one) => name.test(one))
-    .map((one) => join(parent, one));
+    .filter((entry) => pattern.test(entry))
+    .map((entry) => join(parent, entry));

@@ -1,14 +1,14 @@
-/** A RabbitMQ node on loopback: configuration, environment, start, and `rabbitmqctl`. */
+/** Configures and starts a RabbitMQ node that listens on loopback, and runs `rabbitmqctl` against it. */
 
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { becomesReady } from "../system/becomes-ready.ts";
-import { holds } from "../system/left-over.ts";
+import { buildFolderMarker } from "../system/left-over.ts";
 import { isListening } from "../system/ports.ts";
-import { isAlive, lastLines, runToEnd, startServer } from "../system/processes.ts";
+import { isAlive, readLastLines, runProgram, startServer } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";
-import { findRabbitmqctl, type Rabbit } from "./rabbitmq-program.ts";
+import { findRabbitmqctl, type RabbitProgram } from "./rabbitmq-program.ts";
 
 export interface RabbitPorts {
   amqp: number;
@@ -18,26 +18,29 @@ export interface RabbitPorts {
 }
 
 export interface RabbitNodeSpec {
-  rabbit: Rabbit;
-  /** Folder for configuration, definitions and data. It is also the node's HOME with its cookie. */
+  rabbit: RabbitProgram;
+  /**
+   * The folder for the configuration, definitions and data. It is also the node's HOME, where Erlang keeps its cookie.
+   */
   dir: string;
-  /** File for stdout and stderr. */
+  /** The file that receives stdout and stderr. */
   log: string;
-  /** Erlang's node name: `residents@localhost`. */
+  /** The Erlang node name, such as `residents@localhost`. */
   name: string;
   ports: RabbitPorts;
   password: string;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
-  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
   permitsDeprecated?: boolean | undefined;
 }
 
 export const RABBIT_USER = "residents";
-const READY_MS = 120_000;
+const READY_TIMEOUT_MS = 120_000;
 /**
- * What later versions will refuse is refused today. `management_metrics_collection` is the exception: the product does
- * not need it, but without it the management page and API show neither queue lengths nor connections.
+ * Deprecated RabbitMQ features that are turned off, so that we can't come to depend on what later versions will remove.
+ * `management_metrics_collection` stays on although Residents does not need it, because the management page and API
+ * would otherwise show neither queue lengths nor connections.
  */
 const DENIED_FEATURES = [
   "amqp_address_v1",
@@ -48,7 +51,7 @@ const DENIED_FEATURES = [
   "transient_nonexcl_queues",
 ];
 
-/** Writes the configuration files. Existing data are kept. */
+/** Writes RabbitMQ's configuration files into its folder. Existing queues and messages are kept. */
 export function writeRabbitFiles({
   dir,
   ports,
@@ -64,7 +67,8 @@ export function writeRabbitFiles({
     `load_definitions = ${join(dir, "definitions.json")}`,
     "vm_memory_high_watermark.relative = 0.4",
     "disk_free_limit.absolute = 200MB",
-    // As in 3.10. Since 4.0 the default is 16 MiB, and a larger answer would close the transporter's channel.
+    // Keeps RabbitMQ 3.10's limit of 128 MiB. Since 4.0 the default is 16 MiB, and a larger response of an action would
+    // close the channel of Moleculer's transporter.
     "max_message_size = 134217728",
     "log.console = true",
     "log.console.level = warning",
@@ -72,7 +76,7 @@ export function writeRabbitFiles({
     ...settings,
   ];
   writeFileSync(join(dir, "rabbitmq.conf"), `${lines.join("\n")}\n`);
-  // Not in rabbitmq.conf, where 3.10 refuses a key that it does not know.
+  // The deprecated features are set in advanced.config, because RabbitMQ 3.10 rejects unknown keys in rabbitmq.conf.
   const features = DENIED_FEATURES.map((name) => `${name} => ${permitsDeprecated}`).join(
     ", ",
   );
@@ -96,56 +100,67 @@ export function writeRabbitFiles({
   });
 }
 
-/** The pid belongs to the Erlang VM, which leads its own process group. epmd continues after it. */
+/**
+ * Starts RabbitMQ. The returned process is the Erlang VM, which leads its own process group. Erlang's port mapper epmd
+ * keeps running after the VM exits, so the caller must stop it separately.
+ */
 export function spawnRabbit(spec: RabbitNodeSpec): ChildProcess {
   const { rabbit, log } = spec;
-  return startServer({ file: rabbit.server, args: [], env: environment(spec), log });
+  return startServer({ file: rabbit.server, args: [], env: buildEnvironment(spec), log });
 }
 
-/** Waits until the vhosts are available. */
-export async function rabbitReady(
+/** Waits until RabbitMQ has created its vhosts and accepts AMQP connections. */
+export async function waitForRabbit(
   { ports, password, log }: RabbitNodeSpec,
   pid: number,
 ): Promise<void> {
   const authorization = `Basic ${Buffer.from(`${RABBIT_USER}:${password}`).toString("base64")}`;
-  const isReady = await becomesReady(READY_MS, async (leftMs) => {
-    if (!isAlive(pid)) throw died(log);
+  const isReady = await becomesReady(READY_TIMEOUT_MS, async (remainingMs) => {
+    if (!isAlive(pid)) throw createCrashError(log);
     const response = await fetch(
       `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,
-      { headers: { authorization }, signal: AbortSignal.timeout(leftMs) },
+      { headers: { authorization }, signal: AbortSignal.timeout(remainingMs) },
     ).catch(() => undefined);
-    // The definitions are loaded, but the AMQP port opens last.
+    // An existing vhost shows that the definitions are loaded. The AMQP port is checked too, because it opens last.
     return response?.ok === true && isListening(ports.amqp);
   });
   if (!isReady)
     throw new StartError(
-      `RabbitMQ is not ready after ${READY_MS / 1000} s`,
+      `RabbitMQ is not ready after ${READY_TIMEOUT_MS / 1000} s`,
       `see ${log}`,
     );
 }
 
-/** @throws Error with the output of `rabbitmqctl` */
+/**
+ * Runs `rabbitmqctl` against the node, and returns its output.
+ * @throws Error with that output if the command fails
+ */
 export async function rabbitmqctl(
   spec: RabbitNodeSpec,
   args: readonly string[],
 ): Promise<string> {
   const file = findRabbitmqctl(spec.rabbit);
-  const { code, output } = await runToEnd(file, ["-n", spec.name, ...args], {
-    env: environment(spec),
+  const { code, output } = await runProgram(file, ["-n", spec.name, ...args], {
+    env: buildEnvironment(spec),
   });
   if (code !== 0) throw new Error(`rabbitmqctl ${args.join(" ")}: ${output.trim()}`);
   return output;
 }
 
-function environment({ rabbit, dir, name, ports }: RabbitNodeSpec): NodeJS.ProcessEnv {
+function buildEnvironment({
+  rabbit,
+  dir,
+  name,
+  ports,
+}: RabbitNodeSpec): NodeJS.ProcessEnv {
   return {
     ...process.env,
     ...rabbit.env,
-    ...holds(dir),
-    // Makes the start script replace itself by the Erlang VM, so that signals reach the broker itself.
+    ...buildFolderMarker(dir),
+    // Makes the start script `exec` the Erlang VM, so that our signals reach RabbitMQ itself and not a shell.
     RUNNING_UNDER_SYSTEMD: "true",
     HOME: dir,
-    // Depends on the data directory, so that the data are found again with other ports.
+    // The node name must not depend on the ports, because RabbitMQ finds its stored data by this name.
     RABBITMQ_NODENAME: name,
     RABBITMQ_MNESIA_BASE: join(dir, "mnesia"),
     RABBITMQ_LOG_BASE: join(dir, "log"),
@@ -163,8 +178,8 @@ function environment({ rabbit, dir, name, ports }: RabbitNodeSpec): NodeJS.Proce
   };
 }
 
-function died(log: string): StartError {
-  const tail = lastLines(log, 30);
+function createCrashError(log: string): StartError {
+  const tail = readLastLines(log, 30);
   if (/enospc|no space/i.test(tail))
     return new StartError(
       "RabbitMQ died: the disk is full",

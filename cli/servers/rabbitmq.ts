@@ -1,70 +1,83 @@
-/** A private RabbitMQ node on loopback with its own name, cookie, ports and data. */
+/**
+ * Starts Residents' own RabbitMQ on loopback. It has its own node name, Erlang cookie, ports and data, so it doesn't
+ * interfere with another RabbitMQ on the machine.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensureSecret } from "../installation/secrets.ts";
-import { Kept } from "../system/kept-process.ts";
-import { stopLeftOver } from "../system/left-over.ts";
+import { SupervisedProcess } from "../system/kept-process.ts";
+import { stopLeftovers } from "../system/left-over.ts";
 import { claimPort } from "../system/ports.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
-import { type RunningServer, SERVER_STOP_MS } from "./mongod.ts";
+import { type RunningServer, SERVER_STOP_TIMEOUT_MS } from "./mongod.ts";
 import { checkRabbit } from "./rabbit-check.ts";
 import { findRabbit, type RabbitData } from "./rabbitmq-binary.ts";
 import {
   RABBIT_USER,
   type RabbitNodeSpec,
   type RabbitPorts,
-  rabbitReady,
   spawnRabbit,
+  waitForRabbit,
   writeRabbitFiles,
 } from "./rabbitmq-node.ts";
-import { seriesOf } from "./versions.ts";
+import { toSeries } from "./versions.ts";
 
 export interface RunningRabbit extends RunningServer {
-  /** The vhost `transporter`. Whoever can write there can call any action. */
+  /**
+   * The URL of the vhost `transporter`, which carries Moleculer's calls. Keep it secret, because anybody who can
+   * publish there can call any action.
+   */
   transporterUrl: string;
   managementUrl: string;
-  /** For `rabbitmqctl`, and for restarting with the same data. */
+  /** The node's configuration, which is needed to run `rabbitmqctl` or to restart the node with the same data. */
   spec: RabbitNodeSpec;
 }
 
 export interface RabbitOptions {
   dataDir: string;
-  /** Folder for unpacked programs. */
+  /** The folder for downloaded programs. */
   binDir: string;
-  /** First AMQP port to try. The other ports depend on it. */
+  /**
+   * The preferred AMQP port. If it is busy, the next free port is used. The node's other ports are derived from this
+   * number.
+   */
   port: number;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
-  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
   permitsDeprecated?: boolean | undefined;
-  /** Called when its pid has changed. */
+  /** Called when RabbitMQ's process has started or exited. */
   onChange?: (() => void) | undefined;
 }
 
-/** It saves its queues during a clean shutdown. */
-const LEFT_OVER_STOP_MS = 20_000;
+/**
+ * How long a RabbitMQ that an earlier start has left running may take to stop before it is killed. The limit is
+ * generous because RabbitMQ saves its queues during a clean shutdown.
+ */
+const LEFTOVER_STOP_TIMEOUT_MS = 20_000;
 
 export const rabbitFolder = (dataDir: string): string => join(dataDir, "rabbitmq");
 
 export async function startRabbit({
-  dataDir: base,
+  dataDir,
   binDir,
   port,
   settings = [],
   permitsDeprecated,
   onChange,
 }: RabbitOptions): Promise<RunningRabbit> {
-  const since = performance.now();
-  const dir = rabbitFolder(base);
+  const startedAt = performance.now();
+  const dir = rabbitFolder(dataDir);
   const data = findRabbitData(dir);
   const rabbit = await findRabbit(binDir, data);
   mkdirSync(dir, { recursive: true, mode: 0o700 });
-  // Before the first data, because this start may be interrupted.
-  if (!data) writeFileSync(versionFile(dir), rabbit.series ?? "");
-  await stopLeftOver(dir, LEFT_OVER_STOP_MS, "RabbitMQ");
-  const ports = await freeRabbitPorts(port);
+  // The version is recorded before RabbitMQ writes any data, so that an interrupted start can't leave data of an
+  // unknown version.
+  if (!data) writeFileSync(getVersionPath(dir), rabbit.series ?? "");
+  await stopLeftovers(dir, LEFTOVER_STOP_TIMEOUT_MS, "RabbitMQ");
+  const ports = await claimRabbitPorts(port);
   const password = ensureSecret(join(dir, "password"));
-  const log = join(base, "rabbitmq.log");
+  const log = join(dataDir, "rabbitmq.log");
   const spec: RabbitNodeSpec = {
     rabbit,
     dir,
@@ -77,28 +90,31 @@ export async function startRabbit({
   };
   writeRabbitFiles(spec);
   say("RabbitMQ: starting (about 15 s)");
-  const server = new Kept({
+  const server = new SupervisedProcess({
     name: "RabbitMQ",
     launch: () => spawnRabbit(spec),
     log,
     ...(onChange && { onChange }),
-    ready: (pid) => rabbitReady(spec, pid),
+    ready: (pid) => waitForRabbit(spec, pid),
   });
-  // On SIGTERM, the Erlang VM saves its quorum queues. Its private epmd is stopped last.
+  // Stops the Erlang VM with SIGTERM, which lets it save its quorum queues, and then its remaining helper processes,
+  // such as epmd.
   const stop = async (): Promise<void> => {
-    await server.stop(SERVER_STOP_MS);
-    await stopLeftOver(dir, SERVER_STOP_MS);
+    await server.stop(SERVER_STOP_TIMEOUT_MS);
+    await stopLeftovers(dir, SERVER_STOP_TIMEOUT_MS);
   };
   try {
-    await rabbitReady(spec, server.start() ?? notStarted(rabbit.server));
+    await waitForRabbit(spec, server.start() ?? throwNotStarted(rabbit.server));
   } catch (error) {
     await stop();
     throw error;
   }
   const url = `amqp://${RABBIT_USER}:${password}@127.0.0.1:${ports.amqp}`;
   const version = await checkRabbit(`${url}/events`);
-  writeFileSync(versionFile(dir), version);
-  say(`RabbitMQ: ready on port ${ports.amqp}, ${seconds(since)} (version ${version})`);
+  writeFileSync(getVersionPath(dir), version);
+  say(
+    `RabbitMQ: ready on port ${ports.amqp}, ${seconds(startedAt)} (version ${version})`,
+  );
   return {
     url: `${url}/events`,
     transporterUrl: `${url}/transporter`,
@@ -112,24 +128,27 @@ export async function startRabbit({
   };
 }
 
-const versionFile = (dir: string): string => join(dir, "version");
+const getVersionPath = (dir: string): string => join(dir, "version");
 
-/** RabbitMQ can neither skip versions nor go back, so data stay with the series that wrote them. */
+/**
+ * Returns the folder's existing RabbitMQ data with the release series (such as 4.2) that wrote them, or undefined if
+ * there are no data. The same series must open them, because RabbitMQ can neither skip versions nor downgrade.
+ */
 export function findRabbitData(folder: string): RabbitData | undefined {
   if (!existsSync(join(folder, "mnesia"))) return undefined;
-  const file = versionFile(folder);
+  const file = getVersionPath(folder);
   const version = existsSync(file) ? readFileSync(file, "utf8") : "";
-  return { folder, series: seriesOf(version) };
+  return { folder, series: toSeries(version) };
 }
 
-function notStarted(file: string): never {
+function throwNotStarted(file: string): never {
   throw new StartError(
     `RabbitMQ could not be started (${file})`,
     "set AMQP_URL to a running one",
   );
 }
 
-async function freeRabbitPorts(port: number): Promise<RabbitPorts> {
+async function claimRabbitPorts(port: number): Promise<RabbitPorts> {
   const amqp = await claimPort(port);
   const management = await claimPort(port + 10_000, [amqp]);
   const distribution = await claimPort(port + 20_000, [amqp, management]);

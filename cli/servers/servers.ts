@@ -1,12 +1,15 @@
-/** Provides MongoDB and RabbitMQ for a start: those in the settings, or private ones. */
+/**
+ * Provides MongoDB and RabbitMQ for `npm start`. It uses the servers whose URLs are configured, and starts its own for
+ * the others.
+ */
 import { mkdirSync, statfsSync } from "node:fs";
-import { stopLeftOver } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/left-over.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import {
   mongoFolder,
   type RunningServer,
-  SERVER_STOP_MS,
+  SERVER_STOP_TIMEOUT_MS,
   startMongod,
 } from "./mongod.ts";
 import { checkRabbit } from "./rabbit-check.ts";
@@ -17,11 +20,11 @@ export interface Servers {
   amqpUrl: string;
   transporterUrl: string;
   managementUrl: string | null;
-  /** null: not started by us, or currently not running. */
+  /** The process ids of the servers. An id is null if the server is external or is currently not running. */
   readonly pids: { mongod: number | null; rabbitmq: number | null };
-  /** From now on, servers started here are restarted whenever they exit. */
+  /** After this call, the servers that `startServers` has started are restarted whenever they exit. */
   keep: () => void;
-  /** Stops the servers that were started here. */
+  /** Stops the servers that `startServers` has started. External servers keep running. */
   stop: () => Promise<void>;
 }
 
@@ -29,33 +32,41 @@ export interface ServersOptions {
   dataDir: string;
   binDir: string;
   ports: { mongo: number; amqp: number };
-  /** Existing servers are used and left running. */
+  /** The URLs of external servers. If a server's URL is given, that server is used and none is started. */
   mongoUrl?: string | undefined;
   amqpUrl?: string | undefined;
   transporterUrl?: string | undefined;
   managementUrl?: string | null | undefined;
   forTests?: boolean;
-  /** For the private MongoDB. RabbitMQ always has one. */
+  /** Whether a MongoDB that we start requires authentication. A RabbitMQ that we start always requires it. */
   requiresLogin?: boolean;
-  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
   permitsDeprecated?: boolean | undefined;
-  /** Called when a pid has changed. */
+  /** Called when a server's process has started or exited. */
   onChange?: () => void;
 }
 
-/** Stops processes on the data directory if the start is interrupted. */
-export async function stopStarting(dataDir: string): Promise<void> {
+/**
+ * Stops the MongoDB and RabbitMQ processes of a data directory. Call it if the user interrupts the start before
+ * `startServers` has returned.
+ */
+export async function stopStartingServers(dataDir: string): Promise<void> {
   const folders = [mongoFolder(dataDir), rabbitFolder(dataDir)];
-  await Promise.all(folders.map((folder) => stopLeftOver(folder, SERVER_STOP_MS)));
+  await Promise.all(
+    folders.map((folder) => stopLeftovers(folder, SERVER_STOP_TIMEOUT_MS)),
+  );
 }
 
-const LEAST_FREE_BYTES = 300 * 1024 * 1024;
+const MIN_FREE_BYTES = 300 * 1024 * 1024;
 
 export async function startServers(options: ServersOptions): Promise<Servers> {
   mkdirSync(options.dataDir, { recursive: true });
-  refuseFullDisk(options.dataDir);
-  // In parallel, because RabbitMQ needs 15 s.
-  const [mongo, rabbit] = await Promise.allSettled([mongoOf(options), rabbitOf(options)]);
+  assertFreeDiskSpace(options.dataDir);
+  // Both servers start in parallel, because RabbitMQ alone needs about 15 s.
+  const [mongo, rabbit] = await Promise.allSettled([
+    provideMongo(options),
+    provideRabbit(options),
+  ]);
   if (mongo.status === "fulfilled" && rabbit.status === "fulfilled") {
     const { server: mongod, url: mongoUrl } = mongo.value;
     const { server: broker, urls } = rabbit.value;
@@ -82,13 +93,13 @@ export async function startServers(options: ServersOptions): Promise<Servers> {
     : (rabbit as PromiseRejectedResult).reason;
 }
 
-interface Mongo {
+interface ProvidedMongo {
   url: string;
-  /** Set if we have started it. */
+  /** The server's process, if we have started it. It is absent for an external MongoDB. */
   server?: RunningServer;
 }
 
-async function mongoOf({
+async function provideMongo({
   mongoUrl,
   dataDir,
   binDir,
@@ -96,7 +107,7 @@ async function mongoOf({
   forTests = false,
   requiresLogin,
   onChange,
-}: ServersOptions): Promise<Mongo> {
+}: ServersOptions): Promise<ProvidedMongo> {
   if (!mongoUrl) {
     const server = await startMongod({
       dataDir,
@@ -113,13 +124,13 @@ async function mongoOf({
   return { url: mongoUrl };
 }
 
-interface Rabbit {
+interface ProvidedRabbit {
   urls: Pick<Servers, "amqpUrl" | "transporterUrl" | "managementUrl">;
-  /** Set if we have started it. */
+  /** The server's process, if we have started it. It is absent for an external RabbitMQ. */
   server?: RunningServer;
 }
 
-async function rabbitOf({
+async function provideRabbit({
   amqpUrl,
   transporterUrl = amqpUrl,
   managementUrl = null,
@@ -128,7 +139,7 @@ async function rabbitOf({
   ports,
   permitsDeprecated,
   onChange,
-}: ServersOptions): Promise<Rabbit> {
+}: ServersOptions): Promise<ProvidedRabbit> {
   if (!amqpUrl || !transporterUrl) {
     const server = await startRabbit({
       dataDir,
@@ -146,9 +157,9 @@ async function rabbitOf({
   return { urls: { amqpUrl, transporterUrl, managementUrl } };
 }
 
-function refuseFullDisk(dir: string): void {
+function assertFreeDiskSpace(dir: string): void {
   const { bavail, bsize } = statfsSync(dir);
-  if (bavail * bsize < LEAST_FREE_BYTES) {
+  if (bavail * bsize < MIN_FREE_BYTES) {
     throw new StartError(
       `The disk is full: ${Math.floor((bavail * bsize) / 1024 / 1024)} MB are free in ${dir}, but 300 MB are needed`,
       "free some space, or set DATA_DIR to another disk",

@@ -1,18 +1,21 @@
-/** No package manager knows the programs that we have downloaded, so a start brings their security updates. */
+/**
+ * Updates the MongoDB and RabbitMQ programs that Residents has downloaded. No package manager knows about them, so
+ * Residents installs their security updates itself when it starts.
+ */
 import { existsSync } from "node:fs";
-import { isExecuted } from "../system/left-over.ts";
+import { isProgramRunning } from "../system/left-over.ts";
 import { describeFailure, say, warn } from "../terminal/say.ts";
-import { findDownload, installAlone, type Update } from "./install.ts";
+import { findDownload, type Update, withInstallLock } from "./install.ts";
 import { findMongodUpdates } from "./mongod-download.ts";
 import { findCondaUpdates } from "./rabbitmq-conda.ts";
 import { findDebianUpdates } from "./rabbitmq-debian.ts";
 
-/** A server whose URL is set is not ours. */
-type Urls = Readonly<Record<string, string | undefined>>;
+/** Settings that may contain MONGO_URL and AMQP_URL. A server whose URL is set is external, so it is not updated. */
+type ServerUrls = Readonly<Record<string, string | undefined>>;
 
 export async function findUpdates(
   binDir: string,
-  { MONGO_URL, AMQP_URL }: Urls = process.env,
+  { MONGO_URL, AMQP_URL }: ServerUrls = process.env,
 ): Promise<Update[]> {
   if (!existsSync(binDir)) return [];
   return [
@@ -23,12 +26,15 @@ export async function findUpdates(
   ];
 }
 
-/** An update that fails leaves the present program, and is tried again at the next start. */
-export async function updatePrograms(binDir: string, urls?: Urls): Promise<void> {
+/**
+ * Installs the available updates of the downloaded programs. A failed update only prints a warning and leaves the
+ * current version in place, so the next start tries again.
+ */
+export async function updatePrograms(binDir: string, urls?: ServerUrls): Promise<void> {
   if ((await findUpdates(binDir, urls)).length === 0) return;
-  await installAlone(binDir, async () => {
+  await withInstallLock(binDir, async () => {
     for (const { finding, link, install } of await findUpdates(binDir, urls)) {
-      if (isExecuted(findDownload(link) ?? link)) {
+      if (isProgramRunning(findDownload(link) ?? link)) {
         warn(`${finding}; a start updates it once nothing runs it`);
         continue;
       }

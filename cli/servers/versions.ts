@@ -1,45 +1,56 @@
-/** The versions of the servers, and how to compare them. */
+/** The known versions of MongoDB, RabbitMQ and Erlang, and functions to compare versions. */
 
 /**
- * The patch version of each series that the tests run on, and that conda-forge therefore has. Downloads that are behind
- * are replaced. The first is the series of new data.
+ * The versions that the tests run on, one for each release series (such as 8.0). All of them are available on
+ * conda-forge, and older downloads are updated to them. A new installation uses the series of the first version in each
+ * list.
  */
-export const TESTED = {
+export const TESTED_VERSIONS = {
   MongoDB: ["8.0.23", "7.0.34"],
   RabbitMQ: ["4.2.5"],
   Erlang: ["27.3.4"],
 } as const;
 
-export type Program = keyof typeof TESTED;
+export type Program = keyof typeof TESTED_VERSIONS;
 
 type Versions = Readonly<Record<Program, readonly string[]>>;
 
-/** The latest that their makers have released. `doctor` names servers that are behind, but no start looks for these. */
+/**
+ * The latest versions that the vendors have released. `residents doctor` reports servers that are older, but Residents
+ * does not download these versions.
+ */
 export const LATEST: Versions = {
-  ...TESTED,
+  ...TESTED_VERSIONS,
   MongoDB: ["8.0.38", "7.0.37"],
   RabbitMQ: ["4.2.9", "4.3.5"],
 };
 
-/** Major and minor version, such as `4.2`. */
-export const seriesOf = (version: string): string | undefined =>
+/** Returns a version's release series, which is its major and minor number. For example, `4.2.5` gives `4.2`. */
+export const toSeries = (version: string): string | undefined =>
   /^\d+\.\d+/.exec(version)?.[0];
 
 export const getDefaultSeries = (program: Program): string =>
-  seriesOf(TESTED[program][0]) as string;
+  toSeries(TESTED_VERSIONS[program][0]) as string;
 
-/** Ignores what follows the numbers, such as `-rc.1`. */
-export function isLater(version: string, than: string): boolean {
-  const numbers = (text: string): string => /^[\d.]*/.exec(text)?.[0] ?? "";
-  return numbers(version).localeCompare(numbers(than), "en", { numeric: true }) > 0;
+/** Returns whether `version` is later than `otherVersion`. A suffix such as `-rc.1` is ignored. */
+export function isLater(version: string, otherVersion: string): boolean {
+  const stripSuffix = (text: string): string => /^[\d.]*/.exec(text)?.[0] ?? "";
+  return (
+    stripSuffix(version).localeCompare(stripSuffix(otherVersion), "en", {
+      numeric: true,
+    }) > 0
+  );
 }
 
-/** @returns the known version of the same series, if this one is behind it */
+/**
+ * Returns a known later patch version in the same release series, or undefined if there is none. For example, `8.0.21`
+ * gives `8.0.23` if that version is known.
+ */
 export const findPatch = (
   program: Program,
   version: string,
-  known: Versions = TESTED,
+  knownVersions: Versions = TESTED_VERSIONS,
 ): string | undefined =>
-  known[program].find(
-    (patch) => seriesOf(patch) === seriesOf(version) && isLater(patch, version),
+  knownVersions[program].find(
+    (patch) => toSeries(patch) === toSeries(version) && isLater(patch, version),
   );

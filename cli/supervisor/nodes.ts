@@ -1,16 +1,19 @@
-/** The Moleculer processes of a start. They have log files, and are restarted with back-off. */
+/**
+ * Runs the Moleculer nodes of `npm start` as child processes. Each node has a log file, and is restarted with back-off
+ * if it exits.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdirSync, readdirSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, join } from "node:path";
 import { IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
-import { Kept } from "../system/kept-process.ts";
-import { holds, stopLeftOver } from "../system/left-over.ts";
+import { SupervisedProcess } from "../system/kept-process.ts";
+import { buildFolderMarker, stopLeftovers } from "../system/left-over.ts";
 import { appendLog, isWarning } from "../system/logs.ts";
 import { StartError, warn } from "../terminal/say.ts";
 
 export interface NodeSpec {
-  /** Names it on this machine, in messages and as its log file. */
+  /** The node's name on this machine, such as `node-1`. It appears in messages and names the log file. */
   id: string;
   services: string[];
   env: NodeJS.ProcessEnv;
@@ -21,39 +24,48 @@ export interface NodesOptions {
   specs: NodeSpec[];
   /** Time limit for shutting down a node before it is killed, in milliseconds. */
   stopMs: number;
-  /** Called when pids have changed. */
+  /** Called when a node's process has started or exited. */
   onChange: () => void;
 }
 
 const GATEWAY = "gateway";
 
 /**
- * Node options for processes with many services. V8 sizes its heap by the machine's memory: on a large one, an idle node
- * kept 105 MB for young objects. With 4 MB for them, collecting took a fifth of a search's time. The node itself limits
- * the growth of the rest (services/shared/node/runtime.ts).
+ * Node.js flags that limit the memory of a process with many services. V8 sizes its young generation by the machine's
+ * memory, so on a large machine an idle node kept 105 MB for it. A limit of 4 MB was too low, because garbage
+ * collection then took a fifth of a search's time. The rest of the heap is limited by the node itself at run time.
  */
 export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",
   "--max-semi-space-size=16",
-  // Sharing so small a collection among threads costs more than it saves (measured).
+  // In measurements, collecting such a small young generation with several threads cost more than it saved.
   "--no-parallel-scavenge",
 ] as const;
 
-/** An installed package needs its overrides in the nodes too. */
-export const PRELOAD = [
+/**
+ * The `--import` flags for a node process. They load a cache for module resolution, and in the installed package also
+ * the hook that applies our dependency overrides.
+ */
+export const PRELOAD_FLAGS = [
   ...(IS_BUILT ? ["../installation/overrides.ts"] : []),
   "../system/resolve-cache.ts",
 ].map((file) => `--import=${new URL(file, import.meta.url)}`);
 
-/** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
-export const NODE_MALLOC = { MALLOC_ARENA_MAX: "1" } as const;
+/**
+ * Limits glibc's malloc to one memory arena, which saves an idle node 10 MB. By default, each thread gets its own
+ * arena, whose memory is hardly ever returned to the system.
+ */
+export const MALLOC_ENV = { MALLOC_ARENA_MAX: "1" } as const;
 
-/** NODE_COMPILE_CACHE for all nodes of this folder. Later starts are quicker and need 25 MB less. */
-export const compileCacheOf = (root: string): string =>
+/**
+ * Returns the folder for NODE_COMPILE_CACHE, which all nodes share. With the cache, later starts are faster and need 25
+ * MB less memory.
+ */
+export const getCompileCacheDir = (root: string): string =>
   join(root, ".data", "compile-cache");
 
-/** Folders in services/ that contain a service. */
-export function knownServices(root: string): string[] {
+/** Returns the names of the folders in services/ that contain a Moleculer service. */
+export function listServiceNames(root: string): string[] {
   const folders = readdirSync(join(root, "services"), { withFileTypes: true }).filter(
     (entry) => entry.isDirectory(),
   );
@@ -64,25 +76,30 @@ export function knownServices(root: string): string[] {
     );
 }
 
-/** Assigns services to nodes. Only the first node runs the gateway, because it owns the port. */
+/**
+ * Returns the list of services for each of `count` nodes. Every node runs all selected services, except that only the
+ * first node runs the gateway, because only one process can listen on its port.
+ */
 export function planNodes(
   count: number,
-  wanted: readonly string[],
-  known: readonly string[],
-  omitted: readonly string[] = [],
+  requestedServices: readonly string[],
+  knownServices: readonly string[],
+  omittedServices: readonly string[] = [],
 ): string[][] {
-  const unknown = wanted.filter((name) => !known.includes(name));
-  if (unknown.length > 0)
-    throw new StartError(
-      `SERVICES names ${unknown.join(", ")}, which does not exist`,
-      `use some of ${known.join(", ")}`,
-    );
-  const services = (wanted.length > 0 ? wanted : known).filter(
-    (name) => !omitted.includes(name),
+  const unknownServices = requestedServices.filter(
+    (name) => !knownServices.includes(name),
   );
+  if (unknownServices.length > 0)
+    throw new StartError(
+      `SERVICES names ${unknownServices.join(", ")}, which does not exist`,
+      `use some of ${knownServices.join(", ")}`,
+    );
+  const services = (
+    requestedServices.length > 0 ? requestedServices : knownServices
+  ).filter((name) => !omittedServices.includes(name));
   if (services.length === 0)
     throw new StartError(
-      `SERVICES names only ${wanted.join(", ")}, which the installation does not have`,
+      `SERVICES names only ${requestedServices.join(", ")}, which the installation does not have`,
       "name others, or add them to OPTIONAL_SERVICES on every machine",
     );
   return Array.from({ length: count }, (_, index) =>
@@ -90,35 +107,47 @@ export function planNodes(
   ).filter((names) => names.length > 0);
 }
 
-/** The name of a node in the cluster. @param machine NODE_ID, if it is set */
-export function nameNode(machine: string | undefined, index: number): string {
+/**
+ * Returns a node's Moleculer id: `node-1`, `node-2` and so on, or `app`, `app.2` and so on for the machine `app`.
+ * @param machine the setting NODE_ID, if it is set
+ */
+export function buildNodeId(machine: string | undefined, index: number): string {
   if (!machine) return `node-${index + 1}`;
-  // With a hyphen, the second node of `app` would take the name of the machine `app-2`.
+  // The separator is a dot, because with a hyphen the second node of the machine `app` would clash with a machine named
+  // `app-2`.
   return index === 0 ? machine : `${machine}.${index + 1}`;
 }
 
-/** Nodes of an earlier start that are still shutting down or hanging. They occupy our ports. */
-export const stopLeftOverNodes = (logDir: string, stopMs: number): Promise<void> =>
-  stopLeftOver(logDir, stopMs, "nodes");
+/**
+ * Stops the nodes of an earlier start that are still shutting down or hanging, because they occupy the ports that the
+ * new nodes need.
+ */
+export const stopLeftoverNodes = (logDir: string, stopMs: number): Promise<void> =>
+  stopLeftovers(logDir, stopMs, "nodes");
 
 export class Nodes {
   readonly #options: NodesOptions;
-  #nodes: ReadonlyMap<string, Kept>;
-  readonly #refusal = Promise.withResolvers<string>();
+  #nodes: ReadonlyMap<string, SupervisedProcess>;
+  readonly #setupFailure = Promise.withResolvers<string>();
 
   constructor(options: NodesOptions) {
     this.#options = options;
     mkdirSync(options.logDir, { recursive: true });
-    this.#nodes = new Map(options.specs.map((spec) => [spec.id, this.#kept(spec)]));
+    this.#nodes = new Map(
+      options.specs.map((spec) => [spec.id, this.#createProcess(spec)]),
+    );
   }
 
   get pids(): number[] {
     return [...this.#nodes.values()].flatMap(({ pid }) => pid ?? []);
   }
 
-  /** Rejects with the reason and remedy of the first node that refuses its set-up, which a restart would not cure. */
+  /**
+   * Rejects with the message of the first node that fails with a SetupError. Such an error is a configuration problem,
+   * which restarting the node would not fix.
+   */
   async waitForRefusal(): Promise<never> {
-    throw new Error(await this.#refusal.promise);
+    throw new Error(await this.#setupFailure.promise);
   }
 
   start(): void {
@@ -138,16 +167,19 @@ export class Nodes {
         );
       }),
     );
-    await stopLeftOver(logDir, 0);
+    await stopLeftovers(logDir, 0);
   }
 
-  /** @param plan the services of each node from now on */
+  /**
+   * Stops all nodes and starts them again.
+   * @param plan the services that each node runs after the restart
+   */
   async restart(plan: readonly string[][]): Promise<void> {
     await this.stop();
     this.#nodes = new Map(
       this.#options.specs.map((spec, index) => [
         spec.id,
-        this.#kept({ ...spec, services: plan[index] ?? spec.services }),
+        this.#createProcess({ ...spec, services: plan[index] ?? spec.services }),
       ]),
     );
     this.start();
@@ -157,9 +189,9 @@ export class Nodes {
     return join(this.#options.logDir, `${id}.log`);
   }
 
-  #kept(spec: NodeSpec): Kept {
+  #createProcess(spec: NodeSpec): SupervisedProcess {
     const { onChange } = this.#options;
-    return new Kept({
+    return new SupervisedProcess({
       name: spec.id,
       launch: () => this.#launch(spec),
       log: this.logOf(spec.id),
@@ -183,29 +215,33 @@ export class Nodes {
       "**/*.service.ts",
       ...files,
     ];
-    // The node detects through the IPC channel that its supervisor was killed, and stops.
-    const child = spawn(process.execPath, [...NODE_FLAGS, ...PRELOAD, runner, ...args], {
-      cwd: WORK_DIR,
-      env: { ...NODE_MALLOC, ...spec.env, ...holds(logDir) },
-      stdio: ["ignore", "pipe", "pipe", "ipc"],
-      detached: true,
-    });
-    this.#keepLog(spec.id, child);
+    // The IPC channel lets the node notice if this supervisor process is killed, so that the node stops too.
+    const child = spawn(
+      process.execPath,
+      [...NODE_FLAGS, ...PRELOAD_FLAGS, runner, ...args],
+      {
+        cwd: WORK_DIR,
+        env: { ...MALLOC_ENV, ...spec.env, ...buildFolderMarker(logDir) },
+        stdio: ["ignore", "pipe", "pipe", "ipc"],
+        detached: true,
+      },
+    );
+    this.#captureOutput(spec.id, child);
     return child;
   }
 
-  /** Writes all output to the log file, and warnings and errors also to the console. */
-  #keepLog(id: string, child: ChildProcess): void {
+  /** Writes all of a node's output to its log file, and also prints its warnings and errors to the console. */
+  #captureOutput(id: string, child: ChildProcess): void {
     for (const stream of [child.stdout, child.stderr]) {
-      let rest = "";
+      let partialLine = "";
       stream?.setEncoding("utf8").on("data", (chunk: string) => {
-        const lines = (rest + chunk).split("\n");
-        rest = lines.pop() ?? "";
+        const lines = (partialLine + chunk).split("\n");
+        partialLine = lines.pop() ?? "";
         appendLog(this.logOf(id), lines.map((line) => `${line}\n`).join(""));
         for (const line of lines.filter(isWarning)) {
           console.log(`[${id}] ${line}`);
-          const refusal = line.includes("[Runner]") && line.split("SetupError: ")[1];
-          if (refusal) this.#refusal.resolve(refusal);
+          const setupError = line.includes("[Runner]") && line.split("SetupError: ")[1];
+          if (setupError) this.#setupFailure.resolve(setupError);
         }
       });
     }

@@ -1,20 +1,26 @@
-/** What the gateway says about the cluster's health, and the nodes about their own. */
+/**
+ * Reads and interprets `/health/ready`. The gateway reports the health of the whole cluster there, and each node
+ * reports its own.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { classify, type Health, type Problem } from "#backbone/operations";
 import { commandLine } from "../installation/command-line.ts";
 import { StartError, warnOnce } from "../terminal/say.ts";
 
 export const READY_MS = 180_000;
-const PAUSE_MS = 200;
-const ANSWER_MS = 30_000;
-/** After a crash, a relay waits for its predecessor's lease. */
-const DEGRADED_MS = 15_000;
+const POLL_INTERVAL_MS = 200;
+const REQUEST_TIMEOUT_MS = 30_000;
+/**
+ * How long the cluster may be degraded during a start before a warning is printed. A short delay is normal after a
+ * crash, because the new relay must wait for the old relay's lock to expire.
+ */
+const DEGRADED_WARNING_DELAY_MS = 15_000;
 
-/** @returns undefined if the gateway does not answer */
+/** Returns the gateway's health report, or undefined if the gateway does not respond with one. */
 export async function fetchReadiness(url: string): Promise<Health | undefined> {
   try {
     const response = await fetch(`${url}/health/ready`, {
-      signal: AbortSignal.timeout(ANSWER_MS),
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     });
     const readiness = (await response.json()) as Health;
     return readiness.dependencies && readiness;
@@ -23,11 +29,14 @@ export async function fetchReadiness(url: string): Promise<Health | undefined> {
   }
 }
 
-/** Where a machine answers for its health. */
+/** The URLs at which a machine's health can be checked. */
 export interface HealthUrls {
-  /** That of its gateway. undefined: it runs none. */
+  /** The URL of the machine's gateway, or undefined if the machine runs no gateway. */
   url: string | undefined;
-  /** The metrics ports of its nodes, if it leaves some services to other machines. */
+  /**
+   * The URLs of the metrics ports of the machine's nodes. They are set only if the machine runs a subset of the
+   * services.
+   */
   nodeUrls?: readonly string[] | undefined;
 }
 
@@ -35,24 +44,32 @@ export const NODE_NOT_READY = "a node has not joined the cluster";
 
 export async function areNodesReady(urls: readonly string[] = []): Promise<boolean> {
   const isReady = (url: string): Promise<boolean> =>
-    fetch(`${url}/health/ready`, { signal: AbortSignal.timeout(ANSWER_MS) }).then(
+    fetch(`${url}/health/ready`, {
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+    }).then(
       ({ ok }) => ok,
       () => false,
     );
   return urls.length > 0 && (await Promise.all(urls.map(isReady))).every(Boolean);
 }
 
-/** The gateway may run an earlier release, which has no list. */
+/** Returns the problems in a health report. The list may be missing, because the gateway may run an earlier release. */
 export const listProblems = (readiness?: Health): Problem[] => readiness?.problems ?? [];
 
 export const isOutage = (problem: Problem): boolean => classify(problem) === "outage";
 
-/** MongoDB takes writes, and every service runs. */
+/**
+ * Returns whether the cluster can serve all requests, which means that MongoDB accepts writes and every service is
+ * running.
+ */
 export const servesAll = (readiness: Health | undefined): readiness is Health =>
   ["ready", "degraded"].includes(readiness?.status ?? "") &&
   !listProblems(readiness).some(({ code }) => code === "no_service");
 
-/** A stall, such as jobs that nobody takes, outlasts a restart, so no start waits for its end. */
+/**
+ * Returns whether the cluster has started: it serves all requests, and RabbitMQ and the relay are up. Stalled work,
+ * such as jobs that no node takes, is ignored, because it can outlast a restart and would block the start.
+ */
 export function hasStarted(readiness: Health | undefined): boolean {
   if (!servesAll(readiness)) return false;
   const { rabbitmq, relay } = readiness.dependencies;
@@ -70,7 +87,10 @@ export function describeReadiness(readiness: Health | undefined): string {
   return streamFault ? `${summary} (${streamFault})` : summary;
 }
 
-/** @returns whether this machine has done its part, and what it still waits for */
+/**
+ * Checks the progress of a start. `isUp` says whether this machine's own processes are working, and `waitingFor`
+ * describes what is still not ready, if anything.
+ */
 async function checkStart(urls: HealthUrls): Promise<{ isUp: boolean; lack?: string }> {
   const isUp = await areNodesReady(urls.nodeUrls);
   if (!urls.url) return isUp ? { isUp } : { isUp, lack: NODE_NOT_READY };
@@ -80,34 +100,36 @@ async function checkStart(urls: HealthUrls): Promise<{ isUp: boolean; lack?: str
 }
 
 /**
- * A degraded cluster is not ready, because its events wait. But it serves requests, so it is left running. So is a
- * gateway that waits for the services of other machines. A machine without a gateway is ready when its nodes are.
- * @param findFault asked once the gateway is content, for what it learns only seconds later
- * @throws StartError if it never gets that far
+ * Waits until the cluster is ready. A machine without a gateway is ready when its nodes are. Once this machine's own
+ * processes work, there is no time limit: a cluster whose events are not flowing, or whose other machines are missing,
+ * only causes a warning.
+ * @param findFault is called once the health report looks good, to find a fault that the report would show only seconds
+ * later
+ * @throws StartError if this machine's processes don't work within three minutes
  */
 export async function waitUntilReady(
   urls: HealthUrls,
   findFault?: () => Promise<string | undefined>,
 ): Promise<true> {
   const deadline = performance.now() + READY_MS;
-  let servesSince: number | undefined;
+  let upSince: number | undefined;
   for (;;) {
-    const { isUp, lack } = await checkStart(urls);
+    const { isUp, lack: waitingFor } = await checkStart(urls);
     const now = performance.now();
-    const reason = lack ?? (await findFault?.());
+    const reason = waitingFor ?? (await findFault?.());
     if (!reason) return true;
-    if (isUp) servesSince ??= now;
-    if (servesSince === undefined && now > deadline)
+    if (isUp) upSince ??= now;
+    if (upSince === undefined && now > deadline)
       throw new StartError(
         `Not ready after ${READY_MS / 1000} s (${reason})`,
         "check the logs of the nodes",
       );
-    if (now - (servesSince ?? now) > DEGRADED_MS)
+    if (now - (upSince ?? now) > DEGRADED_WARNING_DELAY_MS)
       warnOnce(
         urls.nodeUrls
           ? `This machine runs its SERVICES, but the cluster is not ready (${reason}); start the other machines, or run ${commandLine("doctor")}`
           : `${urls.url} serves requests, but their events wait (${reason}); run ${commandLine("doctor")}`,
       );
-    await delay(PAUSE_MS);
+    await delay(POLL_INTERVAL_MS);
   }
 }

@@ -1,15 +1,21 @@
-/** What `npm run dev` does when a file is saved. */
+/** Restarts the nodes or rebuilds the portal when a file is saved during `npm run dev`. */
 import { ROOT } from "../installation/folders.ts";
-import { runToEnd } from "../system/processes.ts";
+import { runProgram } from "../system/processes.ts";
 import { say, seconds, warn } from "../terminal/say.ts";
 import { watchFolders } from "./watch-folders.ts";
 
 type Part = "nodes" | "portal" | "settings";
 
-/** Builds, packages, documentation, and the swap and backup files of editors. */
+/**
+ * Matches paths whose changes are ignored: build output, dependencies, documentation, and the swap and backup files of
+ * editors.
+ */
 const IGNORED = /\/(built|dist|node_modules)(\/|$)|\/[.#]|(~|\.md)$/;
 
-/** The part of the running product that a file or folder belongs to. */
+/**
+ * Returns the part of the running product that must be reloaded when this path changes, or undefined if none is
+ * affected.
+ */
 export function findPart(path: string): Part | undefined {
   if (IGNORED.test(path)) return undefined;
   if (/^(portal|clients)(\/|$)/.test(path)) return "portal";
@@ -17,33 +23,35 @@ export function findPart(path: string): Part | undefined {
   return path === ".env" ? "settings" : undefined;
 }
 
-interface Product {
+interface ReloadHooks {
   restartNodes: () => Promise<void>;
   waitUntilReady: () => Promise<unknown>;
 }
 
-/** @returns a function that stops it */
+/** Starts watching the source files, and returns a function that stops watching. */
 export function reloadOnSave({
   restartNodes,
   waitUntilReady,
-}: Product): () => Promise<void> {
-  let lastRestart = 0;
+}: ReloadHooks): () => Promise<void> {
+  let lastRestartAt = 0;
   const reloads: Record<Part, (path: string) => Promise<void>> = {
     async nodes(path) {
       say(`${path} changed: restarting`);
-      const since = performance.now();
-      lastRestart = since;
+      const startedAt = performance.now();
+      lastRestartAt = startedAt;
       await restartNodes();
-      // Not awaited: code with a mistake never becomes ready, and the save that mends it must not wait.
+      // This is not awaited, because faulty code never becomes ready, and the next save must be able to restart the
+      // nodes at once.
       waitUntilReady().then(
-        () => since === lastRestart && say(`ready again, ${seconds(since)}`),
-        (error: Error) => since === lastRestart && warn(error.message),
+        () => startedAt === lastRestartAt && say(`ready again, ${seconds(startedAt)}`),
+        (error: Error) => startedAt === lastRestartAt && warn(error.message),
       );
     },
     async portal(path) {
       say(`${path} changed: building the portal`);
-      // In a process of its own, because the released package has no bundler.
-      const { output } = await runToEnd("npm", ["run", "--silent", "portal"], {
+      // The portal is built in a child process. The bundler can't be imported here, because the released package
+      // doesn't include it.
+      const { output } = await runProgram("npm", ["run", "--silent", "portal"], {
         cwd: ROOT,
       });
       console.log(output.trimEnd());
@@ -56,7 +64,7 @@ export function reloadOnSave({
     includes: (path) => findPart(path) !== undefined,
     async onChange(paths) {
       for (const [part, reload] of Object.entries(reloads)) {
-        const path = paths.findLast((one) => findPart(one) === part);
+        const path = paths.findLast((changedPath) => findPart(changedPath) === part);
         if (path) await reload(path).catch((error: Error) => warn(error.message));
       }
     },

@@ -1,4 +1,4 @@
-/** Starts the sandbox payment provider with `npm start`, if no other provider is configured. */
+/** Starts the sandbox, a fake payment provider for development, together with `npm start`. */
 import { join } from "node:path";
 import type { Env } from "#shared/settings/env";
 import { startSandbox } from "../../sandbox/server.ts";
@@ -7,16 +7,20 @@ import { claimPort } from "../system/ports.ts";
 
 export interface StartedSandbox {
   url: string;
-  /** Settings for the nodes. */
+  /** The environment variables with which the nodes reach the sandbox. */
   settings: NodeJS.ProcessEnv;
   close(): Promise<void>;
 }
 
-/** @param api target of the webhooks @returns undefined in production, without billing, and if another provider is configured */
-export async function sandboxOf(
+/**
+ * Starts the fake payment provider. Returns undefined instead in production, if the billing service is off, or if
+ * another provider is configured.
+ * @param apiUrl the gateway's URL, to which the sandbox sends its webhooks
+ */
+export async function startSandboxIfNeeded(
   env: Env,
   dataDir: string,
-  api: string,
+  apiUrl: string,
 ): Promise<StartedSandbox | undefined> {
   if (
     env.NODE_ENV === "production" ||
@@ -27,7 +31,7 @@ export async function sandboxOf(
     return undefined;
   const secret = ensureSecret(join(dataDir, "sandbox-payments-secret"));
   const port = await claimPort(env.SANDBOX_PAYMENTS_PORT);
-  const webhookUrl = `${api}/api/v1/webhooks/sandbox`;
+  const webhookUrl = `${apiUrl}/api/v1/webhooks/sandbox`;
   const { url, close } = await startSandbox({
     port,
     secret,

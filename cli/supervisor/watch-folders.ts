@@ -1,46 +1,53 @@
-/** Reports saved files. */
+/** Watches a folder tree and reports the files that have changed. */
 import { type FSWatcher, readdirSync, statSync, watch } from "node:fs";
 import { join } from "node:path";
 import { warnOnce } from "../terminal/say.ts";
 
-/** An editor or git writes several files at once. */
-const QUIET_MS = 150;
+/**
+ * Changes are reported together after this long without a further change, because an editor or git writes several files
+ * at once.
+ */
+const DEBOUNCE_MS = 150;
 
 export interface WatchOptions {
-  /** Whether a file or folder counts. Paths are relative to the root. */
+  /** Returns whether a file or folder should be watched. The path is relative to the root. */
   includes: (path: string) => boolean;
-  /** Calls never overlap: what is saved during one comes with the next. It must not reject. */
+  /**
+   * Called with the changed paths, and must not reject. Calls never overlap: files that change during a call are passed
+   * to the next call.
+   */
   onChange: (paths: string[]) => Promise<void>;
 }
 
 /**
- * Watches each folder by itself, because Node's recursive mode on Linux needs a watcher for every file.
- * @returns a function that stops watching, and waits for a running `onChange`
+ * Watches `root` and its subfolders. Each folder gets its own watcher, because Node's recursive mode on Linux needs a
+ * watcher for every file.
+ * @returns a function that stops watching, and waits for a running `onChange` to finish
  */
 export function watchFolders(
   root: string,
   { includes, onChange }: WatchOptions,
 ): () => Promise<void> {
   const watchers = new Map<string, FSWatcher>();
-  const changed = new Set<string>();
+  const changedPaths = new Set<string>();
   let timer: NodeJS.Timeout | undefined;
-  let running = Promise.resolve();
+  let pendingCallback = Promise.resolve();
 
-  const report = async (): Promise<void> => {
-    const paths = [...changed];
-    changed.clear();
+  const flushChanges = async (): Promise<void> => {
+    const paths = [...changedPaths];
+    changedPaths.clear();
     if (paths.length > 0) await onChange(paths);
   };
-  const notice = (path: string): void => {
+  const handleChange = (path: string): void => {
     if (!includes(path)) return;
-    follow(path);
-    changed.add(path);
+    watchFolder(path);
+    changedPaths.add(path);
     clearTimeout(timer);
     timer = setTimeout(() => {
-      running = running.then(report);
-    }, QUIET_MS);
+      pendingCallback = pendingCallback.then(flushChanges);
+    }, DEBOUNCE_MS);
   };
-  const follow = (path: string): void => {
+  const watchFolder = (path: string): void => {
     const folder = join(root, path);
     watchers.get(path)?.close();
     watchers.delete(path);
@@ -48,21 +55,21 @@ export function watchFolders(
       if (!statSync(folder).isDirectory()) return;
       watchers.set(
         path,
-        watch(folder, (_, name) => notice(join(path, name ?? ""))),
+        watch(folder, (_, name) => handleChange(join(path, name ?? ""))),
       );
       for (const name of readdirSync(folder))
-        if (includes(join(path, name))) follow(join(path, name));
+        if (includes(join(path, name))) watchFolder(join(path, name));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code !== "ENOENT") warnOnce(`Some folders can't be watched (${code})`);
     }
   };
 
-  follow("");
+  watchFolder("");
   return () => {
     for (const watcher of watchers.values()) watcher.close();
     clearTimeout(timer);
-    changed.clear();
-    return running;
+    changedPaths.clear();
+    return pendingCallback;
   };
 }

@@ -1,11 +1,11 @@
-/** Installs Debian packages, if we are root. */
-import { lastLine, runToEnd } from "./processes.ts";
+/** Installs Debian packages with apt, which requires root. */
+import { lastLine, runProgram } from "./processes.ts";
 
-/** @returns the reason if it could not be installed */
+/** Installs a package. Returns the reason if that failed, and otherwise undefined. */
 export async function aptInstall(name: string): Promise<string | undefined> {
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
-  const update = await runToEnd("apt-get", ["update", "-q"], { env });
-  const result = await runToEnd(
+  const update = await runProgram("apt-get", ["update", "-q"], { env });
+  const result = await runProgram(
     "apt-get",
     ["install", "-y", "-q", "--no-install-recommends", name],
     { env },

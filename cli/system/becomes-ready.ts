@@ -1,20 +1,25 @@
 /** Waits for a server that has just been started. */
 import { setTimeout as delay } from "node:timers/promises";
 
-const PAUSE_MS = 100;
+const POLL_INTERVAL_MS = 100;
 
 /**
- * Asks again until the answer is yes, `ask` throws, or the time is over.
- * @param ask gets the time that is left: on a busy machine, every answer may take seconds
+ * Calls `isReady` repeatedly until it returns true or throws. Returns false if `timeoutMs` passes first.
+ * @param isReady receives the remaining time to use as its own timeout, because on a busy machine a single check may
+ * take seconds
  */
 export async function becomesReady(
-  limitMs: number,
-  ask: (leftMs: number) => Promise<boolean>,
+  timeoutMs: number,
+  isReady: (remainingMs: number) => Promise<boolean>,
 ): Promise<boolean> {
-  const deadline = performance.now() + limitMs;
-  for (let left = limitMs; left > 0; left = Math.ceil(deadline - performance.now())) {
-    if (await ask(left)) return true;
-    await delay(PAUSE_MS);
+  const deadline = performance.now() + timeoutMs;
+  for (
+    let remainingMs = timeoutMs;
+    remainingMs > 0;
+    remainingMs = Math.ceil(deadline - performance.now())
+  ) {
+    if (await isReady(remainingMs)) return true;
+    await delay(POLL_INTERVAL_MS);
   }
   return false;
 }

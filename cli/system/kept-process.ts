@@ -1,115 +1,119 @@
 /** Keeps a child process running. When it exits, its last log lines are printed and it is restarted with back-off. */
 import type { ChildProcess } from "node:child_process";
 import { say, seconds, warn } from "../terminal/say.ts";
-import { isAlive, lastLines, stopProcess } from "./processes.ts";
+import { isAlive, readLastLines, stopProcess } from "./processes.ts";
 
-export interface KeptOptions {
-  /** Name in messages. */
+export interface SupervisedProcessOptions {
+  /** The name of the process in messages, such as `mongod`. */
   name: string;
   launch: () => ChildProcess;
-  /** Log file for its output. */
+  /** The log file to which the process writes its output. */
   log: string;
-  /** Called when the pid has changed. */
+  /** Called when the process has started or exited. */
   onChange?: () => void;
-  /** Resolves when a restarted process is ready, which is then reported. */
+  /** Resolves when a restarted process is ready. A "ready again" message is then printed. */
   ready?: (pid: number) => Promise<unknown>;
 }
 
 const BACKOFF_MS = [500, 1_000, 2_000, 5_000, 10_000];
-/** After this time, the back-off starts from the beginning. */
-const STEADY_MS = 30_000;
-/** Number of log lines shown after an exit. */
-const LINES = 5;
-/** mongod's lines are JSON of any length. */
-const LINE_LENGTH = 240;
+/** If a process has run for this long before it exits, the back-off starts again with the shortest delay. */
+const BACKOFF_RESET_MS = 30_000;
+/** The number of log lines that are printed when the process exits. */
+const SHOWN_LOG_LINES = 5;
+/** Printed log lines are cut to this length, because mongod logs JSON lines of any length. */
+const MAX_LINE_LENGTH = 240;
 
-/** The pause before the next start after several consecutive exits. */
-export const pauseBeforeStart = (ends: number): number =>
-  BACKOFF_MS[Math.min(ends, BACKOFF_MS.length - 1)] as number;
+/** Returns the delay in milliseconds before a restart, given the number of earlier exits in a row. */
+export const getRestartDelay = (exitCount: number): number =>
+  BACKOFF_MS[Math.min(exitCount, BACKOFF_MS.length - 1)] as number;
 
-export class Kept {
-  readonly #options: KeptOptions;
+export class SupervisedProcess {
+  readonly #options: SupervisedProcessOptions;
   #child: ChildProcess | undefined;
   #timer: NodeJS.Timeout | undefined;
   #startedAt = 0;
-  #ends = 0;
-  #keeping = false;
+  #exitCount = 0;
+  #restartsEnabled = false;
 
-  constructor(options: KeptOptions) {
+  constructor(options: SupervisedProcessOptions) {
     this.#options = options;
   }
 
-  /** undefined: it is not running. */
+  /** The process id, or undefined while the process is not running. */
   get pid(): number | undefined {
     return this.#child?.pid;
   }
 
-  /** @returns its pid, if it could be started */
+  /** Starts the process, and returns its pid, or undefined if it could not be started. */
   start(): number | undefined {
     const child = this.#options.launch();
     this.#child = child;
     this.#startedAt = performance.now();
     child.once("exit", (code, signal) =>
-      this.#onEnd(child, signal ?? `exit code ${code}`),
+      this.#onExit(child, signal ?? `exit code ${code}`),
     );
     child.once(
       "error",
-      (error) => child.pid === undefined && this.#onEnd(child, error.message),
+      (error) => child.pid === undefined && this.#onExit(child, error.message),
     );
     this.#options.onChange?.();
     return child.pid;
   }
 
-  /** From now on it is restarted. Before that, the caller handles its exit. */
+  /** After this call, the process is restarted whenever it exits. Until then, the caller must handle an exit. */
   keep(): void {
-    if (this.#keeping) return;
-    this.#keeping = true;
-    if (!this.#child) this.#startLater("it ended");
+    if (this.#restartsEnabled) return;
+    this.#restartsEnabled = true;
+    if (!this.#child) this.#scheduleRestart("it ended");
   }
 
-  /** @returns false if it had to be killed */
+  /** Stops the process without restarting it. Returns false if it did not exit within `stopMs` and had to be killed. */
   async stop(stopMs: number): Promise<boolean> {
-    this.#keeping = false;
+    this.#restartsEnabled = false;
     clearTimeout(this.#timer);
     const pid = this.pid;
     return pid === undefined || !isAlive(pid) || stopProcess(pid, stopMs);
   }
 
-  #onEnd(child: ChildProcess, how: string): void {
+  #onExit(child: ChildProcess, reason: string): void {
     if (this.#child !== child) return;
     this.#child = undefined;
     this.#options.onChange?.();
-    if (this.#keeping) this.#startLater(how);
+    if (this.#restartsEnabled) this.#scheduleRestart(reason);
   }
 
-  #startLater(how: string): void {
-    if (performance.now() - this.#startedAt > STEADY_MS) this.#ends = 0;
-    const pause = pauseBeforeStart(this.#ends++);
+  #scheduleRestart(reason: string): void {
+    if (performance.now() - this.#startedAt > BACKOFF_RESET_MS) this.#exitCount = 0;
+    const delayMs = getRestartDelay(this.#exitCount++);
     const { name, log } = this.#options;
     warn(
-      `${name} exited (${how}); restarting in ${pause / 1_000} s. Its last lines:\n${lastLines(log, LINES, LINE_LENGTH)}`,
+      `${name} exited (${reason}); restarting in ${delayMs / 1_000} s. Its last lines:\n${readLastLines(log, SHOWN_LOG_LINES, MAX_LINE_LENGTH)}`,
     );
-    this.#timer = setTimeout(() => this.#again(), pause);
+    this.#timer = setTimeout(() => this.#restart(), delayMs);
   }
 
-  /** A failure, such as a full disk or too many open files, must not stop the other processes. */
+  /**
+   * Starts the process, and schedules another attempt if that throws. An error such as a full disk or too many open
+   * files must not crash the supervisor, which also runs the other processes.
+   */
   #tryStart(): number | undefined {
     try {
       return this.start();
     } catch (error) {
-      this.#startLater(error instanceof Error ? error.message : String(error));
+      this.#scheduleRestart(error instanceof Error ? error.message : String(error));
       return undefined;
     }
   }
 
-  #again(): void {
-    const since = performance.now();
+  #restart(): void {
+    const startedAt = performance.now();
     const pid = this.#tryStart();
-    const { name, ready } = this.#options;
-    if (pid === undefined || !ready) return;
-    // If it dies before that, its exit is reported; if it is only slow, the nodes report what is missing.
-    ready(pid).then(
-      () => this.pid === pid && say(`${name}: ready again, ${seconds(since)}`),
+    const { name, ready: waitUntilReady } = this.#options;
+    if (pid === undefined || !waitUntilReady) return;
+    // A rejection is ignored. If the process has died, its exit is reported anyway, and if it is only slow, the nodes
+    // report that it is unavailable.
+    waitUntilReady(pid).then(
+      () => this.pid === pid && say(`${name}: ready again, ${seconds(startedAt)}`),
       () => {},
     );
   }

@@ -1,45 +1,60 @@
 /**
- * Stops processes left by an earlier start. Each process has the name of its data folder in its environment, and so do
- * its children. They are found there, whatever happened to their supervisor. Requires /proc; on other systems nothing
- * is found.
+ * Stops processes that an earlier start has left running. Every server and node gets an environment variable with its
+ * data folder, which its children inherit. So they can be found even if their supervisor has crashed. This requires
+ * /proc, and finds nothing on systems without it.
  */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { say } from "../terminal/say.ts";
 import { stopProcess } from "./processes.ts";
 
-const NAME = "RESIDENTS_HOLDS";
+const FOLDER_VARIABLE = "RESIDENTS_HOLDS";
 
-/** Environment of a process that works on this folder. */
-export const holds = (folder: string): Record<string, string> => ({ [NAME]: folder });
+/**
+ * Returns the environment variable that marks a process as using `folder`, so that `stopLeftovers` can find the process
+ * later.
+ */
+export const buildFolderMarker = (folder: string): Record<string, string> => ({
+  [FOLDER_VARIABLE]: folder,
+});
 
-/** Sends SIGTERM, and SIGKILL after `stopMs`. @param what name for messages; undefined: no messages */
-export async function stopLeftOver(
+/**
+ * Stops all processes that are marked as using `folder`. They get SIGTERM, and SIGKILL after `stopMs`.
+ * @param label the name of the processes in the printed message. Without it, nothing is printed.
+ */
+export async function stopLeftovers(
   folder: string,
   stopMs: number,
-  what?: string,
+  label?: string,
 ): Promise<void> {
-  const found = holdersOf(folder);
-  // Only signals parents. If the helpers of the Erlang VM died first, it would not shut down cleanly.
-  const heads = found.filter(({ parent }) => !found.some(({ pid }) => pid === parent));
-  if (what && heads.length > 0)
+  const processes = findProcessesUsing(folder);
+  // Only the topmost processes get SIGTERM, because the Erlang VM would not shut down cleanly if its child processes
+  // died first.
+  const rootProcesses = processes.filter(
+    ({ parent }) => !processes.some(({ pid }) => pid === parent),
+  );
+  if (label && rootProcesses.length > 0)
     say(
-      `${what}: stopping processes of an earlier start (pid ${heads.map(({ pid }) => pid).join(", ")})`,
+      `${label}: stopping processes of an earlier start (pid ${rootProcesses.map(({ pid }) => pid).join(", ")})`,
     );
-  await Promise.all(heads.map(({ pid }) => stopProcess(pid, stopMs)));
-  await Promise.all(holdersOf(folder).map(({ pid }) => stopProcess(pid, 0, "SIGKILL")));
+  await Promise.all(rootProcesses.map(({ pid }) => stopProcess(pid, stopMs)));
+  await Promise.all(
+    findProcessesUsing(folder).map(({ pid }) => stopProcess(pid, 0, "SIGKILL")),
+  );
 }
 
-/** The folders on which the descendants of these processes work. */
-export function findFoldersBelow(pids: readonly number[]): string[] {
+/** Returns the data folders that the descendants of these processes are marked as using. */
+export function findDescendantFolders(pids: readonly number[]): string[] {
   const children = Map.groupBy(listProcesses(), ({ parent }) => parent);
-  const below = (pid: number): Holder[] =>
-    (children.get(pid) ?? []).flatMap((child) => [child, ...below(child.pid)]);
-  return [...new Set(pids.flatMap(below).flatMap(({ folder }) => folder ?? []))];
+  const listDescendants = (pid: number): ProcessInfo[] =>
+    (children.get(pid) ?? []).flatMap((child) => [child, ...listDescendants(child.pid)]);
+  return [
+    ...new Set(pids.flatMap(listDescendants).flatMap(({ folder }) => folder ?? [])),
+  ];
 }
 
-/** Whether a process runs this program, or one in this folder. */
-export const isExecuted = (path: string): boolean =>
-  processIds().some((pid) => {
+/** Returns whether any process is running the program at `path`, or a program inside the folder `path`. */
+export const isProgramRunning = (path: string): boolean =>
+  listProcessIds().some((pid) => {
     try {
       return `${readlinkSync(`/proc/${pid}/exe`)}/`.startsWith(`${path}/`);
     } catch {
@@ -47,23 +62,25 @@ export const isExecuted = (path: string): boolean =>
     }
   });
 
-interface Holder {
+interface ProcessInfo {
   pid: number;
   parent: number;
   folder: string | undefined;
 }
 
-const holdersOf = (folder: string): Holder[] =>
-  listProcesses().filter((one) => one.folder === folder && one.pid !== process.pid);
+const findProcessesUsing = (folder: string): ProcessInfo[] =>
+  listProcesses().filter(
+    (candidate) => candidate.folder === folder && candidate.pid !== process.pid,
+  );
 
-function listProcesses(): Holder[] {
-  const mark = `${NAME}=`;
-  return processIds().flatMap((pid) => {
+function listProcesses(): ProcessInfo[] {
+  const prefix = `${FOLDER_VARIABLE}=`;
+  return listProcessIds().flatMap((pid) => {
     try {
       const folder = readFileSync(`/proc/${pid}/environ`, "utf8")
         .split("\0")
-        .find((entry) => entry.startsWith(mark))
-        ?.slice(mark.length);
+        .find((entry) => entry.startsWith(prefix))
+        ?.slice(prefix.length);
       const parent = Number(
         /^PPid:\s+(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1],
       );
@@ -75,7 +92,7 @@ function listProcesses(): Holder[] {
   });
 }
 
-function processIds(): number[] {
+function listProcessIds(): number[] {
   try {
     return readdirSync("/proc").flatMap((name) =>
       /^\d+$/.test(name) ? Number(name) : [],

@@ -1,6 +1,7 @@
 /**
- * Runs `work` while no other caller, in any process, holds `file`. The lock of a dead process is taken over.
- * @param onWait called once with the holder's pid if it has to wait
+ * Runs `work` while holding the lock `file`, which excludes other callers in this and other processes. A lock whose
+ * holder has died is taken over.
+ * @param onWait called once with the holder's pid if the caller has to wait
  */
 export function withLock<T>(
   file: string,

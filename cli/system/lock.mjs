@@ -1,61 +1,68 @@
-/** A lock between processes. Plain JavaScript, because `setup.mjs` needs it before anything is installed. */
+/**
+ * A file lock between processes. It is plain JavaScript, because the setup script uses it before any dependency is
+ * installed.
+ */
 import { mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
-const PATIENCE_MINUTES = 15;
-const held = new Set();
+const LOCK_TIMEOUT_MINUTES = 15;
+const heldLocks = new Set();
 
 /**
- * A pid is given out again, above all after a boot. This adds the boot and the time at which the process began, where
- * /proc tells them.
+ * Returns a string that identifies a process by its pid, the machine's boot id and the process's start time. The pid
+ * alone is not enough, because pids are reused, especially after a reboot. Without /proc, only the pid is returned.
  */
 export function identifyProcess(pid) {
   try {
-    const boot = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").slice(0, 8);
+    const bootId = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").slice(0, 8);
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    return `${pid}-${boot}-${stat.slice(stat.lastIndexOf(") ") + 2).split(" ")[19]}`;
+    return `${pid}-${bootId}-${stat.slice(stat.lastIndexOf(") ") + 2).split(" ")[19]}`;
   } catch {
     return String(pid);
   }
 }
 
-/** The lock is a link to the holder's identity, because a link gets its name and its content in one step. */
+/**
+ * Runs `work` while holding the lock `file`. The lock is a symlink whose target identifies the holding process, because
+ * a symlink is created together with its content in one atomic step.
+ */
 export async function withLock(file, work, onWait = () => {}) {
   mkdirSync(dirname(file), { recursive: true });
-  const deadline = performance.now() + PATIENCE_MINUTES * 60_000;
-  let told = false;
-  while (!take(file)) {
-    const holder = holderOf(file);
+  const deadline = performance.now() + LOCK_TIMEOUT_MINUTES * 60_000;
+  let hasCalledOnWait = false;
+  while (!tryAcquire(file)) {
+    const holder = readHolder(file);
     if (holder === undefined) continue;
     const pid = Number.parseInt(holder, 10);
     if (!isHolding(pid, holder, file)) {
-      // Under a lock of its own: a second waiter would otherwise remove the lock that the first has just taken.
+      // The holder has died, so its lock is removed. The removal takes a second lock, because another waiting process
+      // could otherwise remove the lock that this process has just acquired.
       await withLock(`${file}.${holder}`, () => {
-        if (holderOf(file) === holder && !held.has(file)) rmSync(file);
+        if (readHolder(file) === holder && !heldLocks.has(file)) rmSync(file);
       });
       continue;
     }
     if (performance.now() > deadline)
       throw new Error(
-        `Process ${pid} has held ${file} for ${PATIENCE_MINUTES} minutes; remedy: stop it, or delete that file.`,
+        `Process ${pid} has held ${file} for ${LOCK_TIMEOUT_MINUTES} minutes; remedy: stop it, or delete that file.`,
       );
-    if (!told) onWait(String(pid));
-    told = true;
+    if (!hasCalledOnWait) onWait(String(pid));
+    hasCalledOnWait = true;
     await delay(100);
   }
   try {
     return await work();
   } finally {
-    held.delete(file);
+    heldLocks.delete(file);
     rmSync(file, { force: true });
   }
 }
 
-function take(file) {
+function tryAcquire(file) {
   try {
     symlinkSync(identifyProcess(process.pid), file);
-    held.add(file);
+    heldLocks.add(file);
     return true;
   } catch (error) {
     if (error.code === "EEXIST") return false;
@@ -63,7 +70,7 @@ function take(file) {
   }
 }
 
-function holderOf(file) {
+function readHolder(file) {
   try {
     return readlinkSync(file);
   } catch (error) {
@@ -73,8 +80,9 @@ function holderOf(file) {
 }
 
 function isHolding(pid, holder, file) {
-  // In a container, every start may get the same pid.
-  if (pid === process.pid) return held.has(file);
+  // A lock with our own pid may be left from an earlier run, because in a container every start may get the same pid.
+  // So the in-memory set decides.
+  if (pid === process.pid) return heldLocks.has(file);
   const identity = identifyProcess(pid);
   if (identity !== holder && ![identity, holder].includes(String(pid))) return false;
   try {

@@ -4,8 +4,9 @@ import { partOf } from "#backbone/basics";
 import { StartError } from "../terminal/say.ts";
 
 /**
- * Creates missing parent folders one by one, because Node's `recursive` never returns below /proc.
- * @throws StartError
+ * Creates a folder and its missing parents, accessible only to the current user. Node's option `recursive` is not used,
+ * because it hangs for paths below /proc.
+ * @throws StartError if a folder can't be created
  */
 export function makeFolder(folder: string): void {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;

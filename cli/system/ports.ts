@@ -2,8 +2,8 @@ import { randomInt } from "node:crypto";
 import { createSocket } from "node:dgram";
 import { connect, createServer } from "node:net";
 
-/** True if nobody listens on this port. 0: any port. */
-export function isFree(port: number, host = "127.0.0.1"): Promise<boolean> {
+/** Returns whether a server could listen on this port and host. Port 0 stands for any free port. */
+export function isPortFree(port: number, host = "127.0.0.1"): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once("error", () => resolve(false));
@@ -11,7 +11,7 @@ export function isFree(port: number, host = "127.0.0.1"): Promise<boolean> {
   });
 }
 
-/** True if somebody accepts connections on this port. */
+/** Returns whether a server accepts connections on this loopback port. */
 export function isListening(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
@@ -23,34 +23,35 @@ export function isListening(port: number): Promise<boolean> {
   });
 }
 
-/** True if it is an address of this machine. */
-export const isOwnAddress = (host: string): Promise<boolean> => isFree(0, host);
+/** Returns whether `host` is an address of this machine. */
+export const isOwnAddress = (host: string): Promise<boolean> => isPortFree(0, host);
 
-/** Returns the requested port, or the next free one. */
-export async function freePort(
-  wanted: number,
-  taken: readonly number[] = [],
+/** Returns `firstPort` if it is free, and otherwise the next free port after it. */
+export async function findFreePort(
+  firstPort: number,
+  excludedPorts: readonly number[] = [],
   host?: string,
 ): Promise<number> {
-  for (let port = wanted; port < wanted + 500; port++) {
-    if (!taken.includes(port) && (await isFree(port, host))) return port;
+  for (let port = firstPort; port < firstPort + 500; port++) {
+    if (!excludedPorts.includes(port) && (await isPortFree(port, host))) return port;
   }
-  throw new Error(`No free port from ${wanted} to ${wanted + 500}.`);
+  throw new Error(`No free port from ${firstPort} to ${firstPort + 500}.`);
 }
 
 const claims = new Map<number, Promise<boolean>>();
 
 /**
- * A server binds its port many seconds after it was chosen, and another start may choose the same one meanwhile. So a
- * start binds the UDP port of that number: the server is not hindered, and the system releases it when the process ends.
- * @returns false if another process has claimed the port
+ * Reserves a TCP port number for this process by binding the UDP port with the same number. A server binds its port
+ * many seconds after we have chosen it, and another start could choose the same port meanwhile. The UDP socket doesn't
+ * hinder the server, and is released when this process ends.
+ * @returns false if another process has reserved the port
  */
-export async function claim(port: number): Promise<boolean> {
+export async function tryClaimPort(port: number): Promise<boolean> {
   const attempt = claims.get(port) ?? bindUdp(port);
   claims.set(port, attempt);
-  const isOurs = await attempt;
-  if (!isOurs) claims.delete(port);
-  return isOurs;
+  const isClaimed = await attempt;
+  if (!isClaimed) claims.delete(port);
+  return isClaimed;
 }
 
 function bindUdp(port: number): Promise<boolean> {
@@ -63,34 +64,42 @@ function bindUdp(port: number): Promise<boolean> {
   });
 }
 
-/** Like `freePort`, but no other process gets this port from `claimPort` as long as this one lives. */
+/**
+ * Returns the first free port from `firstPort` on, and reserves it. No other process gets that port from `claimPort`
+ * while this process is running.
+ */
 export async function claimPort(
-  wanted: number,
-  taken: readonly number[] = [],
+  firstPort: number,
+  excludedPorts: readonly number[] = [],
   host?: string,
 ): Promise<number> {
-  const port = await freePort(wanted, taken, host);
-  return (await claim(port)) ? port : claimPort(wanted, [...taken, port], host);
+  const port = await findFreePort(firstPort, excludedPorts, host);
+  return (await tryClaimPort(port))
+    ? port
+    : claimPort(firstPort, [...excludedPorts, port], host);
 }
 
-/** A port for a process that starts later, which no other caller gets. Linux gives outgoing connections ports from 32,768. */
-export async function randomPort(): Promise<number> {
+/**
+ * Reserves and returns a random free port that no other caller gets. The range is well below 32,768, where Linux's
+ * ports for outgoing connections begin, so the port stays free until its server starts.
+ */
+export async function claimRandomPort(): Promise<number> {
   for (;;) {
-    const port = await freePort(randomInt(10_000, 20_000));
-    if (!claims.has(port) && (await claim(port))) return port;
+    const port = await findFreePort(randomInt(10_000, 20_000));
+    if (!claims.has(port) && (await tryClaimPort(port))) return port;
   }
 }
 
-/** Claims several free ports. 0: any. */
-export async function freePorts(
+/** Reserves and returns `count` free ports from `firstPort` on, or random ports if `firstPort` is 0. */
+export async function claimPorts(
   count: number,
-  wanted: number,
-  taken: readonly number[] = [],
+  firstPort: number,
+  excludedPorts: readonly number[] = [],
   host?: string,
 ): Promise<number[]> {
-  if (wanted === 0) return Promise.all(Array.from({ length: count }, randomPort));
+  if (firstPort === 0) return Promise.all(Array.from({ length: count }, claimRandomPort));
   const ports: number[] = [];
   while (ports.length < count)
-    ports.push(await claimPort((ports.at(-1) ?? wanted - 1) + 1, taken, host));
+    ports.push(await claimPort((ports.at(-1) ?? firstPort - 1) + 1, excludedPorts, host));
   return ports;
 }

@@ -8,25 +8,28 @@ export interface Command {
   file: string;
   args: readonly string[];
   env?: NodeJS.ProcessEnv;
-  /** File for stdout and stderr. */
+  /** The file that receives stdout and stderr. */
   log: string;
 }
 
-/** Starts a server in its own process group, so that Ctrl-C only reaches us and we can stop it cleanly. */
+/** Starts a server in its own process group. Ctrl-C then reaches only this process, which can stop the server cleanly. */
 export function startServer({ file, args, env, log }: Command): ChildProcess {
-  const out = openSync(log, "a", 0o600);
+  const logFd = openSync(log, "a", 0o600);
   const child = spawn(file, [...args], {
     env: env ?? process.env,
-    stdio: ["ignore", out, out],
+    stdio: ["ignore", logFd, logFd],
     detached: true,
   });
-  closeSync(out);
+  closeSync(logFd);
   child.on("error", () => {});
   return child;
 }
 
-/** @throws Error if it could not be started */
-export function pidOf({ pid, spawnfile }: ChildProcess): number {
+/**
+ * Returns the pid of a child process.
+ * @throws Error if the process could not be started
+ */
+export function requirePid({ pid, spawnfile }: ChildProcess): number {
   if (pid === undefined) throw new Error(`${spawnfile} could not be started.`);
   return pid;
 }
@@ -41,10 +44,10 @@ export function isAlive(pid: number): boolean {
 }
 
 /**
- * Threads get their ids from the same series as processes, and answer signals.
- *
- * A zombie has died, but its parent has not collected its status. In containers without an init process, this is
- * permanent for orphans. Other threads and their ports may remain for some milliseconds.
+ * Returns whether `pid` belongs to a thread or a zombie, both of which accept signals although they are not running
+ * processes. Threads get their ids from the same range as processes, and in a container without an init process,
+ * orphans stay zombies forever. A zombie counts only once its other threads have ended, because they may hold its ports
+ * for some more milliseconds.
  */
 function isZombieOrThread(pid: number): boolean {
   try {
@@ -56,12 +59,13 @@ function isZombieOrThread(pid: number): boolean {
   }
 }
 
-/** How long to wait for a killed process, in milliseconds. Only a hanging disk can delay it further. */
-const KILL_MS = 2_000;
+/** How long to wait for a process to disappear after SIGKILL. Only a hanging disk can make that take longer. */
+const KILL_TIMEOUT_MS = 2_000;
 
 /**
- * Sends SIGTERM, and SIGKILL after the deadline. @param pid negative: the whole process group @returns whether it
- * stopped by itself
+ * Sends `signal` to a process, and SIGKILL if it is still running after `deadlineMs`.
+ * @param pid a process id, or a negative number for a whole process group
+ * @returns whether the process exited without SIGKILL
  */
 export async function stopProcess(
   pid: number,
@@ -72,58 +76,65 @@ export async function stopProcess(
     try {
       process.kill(pid, name);
     } catch {
-      // Already exited.
+      // The process has already exited.
     }
   };
   kill(signal);
-  if (await hasEnded(pid, deadlineMs)) return true;
+  if (await waitForExit(pid, deadlineMs)) return true;
   kill("SIGKILL");
-  await hasEnded(pid, KILL_MS);
+  await waitForExit(pid, KILL_TIMEOUT_MS);
   return false;
 }
 
-async function hasEnded(pid: number, withinMs: number): Promise<boolean> {
-  const deadline = performance.now() + withinMs;
+async function waitForExit(pid: number, timeoutMs: number): Promise<boolean> {
+  const deadline = performance.now() + timeoutMs;
   while (isAlive(pid) && performance.now() < deadline) await delay(50);
   return !isAlive(pid);
 }
 
-/** Size of the end of a log file that is read for its last lines. */
+/** How many bytes are read from the end of a log file to find its last lines. */
 const TAIL_BYTES = 64 * 1024;
-/** Terminal colours in RabbitMQ's output. */
-const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, "g");
+/** Matches ANSI colour codes, which RabbitMQ writes into its output. */
+const COLOUR_CODES = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, "g");
 
-/** Node's own part of a stack trace is long enough to hide the error above it. */
+/**
+ * Returns whether a line is a stack frame of Node's internals. Such lines are left out of log excerpts, because they
+ * would push out the error message.
+ */
 const isInternalFrame = (line: string): boolean =>
   line.startsWith("    at ") && line.includes("node:internal/");
 
-/** The last lines of a log, which show why a server died. @param most maximum number of characters per line */
-export function lastLines(file: string, count = 5, most = 10_000): string {
+/**
+ * Returns the last lines of a log file, to show why a process died. Returns an empty string if the file can't be read.
+ */
+export function readLastLines(file: string, count = 5, maxLineLength = 10_000): string {
   try {
-    const lines = tailOf(file).replace(COLOURS, "").trim().split("\n");
+    const lines = readTail(file).replace(COLOUR_CODES, "").trim().split("\n");
     return lines
       .filter((line) => !isInternalFrame(line))
       .slice(-count)
-      .map((line) => (line.length > most ? `${line.slice(0, most)}...` : line))
+      .map((line) =>
+        line.length > maxLineLength ? `${line.slice(0, maxLineLength)}...` : line,
+      )
       .join("\n");
   } catch {
     return "";
   }
 }
 
-function tailOf(file: string): string {
+function readTail(file: string): string {
   const { size } = statSync(file);
-  const from = Math.max(0, size - TAIL_BYTES);
-  const buffer = Buffer.alloc(size - from);
+  const offset = Math.max(0, size - TAIL_BYTES);
+  const buffer = Buffer.alloc(size - offset);
   const handle = openSync(file, "r");
   try {
-    return buffer.toString("utf8", 0, readSync(handle, buffer, 0, buffer.length, from));
+    return buffer.toString("utf8", 0, readSync(handle, buffer, 0, buffer.length, offset));
   } finally {
     closeSync(handle);
   }
 }
 
-/** The path of a program, or undefined. */
+/** Returns the path of a program in PATH, or undefined if it is not there. */
 export function which(program: string): string | undefined {
   const { stdout, status } = spawnSync("sh", ["-c", 'command -v "$1"', "sh", program], {
     encoding: "utf8",
@@ -131,35 +142,41 @@ export function which(program: string): string | undefined {
   return status === 0 ? stdout.trim() : undefined;
 }
 
-/** The last line of a failed program's output. */
+/** Returns the last line of a program's output, which usually says why the program failed. */
 export const lastLine = (text: string): string => text.trim().split("\n").at(-1) ?? "";
 
-/** Why a program has failed. One that is killed says nothing. */
-export const describeEnd = ({ code, signal, output }: Ended): string =>
+/**
+ * Returns why a program has failed: the signal that killed it, or else its last line of output, or else its exit code.
+ */
+export const describeExit = ({ code, signal, output }: ProcessResult): string =>
   signal ? `killed by ${signal}` : lastLine(output) || `exit code ${code}`;
 
-export interface Ended {
+export interface ProcessResult {
   code: number;
-  /** What has killed it. */
+  /** The signal that killed the program, if any. */
   signal?: NodeJS.Signals | null;
   output: string;
 }
 
-/** Runs a program to its end, or until `timeout` milliseconds have passed. */
-export function runToEnd(
+/**
+ * Runs a program and returns its exit code and output. The program is killed after `timeout` milliseconds, if that
+ * option is given.
+ */
+export function runProgram(
   file: string,
   args: readonly string[],
   {
     timeout,
     ...options
   }: { env?: NodeJS.ProcessEnv; cwd?: string; timeout?: number } = {},
-): Promise<Ended> {
+): Promise<ProcessResult> {
   return new Promise((resolve) => {
     const child = spawn(file, [...args], {
       ...options,
       stdio: ["ignore", "pipe", "pipe"],
     });
-    // The timer of spawn's own option keeps this process alive if the program is missing.
+    // The option `timeout` of `spawn` is not used, because its timer keeps this process alive if the program is
+    // missing.
     if (timeout) setTimeout(() => child.kill("SIGKILL"), timeout).unref();
     const chunks: Buffer[] = [];
     for (const stream of [child.stdout, child.stderr])

@@ -1,25 +1,27 @@
-/** npm also forwards signals of the terminal, so a single Ctrl-C arrives twice. */
-const SAME_MS = 1_000;
+/** A second signal within this time is ignored. npm forwards the terminal's signals, so a single Ctrl-C arrives twice. */
+const DUPLICATE_SIGNAL_MS = 1_000;
 
 /**
- * Handles Ctrl-C and SIGTERM: cleans up, prints the results so far, and exits with 130. A second signal exits
- * immediately. An uncaught error gets the same clean-up, and exits with 1.
+ * On Ctrl-C or SIGTERM, runs `cleanUp` and then exits with code 130. A second signal exits immediately. An uncaught
+ * error also runs `cleanUp`, and exits with code 1.
  */
-export function onInterrupt(work: () => Promise<void>): void {
-  let since: number | undefined;
-  const end = (code: number): void => {
-    since = performance.now();
-    void work().finally(() => process.exit(code));
+export function onInterrupt(cleanUp: () => Promise<void>): void {
+  let cleanupStartedAt: number | undefined;
+  const cleanUpAndExit = (code: number): void => {
+    cleanupStartedAt = performance.now();
+    void cleanUp().finally(() => process.exit(code));
   };
-  for (const name of ["SIGINT", "SIGTERM"] as const)
-    process.on(name, () => {
-      if (since === undefined) end(130);
-      else if (performance.now() - since > SAME_MS) process.exit(130);
+  for (const signal of ["SIGINT", "SIGTERM"] as const)
+    process.on(signal, () => {
+      if (cleanupStartedAt === undefined) cleanUpAndExit(130);
+      else if (performance.now() - cleanupStartedAt > DUPLICATE_SIGNAL_MS)
+        process.exit(130);
     });
   process.on("uncaughtException", (error) => {
-    // Work that loses its connections in the clean-up fails. That must not end the process before its servers are stopped.
-    if (since !== undefined) return;
+    // Errors during the clean-up are ignored. Running work fails when the clean-up closes its connections, and that
+    // must not end the process before the servers are stopped.
+    if (cleanupStartedAt !== undefined) return;
     console.error(error);
-    end(1);
+    cleanUpAndExit(1);
   });
 }

@@ -1,27 +1,34 @@
-/** Prints one line for each check. A check returns what it has found in order, or throws a StartError with the remedy. */
+/**
+ * Runs checks and prints one line for each. A check that passes returns a description of what it found, and a check
+ * that fails throws a StartError that says how to fix the fault.
+ */
 import { inTime } from "#backbone/basics";
 import { textOf } from "#shared/node/log";
 import { StartError } from "./say.ts";
 
-/** A finding that deserves attention, but does not change the exit code. */
+/** Thrown by a check to print a warning. Unlike other errors, it does not count as a fault, so the exit code stays 0. */
 export class Advice extends StartError {}
 
 export class Report {
   faults = 0;
-  readonly #limitMs: number;
+  readonly #timeoutMs: number;
 
-  /** @param limitMs for each check */
-  constructor(limitMs: number) {
-    this.#limitMs = limitMs;
+  /** Creates a report in which each check fails if it takes longer than `timeoutMs`. */
+  constructor(timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
   }
 
-  /** @returns false if it has found a fault */
+  /** Runs one check and prints its result. Returns false if the check has found a fault. */
   async check(name: string, check: () => string | Promise<string>): Promise<boolean> {
     const print = (mark: string, text: string): void =>
       console.log(`${mark} ${name.padEnd(14)} ${textOf([text])}`);
-    const late = (): Error => new Error(`No answer within ${this.#limitMs / 1_000} s`);
+    const createTimeoutError = (): Error =>
+      new Error(`No answer within ${this.#timeoutMs / 1_000} s`);
     try {
-      print("✓", await inTime(this.#limitMs, Promise.resolve(check()), late));
+      print(
+        "✓",
+        await inTime(this.#timeoutMs, Promise.resolve(check()), createTimeoutError),
+      );
       return true;
     } catch (error) {
       const isAdvice = error instanceof Advice;

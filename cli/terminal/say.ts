@@ -1,10 +1,16 @@
-/** Output of commands: one line per step, and for a failure one sentence with its remedy instead of a stack trace. */
+/**
+ * The console output of the commands. Each step prints one line, and a failure prints its reason and how to fix it
+ * instead of a stack trace.
+ */
 import { partOf } from "#backbone/basics";
 import { Repeats, timesMore } from "#backbone/support";
 
 const repeats = new Repeats();
 
-/** Ends the command. Its message is shown unchanged. */
+/**
+ * An error that ends a command. Its message gives the reason and how to fix it, and is shown to the user without a
+ * stack trace.
+ */
 export class StartError extends Error {
   readonly reason: string;
 
@@ -17,13 +23,14 @@ export class StartError extends Error {
 
 export const say = (line: string): void => console.log(`• ${line}`);
 export const warn = (line: string): void => console.log(`! ${line}`);
-/** Prints repeated warnings once, then once a minute. */
+/** Prints a warning, but at most once a minute if the same warning repeats. */
 export const warnOnce = (line: string): void =>
-  repeats.say(line, (more) => warn(`${line}${timesMore(more)}`));
+  repeats.say(line, (repeatCount) => warn(`${line}${timesMore(repeatCount)}`));
 export const fail = (line: string): void => console.error(`✗ ${line}`);
 
-export const seconds = (since: number): string =>
-  `${((performance.now() - since) / 1000).toFixed(1)} s`;
+/** Formats the time since `startedAt`, a value of `performance.now()`, such as `1.5 s`. */
+export const seconds = (startedAt: number): string =>
+  `${((performance.now() - startedAt) / 1000).toFixed(1)} s`;
 
 export function describeFailure(error: unknown): string {
   const path = partOf(error, "path");
@@ -32,7 +39,7 @@ export function describeFailure(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Runs `main`. Any error becomes one line and exit code 1. */
+/** Runs a command's main function. If it fails, prints the error as one line and exits with code 1. */
 export function run(main: () => Promise<void>): void {
   main().catch((error: unknown) => {
     fail(describeFailure(error));

@@ -3,7 +3,7 @@ import type { Db, Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
 import { LEASE_ID, type LeaseDoc, OUTBOX } from "#backbone/operations";
 import { retentionOf } from "#shared/node/backbone";
-import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
@@ -27,7 +27,7 @@ const HOUR_MS = 3_600_000;
  * The folder of Node's compile cache, which the relay uses here as it does in the container image. The relay's first
  * start fills the cache, and is not measured.
  */
-const COMPILE_CACHE = compileCacheOf(ROOT);
+const COMPILE_CACHE = getCompileCacheDir(ROOT);
 /** The type of the inserted events. Only the event log consumes this type, so each event is routed to just one queue. */
 const EVENT_TYPE = "ticket.closed";
 /**

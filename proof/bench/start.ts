@@ -6,7 +6,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { freePort } from "../../cli/system/ports.ts";
+import { findFreePort } from "../../cli/system/ports.ts";
 import { createWorld } from "../world/cluster.ts";
 import { READY_MS } from "../world/node-process.ts";
 import { follow } from "../world/npm-start.ts";
@@ -62,7 +62,7 @@ async function openVariant(
     TRANSPORTER_URL: AMQP_URL,
     ADMIN_PASSWORD: ADMIN.password,
     SEED_DEMO: "false",
-    PORT: String(await freePort(FIRST_PORT)),
+    PORT: String(await findFreePort(FIRST_PORT)),
     METRICS_PORT: String(FIRST_PORT + 100),
     SANDBOX_PAYMENTS_PORT: String(FIRST_PORT + 200),
   };

@@ -6,8 +6,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { type MongodSpec, spawnMongod } from "../../cli/servers/mongod.ts";
 import { findMongod } from "../../cli/servers/mongod-binary.ts";
-import { randomPort } from "../../cli/system/ports.ts";
-import { isAlive, pidOf, startServer, stopProcess } from "../../cli/system/processes.ts";
+import { claimRandomPort } from "../../cli/system/ports.ts";
+import {
+  isAlive,
+  requirePid,
+  startServer,
+  stopProcess,
+} from "../../cli/system/processes.ts";
 import { commandOn, type Machine } from "./machine.ts";
 import { signal } from "./signals.ts";
 import { waitFor } from "./waits.ts";
@@ -59,7 +64,7 @@ export class MongoMember {
   }
 
   start(): void {
-    if (!isAlive(this.#pid) || this.#pid === 0) this.#pid = pidOf(this.#spawn());
+    if (!isAlive(this.#pid) || this.#pid === 0) this.#pid = requirePid(this.#spawn());
   }
   #spawn(): ChildProcess {
     if (!this.machine) return spawnMongod(this.spec);
@@ -130,7 +135,7 @@ export class MongoSet {
   }: MongoSetOptions): Promise<MongoSet> {
     const binary = await findMongod(binDir);
     const taken: number[] = [];
-    for (let at = 0; at < count; at++) taken.push(await randomPort());
+    for (let at = 0; at < count; at++) taken.push(await claimRandomPort());
     const set = new MongoSet(
       name,
       taken.map((port, at) => {

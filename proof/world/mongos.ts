@@ -1,7 +1,7 @@
 /** Finds MongoDB's router, which only tests and benchmarks need. */
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { installAlone, installBeside } from "../../cli/servers/install.ts";
+import { installAtomically, withInstallLock } from "../../cli/servers/install.ts";
 import { findMongod } from "../../cli/servers/mongod-binary.ts";
 import { prepareDownload } from "../../cli/servers/mongod-download.ts";
 import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
@@ -14,8 +14,8 @@ export async function findMongos(binDir: string): Promise<string> {
   if (existsSync(beside)) return beside;
   const version = await readMongodVersion(mongod);
   const link = join(binDir, `mongos-${version}`);
-  await installAlone(binDir, async () => {
-    if (!existsSync(link)) await installBeside(link, (to) => download(version, to));
+  await withInstallLock(binDir, async () => {
+    if (!existsSync(link)) await installAtomically(link, (to) => download(version, to));
   }).catch((error: unknown) => {
     throw new StartError(
       `mongos is missing (${describeFailure(error)})`,

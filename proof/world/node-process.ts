@@ -1,8 +1,8 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { fetchReadiness, servesAll } from "../../cli/supervisor/readiness.ts";
-import { randomPort } from "../../cli/system/ports.ts";
+import { claimRandomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
 import { IMAGE_ENV, IMAGE_FLAGS } from "./deployed.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
@@ -40,7 +40,7 @@ export async function startNode(
     stderr,
   }: { root?: string; flags?: readonly string[]; stderr?: number } = {},
 ): Promise<NodeProcess> {
-  const port = await randomPort();
+  const port = await claimRandomPort();
   const settings = {
     NODE_ENV: "production",
     SERVICES: allServices.join(","),
@@ -52,7 +52,7 @@ export async function startNode(
     ADMIN_PASSWORD: ADMIN.password,
     RATE_LIMIT_PER_MINUTE: "0",
     PORT: String(port),
-    METRICS_PORT: String(await randomPort()),
+    METRICS_PORT: String(await claimRandomPort()),
     ...env,
   };
   const child = spawn(process.execPath, [...flags, "deploy/node.mjs"], {
@@ -60,7 +60,7 @@ export async function startNode(
     env: {
       PATH: process.env.PATH,
       ...IMAGE_ENV,
-      NODE_COMPILE_CACHE: compileCacheOf(root),
+      NODE_COMPILE_CACHE: getCompileCacheDir(root),
       ...settings,
     } as NodeJS.ProcessEnv,
     stdio: ["ignore", "pipe", stderr ?? "pipe"],

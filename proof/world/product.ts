@@ -1,7 +1,7 @@
 /** The whole product in one broker, and a client that knows it by REST only. */
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
-import { knownServices } from "../../cli/supervisor/nodes.ts";
+import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 import { contracts } from "../../services/contracts.ts";
 import { createWorld, type NodeOptions, urlOf, type World } from "./cluster.ts";
 import { keptGround } from "./ground.ts";
@@ -10,7 +10,7 @@ import { testServers } from "./servers.ts";
 import { createWhenSettled, type WhenSettled, waitFor } from "./waits.ts";
 
 /** Every folder below `services/` that holds a service. */
-export const allServices = knownServices(ROOT);
+export const allServices = listServiceNames(ROOT);
 const schemas: NodeOptions["services"] = await Promise.all(
   allServices.map(
     async (name) => (await import(`../../services/${name}/${name}.service.ts`)).default,

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { type Document, MongoClient } from "mongodb";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
-import { randomPort } from "../../cli/system/ports.ts";
-import { pidOf, startServer, stopProcess } from "../../cli/system/processes.ts";
+import { claimRandomPort } from "../../cli/system/ports.ts";
+import { requirePid, startServer, stopProcess } from "../../cli/system/processes.ts";
 import { MongoSet } from "./mongo-set.ts";
 import { findMongos } from "./mongos.ts";
 
@@ -33,7 +33,7 @@ export async function startShardedMongo(
       forTests: false,
       extra: [role, "--setParameter", "diagnosticDataCollectionEnabled=false"],
     });
-  const port = await randomPort();
+  const port = await claimRandomPort();
   const starting = [
     startSet("configs", 1, "--configsvr"),
     ...members.map((count, at) => startSet(`shard${at}`, count, "--shardsvr")),
@@ -59,7 +59,9 @@ export async function startShardedMongo(
       String(port),
       "--quiet",
     ];
-    router = pidOf(startServer({ file: mongos, args, log: join(dataDir, "mongos.log") }));
+    router = requirePid(
+      startServer({ file: mongos, args, log: join(dataDir, "mongos.log") }),
+    );
     for (const { seeds } of shards) await admin({ addShard: seeds });
     const place = (database: string, shard: number): Promise<Document> =>
       admin({ enableSharding: database, primaryShard: `shard${shard}` });

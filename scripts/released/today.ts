@@ -5,7 +5,7 @@ import type { Registry } from "prom-client";
 import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { knownServices } from "../../cli/supervisor/nodes.ts";
+import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 import { commands } from "../../repl/index.ts";
 import { contracts } from "../../services/contracts.ts";
 import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
@@ -34,7 +34,7 @@ export const sources: Sources = new Map(
 export const scripts: Record<string, string> = JSON.parse(read("package.json")).scripts;
 
 export const services: ServiceLike[] = await Promise.all(
-  knownServices(ROOT).map(
+  listServiceNames(ROOT).map(
     async (name) => (await import(`../../services/${name}/${name}.service.ts`)).default,
   ),
 );

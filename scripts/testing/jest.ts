@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { buildArgv } from "jest";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { execute, withReport } from "./programs.ts";
 import type { TestResult } from "./tally.ts";
 import type { TestServersFile } from "./test-servers.ts";
@@ -75,7 +75,7 @@ export async function runJest({
         // Unsets npm's log level, because `npm test --silent` would otherwise also silence the npm commands whose
         // output the tests check.
         npm_config_loglevel: undefined,
-        NODE_COMPILE_CACHE: compileCacheOf(ROOT),
+        NODE_COMPILE_CACHE: getCompileCacheDir(ROOT),
         TEST_MONGO_URL: servers.mongoUrl,
         TEST_AMQP_URL: servers.amqpUrl,
         TEST_MANAGEMENT_URL: servers.managementUrl,

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { findFoldersBelow, stopLeftOver } from "../../cli/system/left-over.ts";
+import { findDescendantFolders, stopLeftovers } from "../../cli/system/left-over.ts";
 import { stopProcess } from "../../cli/system/processes.ts";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { say } from "../../cli/terminal/say.ts";
@@ -31,9 +31,9 @@ function stopAllOnInterrupt(): void {
     say("interrupted: stopping the running programs");
     // Finds the folders of servers that the tests have started themselves, to stop those servers separately. They run
     // in their own process groups, and an interrupted Jest doesn't run its clean-up hooks.
-    const folders = findFoldersBelow([...runningPids]);
+    const folders = findDescendantFolders([...runningPids]);
     await Promise.all([...runningPids].map((pid) => stopProcess(-pid, STOP_TIMEOUT_MS)));
-    await Promise.all(folders.map((folder) => stopLeftOver(folder, 0)));
+    await Promise.all(folders.map((folder) => stopLeftovers(folder, 0)));
     await Promise.allSettled([...cleanUps].map((cleanUp) => cleanUp()));
   });
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { lastLine, runToEnd, which } from "../../cli/system/processes.ts";
+import { lastLine, runProgram, which } from "../../cli/system/processes.ts";
 import { say, seconds, warn } from "../../cli/terminal/say.ts";
 
 const getInstallFolder = (binDir: string): string => join(binDir, "prometheus");
@@ -41,17 +41,17 @@ async function unpackInto(folder: string): Promise<string | undefined> {
   const startedAt = performance.now();
   mkdirSync(folder, { recursive: true });
   const download = () =>
-    runToEnd("apt-get", ["download", "-q", "prometheus"], { cwd: folder });
+    runProgram("apt-get", ["download", "-q", "prometheus"], { cwd: folder });
   let result = await download();
   // The download may have failed because a new machine has no package lists yet. So the lists are updated, which needs
   // root, and the download is retried.
   if (result.code !== 0 && process.getuid?.() === 0) {
-    await runToEnd("apt-get", ["update", "-q"]);
+    await runProgram("apt-get", ["update", "-q"]);
     result = await download();
   }
   const file = readdirSync(folder).find((name) => name.endsWith(".deb"));
   if (result.code !== 0 || file === undefined) return lastLine(result.output);
-  const unpackResult = await runToEnd("dpkg-deb", ["-x", join(folder, file), folder]);
+  const unpackResult = await runProgram("dpkg-deb", ["-x", join(folder, file), folder]);
   if (unpackResult.code !== 0) return lastLine(unpackResult.output);
   say(`Prometheus: unpacked, ${seconds(startedAt)}`);
   return undefined;

@@ -5,8 +5,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
-import { condaInstall, installAlone } from "../../cli/servers/install.ts";
-import { lastLine, runToEnd, which } from "../../cli/system/processes.ts";
+import { condaInstall, withInstallLock } from "../../cli/servers/install.ts";
+import { lastLine, runProgram, which } from "../../cli/system/processes.ts";
 import { StartError, say } from "../../cli/terminal/say.ts";
 
 const fromCondaForge = (name: string, version: string) => ({
@@ -44,7 +44,7 @@ export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
   const path = join(folder, "bin", name);
   return (
     which(name) ??
-    installAlone(BIN_DIR, async () => {
+    withInstallLock(BIN_DIR, async () => {
       if (existsSync(path)) return path;
       say(`${name}: installing ${version} with ${needs}`);
       const reason = await install(folder, version);
@@ -63,7 +63,7 @@ export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
  */
 async function goInstall(folder: string, module: string): Promise<string | undefined> {
   const env = { ...process.env, GOBIN: join(folder, "bin"), CGO_ENABLED: "0" };
-  const { code, output } = await runToEnd("go", ["install", module], { env });
+  const { code, output } = await runProgram("go", ["install", module], { env });
   return code === 0 ? undefined : lastLine(output);
 }
 
@@ -73,6 +73,6 @@ async function goInstall(folder: string, module: string): Promise<string | undef
  */
 async function npmInstall(folder: string, name: string): Promise<string | undefined> {
   const options = ["--global", "--prefix", folder, "--ignore-scripts", "--omit=optional"];
-  const { code, output } = await runToEnd("npm", ["install", ...options, name]);
+  const { code, output } = await runProgram("npm", ["install", ...options, name]);
   return code === 0 ? undefined : lastLine(output);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { parse, parseAllDocuments } from "yaml";
 import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
-import { knownServices } from "../../cli/supervisor/nodes.ts";
+import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { DEPLOYMENT_EDITS } from "../../scripts/new-domain/create-domain.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -29,7 +29,7 @@ describe.each([
 
   it("each service runs on one kind of node in Compose", () => {
     expect(Object.values(nodes).flat().sort()).toEqual(
-      [...knownServices(ROOT), ...added].sort(),
+      [...listServiceNames(ROOT), ...added].sort(),
     );
   });
 

@@ -6,7 +6,7 @@ import { MINUTE_MS } from "#backbone/basics";
 import { DEAD_LETTERS } from "#backbone/operations";
 import { reportBadSettings } from "../../cli/self-check/bad-settings.ts";
 import { SelfCheck } from "../../cli/self-check/self-check.ts";
-import { randomPort } from "../../cli/system/ports.ts";
+import { claimRandomPort } from "../../cli/system/ports.ts";
 import { FAILED_JOBS } from "../../mixins/jobs/failed-jobs.ts";
 import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
 import { newFolder } from "../support/fixtures/package.ts";
@@ -104,7 +104,10 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
 });
 
 it("mails without database and nodes, and again after the mail server has refused", async () => {
-  const down = { url: `http://127.0.0.1:${await randomPort()}`, mongoUrl: undefined };
+  const down = {
+    url: `http://127.0.0.1:${await claimRandomPort()}`,
+    mongoUrl: undefined,
+  };
   selfCheck = create();
   smtp.onRecipient = () => ({ code: 451, text: "Try later" });
   await checkIn(1, down);
@@ -141,7 +144,10 @@ it("of several machines, one mails what they share, and each its own faults", as
   });
   const subjects = async () => (await listFaults()).map(({ subject }) => subject);
   const up = { url: undefined, nodeUrls: [rest.url] };
-  const down = { url: undefined, nodeUrls: [`http://127.0.0.1:${await randomPort()}`] };
+  const down = {
+    url: undefined,
+    nodeUrls: [`http://127.0.0.1:${await claimRandomPort()}`],
+  };
   await database("search").collection(DEAD_LETTERS).insertOne({ status: "open" });
   await worker(10, up);
   expect(await worker(2, up)).toBe("");

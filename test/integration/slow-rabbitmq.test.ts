@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { rabbitReady } from "../../cli/servers/rabbitmq-node.ts";
+import { waitForRabbit } from "../../cli/servers/rabbitmq-node.ts";
 import { TcpProxy } from "../../proof/world/proxy.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -15,5 +15,5 @@ it("a start takes RabbitMQ for ready although every answer needs three seconds",
   proxy.slow({ latencyMs: 1_500 });
   const { port, password } = new URL(amqpUrl);
   const spec = { ports: { amqp: Number(port), management: proxy.port }, password };
-  await expect(rabbitReady(spec, process.pid)).resolves.toBeUndefined();
+  await expect(waitForRabbit(spec, process.pid)).resolves.toBeUndefined();
 });

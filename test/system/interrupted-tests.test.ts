@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { expect } from "@jest/globals";
-import { holds } from "../../cli/system/left-over.ts";
+import { buildFolderMarker } from "../../cli/system/left-over.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
@@ -15,7 +15,7 @@ const SERVER = "echo $$ $(sleep 600 >/dev/null & echo $!); exec sleep 600";
 const OPTIONS = {
   detached: true,
   stdio: "inherit",
-  env: { PATH: process.env.PATH, ...holds(randomUUID()) },
+  env: { PATH: process.env.PATH, ...buildFolderMarker(randomUUID()) },
 };
 const TEST = `require("node:child_process").spawn("sh", ["-c", "${SERVER}"], ${JSON.stringify(OPTIONS)});`;
 const RUN = `import { execute } from "./scripts/testing/programs.ts";

@@ -18,7 +18,7 @@ import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { startMongod } from "../../cli/servers/mongod.ts";
 import { findMongod } from "../../cli/servers/mongod-binary.ts";
-import { freePort } from "../../cli/system/ports.ts";
+import { findFreePort } from "../../cli/system/ports.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { createVhost, testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -404,7 +404,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     "ends by itself on a standalone mongod at /%s, with the remedy",
     async (query) => {
       const [port, dbPath] = [
-        await freePort(28_350),
+        await findFreePort(28_350),
         mkdtempSync(join(folder, "standalone-")),
       ];
       const mongod = spawn(

@@ -8,7 +8,7 @@ import { DAY_MS, earlier } from "#backbone/basics";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
 import type { RunFile } from "../../cli/installation/run-file.ts";
 import { prepareLogin } from "../../cli/servers/mongod-login.ts";
-import { freePort, randomPort } from "../../cli/system/ports.ts";
+import { claimRandomPort, findFreePort } from "../../cli/system/ports.ts";
 import { READY_MS } from "../../proof/world/node-process.ts";
 import type { Started } from "../../proof/world/npm-start.ts";
 import { type Person, Rest } from "../../proof/world/product.ts";
@@ -32,9 +32,9 @@ const { home, read, run, startUnit, startProxy, smtp, newPage } = await setUp(
     return { smtp, ...newServer(defer), newPage: await openChromium(defer) };
   },
 );
-const publicPort = await randomPort();
+const publicPort = await claimRandomPort();
 // Not claimed here, because the start claims it itself.
-const port = await freePort(publicPort - 1_000);
+const port = await findFreePort(publicPort - 1_000);
 const publicUrl = `https://127.0.0.1:${publicPort}`;
 const rest = new Rest(`http://127.0.0.1:${port}`);
 const residents = (line: string, env = {}) =>

@@ -4,7 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
-import { isListening, randomPort } from "../../cli/system/ports.ts";
+import { claimRandomPort, isListening } from "../../cli/system/ports.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { ensureTool } from "../../scripts/testing/tools.ts";
 import { stripeProvider } from "../../services/billing/card-payments/providers/stripe.ts";
@@ -13,7 +13,7 @@ import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 const BINARY = process.env.STRIPE_MOCK ?? (await ensureTool("stripe-mock"));
 
 async function startMock(defer: Defer): Promise<string> {
-  const port = await randomPort();
+  const port = await claimRandomPort();
   const mock = spawn(BINARY, ["-http-port", String(port)], { stdio: "ignore" });
   defer(() => mock.kill());
   await waitFor(() => isListening(port), { message: "stripe-mock to listen" });

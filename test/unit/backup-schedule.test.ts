@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { nameOf } from "../../cli/backup/choose.ts";
+import { toBackupName } from "../../cli/backup/choose.ts";
 import { isBackupDue } from "../../cli/backup/schedule.ts";
 
 it.each([
@@ -8,7 +8,7 @@ it.each([
   ["03-01T04:15", "03-01T23:59", false],
   ["02-27T04:15", "03-01T01:00", true],
 ])("after a backup at %s, one is due at %s: %s", (last, now, expected) => {
-  const names = [nameOf(new Date(`2030-${last}`).toISOString())];
+  const names = [toBackupName(new Date(`2030-${last}`).toISOString())];
   expect(isBackupDue(names, new Date(`2030-${now}`))).toBe(expected);
 });
 

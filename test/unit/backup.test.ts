@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { latestBefore, nameOf } from "../../cli/backup/choose.ts";
-import { batchesOf } from "../../cli/backup/load-collection.ts";
-import { nextSteps } from "../../cli/backup/next-steps.ts";
-import { keepReserve } from "../../cli/backup/prune.ts";
+import { findLatestBackupName, toBackupName } from "../../cli/backup/choose.ts";
+import { readBatches } from "../../cli/backup/load-collection.ts";
+import { buildNextSteps } from "../../cli/backup/next-steps.ts";
+import { ensureFreeSpace } from "../../cli/backup/prune.ts";
 import { isLater } from "../../cli/servers/versions.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
@@ -13,11 +13,11 @@ describe("backups", () => {
   it("are chosen by their moment", () => {
     const names = ["2026-12-18T20-15-03Z", "unfinished-a-1", "2026-12-17T20-15-03Z"];
     const [latest, earlier] = [names[0], names[2]];
-    expect(nameOf("2026-12-18T20:15:03.000Z")).toBe(latest);
-    expect(latestBefore(names, undefined)).toBe(latest);
-    expect(latestBefore(names, new Date("2026-12-18T20:15:03Z"))).toBe(latest);
-    expect(latestBefore(names, new Date("2026-12-18T20:15:02Z"))).toBe(earlier);
-    expect(latestBefore(names, new Date("2026-12-17"))).toBeUndefined();
+    expect(toBackupName("2026-12-18T20:15:03.000Z")).toBe(latest);
+    expect(findLatestBackupName(names, undefined)).toBe(latest);
+    expect(findLatestBackupName(names, new Date("2026-12-18T20:15:03Z"))).toBe(latest);
+    expect(findLatestBackupName(names, new Date("2026-12-18T20:15:02Z"))).toBe(earlier);
+    expect(findLatestBackupName(names, new Date("2026-12-17"))).toBeUndefined();
   });
 
   it("know which version is later", () => {
@@ -40,10 +40,10 @@ describe("backups", () => {
       for (let at = 0; at < bytes.length; at += step) yield bytes.subarray(at, at + step);
     }
     for (const step of [1, 3, 7, 500, 5_000]) {
-      const found = (await Array.fromAsync(batchesOf(cutAt(step), 100))).flat();
+      const found = (await Array.fromAsync(readBatches(cutAt(step), 100))).flat();
       expect(found).toEqual(all);
     }
-    const cut = Array.fromAsync(batchesOf([bytes.subarray(0, -1)] as never));
+    const cut = Array.fromAsync(readBatches([bytes.subarray(0, -1)] as never));
     await expect(cut).rejects.toThrow("incomplete document (4 bytes)");
   });
 });
@@ -51,7 +51,7 @@ describe("backups", () => {
 describe("after a restore", () => {
   const at = new Date("2026-12-01T12:00:00Z");
   const stepsAfter = (days: number, services?: string[]): string =>
-    nextSteps({
+    buildNextSteps({
       at,
       now: new Date(at.getTime() + days * 24 * 3_600_000),
       services,
@@ -90,7 +90,7 @@ describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () 
         .flatMap((name) => /0(\d)T/.exec(name)?.[1] ?? [])
         .join("");
     try {
-      keepReserve(to, join(to, "unfinished"), mayDelete, () => ({
+      ensureFreeSpace(to, join(to, "unfinished"), mayDelete, () => ({
         bavail: free,
         blocks: 4_000,
         bsize: 1,

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { Kept, pauseBeforeStart } from "../../cli/system/kept-process.ts";
-import { isAlive, lastLines } from "../../cli/system/processes.ts";
+import { getRestartDelay, SupervisedProcess } from "../../cli/system/kept-process.ts";
+import { isAlive, readLastLines } from "../../cli/system/processes.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -28,7 +28,7 @@ describe("a process that is kept alive", () => {
       lasting,
     ];
     const pids: (number | undefined)[] = [];
-    const kept: Kept = new Kept({
+    const kept: SupervisedProcess = new SupervisedProcess({
       name: "it",
       launch: () => (launches.shift() as () => ChildProcess)(),
       log: "/nowhere",
@@ -53,11 +53,15 @@ describe("a process that is kept alive", () => {
       log,
       spawnSync(process.execPath, ["--eval", "const = ;"], { env }).stderr,
     );
-    expect(lastLines(log)).toContain("SyntaxError");
+    expect(readLastLines(log)).toContain("SyntaxError");
   });
 
   it("stays away when it is told to stop", async () => {
-    const kept: Kept = new Kept({ name: "it", launch: lasting, log: "/nowhere" });
+    const kept: SupervisedProcess = new SupervisedProcess({
+      name: "it",
+      launch: lasting,
+      log: "/nowhere",
+    });
     afterTest(() => kept.stop(1_000));
     const pid = kept.start() as number;
     kept.keep();
@@ -67,7 +71,7 @@ describe("a process that is kept alive", () => {
   });
 
   it("waits longer after each end in a row, and ten seconds at most", () => {
-    expect([0, 1, 2, 3, 4, 50].map(pauseBeforeStart)).toEqual([
+    expect([0, 1, 2, 3, 4, 50].map(getRestartDelay)).toEqual([
       500, 1_000, 2_000, 5_000, 10_000, 10_000,
     ]);
   });

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "@jest/globals";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
-import { freePorts, randomPort } from "../../cli/system/ports.ts";
+import { claimPorts, claimRandomPort } from "../../cli/system/ports.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -61,13 +61,13 @@ describe("the page of metrics", () => {
   });
 
   it("has a port of its own on every node, whatever other programs listen on", async () => {
-    const wanted = await randomPort();
+    const wanted = await claimRandomPort();
     const other = createServer().listen(wanted + 1, "127.0.0.1");
     await once(other, "listening");
     afterTest(() => other.close());
-    const ports = await freePorts(3, wanted, [wanted + 2]);
+    const ports = await claimPorts(3, wanted, [wanted + 2]);
     expect(new Set([...ports, wanted + 1, wanted + 2]).size).toBe(5);
     expect(ports[0]).toBe(wanted);
-    expect(new Set([0, ...(await freePorts(2, 0))]).size).toBe(3);
+    expect(new Set([0, ...(await claimPorts(2, 0))]).size).toBe(3);
   });
 });

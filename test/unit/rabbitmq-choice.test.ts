@@ -2,8 +2,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { chooseRabbit, type RabbitNeeds } from "../../cli/servers/rabbitmq-binary.ts";
-import { type Rabbit, rabbitAt } from "../../cli/servers/rabbitmq-program.ts";
+import {
+  chooseRabbit,
+  type RabbitRequirements,
+} from "../../cli/servers/rabbitmq-binary.ts";
+import {
+  describeRabbit,
+  type RabbitProgram,
+} from "../../cli/servers/rabbitmq-program.ts";
 
 /** The series that each source has. `?`: one that doesn't tell. */
 interface Machine {
@@ -14,8 +20,8 @@ interface Machine {
   conda?: true;
 }
 
-async function chosen(machine: Machine, needs: Partial<RabbitNeeds> = {}) {
-  const from = (server: string, series: string | undefined): Rabbit | undefined =>
+async function chosen(machine: Machine, needs: Partial<RabbitRequirements> = {}) {
+  const from = (server: string, series: string | undefined): RabbitProgram | undefined =>
     series ? { server, series: series === "?" ? undefined : series, env: {} } : undefined;
   const system = () => from("system", machine.system);
   const unpacked = () => from("unpacked", machine.unpacked);
@@ -87,9 +93,9 @@ describe("the RabbitMQ of a start", () => {
     try {
       mkdirSync(join(home, "sbin"));
       writeFileSync(server, "");
-      expect(rabbitAt(server).series).toBeUndefined();
+      expect(describeRabbit(server).series).toBeUndefined();
       mkdirSync(join(home, "plugins/rabbit_common-3.10.8"), { recursive: true });
-      expect(rabbitAt(server).series).toBe("3.10");
+      expect(describeRabbit(server).series).toBe("3.10");
     } finally {
       rmSync(home, { recursive: true });
     }

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it } from "@jest/globals";
-import { PRELOAD } from "../../cli/supervisor/nodes.ts";
+import { PRELOAD_FLAGS } from "../../cli/supervisor/nodes.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "residents-resolve-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -54,7 +54,7 @@ it("for links, nested packages, both kinds of module, missing files and stack tr
         },
       ),
     );
-  const seen = run(...PRELOAD);
+  const seen = run(...PRELOAD_FLAGS);
   expect(seen).toEqual(run());
   expect(seen["./fails.ts"][1]).toMatch(/fails\.ts:2:7$/);
 });

@@ -1,13 +1,17 @@
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import {
-  judgeBackup,
-  judgeOutages,
-  judgeProgress,
-  judgeService,
+  findBackupFaults,
+  findOutageFaults,
+  findProgressFaults,
+  findServiceFaults,
 } from "../../cli/self-check/checks.ts";
 import { composeMail } from "../../cli/self-check/mail.ts";
-import { findNews, markTold, track } from "../../cli/self-check/tracking.ts";
+import {
+  findUnreportedChanges,
+  markReported,
+  trackFaults,
+} from "../../cli/self-check/tracking.ts";
 
 /**
  * @param seen by minute: `x` the check finds the fault, `-` it does not, `?` it can't tell
@@ -17,9 +21,13 @@ function listMails(seen: string, code = "disk_low"): string[] {
   let tracked = [];
   return [...seen].flatMap((sign, minute) => {
     const faults = sign === "x" ? [{ code, subject: "/", amount: minute }] : [];
-    tracked = track(tracked, sign === "?" ? {} : { disk: faults }, minute * MINUTE_MS);
-    const news = findNews(tracked, minute * MINUTE_MS);
-    tracked = JSON.parse(JSON.stringify(markTold(tracked, news)));
+    tracked = trackFaults(
+      tracked,
+      sign === "?" ? {} : { disk: faults },
+      minute * MINUTE_MS,
+    );
+    const news = findUnreportedChanges(tracked, minute * MINUTE_MS);
+    tracked = JSON.parse(JSON.stringify(markReported(tracked, news)));
     return Object.entries(news).flatMap(([kind, all]) =>
       all.map(() => `${minute} ${kind}`),
     );
@@ -31,7 +39,9 @@ const quiet = (minutes: number): string => "-".repeat(minutes);
 describe("the administrators", () => {
   it("are reminded of a pause after an hour, and not before", () => {
     const problems = [{ code: "paused", subject: "ai.q" }];
-    expect(judgeProgress({ problems, dependencies: { relay: {} } })).toEqual(problems);
+    expect(findProgressFaults({ problems, dependencies: { relay: {} } })).toEqual(
+      problems,
+    );
     expect(listMails("x".repeat(60) + quiet(20), "paused")).toEqual([]);
     expect(listMails("x".repeat(90), "paused")).toEqual(["60 begun"]);
   });
@@ -89,7 +99,9 @@ describe("the administrators", () => {
 describe("a fault", () => {
   it("is a backup that has failed, or is older than 26 hours", () => {
     const codes = (hours: number, more = {}) =>
-      judgeBackup({ at: new Date(0), ...more }, hours * HOUR_MS).map(({ code }) => code);
+      findBackupFaults({ at: new Date(0), ...more }, hours * HOUR_MS).map(
+        ({ code }) => code,
+      );
     expect(codes(26)).toEqual([]);
     expect(codes(27)).toEqual(["backup_old"]);
     expect(codes(1, { failure: { reason: "No room" } })).toEqual(["backup_failed"]);
@@ -105,15 +117,15 @@ describe("a fault", () => {
     const up = { state: "up" };
     const dependencies = { mongodb: up, rabbitmq: up, relay: up, services: {} };
     const health = { status: "degraded", problems: [problem], dependencies };
-    expect(judgeProgress(health)).toEqual([
+    expect(findProgressFaults(health)).toEqual([
       expect.objectContaining({ detail: expect.stringMatching(/It stands.+push/) }),
     ]);
-    expect(judgeService(health)).toEqual([]);
+    expect(findServiceFaults(health)).toEqual([]);
     // An outage gets the grace period of a service that is not ready.
     problem.code = "events_refused";
-    expect(judgeProgress(health)).toEqual([]);
-    expect(judgeService(health)).toEqual([]);
-    expect(judgeOutages(health)).toEqual([
+    expect(findProgressFaults(health)).toEqual([]);
+    expect(findServiceFaults(health)).toEqual([]);
+    expect(findOutageFaults(health)).toEqual([
       {
         code: "not_ready",
         subject: "ai.q, events_refused",
@@ -122,7 +134,7 @@ describe("a fault", () => {
     ]);
     // The outage of a server hides the others, which have not ended by that.
     Object.assign(problem, { code: "mongodb_unavailable", subject: "mongodb" });
-    expect(judgeOutages(health)).toBeUndefined();
-    expect(judgeService(undefined)).toMatchObject([{ code: "not_ready" }]);
+    expect(findOutageFaults(health)).toBeUndefined();
+    expect(findServiceFaults(undefined)).toMatchObject([{ code: "not_ready" }]);
   });
 });

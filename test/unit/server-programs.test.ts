@@ -18,9 +18,9 @@ import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { DryMongoBinary } from "mongodb-memory-server-core";
 import { findMongod, recordSeries } from "../../cli/servers/mongod-binary.ts";
 import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
-import { rabbitAt, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
+import { describeRabbit, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
 import { findUpdates, updatePrograms } from "../../cli/servers/updates.ts";
-import { TESTED } from "../../cli/servers/versions.ts";
+import { TESTED_VERSIONS } from "../../cli/servers/versions.ts";
 import { isAlive, which } from "../../cli/system/processes.ts";
 import { findMongos } from "../../proof/world/mongos.ts";
 import { makeCertificates } from "../support/certificates.ts";
@@ -29,7 +29,7 @@ import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 import { itOnLinux } from "../support/linux.ts";
 
 const defer = deferPerTest();
-const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(TESTED);
+const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(TESTED_VERSIONS);
 const TOOLS = ["sh", "cp", "sleep", "sync", "tar", "gzip", "openssl"].map((name) => [
   name,
   which(name),
@@ -214,7 +214,7 @@ describe("a program that does not run here", () => {
 
   it("may be RabbitMQ's Erlang", async () => {
     script("sbin/rabbitmqctl", "echo escript: not found; exit 127");
-    const rabbit = rabbitAt(script("sbin/rabbitmq-server"));
+    const rabbit = describeRabbit(script("sbin/rabbitmq-server"));
     await expect(readRabbitVersion(rabbit)).rejects.toThrow("(escript: not found)");
   });
 });
@@ -224,7 +224,9 @@ itOnLinux("a trial of RabbitMQ leaves no daemon behind", async () => {
     "sbin/rabbitmqctl",
     `sleep 60 >/dev/null 2>&1 & echo $! > ${home}/pid; echo 4.2.1`,
   );
-  expect(await readRabbitVersion(rabbitAt(script("sbin/rabbitmq-server")))).toBe("4.2.1");
+  expect(await readRabbitVersion(describeRabbit(script("sbin/rabbitmq-server")))).toBe(
+    "4.2.1",
+  );
   expect(isAlive(Number(readFileSync(join(home, "pid"), "utf8")))).toBe(false);
 });
 

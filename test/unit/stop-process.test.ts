@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "@jest/globals";
-import { holds, stopLeftOver } from "../../cli/system/left-over.ts";
+import { buildFolderMarker, stopLeftovers } from "../../cli/system/left-over.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 import { itOnLinux } from "../support/linux.ts";
@@ -51,12 +51,12 @@ describe("what an earlier start has left of a folder", () => {
   itOnLinux(
     "is ended, also when it hangs; the processes of other folders live on",
     async () => {
-      const mine = await start(holds(FOLDER));
-      const hung = await start(holds(FOLDER));
-      const others = await start(holds(`${FOLDER}/deeper`));
+      const mine = await start(buildFolderMarker(FOLDER));
+      const hung = await start(buildFolderMarker(FOLDER));
+      const others = await start(buildFolderMarker(`${FOLDER}/deeper`));
       afterTest(() => process.kill(others, "SIGKILL"));
       process.kill(hung, "SIGSTOP");
-      await stopLeftOver(FOLDER, 300);
+      await stopLeftovers(FOLDER, 300);
       expect([mine, hung, others].map(isAlive)).toEqual([false, false, true]);
     },
   );

@@ -19,8 +19,8 @@ import { delimiter, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { Db } from "mongodb";
-import { freePort } from "../../../cli/system/ports.ts";
-import { runToEnd, stopProcess, which } from "../../../cli/system/processes.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
+import { runProgram, stopProcess, which } from "../../../cli/system/processes.ts";
 import { say } from "../../../cli/terminal/say.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { registerCleanup } from "./children.ts";
@@ -87,7 +87,7 @@ async function ensureDownloaded(): Promise<string> {
 }
 
 async function runOrThrow(program: string, args: readonly string[]): Promise<void> {
-  const { code, output } = await runToEnd(program, args);
+  const { code, output } = await runProgram(program, args);
   if (code !== 0)
     throw new Error(`${program} failed: ${output.trim().split("\n", 1)[0]}`);
 }
@@ -172,7 +172,7 @@ async function spawnServer(
     join(folder, "config"),
     join(home, "lib", "*"),
   ].join(delimiter);
-  const port = await freePort(25_000);
+  const port = await findFreePort(25_000);
   const args = [
     `-Dquarkus.http.host=127.0.0.1`,
     `-Dquarkus.http.port=${port}`,

@@ -1,4 +1,4 @@
-import { NODE_FLAGS, NODE_MALLOC } from "../../../cli/supervisor/nodes.ts";
+import { MALLOC_ENV, NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import type { World } from "../../world/cluster.ts";
 import { startNode } from "../../world/node-process.ts";
 import { registerCleanup } from "./children.ts";
@@ -23,7 +23,7 @@ export async function startMeasuredNode(
 ) {
   const node = await startNode(
     world,
-    { ...NODE_MALLOC, ...MEASURED_SETTINGS, ...settings },
+    { ...MALLOC_ENV, ...MEASURED_SETTINGS, ...settings },
     { flags: NODE_FLAGS },
   );
   return { ...node, pid: Number(node.child.pid), stop: registerCleanup(node.stop) };

@@ -2,8 +2,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
-import { compileCacheOf, PRELOAD } from "../../../cli/supervisor/nodes.ts";
-import { randomPort } from "../../../cli/system/ports.ts";
+import { getCompileCacheDir, PRELOAD_FLAGS } from "../../../cli/supervisor/nodes.ts";
+import { claimRandomPort } from "../../../cli/system/ports.ts";
 import { IMAGE_ENV, IMAGE_FLAGS } from "../../world/deployed.ts";
 import { commandOn, type Machine } from "../../world/machine.ts";
 import { READY_MS } from "../../world/node-process.ts";
@@ -94,8 +94,8 @@ export class FaultNode {
   async start(crashAt = this.#options.crashAt): Promise<void> {
     this.#isStopped = false;
     // A restarted node keeps its port, so that clients can reconnect.
-    this.#port ||= await randomPort();
-    this.#metricsPort = await randomPort();
+    this.#port ||= await claimRandomPort();
+    this.#metricsPort = await claimRandomPort();
     const { services, env, program = "proof/faults/probe/node.ts" } = this.#options;
     const settings = {
       ...this.#env,
@@ -111,7 +111,7 @@ export class FaultNode {
     if (this.#isStopped) return;
     const { file, args } = commandOn(this.#options.machine, process.execPath, [
       ...IMAGE_FLAGS,
-      ...PRELOAD,
+      ...PRELOAD_FLAGS,
       program,
     ]);
     const child = spawn(file, args, {
@@ -119,7 +119,7 @@ export class FaultNode {
       env: {
         PATH: process.env.PATH ?? "",
         ...IMAGE_ENV,
-        NODE_COMPILE_CACHE: compileCacheOf(ROOT),
+        NODE_COMPILE_CACHE: getCompileCacheDir(ROOT),
         ...settings,
       },
       stdio: ["ignore", "pipe", "pipe", "ipc"],

@@ -10,13 +10,13 @@ import {
   RABBIT_USER,
   type RabbitNodeSpec,
   rabbitmqctl,
-  rabbitReady,
   spawnRabbit,
+  waitForRabbit,
   writeRabbitFiles,
 } from "../../../cli/servers/rabbitmq-node.ts";
-import { stopLeftOver } from "../../../cli/system/left-over.ts";
-import { freePort } from "../../../cli/system/ports.ts";
-import { isAlive, pidOf } from "../../../cli/system/processes.ts";
+import { stopLeftovers } from "../../../cli/system/left-over.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
+import { isAlive, requirePid } from "../../../cli/system/processes.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { OwnServers } from "./scenario.ts";
@@ -43,8 +43,8 @@ export class RabbitNode {
    * it.
    */
   async start(): Promise<void> {
-    this.#pid = pidOf(spawnRabbit(this.spec));
-    await rabbitReady(this.spec, this.#pid);
+    this.#pid = requirePid(spawnRabbit(this.spec));
+    await waitForRabbit(this.spec, this.#pid);
     await this.ctl("await_startup");
   }
   /** Sends SIGKILL to the node's whole process group, which is the Erlang VM and its helper processes. */
@@ -146,7 +146,7 @@ export class RabbitCluster {
     await Promise.all(this.nodes.map((node) => node.kill()));
     // Stops the shared epmd. It is found by the folder of the node that started it, so every node's folder is tried.
     await Promise.all(
-      this.nodes.map(({ spec }) => stopLeftOver(spec.dir, EPMD_STOP_TIMEOUT_MS)),
+      this.nodes.map(({ spec }) => stopLeftovers(spec.dir, EPMD_STOP_TIMEOUT_MS)),
     );
   }
 
@@ -170,7 +170,7 @@ async function prepareNodes(
   const rabbit = await findRabbit(binDir);
   const password = randomBytes(18).toString("hex");
   const cookie = randomBytes(20).toString("hex").toUpperCase();
-  const epmd = await freePort(4_500);
+  const epmd = await findFreePort(4_500);
   const names = Array.from(
     { length: count },
     (_, index) => `residents-${index}@localhost`,
@@ -188,7 +188,7 @@ async function prepareNodes(
   ];
   const usedPorts: number[] = [epmd];
   const reservePort = async (preferredPort: number): Promise<number> => {
-    const port = await freePort(preferredPort, usedPorts);
+    const port = await findFreePort(preferredPort, usedPorts);
     usedPorts.push(port);
     return port;
   };

@@ -9,10 +9,10 @@ import { startMongod } from "../../../cli/servers/mongod.ts";
 import { startRabbit } from "../../../cli/servers/rabbitmq.ts";
 import {
   rabbitmqctl,
-  rabbitReady,
   spawnRabbit,
+  waitForRabbit,
 } from "../../../cli/servers/rabbitmq-node.ts";
-import { isAlive, pidOf, stopProcess } from "../../../cli/system/processes.ts";
+import { isAlive, requirePid, stopProcess } from "../../../cli/system/processes.ts";
 import { ROOT } from "../../world/root.ts";
 import { useServers } from "../../world/servers.ts";
 import { signal } from "../../world/signals.ts";
@@ -139,8 +139,8 @@ async function startBreakableRabbit(dataDir: string): Promise<BreakableRabbit> {
     hang: () => signal(-pid, "SIGSTOP"),
     wake: () => signal(-pid, "SIGCONT"),
     start: async () => {
-      pid = pidOf(spawnRabbit(spec));
-      await rabbitReady(spec, pid);
+      pid = requirePid(spawnRabbit(spec));
+      await waitForRabbit(spec, pid);
     },
     control: (...args) => rabbitmqctl(spec, args),
     end: async () => {

@@ -3,8 +3,13 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { RABBIT_USER, writeRabbitFiles } from "../../../cli/servers/rabbitmq-node.ts";
-import type { Rabbit } from "../../../cli/servers/rabbitmq-program.ts";
-import { isAlive, pidOf, runToEnd, startServer } from "../../../cli/system/processes.ts";
+import type { RabbitProgram } from "../../../cli/servers/rabbitmq-program.ts";
+import {
+  isAlive,
+  requirePid,
+  runProgram,
+  startServer,
+} from "../../../cli/system/processes.ts";
 import { commandOn, type Machine } from "../../world/machine.ts";
 import { ROOT } from "../../world/root.ts";
 import { management } from "../../world/servers.ts";
@@ -36,11 +41,11 @@ export function readRecommendedSettings(): string[] {
 export class Broker {
   readonly machine: Machine;
   readonly name: string;
-  readonly #rabbit: Rabbit;
+  readonly #rabbit: RabbitProgram;
   readonly #dir: string;
   #pid = 0;
 
-  constructor(machine: Machine, rabbit: Rabbit, dataDir: string) {
+  constructor(machine: Machine, rabbit: RabbitProgram, dataDir: string) {
     this.machine = machine;
     this.name = `rabbit@${machine.address}`;
     this.#rabbit = rabbit;
@@ -91,7 +96,7 @@ export class Broker {
   async launch(): Promise<void> {
     const log = `${this.#dir}.log`;
     const command = commandOn(this.machine, this.#rabbit.server, []);
-    this.#pid = pidOf(startServer({ ...command, env: this.#env, log }));
+    this.#pid = requirePid(startServer({ ...command, env: this.#env, log }));
     const listenerCheckPath = `/api/health/checks/port-listener/${PORTS.amqp}`;
     await waitFor(() => this.get(listenerCheckPath).catch(() => false), {
       deadlineMs: READY_TIMEOUT_MS,
@@ -126,7 +131,7 @@ export class Broker {
   async run(tool: string, ...toolArgs: string[]): Promise<string> {
     const program = join(dirname(this.#rabbit.server), tool);
     const { file, args } = commandOn(this.machine, program, toolArgs);
-    const { code, output } = await runToEnd(file, args, { env: this.#env });
+    const { code, output } = await runProgram(file, args, { env: this.#env });
     if (code !== 0) throw new Error(`${tool} ${toolArgs.join(" ")}: ${output.trim()}`);
     return output;
   }

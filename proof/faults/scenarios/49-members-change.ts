@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import type { Health } from "#backbone/operations";
-import { runToEnd } from "../../../cli/system/processes.ts";
+import { runProgram } from "../../../cli/system/processes.ts";
 import { ROOT } from "../../world/root.ts";
 import { waitFor } from "../../world/waits.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
@@ -99,7 +99,7 @@ async function runDoctor(lab: Lab, url: string): Promise<string> {
     ),
   );
   const program = join(ROOT, "cli/commands/doctor.ts");
-  const { output } = await runToEnd(process.execPath, [program], {
+  const { output } = await runProgram(process.execPath, [program], {
     env,
     timeout: 120_000,
   });

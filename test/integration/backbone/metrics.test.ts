@@ -3,7 +3,7 @@ import { request } from "node:http";
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
 import type { MetricName } from "#backbone/support";
-import { freePort } from "../../../cli/system/ports.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -11,7 +11,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 const { port, metrics, rest } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const port = await freePort(3_800);
+  const port = await findFreePort(3_800);
   const product = await startProduct(world, { metricsAt: { host: "127.0.0.1", port } });
   const rest = product.rest;
   const { metrics } = product.broker.backbone;

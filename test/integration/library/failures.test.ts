@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
-import { freePort } from "../../../cli/system/ports.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -68,7 +68,7 @@ const failWith = (fields) => () =>
   Promise.reject(Object.assign(new Error("Theirs."), fields));
 const askOtherMongo = async () =>
   MongoClient.connect(
-    `mongodb://127.0.0.1:${await freePort(29_900)}/?serverSelectionTimeoutMS=100`,
+    `mongodb://127.0.0.1:${await findFreePort(29_900)}/?serverSelectionTimeoutMS=100`,
   );
 const callMissing = ({ call }) => call("missing.get", {});
 

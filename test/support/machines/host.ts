@@ -3,7 +3,7 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runToEnd } from "../../../cli/system/processes.ts";
+import { runProgram } from "../../../cli/system/processes.ts";
 import { commandOn, type Machine } from "../../../proof/world/machine.ts";
 
 const COMMAND_MS = 600_000;
@@ -77,7 +77,7 @@ export class Host {
       `--uts=${of}/uts`,
       `--pid=${of}/pid_for_children`,
     ];
-    const { code, output } = await runToEnd(
+    const { code, output } = await runProgram(
       "nsenter",
       [...enter, "bash", "-ec", `cd /srv\n${block}`],
       { env: this.#env, timeout: COMMAND_MS },

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ServiceBroker } from "moleculer";
-import { knownServices } from "../../../cli/supervisor/nodes.ts";
+import { listServiceNames } from "../../../cli/supervisor/nodes.ts";
 import type { NodeOptions, World } from "../../../proof/world/cluster.ts";
 import type { Body } from "../../../proof/world/product.ts";
 import { testServers } from "../../../proof/world/servers.ts";
@@ -32,7 +32,7 @@ export async function openRelease(root: string): Promise<Release> {
     (await load(`services/${name}/${name}.service.ts`)).default;
   return {
     world,
-    services: knownServices(root),
+    services: listServiceNames(root),
     load,
     start: async (names, options) => {
       const services = await Promise.all(names.map(schemaOf));

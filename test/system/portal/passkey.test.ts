@@ -1,5 +1,5 @@
 import { it } from "@jest/globals";
-import { freePorts } from "../../../cli/system/ports.ts";
+import { claimPorts } from "../../../cli/system/ports.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
@@ -7,7 +7,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { manager, logIn } = await setUp(async (defer) => {
   // Passkeys need a domain, and the server must know it with its port.
-  const [PORT] = await freePorts(1, 31_000, [], "127.0.0.1");
+  const [PORT] = await claimPorts(1, 31_000, [], "127.0.0.1");
   const house = await openHouse(defer, { PORT });
   return { ...house, ...(await openBrowser(defer, `http://localhost:${PORT}`)) };
 });

@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { LATEST } from "../../../cli/servers/versions.ts";
-import { freePort } from "../../../cli/system/ports.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { allServices, Rest } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
@@ -139,7 +139,7 @@ describe("containers", () => {
   });
 
   it("two containers with these users are one cluster: a request crosses it, and an event travels", async () => {
-    const port = await freePort(3_400);
+    const port = await findFreePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
     const url = (vhost: string): string =>
       `amqp://residents-${vhost}@${amqp.host}/${vhost}`;
@@ -159,7 +159,7 @@ describe("containers", () => {
       const settings = {
         ...env,
         SERVICES: services,
-        METRICS_PORT: String(await freePort(metrics)),
+        METRICS_PORT: String(await findFreePort(metrics)),
         NODE_ID: `${prefix}-${metrics}`,
       };
       const child = spawn(process.execPath, COMMAND.slice(1), {

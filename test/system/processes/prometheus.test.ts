@@ -7,7 +7,7 @@ import { describe, expect, it } from "@jest/globals";
 import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
-import { freePort } from "../../../cli/system/ports.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -70,7 +70,7 @@ async function startPrometheus(defer: Defer) {
   defer(() => rmSync(data, { recursive: true, force: true }));
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const [metrics, own] = [await freePort(23_100), await freePort(23_200)];
+  const [metrics, own] = [await findFreePort(23_100), await findFreePort(23_200)];
   const { broker, rest } = await startProduct(world, {
     metricsAt: { host: "127.0.0.1", port: metrics },
   });

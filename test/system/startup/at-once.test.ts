@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { withLock } from "../../../cli/system/lock.mjs";
-import { claimPort, isFree, randomPort } from "../../../cli/system/ports.ts";
+import { claimPort, claimRandomPort, isPortFree } from "../../../cli/system/ports.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
@@ -41,12 +41,12 @@ async function other(code: string) {
 
 describe("two commands at once", () => {
   it("get different ports before either listens, and a dead one's port is free again", async () => {
-    const wanted = await randomPort();
+    const wanted = await claimRandomPort();
     const first = await other(`
       const { claimPort } = await import("./cli/system/ports.ts");
       process.stdout.write(String(await claimPort(${wanted})));`);
     const port = Number(first.output);
-    expect(await isFree(port)).toBe(true);
+    expect(await isPortFree(port)).toBe(true);
     expect(await claimPort(port)).toBeGreaterThan(port);
     await first.kill();
     expect(await claimPort(port)).toBe(port);

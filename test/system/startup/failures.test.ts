@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { claimForRestore } from "../../../cli/backup/queues.ts";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
-import { mongoVerdict } from "../../../cli/servers/mongo-check.ts";
+import { assessMongo } from "../../../cli/servers/mongo-check.ts";
 import { findMongod } from "../../../cli/servers/mongod-binary.ts";
-import { freePort } from "../../../cli/system/ports.ts";
+import { findFreePort } from "../../../cli/system/ports.ts";
 import { startServer, stopProcess } from "../../../cli/system/processes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { READY_MS } from "../../../proof/world/node-process.ts";
@@ -92,7 +92,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("says that an asked port is busy", async () => {
-    const port = await freePort(23_000);
+    const port = await findFreePort(23_000);
     const server: Server = createServer().listen(port, "127.0.0.1");
     afterTest(() => new Promise((resolve) => server.close(resolve)));
     const started = start({ ...given(), PORT: String(port) });
@@ -135,7 +135,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("refuses a standalone mongod, and says how to make a replica set of it", async () => {
-    const port = await freePort(28_100);
+    const port = await findFreePort(28_100);
     const dir = mkdtempSync(join(tmpdir(), "standalone-"));
     const mongod = startServer({
       file: await findMongod(BIN_DIR),
@@ -193,7 +193,7 @@ describe("the decisions behind a start", () => {
     ["4.4.1", "rs0", false, "is too old"],
     ["8.0.21", undefined, false, "standalone"],
   ])("refuses MongoDB %s (set %s)", (version, setName, isMongos, reason) => {
-    const verdict = mongoVerdict({ version, setName, isMongos });
+    const verdict = assessMongo({ version, setName, isMongos });
     expect(verdict).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });
   });
 
@@ -205,7 +205,7 @@ describe("the decisions behind a start", () => {
     ["8.0.21", false],
     ["8.2.0", false],
   ])("takes MongoDB %s, with a warning: %s", (version, warned) => {
-    const verdict = mongoVerdict({ version, setName: "rs0", isMongos: false });
+    const verdict = assessMongo({ version, setName: "rs0", isMongos: false });
     expect(verdict.ok && verdict.warning !== undefined).toBe(warned);
   });
 
