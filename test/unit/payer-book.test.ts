@@ -160,14 +160,14 @@ describe("a transfer", () => {
     }) as TransferDoc;
 
   it("belongs to the payer of the invoice that it names, whatever it comes to and whoever sends it", () => {
-    expect(splitTransfer(700, { named: [one], accountIds: ["bob"], debts: [] })).toEqual([
-      { accountId: "ann", amount: 700, invoiceIds: ["one"] },
-    ]);
+    expect(
+      splitTransfer(700, { namedInvoices: [one], accountIds: ["bob"], debts: [] }),
+    ).toEqual([{ accountId: "ann", amount: 700, invoiceIds: ["one"] }]);
   });
 
   it("of a known payer prefers the one invoice that it fits; of an unknown one it waits", () => {
     const first = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
-      splitTransfer(amount, { named: [], accountIds, debts })?.[0]?.invoiceIds;
+      splitTransfer(amount, { namedInvoices: [], accountIds, debts })?.[0]?.invoiceIds;
     expect(first(2_000, [one, two])).toEqual(["two"]);
     expect(first(1_500, [one, two])).toEqual([]);
     expect(first(1_000, [one, debt("twin", 1_000)])).toEqual([]);
@@ -202,7 +202,7 @@ describe("a transfer", () => {
     const wrong = all.filter((invoice) =>
       [`${invoice.reference} 2026`, `${invoice.reference}`.replace(/.{4}/g, "$& ")].some(
         (text) => {
-          const { own } = findMentions(transfer({ text }), known);
+          const { ownInvoices: own } = findMentions(transfer({ text }), known);
           return own.length !== 1 || own[0] !== invoice;
         },
       ),

@@ -17,10 +17,10 @@ import {
  * An XML element, flattened into the list of its descendants' text values in document order. Each value has its path
  * relative to the element, such as `BookgDt/Dt`.
  */
-export type XmlElement = { place: string; text: string; currency: string }[];
+export type XmlElement = { path: string; text: string; currency: string }[];
 
 const findValue = (element: XmlElement, ...paths: readonly string[]) =>
-  element.find(({ place: path }) => paths.includes(path));
+  element.find(({ path }) => paths.includes(path));
 
 export const findText = (
   element: XmlElement,
@@ -28,7 +28,7 @@ export const findText = (
 ): string | undefined => findValue(element, ...paths)?.text;
 
 const findTexts = (element: XmlElement, ...paths: readonly string[]): string[] =>
-  element.filter(({ place: path }) => paths.includes(path)).map(({ text }) => text);
+  element.filter(({ path }) => paths.includes(path)).map(({ text }) => text);
 
 /** Returns the first amount at one of the paths that is in this currency, in minor units. */
 export function findAmount(
@@ -37,7 +37,7 @@ export function findAmount(
   ...paths: readonly string[]
 ): number | undefined {
   const value = element.find(
-    (candidate) => candidate.currency === currency && paths.includes(candidate.place),
+    (candidate) => candidate.currency === currency && paths.includes(candidate.path),
   );
   return value && parseMinorUnits(value.text, currency);
 }
@@ -121,7 +121,7 @@ export function parseCamtEntry(
       readRemittance(payment).join(" "),
     ];
     return {
-      ...readCounterparty(payment, { isCredit: amount > 0, reversal, own: ownIban }),
+      ...readCounterparty(payment, { isCredit: amount > 0, reversal, ownIban }),
       text: buildPaymentText(payment, inherited.note),
       day,
       amount,
@@ -181,7 +181,7 @@ function splitBatch(
 
 const isReversal = (element: XmlElement): boolean =>
   element.some(
-    ({ place: path, text }) =>
+    ({ path, text }) =>
       (path === "RvslInd" && (text === "true" || text === "1")) ||
       (path === "BkTxCd/Domn/Fmly/SubFmlyCd" && RETURN_CODES.includes(text)) ||
       path.startsWith("RtrInf/"),
@@ -207,8 +207,8 @@ function readCounterparty(
   {
     isCredit,
     reversal,
-    own: ownIban,
-  }: { isCredit: boolean; reversal: boolean; own: string | undefined },
+    ownIban,
+  }: { isCredit: boolean; reversal: boolean; ownIban: string | undefined },
 ): Party {
   const [role, oppositeRole] =
     isCredit === reversal ? (["Cdtr", "Dbtr"] as const) : (["Dbtr", "Cdtr"] as const);
@@ -221,7 +221,7 @@ function readCounterparty(
 const readRemittance = (payment: XmlElement): string[] =>
   payment
     .filter(
-      ({ place: path, text }) =>
+      ({ path, text }) =>
         REMITTANCE_PATHS.includes(path) ||
         (path === "Refs/EndToEndId" && text !== "NOTPROVIDED"),
     )

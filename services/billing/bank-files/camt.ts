@@ -64,7 +64,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
         entries,
         ...readBalances(balances),
         continues: [...header, ...values].some(
-          ({ place: path, text }) => path.endsWith("Pgntn/PgNb") && Number(text) > 1,
+          ({ path, text }) => path.endsWith("Pgntn/PgNb") && Number(text) > 1,
         ),
       });
       [entries, balances] = [[], []];
@@ -91,7 +91,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
     const innermost = openElements.at(-1);
     if (innermost && text !== "")
       innermost.values.push({
-        place: path.slice(innermost.depth).join("/"),
+        path: path.slice(innermost.depth).join("/"),
         text,
         currency,
       });
@@ -160,8 +160,8 @@ function readBalances(
   const [finalElement] = filterByType("CLBD");
   const closingElement = finalElement ?? interimBalances.pop();
   const currency =
-    (openingElement ?? closingElement)?.find(({ place: path }) => path === "Amt")
-      ?.currency ?? "";
+    (openingElement ?? closingElement)?.find(({ path }) => path === "Amt")?.currency ??
+    "";
   const [opening, closing] = [openingElement, closingElement].map((balance = []) => {
     const minorUnits = findAmount(balance, currency, "Amt");
     return minorUnits && findText(balance, "CdtDbtInd") === "DBIT"

@@ -31,7 +31,7 @@ const fingerprint = (parts: readonly unknown[]): string =>
 interface StatementRun {
   lastDay: string;
   counts: Map<string, number>;
-  keyed: KeyedEntry[];
+  keyedEntries: KeyedEntry[];
 }
 
 /**
@@ -58,7 +58,7 @@ function createRunFinder(): (statement: Statement) => StatementRun {
       previousRun && (days[0] ?? previousRun.lastDay) >= previousRun.lastDay;
     const run: StatementRun = continuesRun
       ? previousRun
-      : { lastDay: "", counts: new Map(), keyed: [] };
+      : { lastDay: "", counts: new Map(), keyedEntries: [] };
     run.lastDay = days.at(-1) ?? run.lastDay;
     if (continuesRun) runsByClosing.delete(openingKey);
     runsByClosing.set(`${message} ${balances?.closing}`, run);
@@ -85,7 +85,7 @@ function groupIntoRuns(statements: readonly Statement[]): KeyedEntry[][] {
     const statementFingerprint = fingerprint([message, balances, fingerprints]);
     if (balances && seen.has(statementFingerprint)) continue;
     seen.add(statementFingerprint);
-    const { counts, keyed: keyedEntries } = findRun(statement);
+    const { counts, keyedEntries } = findRun(statement);
     runs.add(keyedEntries);
     const bookingIds = new Map<Booking, string>();
     entries.forEach((entry, index) => {

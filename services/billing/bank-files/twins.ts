@@ -31,7 +31,7 @@ type KeyPairs = Map<string, string>;
 interface PaymentGroup {
   keys: string[];
   /** The day, the amount and the currency as one string. Two groups can be duplicates only if this string is equal. */
-  money: string;
+  amountKey: string;
   day: string;
   /** The words of the other party's name, sorted so that their order doesn't matter. */
   name: string[];
@@ -89,7 +89,7 @@ function toGroup(payment: ComparedPayment, amount = payment.amount): PaymentGrou
   const { key, day, currency, iban, text, booking, message = "camt.053" } = payment;
   return {
     keys: [key],
-    money: `${day} ${amount} ${currency}`,
+    amountKey: `${day} ${amount} ${currency}`,
     day: day ?? "",
     name: splitWords(payment.name ?? "").sort(),
     reference: booking?.reference ?? null,
@@ -153,7 +153,7 @@ async function pairGroups(
 ): Promise<void> {
   const getBucketKey = (group: PaymentGroup): string | null => {
     const matchKey = pairs.has(group.keys[0] ?? "") ? null : getMatchKey(group);
-    return matchKey === null ? null : `${group.money} ${matchKey}`;
+    return matchKey === null ? null : `${group.amountKey} ${matchKey}`;
   };
   const buckets = await indexGroups(knownGroups.toReversed(), getBucketKey);
   for await (const chunk of inPieces(newGroups))

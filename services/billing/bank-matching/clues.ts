@@ -88,7 +88,7 @@ export async function loadMentions(
         {
           ...mentions,
           isElsewhere,
-          ...(mentions.own.length === 0 && { quoted: quotedAccountIds }),
+          ...(mentions.ownInvoices.length === 0 && { quoted: quotedAccountIds }),
         },
       ];
     }),

@@ -62,7 +62,7 @@ export class TransferBooker {
    */
   readonly #decisions: {
     transfer: TransferDoc;
-    decided: DecisionPosting;
+    posting: DecisionPosting;
     itemId?: string;
   }[] = [];
 
@@ -78,7 +78,7 @@ export class TransferBooker {
     await booker.release(id);
     if (doubt?.reason === "booked_twice" && amount > 0)
       await booker.#ignoreIfBookedElsewhere(id);
-    await booker.close();
+    await booker.save();
     return booker.transfers.get(id);
   }
 
@@ -118,7 +118,7 @@ export class TransferBooker {
   }
 
   /** Leaves the transfer open for a manager's decision, optionally with the reason in `held`. */
-  wait(id: string, held?: TransferDoc["held"]): void {
+  leaveOpen(id: string, held?: TransferDoc["held"]): void {
     this.#updateTransfer(id, { status: "open", ...(held && { held }) });
   }
 
@@ -173,7 +173,7 @@ export class TransferBooker {
         amount: signed(item),
         part,
       } as const;
-      this.#decisions.push({ transfer, decided: posting, itemId: item._id });
+      this.#decisions.push({ transfer, posting, itemId: item._id });
       learnIban(book, item._id, isSure);
     }
   }
@@ -202,7 +202,7 @@ export class TransferBooker {
    * Books a transfer as the building's own cash. A credit is cash that was paid into the bank, and a debit is cash that
    * was withdrawn.
    */
-  moveCash(id: string): void {
+  bookAsCash(id: string): void {
     const transfer = this.#updateTransfer(id, {
       status: "matched",
       parts: [],
@@ -215,7 +215,7 @@ export class TransferBooker {
    * Books a debit as the return of an earlier credit. The credit's receipts are undone, so the debts that they had paid
    * are open again. If the debit is larger than the credit, the difference is booked as a bank fee.
    */
-  async takeBack(debitId: string, creditId: string): Promise<void> {
+  async bookReturn(debitId: string, creditId: string): Promise<void> {
     const { book, transfers } = this;
     const items = await this.#loadTransferItems(creditId);
     const fee = computeReturnFee(transfers.get(debitId), transfers.get(creditId));
@@ -294,7 +294,7 @@ export class TransferBooker {
    * Writes the changed transfers and payer accounts, and posts the ledger entries.
    * @throws BookedElsewhereError if another building with the same bank account has booked the same money
    */
-  async close(): Promise<void> {
+  async save(): Promise<void> {
     const { book, transfers: loadedTransfers } = this;
     await this.#updateOtherBuildings();
     await closeBook(this.#tx, book);
@@ -304,7 +304,7 @@ export class TransferBooker {
       ),
       ({ itemId }) => itemId,
     );
-    const entries = this.#decisions.map(({ transfer, decided: posting, itemId = "" }) => {
+    const entries = this.#decisions.map(({ transfer, posting, itemId = "" }) => {
       const invoice = book.invoices.find(
         allocationsByItem.get(itemId)?.[0]?.target.id ?? "",
       );
@@ -320,7 +320,7 @@ export class TransferBooker {
     const allEntries = [...this.#arrivalEntries, ...entries];
     await postEntries(this.#tx, allEntries);
     const releasedDebits = this.#decisions.filter(
-      ({ transfer, decided: posting }) =>
+      ({ transfer, posting }) =>
         posting.what === "released" && posting.account === outgoing(transfer.buildingId),
     );
     if (releasedDebits[0])
@@ -356,7 +356,7 @@ export class TransferBooker {
     amount: number,
   ): void {
     const posting = { what, account: account(transfer.buildingId), amount };
-    this.#decisions.push({ transfer, decided: posting });
+    this.#decisions.push({ transfer, posting });
   }
 
   /**
@@ -406,7 +406,7 @@ export class TransferBooker {
       };
       this.#decisions.push({
         transfer,
-        decided: { what: "released", part: index + 1, ...postingFields },
+        posting: { what: "released", part: index + 1, ...postingFields },
       });
     }
     const manualItemIds = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
@@ -459,7 +459,7 @@ export class TransferBooker {
       part: index,
       subject,
     };
-    this.#decisions.push({ transfer, decided: posting });
+    this.#decisions.push({ transfer, posting });
   }
 
   #describePayer({ accountId }: ItemDoc): {

@@ -25,7 +25,7 @@ export interface Evidence {
   iban: AccountIds;
   sender: AccountIds;
   /** True if the sender's name matches only payers of other buildings that share this bank account. */
-  isSenderNextDoor: boolean;
+  isSenderElsewhere: boolean;
   /** For each name in the transfer's text, the accounts that the name may refer to. */
   text: readonly AccountIds[];
   amount: AccountIds;

@@ -37,7 +37,7 @@ const isClearMatch = (
   { name, amount }: TransferDoc,
   mentions: Mentions | undefined,
 ): boolean =>
-  mentions?.checked.some(
+  mentions?.referencedInvoices.some(
     (invoice) =>
       restOf(invoice) === amount && (!name || isSameName(name, invoice.buyer.name)),
   ) === true;
@@ -111,9 +111,9 @@ export async function loadEvidence(
   return (
     credit,
     {
-      own: ownInvoices,
-      checked: referencedInvoices,
-      joined: joinedInvoices,
+      ownInvoices,
+      referencedInvoices,
+      joinedInvoices,
       quoted: quotedAccountIds = [],
       accountIds: ibanAccountIds,
     },
@@ -142,7 +142,7 @@ export async function loadEvidence(
       joinedNumber: listAccountIds(joinedInvoices),
       iban,
       sender,
-      isSenderNextDoor:
+      isSenderElsewhere:
         sender.length > 0 && sender.every((id) => neighbourPayerIds.has(id)),
       text: names.findInText(text),
       amount: [

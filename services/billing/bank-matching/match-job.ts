@@ -64,11 +64,11 @@ async function handleDuplicate(
   duplicate: DuplicateCheck,
 ): Promise<boolean> {
   if (duplicate === undefined) return false;
-  if (duplicate === "unsure") batch.desk.wait(id, "recorded");
+  if (duplicate === "unsure") batch.desk.leaveOpen(id, "recorded");
   else {
-    await batch.desk.confirm(id, [duplicate.same]);
+    await batch.desk.confirm(id, [duplicate.samePayment]);
     batch.expected = batch.expected.filter(
-      (payment) => !overlaps(payment.id, duplicate.same.id),
+      (payment) => !overlaps(payment.id, duplicate.samePayment.id),
     );
   }
   return true;
@@ -82,25 +82,25 @@ async function bookCredit(
   const { desk: booker, settings } = batch;
   const { book } = booker;
   const { _id, amount, currency, held } = credit;
-  if (held || mentions.isElsewhere) return booker.wait(_id, held ?? "elsewhere");
-  const namedInvoices = mentions.own.map((invoice) => book.debt(invoice._id));
+  if (held || mentions.isElsewhere) return booker.leaveOpen(_id, held ?? "elsewhere");
+  const namedInvoices = mentions.ownInvoices.map((invoice) => book.debt(invoice._id));
   const currencySources = namedInvoices.length > 0 ? namedInvoices : [settings];
   if (currencySources.some((source) => source.currency !== currency))
-    return booker.wait(_id);
+    return booker.leaveOpen(_id);
   const evidence = batch.collectEvidence(credit, mentions);
   const verdict = weighEvidence(evidence);
-  if (verdict === "conflict") return booker.wait(_id, verdict);
+  if (verdict === "conflict") return booker.leaveOpen(_id, verdict);
   const candidateIds = verdict === "unknown" ? evidence.iban : verdict.accountIds;
   if (candidateIds.some((id) => !book.accounts.find(id)))
-    return booker.wait(_id, "elsewhere");
+    return booker.leaveOpen(_id, "elsewhere");
   if (verdict === "unknown")
-    return booker.wait(_id, evidence.isSenderNextDoor ? "elsewhere" : undefined);
+    return booker.leaveOpen(_id, evidence.isSenderElsewhere ? "elsewhere" : undefined);
   const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((debt) => debt.currency === currency)
     .map(({ target }) => book.debt(target.id));
-  const parts = splitTransfer(amount, { named: namedInvoices, accountIds, debts });
-  if (!parts) return booker.wait(_id);
+  const parts = splitTransfer(amount, { namedInvoices, accountIds, debts });
+  if (!parts) return booker.leaveOpen(_id);
   if (
     !(await handleDuplicate(
       batch,
@@ -116,7 +116,7 @@ async function bookCredit(
  * and is paired with its credit after all credits are booked.
  */
 async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
-  if (debit.held) return batch.desk.wait(debit._id);
+  if (debit.held) return batch.desk.leaveOpen(debit._id);
   if (
     !(await handleDuplicate(batch, debit._id, findRecordedDebit(debit, batch.expected)))
   )
@@ -132,7 +132,7 @@ function handleBookedElsewhere(
   { _id, amount }: TransferDoc,
   unbookedAmount: number,
 ): void {
-  if (amount > 0 && unbookedAmount > 0) booker.wait(_id, "elsewhere");
+  if (amount > 0 && unbookedAmount > 0) booker.leaveOpen(_id, "elsewhere");
   else booker.ignore(_id, { held: "elsewhere" });
 }
 
@@ -170,7 +170,7 @@ export async function matchBatch(
     credits,
   );
   const creditsWithoutInvoice = credits.filter(
-    ({ _id }) => mentionsById.get(_id)?.own.length === 0,
+    ({ _id }) => mentionsById.get(_id)?.ownInvoices.length === 0,
   );
   await loadDebts(
     tx,
@@ -216,7 +216,7 @@ export async function matchBatch(
     const mentions = mentionsById.get(transfer._id);
     await (mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer));
   }
-  await booker.close();
+  await booker.save();
   return true;
 }
 
@@ -251,9 +251,9 @@ export async function matchReversalBatch(
       debit,
       candidates.map(({ _id }) => booker.transfers.get(_id)),
     );
-    if (credit) await booker.takeBack(debit._id, credit._id);
+    if (credit) await booker.bookReturn(debit._id, credit._id);
   }
-  await booker.close();
+  await booker.save();
   return debits[BATCH_SIZE - 1]?._id;
 }
 

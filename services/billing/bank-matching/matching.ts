@@ -22,7 +22,7 @@ export interface SplitInput {
    * The invoices whose reference or number is in the transfer's text, including paid and void invoices. Those named by
    * a reference come first.
    */
-  named: readonly Debt[];
+  namedInvoices: readonly Debt[];
   /** The ids of the payer accounts that the transfer's details point to. */
   accountIds: readonly string[];
   /** The open debts of the payer account that the transfer points to. */
@@ -42,7 +42,7 @@ const listDebtIds = (debts: readonly Debt[]): string[] =>
  */
 export function splitTransfer(
   amount: number,
-  { named: namedInvoices, accountIds, debts }: SplitInput,
+  { namedInvoices, accountIds, debts }: SplitInput,
 ): TransferPart[] | undefined {
   const exactInvoices = (namedInvoices.length > 0 ? namedInvoices : debts).filter(
     ({ open, target }) => open === amount && target.type === "invoice",
@@ -74,7 +74,7 @@ export function splitTransfer(
  * Says whether a transfer duplicates a payment that was recorded earlier: `{ samePayment }` if it does, "unsure" if it
  * may, and undefined if it does not.
  */
-export type DuplicateCheck = { same: RecordedPayment } | "unsure" | undefined;
+export type DuplicateCheck = { samePayment: RecordedPayment } | "unsure" | undefined;
 
 /** Checks whether a credit is the same money as a receipt that a manager has recorded for one of the credit's payers. */
 export function findRecordedCredit(
@@ -96,7 +96,7 @@ export function findRecordedCredit(
   // If the named invoices still have at least this amount left to pay, the transfer may be a second payment, so it does
   // not count as a certain duplicate.
   if (samePayment && parts.length === 1 && sumOpen(namedInvoices) < amount)
-    return { same: samePayment };
+    return { samePayment };
   const candidateAmounts = [
     nearbyPayments.reduce((sum, payment) => sum + payment.amount, 0),
     ...nearbyPayments.map((payment) => payment.amount),
@@ -121,7 +121,7 @@ export function findRecordedDebit(
   const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
   );
-  if (samePayment) return { same: samePayment };
+  if (samePayment) return { samePayment };
   // A different IBAN rules out a payout, because a payout always goes to the IBAN in its run. It doesn't rule out other
   // payments, because a payer may have a second bank account.
   return equalPayments.some(({ kind }) => iban === null || kind !== "payout")

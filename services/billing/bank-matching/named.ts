@@ -62,11 +62,11 @@ function dropOverlappingReferences(
 /** The invoices and payer accounts that a transfer refers to. */
 export interface Mentions {
   /** The invoices of the transfer's own building that its text mentions. */
-  own: InvoiceDoc[];
+  ownInvoices: InvoiceDoc[];
   /** The part of `ownInvoices` that the text mentions by payment reference, and not only by number. */
-  checked: InvoiceDoc[];
+  referencedInvoices: InvoiceDoc[];
   /** The further invoices that the text mentions if a space inside an invoice number is ignored. */
-  joined: InvoiceDoc[];
+  joinedInvoices: InvoiceDoc[];
   /**
    * The ids of the payer accounts whose account reference is in the text. It is set only if the text mentions no
    * invoice.
@@ -143,9 +143,9 @@ export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Ment
     .flatMap((number) => invoices.get(number) ?? [])
     .filter((invoice) => invoice.buildingId === buildingId && !ownInvoices.has(invoice));
   return {
-    own: [...ownInvoices],
-    checked: referencedInvoices,
-    joined: joinedInvoices,
+    ownInvoices: [...ownInvoices],
+    referencedInvoices,
+    joinedInvoices,
     isElsewhere,
     accountIds,
   };

@@ -124,7 +124,7 @@ async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promis
     if (transfer.payoutId) await releasePayout(tx, transfer.payoutId, transfer);
     await booker.withdraw(transfer._id);
   }
-  await booker.close();
+  await booker.save();
   const ids = transfersToDelete.map(({ _id }) => _id);
   await transfers(tx).deleteMany({ _id: { $in: ids } });
   const lastTransfer = batch[BATCH_SIZE - 1];

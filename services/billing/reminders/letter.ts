@@ -40,8 +40,8 @@ interface DrawContext {
   pdf: Pdf;
   letter: Letter;
   texts: Messages;
-  day(text: string): string;
-  sum(amount: number): string;
+  formatDay(text: string): string;
+  formatAmount(amount: number): string;
 }
 
 function drawLetter(pdf: Pdf, letter: Letter): void {
@@ -51,9 +51,10 @@ function drawLetter(pdf: Pdf, letter: Letter): void {
     pdf,
     letter,
     texts,
-    day: (text) =>
+    formatDay: (text) =>
       DateTime.fromISO(text).setLocale(locale).toLocaleString(DateTime.DATE_MED),
-    sum: (amount) => sumText(locale, { amount, currency: letter.currency }, "code"),
+    formatAmount: (amount) =>
+      sumText(locale, { amount, currency: letter.currency }, "code"),
   };
   drawHead(context);
   drawDebts(context);
@@ -63,7 +64,7 @@ function drawLetter(pdf: Pdf, letter: Letter): void {
   drawClosing(context);
 }
 
-function drawHead({ pdf, letter, texts, day: formatDay }: DrawContext): void {
+function drawHead({ pdf, letter, texts, formatDay }: DrawContext): void {
   const { from, to, house, language, today } = letter;
   const { reminder: words, invoice: labels } = texts;
   const flats = Object.values(letter.flats).filter(Boolean);
@@ -86,13 +87,7 @@ function drawHead({ pdf, letter, texts, day: formatDay }: DrawContext): void {
   pdf.text(words.intro).moveDown(0.6);
 }
 
-function drawDebts({
-  pdf,
-  letter,
-  texts,
-  day: formatDay,
-  sum: formatAmount,
-}: DrawContext): void {
+function drawDebts({ pdf, letter, texts, formatDay, formatAmount }: DrawContext): void {
   const { debts, total, flats } = letter;
   const { invoice: labels } = texts;
   const hasSeveralFlats = Object.keys(flats).length > 1;
@@ -125,13 +120,7 @@ function drawDebts({
   pdf.font("regular").fontSize(BODY_FONT_SIZE).moveDown();
 }
 
-function drawPayment({
-  pdf,
-  letter,
-  texts,
-  day: formatDay,
-  sum: formatAmount,
-}: DrawContext): void {
+function drawPayment({ pdf, letter, texts, formatDay, formatAmount }: DrawContext): void {
   const { total, payBy, payee, iban, reference } = letter;
   const { reminder: words, invoice: labels } = texts;
   const paymentValues = { amount: formatAmount(total), due: formatDay(payBy) };

@@ -91,7 +91,7 @@ async function applyDecision(
   const booker = new TransferBooker(tx);
   booker.transfers.load([transfer]);
   await execute(booker, transfer);
-  await booker.close();
+  await booker.save();
   publishDecision(tx, transfer, decision);
   return viewTransfer(booker.transfers.get(request.id));
 }
@@ -148,7 +148,8 @@ export const matchTransfer = implement(
           [book.debt(invoiceId)],
           recordedPayments,
         );
-        if (typeof duplicate === "object") await booker.confirm(id, [duplicate.same]);
+        if (typeof duplicate === "object")
+          await booker.confirm(id, [duplicate.samePayment]);
         else booker.assign(id, parts);
       }),
     ),
@@ -239,7 +240,7 @@ export const returnTransfer = implement(
             "a debit takes back a credit that was not taken back yet, with at most the bank's fee on top",
           );
         booker.transfers.load([credit]);
-        await booker.takeBack(id, creditId);
+        await booker.bookReturn(id, creditId);
       }),
     ),
 );
@@ -249,7 +250,7 @@ export const bookTransferAsCash = implement(
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
       applyDecision(tx, "cash", { id, actor, ifMatch }, async (booker) =>
-        booker.moveCash(id),
+        booker.bookAsCash(id),
       ),
     ),
 );
