@@ -59,7 +59,7 @@ export const health = replCommand({
             sum(items, "unroutable"),
           ];
           return {
-            fine: failed + unroutable + unavailable.length === 0,
+            isHealthy: failed + unroutable + unavailable.length === 0,
             detail: `${pending} pending${oldest ? `, the oldest for ${age(oldest)}` : ""}, ${unroutable} unroutable, ${failed} failed${formatUnavailable(unavailable)}`,
           };
         },
@@ -68,7 +68,7 @@ export const health = replCommand({
         "relay",
         ask("relay.status"),
         ({ state, holder, tenure, streamFault }: RelayStatus) => ({
-          fine:
+          isHealthy:
             holder !== null &&
             !streamFault &&
             !tenure?.stalled &&
@@ -95,7 +95,7 @@ export const health = replCommand({
             )
             .map(({ name }) => name);
           return {
-            fine: queuesWithoutConsumer.length === 0,
+            isHealthy: queuesWithoutConsumer.length === 0,
             detail: `${sum(items, "messages")} messages${queuesWithoutConsumer.length > 0 ? `; no consumer for ${queuesWithoutConsumer.join(", ")}` : ""}`,
           };
         },
@@ -110,12 +110,12 @@ export const health = replCommand({
           items: { count: number }[];
           unavailable: string[];
         }) => ({
-          fine: items.length === 0 && unavailable.length === 0,
+          isHealthy: items.length === 0 && unavailable.length === 0,
           detail: `${sum(items, "count")} open of ${items.length} causes${formatUnavailable(unavailable)}`,
         }),
       ),
       runCheck("progress", problems, ({ items }: { items: Problem[] }) => ({
-        fine: items.length === 0,
+        isHealthy: items.length === 0,
         detail:
           items
             .map(({ message, remedy }) => `${message}; remedy: ${remedy}.`)
@@ -152,10 +152,10 @@ const lastResults = new Map<string, { at: number; detail: string }>();
 async function runCheck<T>(
   checkName: string,
   request: Promise<T>,
-  evaluate: (answer: T) => { fine: boolean; detail: string },
+  evaluate: (answer: T) => { isHealthy: boolean; detail: string },
 ): Promise<CheckResult> {
   try {
-    const { fine: isHealthy, detail } = evaluate(
+    const { isHealthy, detail } = evaluate(
       await inTime<T>(CHECK_TIMEOUT_MS, request, createTimeoutError),
     );
     lastResults.set(checkName, { at: Date.now(), detail });

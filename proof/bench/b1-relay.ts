@@ -46,16 +46,16 @@ export const relayBench: Bench = {
     });
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();
-    await fixture.bare();
+    await fixture.prepareDatabase();
     const debezium = await openDebezium(options, fixture);
     const variants: Variant[] = [
       { name: RELAY, measure: () => drainByRelay(fixture, relay) },
       { name: BY_HAND, measure: () => drainByHand(fixture) },
-      ...(debezium.runs
+      ...(debezium.isAvailable
         ? [
             {
               name: BY_DEBEZIUM,
-              measure: () => debezium.awake(() => drainByDebezium(fixture)),
+              measure: () => debezium.whileResumed(() => drainByDebezium(fixture)),
             },
           ]
         : []),
@@ -99,7 +99,7 @@ async function drainByRelay(fixture: Fixture, relay: Relay): Promise<Figures> {
   if (unpublishedRows.length > 0)
     throw new Error(`${unpublishedRows.length} rows have no receipt.`);
   await resetOutbox(fixture, "tickets");
-  await fixture.purge();
+  await fixture.purgeQueue();
   return { rate: result };
 }
 
@@ -120,11 +120,11 @@ async function drainByHand(fixture: Fixture): Promise<Figures> {
   const startedAt = performance.now();
   for (let readCount = 0; readCount < ROW_COUNT; readCount++)
     await publisher.publish(foreignRowToMessage((await stream.next()).fullDocument));
-  await publisher.drained();
+  await publisher.waitForAllConfirms();
   const result = computeRate(ROW_COUNT, startedAt);
   await Promise.all([inserted, stream.close()]);
   await resetOutbox(fixture, "bare");
-  await fixture.purge();
+  await fixture.purgeQueue();
   return { rate: result };
 }
 
@@ -160,5 +160,5 @@ async function drainByDebezium(fixture: Fixture): Promise<Figures> {
  */
 async function resetOutbox(fixture: Fixture, name: string): Promise<void> {
   await fixture.database(name).dropCollection("outbox");
-  await fixture.bare(name);
+  await fixture.prepareDatabase(name);
 }

@@ -119,8 +119,8 @@ export const backlog: Bench = {
 interface RelayProcess {
   pid: number;
   /** Stops the relay from publishing by taking its lease away, as another relay would. */
-  standBy: () => Promise<void>;
-  goOn: () => Promise<void>;
+  pause: () => Promise<void>;
+  resume: () => Promise<void>;
 }
 
 async function withRelay<R>(
@@ -150,12 +150,12 @@ async function withRelay<R>(
       ));
     return await work({
       pid: node.child.pid as number,
-      standBy: async () => {
+      pause: async () => {
         await takeLeaseUntil(new Date(Date.now() + HOUR_MS));
         // Waits for one lease period, because the relay needs at most that long to notice that it has lost the lease.
         await delay(world.env.RELAY_LEASE_MS);
       },
-      goOn: () => takeLeaseUntil(new Date()),
+      resume: () => takeLeaseUntil(new Date()),
     });
   } finally {
     await stop();
@@ -185,12 +185,12 @@ async function drainBacklog(
       await watchDrain(db, relay.pid, queues.purge);
       const measurements: (Figures & { rate: number })[] = [];
       while (measurements.length * rows < MIN_TOTAL_ROWS) {
-        await relay.standBy();
+        await relay.pause();
         await insert(published);
         await markAllPublished(db);
         const since = new Date();
         await insert(rows);
-        await relay.goOn();
+        await relay.resume();
         const rss = await watchDrain(db, relay.pid, queues.purge);
         measurements.push({ ...(await computeRates(db, since)), ...rss });
       }

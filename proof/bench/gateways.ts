@@ -60,7 +60,7 @@ export const gateways: Bench = {
         gateways.reduce((sum, { pid }) => sum + readProcessorMs(pid), 0);
       const before = gatewayMs();
       const { result, cost } = await new CostMeter(world.client, node.pid)
-        .of(
+        .measure(
           () => readAtFullSpeed(balancer.through(firstGateway.rest.url), ticketRequests),
           ({ requests }) => requests.total,
         )

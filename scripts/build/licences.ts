@@ -91,7 +91,7 @@ export function renderLicences(preface: string, folders: readonly string[]): str
   const entries = [...new Set(folders)].map(describePackage);
   const notices = new Set(entries.map(({ notice }) => notice).sort());
   const standardLicences = [
-    ...new Set(entries.flatMap(({ standard: standardLicences }) => standardLicences)),
+    ...new Set(entries.flatMap(({ standardLicences }) => standardLicences)),
   ]
     .sort()
     .map((id) => {
@@ -101,7 +101,7 @@ export function renderLicences(preface: string, folders: readonly string[]): str
   return `${[preface, ...notices, ...standardLicences].join(SEPARATOR)}\n`;
 }
 
-function describePackage(folder: string): { notice: string; standard: string[] } {
+function describePackage(folder: string): { notice: string; standardLicences: string[] } {
   const manifest = JSON.parse(read(folder, "package.json")) as Manifest;
   const { name, version, license, author, repository } = manifest;
   const embedded = EMBEDDED_SOFTWARE.find(({ packages }) => packages.test(name));
@@ -123,7 +123,7 @@ function describePackage(folder: string): { notice: string; standard: string[] }
     ...(embedded ? [embedded.note] : []),
     ...[...files, ...(embedded?.files ?? [])].map((file) => read(folder, file)),
   ];
-  return { notice: parts.join("\n\n"), standard: standardLicences };
+  return { notice: parts.join("\n\n"), standardLicences };
 }
 
 function parseLicence({ name, license = "" }: Manifest): string[] {

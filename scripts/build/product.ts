@@ -57,7 +57,7 @@ export function build(sourceDir: string, outDir: string): void {
   // The loop also visits the files that it adds to the set, so references are followed to any depth.
   for (const file of files) {
     if (!isFile(join(sourceDir, file))) continue;
-    const { content, named: referencedFiles = [] } = buildFile(
+    const { content, referencedFiles = [] } = buildFile(
       file,
       readFileSync(join(sourceDir, file)),
     );
@@ -75,7 +75,7 @@ export function build(sourceDir: string, outDir: string): void {
 function buildFile(
   file: string,
   source: Buffer,
-): { content: string | Buffer; named?: string[] } {
+): { content: string | Buffer; referencedFiles?: string[] } {
   if (basename(file) === "package.json")
     return { content: buildManifest(String(source)) };
   // All other files are copied unchanged. This includes `.js` files, which are scripts for the browser.
@@ -91,7 +91,7 @@ function buildFile(
     throw new Error(`${file} needs ${forbiddenFile}, which is no part of the product.`);
   return {
     content: replaceTsExtensions(code),
-    named: referencedFiles.filter((path) => !path.startsWith("..")),
+    referencedFiles: referencedFiles.filter((path) => !path.startsWith("..")),
   };
 }
 

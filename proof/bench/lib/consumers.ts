@@ -111,7 +111,7 @@ export async function openConsumers(): Promise<ConsumerFixture> {
       });
       await consume(WARM_UP_EVENTS * processes);
       const meter = new CostMeter(client, ...nodes.map(({ pid }) => pid));
-      const { result: rate, cost } = await meter.of(
+      const { result: rate, cost } = await meter.measure(
         () => consume(MESSAGE_COUNT),
         () => MESSAGE_COUNT,
       );

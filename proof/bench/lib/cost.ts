@@ -55,7 +55,7 @@ export class CostMeter {
    * Measures the cost of the idle system for `ms` milliseconds, so that `measure` can subtract it. No other work may
    * run meanwhile.
    */
-  async idle(ms: number): Promise<void> {
+  async measureIdle(ms: number): Promise<void> {
     this.#idlePerMs = undefined;
     // Waits until RabbitMQ has counted the messages of earlier work, so that they aren't mistaken for idle cost.
     await delay(STATS_DELAY_MS);
@@ -68,7 +68,7 @@ export class CostMeter {
    * @param countUnits returns how many units, such as requests, the work has completed
    * @returns the result of `work`, and the cost of one unit
    */
-  async of<R>(
+  async measure<R>(
     work: () => Promise<R>,
     countUnits: (result: R) => number,
   ): Promise<{ result: R; cost: Cost }> {

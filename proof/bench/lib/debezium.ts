@@ -37,13 +37,13 @@ export const DEBEZIUM = "debezium";
 export const DEBEZIUM_QUEUE = `${DEBEZIUM}.q`;
 
 export interface DebeziumPeer {
-  runs: boolean;
+  isAvailable: boolean;
   notes: readonly string[];
   /**
    * Resumes Debezium's suspended process, waits until it has caught up with the oplog, and runs `measure`. Then
    * suspends the process again.
    */
-  awake<T>(measure: () => Promise<T>): Promise<T>;
+  whileResumed<T>(measure: () => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
 
@@ -53,7 +53,12 @@ export async function openDebezium(
 ): Promise<DebeziumPeer> {
   const unavailablePeer = (reason: string): DebeziumPeer => {
     const notes = [`Debezium Server ${VERSION} was left out: ${reason}.`];
-    return { runs: false, notes, awake: (measure) => measure(), close: async () => {} };
+    return {
+      isAvailable: false,
+      notes,
+      whileResumed: (measure) => measure(),
+      close: async () => {},
+    };
   };
   if (!debezium) return unavailablePeer("--no-debezium");
   for (const program of ["java", "mvn", "tar"])
@@ -93,7 +98,7 @@ async function runOrThrow(program: string, args: readonly string[]): Promise<voi
 }
 
 async function start(fixture: Fixture, home: string): Promise<DebeziumPeer> {
-  const db = await fixture.bare(DEBEZIUM);
+  const db = await fixture.prepareDatabase(DEBEZIUM);
   const exchange = `${DEBEZIUM}.events`;
   await fixture.channel.assertExchange(exchange, "topic", { durable: true });
   await fixture.channel.assertQueue(DEBEZIUM_QUEUE, {
@@ -124,9 +129,9 @@ async function start(fixture: Fixture, home: string): Promise<DebeziumPeer> {
   }
   server.kill("SIGSTOP");
   return {
-    runs: true,
+    isAvailable: true,
     notes: [],
-    awake: async (measure) => {
+    whileResumed: async (measure) => {
       server.kill("SIGCONT");
       await waitUntilCaughtUp(fixture, db, server);
       return measure().finally(() => server.kill("SIGSTOP"));

@@ -28,8 +28,8 @@ export interface Fixture {
    * Creates the library's collections and indexes in the named database, and returns the database. The default is a
    * database that the relay doesn't know.
    */
-  bare(name?: string): Promise<Db>;
-  purge(): Promise<void>;
+  prepareDatabase(name?: string): Promise<Db>;
+  purgeQueue(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -49,11 +49,11 @@ export async function openFixture(overrides: Partial<Env> = {}): Promise<Fixture
     world,
     channel,
     database,
-    bare: async (name = "bare") => {
+    prepareDatabase: async (name = "bare") => {
       await ensureBackboneIndexes(database(name), retentionOf(world.env));
       return database(name);
     },
-    purge: async () => void (await channel.purgeQueue(QUEUE)),
+    purgeQueue: async () => void (await channel.purgeQueue(QUEUE)),
     close: async () => {
       await connection.close();
       await world.dispose();

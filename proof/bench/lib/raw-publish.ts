@@ -34,7 +34,7 @@ export class RawPublisher {
     while (this.#inFlight >= this.#maxInFlight) await this.#waitForConfirm();
   }
 
-  async drained(): Promise<void> {
+  async waitForAllConfirms(): Promise<void> {
     while (this.#inFlight > 0) await this.#waitForConfirm();
   }
 

@@ -47,7 +47,7 @@ async function measureSteadyLoad(
   const seconds = minutes * 60;
   const count = Math.round(rate * seconds);
   let tookMs = Number.NaN;
-  const usage = await workload.installation.spentOn(async () => {
+  const usage = await workload.installation.measureUsage(async () => {
     tookMs = await workload.reportSteadily(rate, seconds);
   });
   return { ...computeCostPerUnit(usage, count), answered: (count * 1_000) / tookMs };
@@ -69,7 +69,7 @@ export const reads: Bench = {
     "The requests need about twenty small commands to MongoDB. For the search, MongoDB also fetches and groups 500 hits. It sends only the twenty that are shown to the node in full.",
   open: (options) =>
     createTargetVariants(options, async (workload) => {
-      const usage = await workload.installation.spentOn(async () => {
+      const usage = await workload.installation.measureUsage(async () => {
         for (let n = 0; n < APP_OPENINGS; n++) await workload.openApp();
       });
       return computeCostPerUnit(usage, APP_OPENINGS);
@@ -137,8 +137,8 @@ export const burst: Bench = {
   open: (options) =>
     createTargetVariants(options, async (workload) => {
       let tookMs = Number.NaN;
-      const usage = await workload.installation.spentOn(async () => {
-        tookMs = await workload.reportAtOnce(BURST_TICKETS);
+      const usage = await workload.installation.measureUsage(async () => {
+        tookMs = await workload.reportBurst(BURST_TICKETS);
       });
       return {
         rate: (BURST_TICKETS * 1_000) / tookMs,
@@ -187,7 +187,7 @@ export const memory: Bench = {
       const sampler = setInterval(() => {
         maxRss = Math.max(maxRss, rssOf(workload.installation.pid));
       }, 100);
-      await workload.reportAtOnce(count).finally(() => clearInterval(sampler));
+      await workload.reportBurst(count).finally(() => clearInterval(sampler));
       return { "most RSS": maxRss };
     };
     const variants = [
@@ -225,7 +225,7 @@ export const idle: Bench = {
     const measureAll = lazy(() =>
       Promise.all(
         targets.map(({ estate: workload }) =>
-          workload.installation.spentOn(() => delay(seconds * 1_000)),
+          workload.installation.measureUsage(() => delay(seconds * 1_000)),
         ),
       ),
     );

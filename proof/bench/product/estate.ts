@@ -28,7 +28,7 @@ const DESCRIPTION =
   "We have put a bucket there and empty it twice a day. Somebody is at home after four; please ring before you come.";
 
 interface Resident {
-  readonly person: TokenRefresher;
+  readonly login: TokenRefresher;
   readonly unitId: string;
 }
 
@@ -43,7 +43,7 @@ export class Workload {
   }
 
   /** Creates the buildings, users, posts and tickets that the benchmarks start with. This also warms up the node. */
-  static async settle(installation: Installation): Promise<Workload> {
+  static async create(installation: Installation): Promise<Workload> {
     const { rest } = installation;
     const admin = await rest.admin();
     const moveIn = async (n: number): Promise<Resident> => {
@@ -57,7 +57,7 @@ export class Workload {
         };
         await rest.ok(201, rest.as(manager).post("/posts", { buildingId, ...news }));
       }
-      return { unitId, person: new TokenRefresher(rest, person) };
+      return { unitId, login: new TokenRefresher(rest, person) };
     };
     const residents = await Promise.all(Array.from(Array(BUILDING_COUNT).keys(), moveIn));
     const workload = new Workload(installation, residents);
@@ -87,7 +87,7 @@ export class Workload {
    * its previous ticket.
    * @returns the milliseconds until the tickets' background work has made its last commit
    */
-  async reportAtOnce(count: number): Promise<number> {
+  async reportBurst(count: number): Promise<number> {
     const startedAt = Date.now();
     await pLimit(CLIENT_COUNT).map(Array(count).keys(), () => this.#reportTicket());
     return (await this.#waitForLastEffect()) - startedAt;
@@ -96,7 +96,7 @@ export class Workload {
   /** Sends the requests that a resident's app makes when it is opened, all at the same time. */
   async openApp(): Promise<void> {
     const { rest } = this.installation;
-    const client = rest.as({ token: await this.#getResident(0).person.token() });
+    const client = rest.as({ token: await this.#getResident(0).login.token() });
     const responses = await Promise.all(
       APP_PATHS.map((path) => rest.ok(200, client.get(path))),
     );
@@ -110,7 +110,7 @@ export class Workload {
   }
 
   async #reportTicket(
-    { person, unitId } = this.#getResident(this.#ticketCount),
+    { login: person, unitId } = this.#getResident(this.#ticketCount),
   ): Promise<void> {
     const title = `Leaking tap ${++this.#ticketCount}`;
     const { status, body } = await post(
@@ -132,7 +132,7 @@ export class Workload {
   #waitForLastEffect(): Promise<number> {
     const getCollection = (service: string, name: string) =>
       this.installation.database(service).collection(name);
-    return this.installation.lastEffect(async () => {
+    return this.installation.waitForLastCommit(async () => {
       const [indexedCount, aiResultCount, dueMailJob] = await Promise.all([
         getCollection("search", documentsName(1)).estimatedDocumentCount(),
         getCollection("ai", "results").estimatedDocumentCount(),

@@ -113,7 +113,7 @@ export class Installation {
    * Runs `work`, and returns the processor time and the MongoDB commands that the installation has used meanwhile. What
    * an idle installation uses is not subtracted.
    */
-  async spentOn(work: () => Promise<unknown>): Promise<ResourceUsage> {
+  async measureUsage(work: () => Promise<unknown>): Promise<ResourceUsage> {
     const commandsBefore = await this.#readCommandCounts();
     const before = this.#readProcessorTimes();
     await work();
@@ -129,7 +129,7 @@ export class Installation {
    * has been committed for a second and `isDone` returns true.
    * @returns the time of the last commit, in milliseconds since 1970
    */
-  async lastEffect(isDone: () => Promise<boolean>): Promise<number> {
+  async waitForLastCommit(isDone: () => Promise<boolean>): Promise<number> {
     const deadline = Date.now() + 300_000;
     while (Date.now() < deadline) {
       await delay(POLL_MS);

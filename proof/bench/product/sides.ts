@@ -34,7 +34,7 @@ async function start(against: string | undefined): Promise<BenchTarget[]> {
   const folders = versions.map(({ name, folder }) => ({ name, root: folder() }));
   const starting = folders.map(async ({ name, root }, portOffset) => ({
     name,
-    estate: await Workload.settle(await Installation.start(root, portOffset)),
+    estate: await Workload.create(await Installation.start(root, portOffset)),
   }));
   // Waits for both starts even if one fails, so that the other has registered all its processes before the clean-up
   // stops them.

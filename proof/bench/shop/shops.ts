@@ -100,11 +100,11 @@ export async function openShops(
   for (const program of programs) {
     const { name } = program;
     const publisher = name === BY_DEBEZIUM ? debezium : undefined;
-    if (publisher && !publisher.runs) continue;
+    if (publisher && !publisher.isAvailable) continue;
     const shop = await startShop(program, fixture);
     shops.push(shop);
     const runLoad = (load: Load): Promise<ShopMeasurement> =>
-      publisher ? publisher.awake(() => shop.serve(load)) : shop.serve(load);
+      publisher ? publisher.whileResumed(() => shop.runLoad(load)) : shop.runLoad(load);
     await runLoad(WARM_UP_LOAD);
     variants.push({ name, measure: async () => toFigures(await runLoad(load)) });
   }
@@ -121,7 +121,7 @@ interface Shop {
    * Makes the shop place the orders of `load`, and returns the measurements.
    * @throws Error if the numbers of shipments and orders differ afterwards
    */
-  serve(load: Load): Promise<ShopMeasurement>;
+  runLoad(load: Load): Promise<ShopMeasurement>;
   stop(): Promise<void>;
 }
 
@@ -161,5 +161,5 @@ async function startShop(
       throw new Error(`The shop on ${name} shipped ${shipped} of ${placed} orders.`);
     return measurement;
   };
-  return { serve: runLoad, stop };
+  return { runLoad, stop };
 }
