@@ -47,7 +47,7 @@ import { redateReversals } from "./ledger/redate-reversals.ts";
 import { checkPayments } from "./ops/check-payments.ts";
 import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
-import { joinAccount, onResident } from "./payer-links/join.ts";
+import { joinAccount, onResident } from "./payer-links/link-new-resident.ts";
 import { openAccounts } from "./payers/adopt.ts";
 import { ensureBookIndexes } from "./payers/receipts.ts";
 import { ensurePayerIndexes } from "./payers/repository.ts";

@@ -6,7 +6,7 @@ import {
   listBankDays,
   mergeBankDays,
 } from "../../services/billing/bank-files/chain.ts";
-import { sumAmounts } from "../../services/billing/bank-files/credit.ts";
+import { sumAmounts } from "../../services/billing/bank-files/parsed-statement.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { balance, entry, message, mt940 } from "../support/bank-files.ts";
 

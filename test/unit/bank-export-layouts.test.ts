@@ -1,6 +1,6 @@
 /** What a bank's file says beside its payments (account, balances), and exports whose headings or rows mislead. */
 import { describe, expect, it } from "@jest/globals";
-import type { Statement } from "../../services/billing/bank-files/credit.ts";
+import type { Statement } from "../../services/billing/bank-files/parsed-statement.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { EXPORTS } from "../support/bank-exports.ts";
 import { ANN, BOB } from "../support/bank-files.ts";

@@ -9,7 +9,7 @@ import { splitTransfer } from "../../services/billing/bank-matching/matching.ts"
 import {
   findMentions,
   parseInvoiceNumbers,
-} from "../../services/billing/bank-matching/named.ts";
+} from "../../services/billing/bank-matching/mentions.ts";
 import { pickReturnedCredit } from "../../services/billing/bank-matching/returns.ts";
 import { referencesIn } from "../../services/billing/basics/reference.ts";
 import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";

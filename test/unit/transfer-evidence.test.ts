@@ -5,7 +5,7 @@ import {
   type Verdict,
   weighEvidence,
 } from "../../services/billing/bank-matching/evidence.ts";
-import { listPossibleNumbers } from "../../services/billing/bank-matching/named.ts";
+import { listPossibleNumbers } from "../../services/billing/bank-matching/mentions.ts";
 import { PayerNames } from "../../services/billing/bank-matching/payer-names.ts";
 
 const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];

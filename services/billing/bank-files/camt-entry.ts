@@ -11,7 +11,7 @@ import {
   parseBankReference,
   parseMinorUnits,
   sumAmounts,
-} from "./credit.ts";
+} from "./parsed-statement.ts";
 
 /**
  * An XML element, flattened into the list of its descendants' text values in document order. Each value has its path

@@ -5,8 +5,8 @@
  */
 import sax, { type QualifiedTag } from "sax";
 import { findAmount, findText, parseCamtEntry, type XmlElement } from "./camt-entry.ts";
-import { type MessageType, parseBankDay, type Statement } from "./credit.ts";
 import { throwInvalidFile } from "./errors.ts";
+import { type MessageType, parseBankDay, type Statement } from "./parsed-statement.ts";
 
 /**
  * Finds the message type in an XML namespace. The pattern is not anchored, because Austrian and Swiss banks use

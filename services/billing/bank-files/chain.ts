@@ -4,7 +4,7 @@
  */
 import type { Static } from "typebox";
 import type { DifferenceSchema } from "./contract.ts";
-import { type Entry, type Statement, sumAmounts } from "./credit.ts";
+import { type Entry, type Statement, sumAmounts } from "./parsed-statement.ts";
 
 export type Difference = Static<typeof DifferenceSchema>;
 

@@ -2,7 +2,7 @@
  * Marks the transfers of a file that must be held back from automatic matching, so that they don't pay an invoice by
  * mistake. The functions are pure.
  */
-import type { Entry } from "./credit.ts";
+import type { Entry } from "./parsed-statement.ts";
 
 /**
  * Why a transfer is not matched automatically.

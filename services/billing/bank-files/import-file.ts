@@ -5,12 +5,7 @@ import { type Packed, pack } from "#shared/workers/packed";
 import { isPlausibleDay } from "../basics/plausible-days.ts";
 import { matchesIban } from "./account.ts";
 import { listBankDays, mergeBankDays } from "./chain.ts";
-import {
-  isBalanced,
-  type MessageType,
-  type PaymentDetails,
-  type Statement,
-} from "./credit.ts";
+import { findDuplicates } from "./duplicates.ts";
 import {
   MAX_FILE_NAME_LENGTH,
   OtherAccountError,
@@ -20,9 +15,14 @@ import {
 import { markHeldCredits, markHeldDebits } from "./holds.ts";
 import { buildTransfers, type StatementDoc, type TransferDoc } from "./model.ts";
 import { deduplicateEntries, type KeyedEntry } from "./overlap.ts";
+import {
+  isBalanced,
+  type MessageType,
+  type PaymentDetails,
+  type Statement,
+} from "./parsed-statement.ts";
 import { readStatements } from "./read.ts";
 import type { ExportSettings, TableImportInfo } from "./table/read-export.ts";
-import { findDuplicates } from "./twins.ts";
 
 /**
  * The maximum number of incoming payments in a file, and also of outgoing payments. It is more than fit into the

@@ -4,7 +4,7 @@
  * codes (`/NAME/`, `/REMI/`), and Swiss banks use labels in free text (`AUFTRAGGEBER:`). The functions are pure.
  */
 import { isIban, plainIban } from "../basics/iban.ts";
-import { type PaymentDetails, parseBankReference } from "./credit.ts";
+import { type PaymentDetails, parseBankReference } from "./parsed-statement.ts";
 
 const SEPA_KEYWORD =
   /(?<!\S)(EREF|KREF|MREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|IBAN|BIC|PURP)\+/;

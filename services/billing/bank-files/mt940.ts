@@ -1,5 +1,7 @@
 /** Parses MT940 (SWIFT) bank statements. The functions are pure. */
 import { referencesIn } from "../basics/reference.ts";
+import { throwInvalidFile } from "./errors.ts";
+import { isReturn, parseDetails, parseIdentityDetails } from "./mt940-details.ts";
 import {
   type Entry,
   isBalanced,
@@ -7,9 +9,7 @@ import {
   parseBankReference,
   parseMinorUnits,
   type Statement,
-} from "./credit.ts";
-import { throwInvalidFile } from "./errors.ts";
-import { isReturn, parseDetails, parseIdentityDetails } from "./mt940-details.ts";
+} from "./parsed-statement.ts";
 
 const NO_ACCOUNT_MESSAGE = "The statement does not name its account (:25:).";
 const NO_OPENING_MESSAGE = "There is no opening balance (:60F:) before it.";

@@ -4,8 +4,8 @@
  */
 
 import { createHash } from "node:crypto";
-import type { Booking, Entry, MessageType, Statement } from "./credit.ts";
-import { findSameTypeDuplicates } from "./twins.ts";
+import { findSameTypeDuplicates } from "./duplicates.ts";
+import type { Booking, Entry, MessageType, Statement } from "./parsed-statement.ts";
 
 export interface KeyedEntry extends Entry {
   /**

@@ -1,9 +1,9 @@
 /** Detects the format of a statement file, or of the files in a ZIP archive, and parses it. */
 import { isArchive, isWorkbook, unpackFiles } from "./archive.ts";
 import { CAMT_MESSAGE, parseCamt } from "./camt.ts";
-import type { Statement } from "./credit.ts";
 import { throwInvalidFile } from "./errors.ts";
 import { parseMt940 } from "./mt940.ts";
+import type { Statement } from "./parsed-statement.ts";
 import {
   type ExportSettings,
   readExport,

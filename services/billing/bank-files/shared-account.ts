@@ -7,11 +7,11 @@ import type { Tx } from "#backbone";
 import { PIECE } from "#backbone/basics";
 import { findSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { sumAmounts } from "./credit.ts";
+import { findSameTypeDuplicates } from "./duplicates.ts";
 import { BookedElsewhereError } from "./errors.ts";
 import type { TransferDoc } from "./model.ts";
+import { sumAmounts } from "./parsed-statement.ts";
 import { bankAccounts, transfers } from "./repository.ts";
-import { findSameTypeDuplicates } from "./twins.ts";
 
 /** A building that has the same bank account as the building being processed. */
 export type Neighbour = Pick<SettingsDoc, "_id" | "house">;

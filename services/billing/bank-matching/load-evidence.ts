@@ -14,7 +14,7 @@ import { accounts, OWED, type Writer } from "../payers/repository.ts";
 import { REST, type Reading } from "../payers/standing.ts";
 import type { Evidence } from "./evidence.ts";
 import { sumOpen } from "./matching.ts";
-import type { Mentions } from "./named.ts";
+import type { Mentions } from "./mentions.ts";
 import { PayerNames } from "./payer-names.ts";
 
 /** The total and the unpaid amount (`rest`) that one or more invoices of a payer account have. */

@@ -10,19 +10,23 @@ import { findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
-import { loadMentions } from "./clues.ts";
-import { TransferBooker } from "./desk.ts";
 import { type Evidence, weighEvidence } from "./evidence.ts";
-import { loadRecordedPayments, overlaps, type RecordedPayment } from "./expected.ts";
 import { loadEvidence } from "./load-evidence.ts";
+import { loadMentions } from "./load-mentions.ts";
 import {
   type DuplicateCheck,
   findRecordedCredit,
   findRecordedDebit,
   splitTransfer,
 } from "./matching.ts";
-import type { Mentions } from "./named.ts";
+import type { Mentions } from "./mentions.ts";
+import {
+  loadRecordedPayments,
+  overlaps,
+  type RecordedPayment,
+} from "./recorded-payments.ts";
 import { findReturnableCredits, pickReturnedCredit } from "./returns.ts";
+import { TransferBooker } from "./transfer-booker.ts";
 
 const JOB_KIND = "match-statement";
 const BATCH_SIZE = 100;

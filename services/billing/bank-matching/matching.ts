@@ -6,7 +6,11 @@
 import type { TransferDoc } from "../bank-files/model.ts";
 import { daysFrom } from "../basics/days.ts";
 import type { Debt } from "../payers/book.ts";
-import { filterNearby, type RecordedPayment, SAME_PAYMENT_DAYS } from "./expected.ts";
+import {
+  filterNearby,
+  type RecordedPayment,
+  SAME_PAYMENT_DAYS,
+} from "./recorded-payments.ts";
 
 /** The part of a bank transfer that goes to one payer account. */
 export interface TransferPart {

@@ -6,7 +6,7 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { parseAccountReferences } from "../payers/reference.ts";
 import { accounts, type Writer } from "../payers/repository.ts";
-import { listReferences } from "./named.ts";
+import { listReferences } from "./mentions.ts";
 
 const listIdSuffixes = (credit: TransferDoc): string[] =>
   parseAccountReferences(listReferences(credit));

@@ -12,8 +12,8 @@ import {
   sumByDay,
 } from "../bank-files/chain.ts";
 import type { ReconciliationSchema } from "../bank-files/contract.ts";
-import { sumAmounts } from "../bank-files/credit.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
+import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { bankAccounts, statements, TRANSFERS } from "../bank-files/repository.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { bank } from "../ledger/accounts.ts";

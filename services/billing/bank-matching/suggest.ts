@@ -12,8 +12,8 @@ import { Book } from "../payers/book.ts";
 import { splitName } from "../payers/name-words.ts";
 import { accounts, OWED } from "../payers/repository.ts";
 import { standingsOf } from "../payers/standing.ts";
-import { filterNearby, loadRecordedPayments } from "./expected.ts";
-import { listPossibleNumbers, listReferences } from "./named.ts";
+import { listPossibleNumbers, listReferences } from "./mentions.ts";
+import { filterNearby, loadRecordedPayments } from "./recorded-payments.ts";
 import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;

@@ -7,8 +7,8 @@ import { StatementWithdrawnError } from "../bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
 import { releasePayout } from "../connected-accounts/on-statement.ts";
-import { TransferBooker } from "./desk.ts";
 import { matchJob } from "./match-job.ts";
+import { TransferBooker } from "./transfer-booker.ts";
 
 const JOB_KIND = "withdraw-statement";
 const BATCH_SIZE = 50;

@@ -4,7 +4,7 @@
  */
 import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { sumAmounts } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { without } from "../house-fees/calendar.ts";
 import { type Comparison, compareRun } from "../house-fees/compare-run.ts";
 import { checkPayers } from "../house-fees/differences.ts";

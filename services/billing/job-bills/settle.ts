@@ -1,7 +1,7 @@
 /** Finds the payment of a bill among the debits of the building's bank account. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { revise } from "#shared/revise";
-import { sumAmounts } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
 import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";

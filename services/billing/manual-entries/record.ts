@@ -4,8 +4,8 @@
  */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
-import { TransferBooker } from "../bank-matching/desk.ts";
-import { SAME_PAYMENT_DAYS } from "../bank-matching/expected.ts";
+import { SAME_PAYMENT_DAYS } from "../bank-matching/recorded-payments.ts";
+import { TransferBooker } from "../bank-matching/transfer-booker.ts";
 import { publishCorrection } from "../basics/audit.ts";
 import { daysAround } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";

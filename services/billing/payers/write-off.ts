@@ -2,7 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
-import { sumAmounts } from "../bank-files/credit.ts";
+import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { dayIn } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { postEntries, postings } from "../ledger/postings.ts";

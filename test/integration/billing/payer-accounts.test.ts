@@ -7,7 +7,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { transfers } from "../../../services/billing/bank-files/repository.ts";
-import { TransferBooker } from "../../../services/billing/bank-matching/desk.ts";
+import { TransferBooker } from "../../../services/billing/bank-matching/transfer-booker.ts";
 import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
 import {
   credit as credited,

@@ -6,7 +6,7 @@
 import type { ReadCell } from "#shared/tables/cells";
 import { finding } from "#shared/tables/findings";
 import { type Cell, filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
-import { type Statement, sumAmounts } from "../credit.ts";
+import { type Statement, sumAmounts } from "../parsed-statement.ts";
 import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
 import { type BalanceLabel, isDebit, parseBalanceLabel } from "./words.ts";
 

@@ -9,8 +9,8 @@ import { indexOfLetter, type Line } from "#shared/tables/grid";
 import { writtenOf } from "#shared/tables/numbers";
 import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
 import { isIban, plainIban } from "../../basics/iban.ts";
-import type { Entry, PaymentDetails } from "../credit.ts";
 import { StatementInvalidError } from "../errors.ts";
+import type { Entry, PaymentDetails } from "../parsed-statement.ts";
 import type { BANK_COLUMNS } from "./columns.ts";
 import {
   isAccountLabel,

@@ -24,7 +24,7 @@ import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
-import { storeStatement } from "../store.ts";
+import { storeStatement } from "../store-statement.ts";
 import { withdraw } from "../withdraw.ts";
 
 const readFile = inWorker<typeof transfersInFile>(

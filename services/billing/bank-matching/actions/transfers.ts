@@ -24,11 +24,11 @@ import {
 } from "../../invoices/repository.ts";
 import { upToDate } from "../../payers/adopt.ts";
 import { loadAccounts } from "../../payers/load.ts";
-import { TransferBooker } from "../desk.ts";
-import { filterNearby, loadRecordedPayments, overlaps } from "../expected.ts";
 import { findRecordedCredit, type TransferPart } from "../matching.ts";
+import { filterNearby, loadRecordedPayments, overlaps } from "../recorded-payments.ts";
 import { canReturn } from "../returns.ts";
 import { loadSuggestions } from "../suggest.ts";
+import { TransferBooker } from "../transfer-booker.ts";
 
 export const listTransfers = implement(
   "billing.listTransfers",

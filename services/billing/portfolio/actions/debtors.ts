@@ -13,7 +13,7 @@ import {
   worstFirst,
 } from "../../payers/standing.ts";
 import { loadUnitNames } from "../../payers/unit-names.ts";
-import { loadBalancesOnDay } from "../../reports/standings-on.ts";
+import { loadBalancesOnDay } from "../../reports/balances-on-day.ts";
 import { loadManagedBuildingIds } from "../scope.ts";
 
 async function loadAccountBalances(

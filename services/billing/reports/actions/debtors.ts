@@ -6,7 +6,7 @@ import { readCalendar } from "../../ledger/periods.ts";
 import { loadTrialBalance } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
 import { standingsOf, viewStanding, worstFirst } from "../../payers/standing.ts";
-import { loadBalancesOnDay } from "../standings-on.ts";
+import { loadBalancesOnDay } from "../balances-on-day.ts";
 
 export const listDebtors = implement(
   "billing.listDebtors",

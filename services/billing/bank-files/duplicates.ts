@@ -5,7 +5,7 @@
  */
 import { inPieces } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
-import type { Booking, MessageType } from "./credit.ts";
+import type { Booking, MessageType } from "./parsed-statement.ts";
 
 /**
  * The fields of a payment that are compared to find duplicates. Transfers from earlier releases have no `message` and

@@ -4,7 +4,7 @@ import { inPieces } from "#backbone/basics";
 import type { TableReport } from "#shared/tables/schemas";
 import type { Difference } from "../bank-files/chain.ts";
 import { unlinkFalseOverlaps } from "../bank-files/day-parts.ts";
-import { separateKnownTransfers } from "../bank-files/known.ts";
+import { separateKnownTransfers } from "../bank-files/known-transfers.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
 import { linkSharedCopies, loadNeighbours } from "../bank-files/shared-account.ts";

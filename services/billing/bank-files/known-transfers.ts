@@ -2,18 +2,18 @@
 
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
-import type { MessageType } from "./credit.ts";
+import { findCompleteDays } from "./complete-days.ts";
 import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
-import { OtherFormError } from "./errors.ts";
-import type { StatementDoc, TransferDoc } from "./model.ts";
-import { checkSameFormat } from "./other-form.ts";
-import { transfers } from "./repository.ts";
 import {
   findDuplicates,
   findDuplicatesByAmount,
   findSameTypeDuplicates,
-} from "./twins.ts";
-import { findCompleteDays } from "./whole-days.ts";
+} from "./duplicates.ts";
+import { OtherFormError } from "./errors.ts";
+import { checkSameFormat } from "./format-conflict.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
+import type { MessageType } from "./parsed-statement.ts";
+import { transfers } from "./repository.ts";
 
 /**
  * Returns the type of bank message that a transfer was imported from. Transfers from earlier releases have no

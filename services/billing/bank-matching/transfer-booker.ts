@@ -32,9 +32,9 @@ import {
   buildDecisionEntry,
   type DecisionPosting,
 } from "./entries.ts";
-import type { RecordedPayment } from "./expected.ts";
 import { forgetIban, learnIban } from "./learn-ibans.ts";
 import type { TransferPart } from "./matching.ts";
+import type { RecordedPayment } from "./recorded-payments.ts";
 import { computeReturnFee } from "./returns.ts";
 
 const UNDECIDED_FIELDS = {

@@ -16,7 +16,7 @@ import {
   listPossibleNumbers,
   listReferences,
   type Mentions,
-} from "./named.ts";
+} from "./mentions.ts";
 import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
 /**
