@@ -15,7 +15,7 @@ import { unpublished } from "../world/outbox.ts";
 import { ROOT } from "../world/root.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
-import { registerCleanup } from "./lib/children.ts";
+import { registerCleanup } from "./lib/cleanups.ts";
 import { insertRows } from "./lib/insert-worker.ts";
 import { openQueues } from "./lib/queues.ts";
 import { getFigure, type Round } from "./lib/summary.ts";

@@ -9,7 +9,7 @@ import { ask, nameOf, type Question, questionsOf } from "../world/history/questi
 import { copiesOf, store, takeStock } from "../world/history/stock.ts";
 import { type Rest, startProduct } from "../world/product.ts";
 import type { Bench, Figures, Goal } from "./lib/bench.ts";
-import { registerCleanup } from "./lib/children.ts";
+import { registerCleanup } from "./lib/cleanups.ts";
 import { readProcessorMs } from "./lib/cost.ts";
 import { getFigure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";

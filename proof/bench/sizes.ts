@@ -5,7 +5,7 @@ import { databasesOf } from "../world/databases.ts";
 import { type Person, type Rest, startProduct } from "../world/product.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { openWorld } from "./lib/world.ts";
-import { createTargetVariants } from "./product/sides.ts";
+import { createTargetVariants } from "./product/targets.ts";
 
 const TICKET_COUNT = 300;
 const CONCURRENCY = 10;

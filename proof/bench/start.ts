@@ -13,7 +13,7 @@ import { follow } from "../world/npm-start.ts";
 import { ADMIN, Rest } from "../world/product.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Goal, Variant } from "./lib/bench.ts";
-import { registerCleanup, runCleanups } from "./lib/children.ts";
+import { registerCleanup, runCleanups } from "./lib/cleanups.ts";
 import { readProcessorMs } from "./lib/cost.ts";
 import { getFigure } from "./lib/summary.ts";
 import { type CodeVersion, CURRENT_CODE, resolveCode } from "./product/checkout.ts";

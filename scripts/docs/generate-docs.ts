@@ -78,7 +78,7 @@ async function writeDocs(): Promise<void> {
 async function freezeInterfaces(release: string): Promise<void> {
   const { freeze } = await import("../released/releases.ts");
   const { recipeDomain } = await import("../released/recipe-domain.ts");
-  const { todaysSurface } = await import("../released/today.ts");
+  const { todaysSurface } = await import("../released/current-surface.ts");
   const { readLibrary } = await import("../released/library.ts");
   await freeze(release, await todaysSurface(), async () => ({
     domain: recipeDomain(),

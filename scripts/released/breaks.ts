@@ -4,8 +4,8 @@
  */
 import { compareEventSchemas, type Difference, formatValue } from "./compatibility.ts";
 import { HARMLESS } from "./harmless.ts";
-import type { Surface, SurfaceEntry } from "./offer.ts";
 import { findSchemaBreaks } from "./schema-breaks.ts";
+import type { Surface, SurfaceEntry } from "./surface.ts";
 
 /**
  * Compares the public interfaces of a release with the current ones. Changes that are listed in `harmless` are left

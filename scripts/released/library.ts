@@ -15,9 +15,9 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { toEntryFile } from "../build/library-entries.ts";
 import { findSurfaceBreaks } from "./breaks.ts";
 import { HARMLESS } from "./harmless.ts";
-import { loadLibrarySurface, readEntries, toSpecifier } from "./of-library.ts";
-import type { Files, Surface } from "./offer.ts";
+import { loadLibrarySurface, readEntries, toSpecifier } from "./library-surface.ts";
 import { findExample, joinExamples, readManual } from "./readme-programs.ts";
+import type { Files, Surface } from "./surface.ts";
 import { CHECK_LABEL, toTypeChecks } from "./type-checks.ts";
 
 export interface FrozenLibrary {

@@ -2,7 +2,7 @@
  * Serializes the description of a release's public interfaces as JSON, with one interface on each line. Many schemas
  * occur repeatedly, so such a schema is stored only once and is referred to by its number, as in `{"$":7}`.
  */
-import { mapValues, type Surface } from "./offer.ts";
+import { mapValues, type Surface } from "./surface.ts";
 
 /**
  * An object is replaced by a reference only if its JSON has at least this many characters. For a shorter object, a

@@ -14,8 +14,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import type { Files } from "./offer.ts";
 import { applyDiffs } from "./recipes.ts";
+import type { Files } from "./surface.ts";
 
 const FOLDERS = ["mixins", "services", "portal", "cli", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];

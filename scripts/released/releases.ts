@@ -8,8 +8,8 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
 import { findSurfaceBreaks } from "./breaks.ts";
 import { type FrozenLibrary, libraryBreaks } from "./library.ts";
-import type { Files, Surface } from "./offer.ts";
 import { packSurface, unpackSurface } from "./packing.ts";
+import type { Files, Surface } from "./surface.ts";
 
 const FROZEN_DIR = join(ROOT, "test/released/programs");
 

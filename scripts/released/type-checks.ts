@@ -8,8 +8,8 @@
 import { join } from "node:path";
 import { parse } from "@babel/parser";
 import { toEntryFile } from "../build/library-entries.ts";
-import { toSpecifier } from "./of-library.ts";
-import type { Files } from "./offer.ts";
+import { toSpecifier } from "./library-surface.ts";
+import type { Files } from "./surface.ts";
 
 type Statement = ReturnType<typeof parse>["program"]["body"][number];
 interface SourceRange {

@@ -10,7 +10,7 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { withLock } from "../../cli/system/lock.mjs";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { execute } from "../testing/programs.ts";
-import { printSummary } from "../testing/tally.ts";
+import { printSummary } from "../testing/results.ts";
 import { findDeadLinks } from "./dead-links.ts";
 import { buildNavigation } from "./navigation.ts";
 import { collectSources } from "./pages.ts";

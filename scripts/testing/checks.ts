@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 import { execute } from "./programs.ts";
-import type { TestResult } from "./tally.ts";
+import type { TestResult } from "./results.ts";
 
 const CHECKS = [
   ["lint", "biome", "ci", "--error-on-warnings"],

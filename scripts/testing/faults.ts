@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 import { execute, withReport } from "./programs.ts";
-import type { TestResult } from "./tally.ts";
+import type { TestResult } from "./results.ts";
 
 export async function runFaults(): Promise<TestResult> {
   const startedAt = performance.now();

@@ -5,7 +5,7 @@ import { buildArgv } from "jest";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { execute, withReport } from "./programs.ts";
-import type { TestResult } from "./tally.ts";
+import type { TestResult } from "./results.ts";
 import type { TestServersFile } from "./test-servers.ts";
 
 export interface JestRun {

@@ -18,6 +18,7 @@ import { ensureChromium } from "./chromium.ts";
 import { measureCosts } from "./costs.ts";
 import { runFaults } from "./faults.ts";
 import { type JestRun, runJest, selectsFiles } from "./jest.ts";
+import { printSummary, type TestResult } from "./results.ts";
 import { withTestServers } from "./servers.ts";
 import {
   findTier,
@@ -28,7 +29,6 @@ import {
   SUITES,
   type TestPlan,
 } from "./suites.ts";
-import { printSummary, type TestResult } from "./tally.ts";
 import type { TestServersFile } from "./test-servers.ts";
 
 const CHANGED_OPTION = /^--changed(?:=(.+))?$/;

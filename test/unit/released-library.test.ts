@@ -9,7 +9,7 @@ import {
   readLibrary,
   writeFiles,
 } from "../../scripts/released/library.ts";
-import { readEntries } from "../../scripts/released/of-library.ts";
+import { readEntries } from "../../scripts/released/library-surface.ts";
 import { frozenLibraries } from "../../scripts/released/releases.ts";
 import { toTypeChecks } from "../../scripts/released/type-checks.ts";
 import { makeScratch } from "../support/compiler.ts";

@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { closed, Id, line, nullable, oneOf, Time } from "#shared/fields";
-import { stripDocumentation } from "../../scripts/released/offer.ts";
 import { findSchemaBreaks } from "../../scripts/released/schema-breaks.ts";
+import { stripDocumentation } from "../../scripts/released/surface.ts";
 
 const text = Type.String();
 const none = Type.Object({});

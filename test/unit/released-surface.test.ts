@@ -9,26 +9,27 @@ import type { ReplCommand } from "#backbone/repl";
 import { type ActionDef, type Contract, event } from "#shared/contract";
 import { integer, oneOf } from "#shared/settings/setting-readers";
 import { dlq } from "../../repl/dlq.ts";
-import { findSurfaceBreaks } from "../../scripts/released/breaks.ts";
 import {
   buildActionSurface,
   type ServiceLike,
-} from "../../scripts/released/of-actions.ts";
+} from "../../scripts/released/action-surface.ts";
 import {
   buildAsyncApiSurface,
   buildOpenApiSurface,
-} from "../../scripts/released/of-documents.ts";
+} from "../../scripts/released/api-surface.ts";
+import { findSurfaceBreaks } from "../../scripts/released/breaks.ts";
+import {
+  newRegistry,
+  scripts,
+  services,
+  sources,
+  todaysSurface,
+} from "../../scripts/released/current-surface.ts";
 import {
   buildMetricSurface,
   buildReplSurface,
   buildSettingSurface,
-} from "../../scripts/released/of-operations.ts";
-import {
-  buildNpmSurface,
-  buildTableSurface,
-  type Sources,
-} from "../../scripts/released/of-sources.ts";
-import type { Surface } from "../../scripts/released/offer.ts";
+} from "../../scripts/released/operations-surface.ts";
 import {
   freeze,
   frozenDomain,
@@ -36,12 +37,11 @@ import {
   releasesIn,
 } from "../../scripts/released/releases.ts";
 import {
-  newRegistry,
-  scripts,
-  services,
-  sources,
-  todaysSurface,
-} from "../../scripts/released/today.ts";
+  buildNpmSurface,
+  buildTableSurface,
+  type Sources,
+} from "../../scripts/released/source-surface.ts";
+import type { Surface } from "../../scripts/released/surface.ts";
 import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
 import { openApi } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";

@@ -23,8 +23,8 @@ import { findFreePort } from "../../../cli/system/ports.ts";
 import { runProgram, stopProcess, which } from "../../../cli/system/processes.ts";
 import { say } from "../../../cli/terminal/say.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { registerCleanup } from "./children.ts";
-import type { Fixture } from "./lab.ts";
+import { registerCleanup } from "./cleanups.ts";
+import type { Fixture } from "./fixture.ts";
 import type { BenchOptions } from "./options.ts";
 import { createOutboxRows } from "./rows.ts";
 

@@ -1,7 +1,7 @@
 import { MALLOC_ENV, NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import type { World } from "../../world/cluster.ts";
 import { startNode } from "../../world/node-process.ts";
-import { registerCleanup } from "./children.ts";
+import { registerCleanup } from "./cleanups.ts";
 
 /**
  * The settings of a measured node. Rate limits stay on, so that counting requests costs what it does in production, but

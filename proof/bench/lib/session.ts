@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fail, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
 import { type Bench, BenchRunner } from "./bench.ts";
-import { runCleanups } from "./children.ts";
+import { runCleanups } from "./cleanups.ts";
 import { buildStealWarnings, readProcStat } from "./machine.ts";
 import type { Arguments } from "./options.ts";
 import { plot } from "./plot.ts";

@@ -4,7 +4,7 @@
  */
 import type { Env } from "#shared/settings/env";
 import { createWorld, type World } from "../../world/cluster.ts";
-import { registerCleanup } from "./children.ts";
+import { registerCleanup } from "./cleanups.ts";
 
 /**
  * Rate limits that no benchmark reaches. They are not turned off, so that counting requests costs what it does in

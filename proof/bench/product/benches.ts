@@ -8,14 +8,14 @@ import { rssOf } from "../../world/figures.ts";
 import type { Bench, Figures } from "../lib/bench.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE } from "./checkout.ts";
-import { SEARCH_HITS, type Workload } from "./estate.ts";
 import type { ResourceUsage } from "./installation.ts";
 import {
   type BenchTarget,
   createTargetVariants,
   getTargets,
   relativeToOtherCommit,
-} from "./sides.ts";
+} from "./targets.ts";
+import { SEARCH_HITS, type Workload } from "./workload.ts";
 
 const BURST_TICKETS = 640;
 const APP_OPENINGS = 40;

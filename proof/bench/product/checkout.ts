@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { StartError, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
-import { registerCleanup } from "../lib/children.ts";
+import { registerCleanup } from "../lib/cleanups.ts";
 
 export interface CodeVersion {
   /** The label of this version in the results, such as "this commit" or a commit id. */

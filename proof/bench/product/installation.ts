@@ -16,7 +16,7 @@ import { ROOT } from "../../world/root.ts";
 import { management } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "../lib/bench.ts";
-import { registerCleanup } from "../lib/children.ts";
+import { registerCleanup } from "../lib/cleanups.ts";
 import { readProcessorMs } from "../lib/cost.ts";
 import { MEASURED_SETTINGS } from "../lib/node.ts";
 

@@ -3,12 +3,12 @@
  * that `--against` names.
  */
 import type { BenchSetup, Figures, Goal } from "../lib/bench.ts";
-import { registerCleanup } from "../lib/children.ts";
+import { registerCleanup } from "../lib/cleanups.ts";
 import type { BenchOptions } from "../lib/options.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE, resolveCode } from "./checkout.ts";
-import { Workload } from "./estate.ts";
 import { Installation } from "./installation.ts";
+import { Workload } from "./workload.ts";
 
 export interface BenchTarget {
   readonly name: string;

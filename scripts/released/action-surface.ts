@@ -12,7 +12,7 @@ import {
   type Surface,
   type SurfaceEntry,
   stripDocumentation,
-} from "./offer.ts";
+} from "./surface.ts";
 
 type Action =
   | false

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { ServiceBroker } from "moleculer";
 import type * as Library from "#backbone";
 import { toEntryFile } from "../build/library-entries.ts";
-import type { Surface } from "./offer.ts";
+import type { Surface } from "./surface.ts";
 
 interface Manifest {
   exports: Record<string, unknown>;

@@ -6,7 +6,7 @@ import type { Registry } from "prom-client";
 import type { Ask, ReplCommand } from "#backbone/repl";
 import type { Setting } from "#shared/settings/settings";
 import type { Schema } from "./compatibility.ts";
-import { objectSchema, type Surface, type SurfaceEntry } from "./offer.ts";
+import { objectSchema, type Surface, type SurfaceEntry } from "./surface.ts";
 
 function tryParse(
   { read }: Setting,

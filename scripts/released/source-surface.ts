@@ -6,7 +6,7 @@
  */
 import { dirname, join } from "node:path";
 import type { Contract } from "#shared/contract";
-import type { Surface } from "./offer.ts";
+import type { Surface } from "./surface.ts";
 
 /** The text of each source file, by its path in the repository. */
 export type Sources = ReadonlyMap<string, string>;

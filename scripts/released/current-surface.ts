@@ -12,15 +12,15 @@ import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
 import { openApi } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";
 import { loadDeclaredErrors } from "../docs/errors-page.ts";
-import { buildActionSurface, type ServiceLike } from "./of-actions.ts";
-import { buildAsyncApiSurface, buildOpenApiSurface } from "./of-documents.ts";
+import { buildActionSurface, type ServiceLike } from "./action-surface.ts";
+import { buildAsyncApiSurface, buildOpenApiSurface } from "./api-surface.ts";
 import {
   buildMetricSurface,
   buildReplSurface,
   buildSettingSurface,
-} from "./of-operations.ts";
-import { buildNpmSurface, buildTableSurface, type Sources } from "./of-sources.ts";
-import type { Surface } from "./offer.ts";
+} from "./operations-surface.ts";
+import { buildNpmSurface, buildTableSurface, type Sources } from "./source-surface.ts";
+import type { Surface } from "./surface.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 

@@ -11,7 +11,7 @@ import {
   type Surface,
   type SurfaceEntry,
   stripDocumentation,
-} from "./offer.ts";
+} from "./surface.ts";
 
 type Schemas = Record<string, { schema: Schema }>;
 

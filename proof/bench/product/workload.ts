@@ -6,8 +6,8 @@ import pLimit from "p-limit";
 import { JOBS } from "#backbone/operations";
 import { DELIVER } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
+import { TokenRefresher } from "../lib/access-token.ts";
 import { post, runAtSteadyRate } from "../lib/load.ts";
-import { TokenRefresher } from "../lib/signed-in.ts";
 import type { Installation } from "./installation.ts";
 
 const BUILDING_COUNT = 4;
