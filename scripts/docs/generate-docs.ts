@@ -77,11 +77,11 @@ async function writeDocs(): Promise<void> {
  */
 async function freezeInterfaces(release: string): Promise<void> {
   const { freeze } = await import("../released/releases.ts");
-  const { recipeDomain } = await import("../released/recipe-domain.ts");
-  const { todaysSurface } = await import("../released/current-surface.ts");
+  const { buildRecipeDomain } = await import("../released/recipe-domain.ts");
+  const { loadCurrentSurface } = await import("../released/current-surface.ts");
   const { readLibrary } = await import("../released/library.ts");
-  await freeze(release, await todaysSurface(), async () => ({
-    domain: recipeDomain(),
+  await freeze(release, await loadCurrentSurface(), async () => ({
+    domain: buildRecipeDomain(),
     library: await readLibrary(),
   }));
   console.log(`Written: test/released/programs/${release}`);

@@ -54,7 +54,7 @@ async function loadErrorSurface(): Promise<Surface> {
   );
 }
 
-export const todaysSurface = async (): Promise<Surface> => ({
+export const loadCurrentSurface = async (): Promise<Surface> => ({
   ...buildOpenApiSurface(openApi(contracts)),
   ...(await loadErrorSurface()),
   ...buildAsyncApiSurface(asyncApi(contracts)),

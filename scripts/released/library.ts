@@ -86,7 +86,7 @@ export async function readLibrary(folder = LIBRARY_DIR): Promise<FrozenLibrary> 
  * @param folder the source folder of the current library
  * @returns one line for each breaking change, beginning with the release that it breaks
  */
-export async function libraryBreaks(
+export async function findLibraryBreaks(
   releases: readonly [string, FrozenLibrary][],
   folder = LIBRARY_DIR,
 ): Promise<string[]> {

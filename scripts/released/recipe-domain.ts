@@ -20,7 +20,7 @@ import type { Files } from "./surface.ts";
 const FOLDERS = ["mixins", "services", "portal", "cli", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];
 
-export function recipeDomain(): Files {
+export function buildRecipeDomain(): Files {
   const tempDir = mkdtempSync(join(tmpdir(), "recipe-domain-"));
   try {
     for (const name of [...FOLDERS, ...FILES])

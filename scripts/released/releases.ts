@@ -7,28 +7,28 @@ import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
 import { findSurfaceBreaks } from "./breaks.ts";
-import { type FrozenLibrary, libraryBreaks } from "./library.ts";
+import { type FrozenLibrary, findLibraryBreaks } from "./library.ts";
 import { packSurface, unpackSurface } from "./packing.ts";
 import type { Files, Surface } from "./surface.ts";
 
 const FROZEN_DIR = join(ROOT, "test/released/programs");
 
-export const releasesIn = (folder = FROZEN_DIR): string[] =>
+export const listReleases = (folder = FROZEN_DIR): string[] =>
   existsSync(folder)
     ? readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
         entry.isDirectory() ? entry.name : [],
       )
     : [];
 
-export const frozenSurface = (release: string, folder = FROZEN_DIR): Surface =>
+export const readFrozenSurface = (release: string, folder = FROZEN_DIR): Surface =>
   unpackSurface(readFileSync(join(folder, release, "surface.json"), "utf8"));
 
-export const frozenDomain = (release: string, folder = FROZEN_DIR): Files =>
+export const readFrozenDomain = (release: string, folder = FROZEN_DIR): Files =>
   JSON.parse(readFileSync(join(folder, release, "domain.json"), "utf8"));
 
 /** Returns the snapshot of the library for each release that has one. Releases before 1.0.0 had no library. */
-export const frozenLibraries = (folder = FROZEN_DIR): [string, FrozenLibrary][] =>
-  releasesIn(folder).flatMap((release) => {
+export const readFrozenLibraries = (folder = FROZEN_DIR): [string, FrozenLibrary][] =>
+  listReleases(folder).flatMap((release) => {
     const file = join(folder, release, "library.json");
     return existsSync(file) ? [[release, JSON.parse(readFileSync(file, "utf8"))]] : [];
   });
@@ -43,18 +43,18 @@ export async function freeze(
   makeParts: () => Promise<{ domain: Files; library?: FrozenLibrary }>,
   folder = FROZEN_DIR,
 ): Promise<void> {
-  const earlierReleases = releasesIn(folder);
+  const earlierReleases = listReleases(folder);
   if (!/^\w[\w.-]*$/.test(release) || earlierReleases.includes(release))
     throw new StartError(
       `"${release}" is no name for a new release`,
       "give a version or a commit that is not frozen yet",
     );
   const breaks = earlierReleases.flatMap((earlierRelease) =>
-    findSurfaceBreaks(frozenSurface(earlierRelease, folder), surface).map(
+    findSurfaceBreaks(readFrozenSurface(earlierRelease, folder), surface).map(
       (line) => `${earlierRelease} ${line}`,
     ),
   );
-  breaks.push(...(await libraryBreaks(frozenLibraries(folder))));
+  breaks.push(...(await findLibraryBreaks(readFrozenLibraries(folder))));
   if (breaks.length > 0)
     throw new StartError(
       `${breaks.join("\n")}\nNothing was written`,

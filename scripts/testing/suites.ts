@@ -67,7 +67,7 @@ export const needsRabbit = (file: string): boolean =>
   needsMongo(file) && !file.startsWith("test/services/");
 
 export interface Suite {
-  holds: (file: string) => boolean;
+  includes: (file: string) => boolean;
   /** Whether the suite also runs the linter and the type checks. */
   checks?: true;
   /** Whether the suite also runs the short fault scenarios, which kill processes under load. */
@@ -75,13 +75,16 @@ export interface Suite {
 }
 
 /** The suite that `npm test` runs: tier 1, the linter and the type checks. */
-export const QUICK_SUITE: Suite = { holds: (file) => findTier(file) === 1, checks: true };
+export const QUICK_SUITE: Suite = {
+  includes: (file) => findTier(file) === 1,
+  checks: true,
+};
 
 /** The suites of the commands `test:extended`, `test:system` and `test:all`, by the flag that each command passes. */
 export const SUITES: ReadonlyMap<string, Suite> = new Map([
-  ["--extended", { holds: (file) => findTier(file) === 2, faults: true }],
-  ["--system", { holds: isSystemTest, faults: true }],
-  ["--all", { holds: () => true, checks: true, faults: true }],
+  ["--extended", { includes: (file) => findTier(file) === 2, faults: true }],
+  ["--system", { includes: isSystemTest, faults: true }],
+  ["--all", { includes: () => true, checks: true, faults: true }],
 ]);
 
 /** The test files that one run executes, and whether it also runs the lint and type checks and the fault scenarios. */
@@ -110,7 +113,7 @@ export function planTestRun(suite: Suite, shard = "1/1"): TestPlan {
     // The files are assigned to the shards round-robin. That balances the shards, because the files of one folder take
     // about equally long.
     files: listTestFiles()
-      .filter(suite.holds)
+      .filter(suite.includes)
       .filter((_, index) => index % fileShards === shardNumber - 1),
     checks: suite.checks === true && shardNumber === 1,
     faults: suite.faults === true && shardNumber === shardCount,

@@ -13,7 +13,7 @@ import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { Rest } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { frozenDomain, releasesIn } from "../../scripts/released/releases.ts";
+import { listReleases, readFrozenDomain } from "../../scripts/released/releases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";
 import { type Defer, deferPerTest } from "../support/fixtures/set-up.ts";
@@ -51,7 +51,7 @@ function treeWith(release: string, defer: Defer, place = symlinkSync): string {
       .map((name) => join("services", name)),
   ];
   for (const name of linked) place(join(ROOT, name), join(tree, name));
-  for (const [name, text] of Object.entries(frozenDomain(release))) {
+  for (const [name, text] of Object.entries(readFrozenDomain(release))) {
     const file = join(tree, "services/parcels", name);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
@@ -83,7 +83,7 @@ const defer = deferPerTest();
 
 /** One release for each form that the template has had. */
 const forms = new Map(
-  releasesIn().map((release) => [JSON.stringify(frozenDomain(release)), release]),
+  listReleases().map((release) => [JSON.stringify(readFrozenDomain(release)), release]),
 );
 
 describe.each([...forms.values()])("the domain of release %s", (release) => {

@@ -11,7 +11,7 @@ import { ROOT } from "../../proof/world/root.ts";
 import { createVhost } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { writeFiles } from "../../scripts/released/library.ts";
-import { frozenLibraries } from "../../scripts/released/releases.ts";
+import { readFrozenLibraries } from "../../scripts/released/releases.ts";
 import { compile } from "../support/compiler.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 import { loadDatabases } from "../support/stored-formats/databases.ts";
@@ -35,7 +35,7 @@ const readAll = (service: string, collection: string) =>
 const listArticles = async (service: string, collection: string): Promise<string[]> =>
   (await readAll(service, collection)).map(({ sku }) => sku).sort();
 
-describe.each(frozenLibraries())(
+describe.each(readFrozenLibraries())(
   "a program written against %s",
   (release, { programs }) => {
     async function emptyServers() {

@@ -5,21 +5,21 @@ import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
 import { toEntryFile } from "../../scripts/build/library-entries.ts";
 import {
-  libraryBreaks,
+  findLibraryBreaks,
   readLibrary,
   writeFiles,
 } from "../../scripts/released/library.ts";
 import { readEntries } from "../../scripts/released/library-surface.ts";
-import { frozenLibraries } from "../../scripts/released/releases.ts";
+import { readFrozenLibraries } from "../../scripts/released/releases.ts";
 import { toTypeChecks } from "../../scripts/released/type-checks.ts";
 import { makeScratch } from "../support/compiler.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
-const libraries = frozenLibraries();
+const libraries = readFrozenLibraries();
 
 it("keeps what the library of each release offered", async () => {
-  expect(await libraryBreaks(libraries)).toEqual([]);
+  expect(await findLibraryBreaks(libraries)).toEqual([]);
 });
 
 it("the next release would freeze the types that the entries pass on from compat/", async () => {
@@ -60,7 +60,7 @@ it("reports planted breaks, and no additions", async () => {
     export const added = 1;`;
   writeFiles(planted, files);
 
-  const breaks = await libraryBreaks(
+  const breaks = await findLibraryBreaks(
     libraries.filter(([release]) => release === "1.0.0"),
     planted,
   );

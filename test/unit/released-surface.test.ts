@@ -19,11 +19,11 @@ import {
 } from "../../scripts/released/api-surface.ts";
 import { findSurfaceBreaks } from "../../scripts/released/breaks.ts";
 import {
+  loadCurrentSurface,
   newRegistry,
   scripts,
   services,
   sources,
-  todaysSurface,
 } from "../../scripts/released/current-surface.ts";
 import {
   buildMetricSurface,
@@ -32,9 +32,9 @@ import {
 } from "../../scripts/released/operations-surface.ts";
 import {
   freeze,
-  frozenDomain,
-  frozenSurface,
-  releasesIn,
+  listReleases,
+  readFrozenDomain,
+  readFrozenSurface,
 } from "../../scripts/released/releases.ts";
 import {
   buildNpmSurface,
@@ -48,16 +48,16 @@ import { SETTINGS } from "../../services/settings.ts";
 import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
-const today = await todaysSurface();
+const today = await loadCurrentSurface();
 const defer = deferPerTest();
 
 describe("today's code", () => {
   it("is compared with the first frozen release", () => {
-    expect(releasesIn()).toContain("304b9017");
+    expect(listReleases()).toContain("304b9017");
   });
 
-  it.each(releasesIn())("offers all that release %s did", (release) => {
-    expect(findSurfaceBreaks(frozenSurface(release), today)).toEqual([]);
+  it.each(listReleases())("offers all that release %s did", (release) => {
+    expect(findSurfaceBreaks(readFrozenSurface(release), today)).toEqual([]);
   });
 });
 
@@ -328,9 +328,9 @@ describe("freezing", () => {
     const first = { "npm start": today["npm start"] ?? {} };
     const folder = await frozenOnce(first);
     await freeze("1.1", today, makeParts, folder);
-    expect(frozenSurface("1.0", folder)).toEqual(first);
-    expect(JSON.stringify(frozenSurface("1.1", folder))).toBe(JSON.stringify(today));
-    expect(frozenDomain("1.1", folder)).toEqual(domain);
+    expect(readFrozenSurface("1.0", folder)).toEqual(first);
+    expect(JSON.stringify(readFrozenSurface("1.1", folder))).toBe(JSON.stringify(today));
+    expect(readFrozenDomain("1.1", folder)).toEqual(domain);
   });
 
   it.each([
@@ -340,6 +340,6 @@ describe("freezing", () => {
   ])("refuses %s, and writes nothing: %s", async (release, reason) => {
     const folder = await frozenOnce({ "npm start": {} });
     await expect(freeze(release, {}, makeParts, folder)).rejects.toThrow(reason);
-    expect(releasesIn(folder)).toEqual(["1.0"]);
+    expect(listReleases(folder)).toEqual(["1.0"]);
   });
 });

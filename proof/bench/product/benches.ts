@@ -181,7 +181,7 @@ export const memory: Bench = {
   limit:
     "The memory holds the code of all services, and a large heap area for new objects, which makes garbage collections rarer. A backlog does not add to it, because it waits in RabbitMQ.",
   async open(options) {
-    const [{ estate: workload }] = (await getTargets(options)) as [BenchTarget];
+    const [{ workload }] = (await getTargets(options)) as [BenchTarget];
     const measureMaxRss = async (count: number): Promise<Figures> => {
       let maxRss = 0;
       const sampler = setInterval(() => {
@@ -216,15 +216,13 @@ export const idle: Bench = {
     "The two servers and Node.js use some time even without work. The relay also renews its lease, and searches all outboxes for missed events twice a minute.",
   async open(options) {
     const targets = await getTargets(options);
-    await Promise.all(
-      targets.map(({ estate: workload }) => workload.installation.checkpoint()),
-    );
+    await Promise.all(targets.map(({ workload }) => workload.installation.checkpoint()));
     const seconds = options.quick ? IDLE_SECONDS / 4 : IDLE_SECONDS;
     // The installations are measured at the same time to save time, because idle installations don't disturb each
     // other.
     const measureAll = lazy(() =>
       Promise.all(
-        targets.map(({ estate: workload }) =>
+        targets.map(({ workload }) =>
           workload.installation.measureUsage(() => delay(seconds * 1_000)),
         ),
       ),

@@ -12,7 +12,7 @@ import { Workload } from "./workload.ts";
 
 export interface BenchTarget {
   readonly name: string;
-  readonly estate: Workload;
+  readonly workload: Workload;
 }
 
 let startedTargets: Promise<BenchTarget[]> | undefined;
@@ -34,7 +34,7 @@ async function start(against: string | undefined): Promise<BenchTarget[]> {
   const folders = versions.map(({ name, folder }) => ({ name, root: folder() }));
   const starting = folders.map(async ({ name, root }, portOffset) => ({
     name,
-    estate: await Workload.create(await Installation.start(root, portOffset)),
+    workload: await Workload.create(await Installation.start(root, portOffset)),
   }));
   // Waits for both starts even if one fails, so that the other has registered all its processes before the clean-up
   // stops them.
@@ -54,7 +54,7 @@ export async function createTargetVariants(
   options: BenchOptions,
   measure: (workload: Workload) => Promise<Figures>,
 ): Promise<BenchSetup> {
-  const variants = (await getTargets(options)).map(({ name, estate: workload }) => ({
+  const variants = (await getTargets(options)).map(({ name, workload }) => ({
     name,
     measure: () => measure(workload),
   }));

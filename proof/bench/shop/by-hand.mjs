@@ -134,11 +134,11 @@ let stopBackgroundWork;
 await broker.start();
 serveBenchmark({
   broker,
-  async wake() {
+  async resume() {
     const { consumerTag } = await consumeChannel.consume(queue, receive);
     const stopRelay = await relays[RELAY]();
     stopBackgroundWork = () =>
       Promise.all([stopRelay(), consumeChannel.cancel(consumerTag)]);
   },
-  rest: () => stopBackgroundWork(),
+  pause: () => stopBackgroundWork(),
 });

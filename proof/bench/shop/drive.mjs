@@ -31,11 +31,11 @@ async function waitUntilIdle() {
 }
 
 /**
- * Runs each load that the parent process sends, and replies with the measurements. The shop's `wake` starts its
- * background work before a measurement. Its `rest` stops that work afterwards, so that the shop doesn't slow down the
+ * Runs each load that the parent process sends, and replies with the measurements. The shop's `resume` starts its
+ * background work before a measurement. Its `pause` stops that work afterwards, so that the shop doesn't slow down the
  * other shops.
  */
-export function serveBenchmark({ broker, wake, rest, hasKeys }) {
+export function serveBenchmark({ broker, resume, pause, hasKeys }) {
   let orderCount = 0;
   function placeOrder() {
     const sku = `A-${orderCount++}`;
@@ -90,13 +90,13 @@ export function serveBenchmark({ broker, wake, rest, hasKeys }) {
   }
 
   process.on("message", async (load) => {
-    await wake?.();
+    await resume?.();
     // A few orders are placed before the timing starts, so that the shop catches up with the oplog and opens its
     // connections.
     await runBurst({ orders: 2 * (load.customers ?? 2), customers: load.customers ?? 2 });
     await waitUntilIdle();
     const result = await (load.perSecond ? runSteadyLoad(load) : runBurst(load));
-    await rest?.();
+    await pause?.();
     process.send({ ...result, placed: orderCount });
   });
   process.on("disconnect", () => process.exit());

@@ -9,4 +9,9 @@ broker.localBus.on("shipped", recordShipment);
 await broker.start();
 const { relay } = broker.getLocalService("relay");
 await relay.stop();
-serveBenchmark({ broker, hasKeys, wake: () => relay.start(), rest: () => relay.stop() });
+serveBenchmark({
+  broker,
+  hasKeys,
+  resume: () => relay.start(),
+  pause: () => relay.stop(),
+});

@@ -142,8 +142,8 @@ let stopRelay;
 await broker.start();
 serveBenchmark({
   broker,
-  wake() {
+  resume() {
     stopRelay = startPollingRelay(outbox, publishChannel, publish);
   },
-  rest: () => stopRelay(),
+  pause: () => stopRelay(),
 });

@@ -83,4 +83,4 @@ await seed(broker.backbone.database);
 await broker.start();
 const { relay } = broker.getLocalService("relay");
 await relay.stop();
-serveBenchmark({ broker, wake: () => relay.start(), rest: () => relay.stop() });
+serveBenchmark({ broker, resume: () => relay.start(), pause: () => relay.stop() });
