@@ -110,9 +110,10 @@ export async function transfersInFile(
     own: ownIban,
     now: statementInfo.createdAt,
   });
-  const { ours: ownStatements = [], others: otherStatements = [] } = Object.groupBy(
+  const { ownStatements = [], otherStatements = [] } = Object.groupBy(
     statements,
-    ({ account }) => (matchesIban(account, ownIban) ? "ours" : "others"),
+    ({ account }) =>
+      matchesIban(account, ownIban) ? "ownStatements" : "otherStatements",
   );
   const otherAccounts = shortenNameList(otherStatements.map(({ account }) => account));
   if (ownStatements.length === 0)

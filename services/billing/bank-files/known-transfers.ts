@@ -95,9 +95,9 @@ export async function separateKnownTransfers(
   const filterUnpaired = (candidates: readonly TransferDoc[]): TransferDoc[] =>
     candidates.filter(({ key }) => !pairedKeys.has(key));
   for (const [message, messageTransfers] of Map.groupBy(newTransfers, getMessageType)) {
-    const { same: sameType = [], other: otherType = [] } = Object.groupBy(
+    const { sameType = [], otherType = [] } = Object.groupBy(
       filterUnpaired(storedTransfers),
-      (transfer) => (getMessageType(transfer) === message ? "same" : "other"),
+      (transfer) => (getMessageType(transfer) === message ? "sameType" : "otherType"),
     );
     const wholeDays = await findCompleteDays(
       tx,

@@ -114,7 +114,7 @@ export async function loadEvidence(
       ownInvoices,
       referencedInvoices,
       joinedInvoices,
-      quoted: quotedAccountIds = [],
+      quotedAccountIds = [],
       accountIds: ibanAccountIds,
     },
   ) => {

@@ -28,7 +28,7 @@ import { loadQuotedAccounts } from "./quoted-accounts.ts";
 export async function loadMentions(
   tx: Writer,
   book: Book,
-  [buildingId, ...neighbourIds]: readonly [own: string, ...neighbours: string[]],
+  [buildingId, ...neighbourIds]: readonly [buildingId: string, ...neighbourIds: string[]],
   credits: readonly TransferDoc[],
 ): Promise<Map<string, Mentions>> {
   const foundInvoices = await invoices(tx)
@@ -42,9 +42,9 @@ export async function loadMentions(
       ],
     })
     .toArray();
-  const { own: ownInvoices = [], others: otherInvoices = [] } = Object.groupBy(
+  const { ownInvoices = [], otherInvoices = [] } = Object.groupBy(
     foundInvoices.filter(({ reference }) => reference !== null),
-    (invoice) => (invoice.buildingId === buildingId ? "own" : "others"),
+    (invoice) => (invoice.buildingId === buildingId ? "ownInvoices" : "otherInvoices"),
   );
   const currentInvoices = await upToDate(tx, ownInvoices);
   book.invoices.load(currentInvoices);
@@ -88,7 +88,7 @@ export async function loadMentions(
         {
           ...mentions,
           isElsewhere,
-          ...(mentions.ownInvoices.length === 0 && { quoted: quotedAccountIds }),
+          ...(mentions.ownInvoices.length === 0 && { quotedAccountIds }),
         },
       ];
     }),

@@ -48,13 +48,13 @@ export const matchJob = (statementId: string, part = 0, afterId?: string) => ({
 });
 
 interface Batch {
-  desk: TransferBooker;
+  booker: TransferBooker;
   settings: SettingsDoc;
   /** The debts by payer account id, as they were loaded before the batch. */
   debts: ReadonlyMap<string | undefined, readonly Debt[]>;
   /** The payments that were recorded earlier and that no transfer has confirmed yet. */
-  expected: RecordedPayment[];
-  collectEvidence(credit: TransferDoc, named: Mentions): Evidence;
+  recordedPayments: RecordedPayment[];
+  collectEvidence(credit: TransferDoc, mentions: Mentions): Evidence;
 }
 
 /**
@@ -68,10 +68,10 @@ async function handleDuplicate(
   duplicate: DuplicateCheck,
 ): Promise<boolean> {
   if (duplicate === undefined) return false;
-  if (duplicate === "unsure") batch.desk.leaveOpen(id, "recorded");
+  if (duplicate === "unsure") batch.booker.leaveOpen(id, "recorded");
   else {
-    await batch.desk.confirm(id, [duplicate.samePayment]);
-    batch.expected = batch.expected.filter(
+    await batch.booker.confirm(id, [duplicate.samePayment]);
+    batch.recordedPayments = batch.recordedPayments.filter(
       (payment) => !overlaps(payment.id, duplicate.samePayment.id),
     );
   }
@@ -83,7 +83,7 @@ async function bookCredit(
   credit: TransferDoc,
   mentions: Mentions,
 ): Promise<void> {
-  const { desk: booker, settings } = batch;
+  const { booker, settings } = batch;
   const { book } = booker;
   const { _id, amount, currency, held } = credit;
   if (held || mentions.isElsewhere) return booker.leaveOpen(_id, held ?? "elsewhere");
@@ -109,7 +109,7 @@ async function bookCredit(
     !(await handleDuplicate(
       batch,
       _id,
-      findRecordedCredit(credit, parts, namedInvoices, batch.expected),
+      findRecordedCredit(credit, parts, namedInvoices, batch.recordedPayments),
     ))
   )
     booker.assign(_id, parts, isSure);
@@ -120,11 +120,15 @@ async function bookCredit(
  * and is paired with its credit after all credits are booked.
  */
 async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
-  if (debit.held) return batch.desk.leaveOpen(debit._id);
+  if (debit.held) return batch.booker.leaveOpen(debit._id);
   if (
-    !(await handleDuplicate(batch, debit._id, findRecordedDebit(debit, batch.expected)))
+    !(await handleDuplicate(
+      batch,
+      debit._id,
+      findRecordedDebit(debit, batch.recordedPayments),
+    ))
   )
-    batch.desk.ignore(debit._id);
+    batch.booker.ignore(debit._id);
 }
 
 /**
@@ -158,10 +162,12 @@ export async function matchBatch(
   booker.transfers.load(newTransfers);
   const neighbours = await loadNeighbours(tx, settings);
   const getUnbooked = await loadUnbookedAmounts(tx, neighbours, newTransfers);
-  const { whole: unbookedTransfers = [], booked: bookedElsewhere = [] } = Object.groupBy(
+  const { unbookedTransfers = [], bookedElsewhere = [] } = Object.groupBy(
     newTransfers,
     (transfer) =>
-      getUnbooked(transfer) === Math.abs(transfer.amount) ? "whole" : "booked",
+      getUnbooked(transfer) === Math.abs(transfer.amount)
+        ? "unbookedTransfers"
+        : "bookedElsewhere",
   );
   for (const transfer of bookedElsewhere)
     handleBookedElsewhere(booker, transfer, getUnbooked(transfer));
@@ -181,7 +187,7 @@ export async function matchBatch(
     book,
     creditsWithoutInvoice
       .flatMap(({ _id }) => mentionsById.get(_id) ?? [])
-      .flatMap(({ accountIds, quoted: quotedAccountIds = [] }) => [
+      .flatMap(({ accountIds, quotedAccountIds = [] }) => [
         ...accountIds,
         ...quotedAccountIds,
       ])
@@ -204,10 +210,10 @@ export async function matchBatch(
     mentionsById,
   );
   const batch = {
-    desk: booker,
+    booker,
     settings,
     debts,
-    expected: recordedPayments,
+    recordedPayments,
     collectEvidence,
   };
   const payouts = await bookPayoutsOnStatement(tx, credits);

@@ -71,7 +71,7 @@ export interface Mentions {
    * The ids of the payer accounts whose account reference is in the text. It is set only if the text mentions no
    * invoice.
    */
-  quoted?: string[];
+  quotedAccountIds?: string[];
   /** True if the text mentions an invoice or a payer account that belongs to another building. */
   isElsewhere: boolean;
   /** The ids of the payer accounts that have the sender's IBAN, in all buildings that share the bank account. */

@@ -167,9 +167,9 @@ export async function reconcile(
   ]).map(
     ({ day: to, amount }): Difference => ({ kind: "recorded", from: to, to, amount }),
   );
-  const { closed: closedBreaks = [], open: openBreaks = [] } = Object.groupBy(
+  const { closedBreaks = [], openBreaks = [] } = Object.groupBy(
     chain.breaks.filter(({ from, to }) => to <= until || (from !== null && from < until)),
-    ({ to }) => (to <= closedUntil ? "closed" : "open"),
+    ({ to }) => (to <= closedUntil ? "closedBreaks" : "openBreaks"),
   );
   const ledger = sumAmounts(ledgerSums);
   return {

@@ -96,14 +96,15 @@ async function linkCopies(
   let dayTransfers = storedTransfers;
   for (const id of buildingIds) {
     const byEntry = Map.groupBy(dayTransfers, getEntryKey);
-    const { single: unlinkedTransfers = [], others: otherTransfers = [] } =
-      Object.groupBy(dayTransfers, (transfer) =>
+    const { unlinkedTransfers = [], otherTransfers = [] } = Object.groupBy(
+      dayTransfers,
+      (transfer) =>
         transfer.buildingId === id &&
         !transfer.entryKey &&
         byEntry.get(transfer.key)?.length === 1
-          ? "single"
-          : "others",
-      );
+          ? "unlinkedTransfers"
+          : "otherTransfers",
+    );
     dayTransfers = [
       ...otherTransfers,
       ...(await assignEntryKeys(unlinkedTransfers, otherTransfers)),

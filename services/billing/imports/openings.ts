@@ -21,7 +21,7 @@ export interface OpeningBalance {
   /** The sum of the rows in minor units. It is positive for a debt, and negative for credit. */
   amount: number;
   /** The opening balances that the account already has. There can be several after accounts were merged. */
-  stored: ItemDoc[];
+  storedItems: ItemDoc[];
   isChanged: boolean;
 }
 
@@ -62,7 +62,7 @@ export async function loadOpenings(
       accountId,
       rows,
       amount,
-      stored: storedItems,
+      storedItems,
       isChanged: !hasSameSum && !hasItemForEachRow(storedItems, rows, day),
     };
   });
@@ -100,10 +100,10 @@ export async function bookOpenings(
   await loadAllocations(
     tx,
     book,
-    openings.flatMap(({ stored: storedItems }) => storedItems.map(({ _id }) => _id)),
+    openings.flatMap(({ storedItems }) => storedItems.map(({ _id }) => _id)),
   );
   const entries: Entry[] = [];
-  for (const { accountId, amount, stored: storedItems } of openings) {
+  for (const { accountId, amount, storedItems } of openings) {
     const account = book.accounts.get(accountId);
     for (const oldItem of storedItems) {
       book.cancel(oldItem._id);

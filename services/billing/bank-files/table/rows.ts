@@ -121,10 +121,10 @@ const normalizeText = (text: string | undefined): string | null =>
 /** The settings that apply to all rows of a table. */
 interface TableLayout {
   /** The building's IBAN. */
-  own: string;
+  ownIban: string;
   /** The building's currency, in which the amounts were read. */
   currency: string;
-  headedCurrency: string | undefined;
+  headingCurrency: string | undefined;
   /** The spreadsheet letter of each recognised column, by column name, such as `{ day: "A" }`. */
   letters: Partial<Record<string, string>>;
 }
@@ -202,7 +202,7 @@ function checkLongRow(
 
 function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
   const statedCurrency =
-    layout.headedCurrency ?? values.currency?.toUpperCase() ?? layout.currency;
+    layout.headingCurrency ?? values.currency?.toUpperCase() ?? layout.currency;
   const currency = CURRENCY_SYMBOLS[statedCurrency] ?? statedCurrency;
   if (currencyFault(currency) || exponentOf(currency) !== exponentOf(layout.currency))
     throwInvalidLine(
@@ -217,7 +217,7 @@ function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
 
 function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entry[] {
   const { values } = row;
-  const { own: ownIban, letters } = layout;
+  const { ownIban, letters } = layout;
   const { day = null, fee } = values;
   const currency = readCurrency(row, layout);
   const buildEntry = (
@@ -281,10 +281,10 @@ export function parseMovements(
     ),
   );
   const layout = {
-    own: ownIban,
+    ownIban,
     currency,
     letters,
-    headedCurrency: findHeadingCurrency(table),
+    headingCurrency: findHeadingCurrency(table),
   };
   const dayIndex = indexOfLetter(letters.day ?? "A");
   checkDebitColumn(table.rows);

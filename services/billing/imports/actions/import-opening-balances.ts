@@ -67,7 +67,7 @@ export const importOpeningBalances = implement(
       const openings = await loadOpenings(tx, book, commonFields, sheet.rows);
       const changedOpenings = openings.filter(({ isChanged }) => isChanged);
       const conflicts = changedOpenings
-        .filter(({ stored: storedItems }) => storedItems.length > 0 && !replace)
+        .filter(({ storedItems }) => storedItems.length > 0 && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
           ...finding(
@@ -94,15 +94,13 @@ export const importOpeningBalances = implement(
         unchanged: openings.length - changedOpenings.length,
         debt: openings.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
         credit: openings.reduce((sum, { amount }) => sum + Math.max(0, -amount), 0),
-        changes: changedOpenings.map(
-          ({ accountId, rows, amount, stored: storedItems }) => ({
-            unitNames: rows.map(({ unitName }) => unitName),
-            name: book.accounts.get(accountId).name,
-            before: storedItems.length > 0 ? sumBalances(storedItems) : null,
-            ...(storedItems[0] && { beforeDay: storedItems[0].day }),
-            amount,
-          }),
-        ),
+        changes: changedOpenings.map(({ accountId, rows, amount, storedItems }) => ({
+          unitNames: rows.map(({ unitName }) => unitName),
+          name: book.accounts.get(accountId).name,
+          before: storedItems.length > 0 ? sumBalances(storedItems) : null,
+          ...(storedItems[0] && { beforeDay: storedItems[0].day }),
+          amount,
+        })),
       };
     };
     // Queue this transaction with the building's invoice issuing. Issuing creates payer accounts too, so each of its

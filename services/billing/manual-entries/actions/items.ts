@@ -62,7 +62,7 @@ async function prepareItem(
   const book = new Book(tx.now);
   book.accounts.load([account]);
   const itemFields = { _id: newId(), buildingId, accountId: id, currency, day, note };
-  return { book, settings, about: { ...itemFields, isManual: true } };
+  return { book, settings, itemFields: { ...itemFields, isManual: true } };
 }
 
 export const createAccountReceipt = implement(
@@ -70,11 +70,7 @@ export const createAccountReceipt = implement(
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const { way, amount } = params;
-      const { book, about: itemFields } = await prepareItem(
-        tx,
-        { actor, ifMatch },
-        params,
-      );
+      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
       const item = newItem({ ...itemFields, way, amount }, tx.now);
       await checkNotDuplicate(tx, book, item, params);
       return viewItem(await bookManualItem(tx, book, item));
@@ -85,11 +81,7 @@ export const createRepayment = implement(
   "billing.createRepayment",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { book, about: itemFields } = await prepareItem(
-        tx,
-        { actor, ifMatch },
-        params,
-      );
+      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
       const { currency } = itemFields;
       await loadCredits(tx, book, [params.id]);
       const credit = book
@@ -110,11 +102,7 @@ export const createOpeningBalance = implement(
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const { id: accountId, amount } = params;
-      const { book, about: itemFields } = await prepareItem(
-        tx,
-        { actor, ifMatch },
-        params,
-      );
+      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
       if (amount === 0) throw new OpeningZeroError();
       const kind = "opening";
       if (await items(tx).findOne({ accountId, kind, takenBack: 0 }))
@@ -135,11 +123,7 @@ export const createWriteOff = implement(
       const invoice = invoiceId
         ? await findManaged(tx, { id: invoiceId, actor, ifMatch: undefined })
         : undefined;
-      const {
-        book,
-        settings,
-        about: itemFields,
-      } = await prepareItem(
+      const { book, settings, itemFields } = await prepareItem(
         tx,
         { actor, ifMatch },
         { ...(invoice && { currency: invoice.currency }), ...request, note },

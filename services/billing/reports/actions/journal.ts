@@ -31,28 +31,27 @@ export const exportJournal = implement(
     if (to < from) throw new PeriodBackwardsError();
     const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
     await completeBuildingPostings(db, buildingId);
-    const {
-      closed: closedPeriods,
-      postings: journalPostings,
-      paid: paidDocuments,
-    } = await readSnapshot(db, async (db) => {
-      const closedPeriods = await periods(db)
-        .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
-        .toArray();
-      const journalPostings = await postings(db)
-        .find({ buildingId, day: { $gte: from, $lte: to } })
-        .sort({ day: 1, at: 1, _id: 1 })
-        .limit(MAX_JOURNAL_LINES + 1)
-        .batchSize(PIECE)
-        .toArray();
-      if (journalPostings.length > MAX_JOURNAL_LINES)
-        throw new JournalTooLongError(MAX_JOURNAL_LINES);
-      return {
-        closed: closedPeriods,
-        postings: journalPostings,
-        paid: await loadPaidDocuments(db, journalPostings, closedPeriods),
-      };
-    });
+    const { closedPeriods, journalPostings, paidDocuments } = await readSnapshot(
+      db,
+      async (db) => {
+        const closedPeriods = await periods(db)
+          .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
+          .toArray();
+        const journalPostings = await postings(db)
+          .find({ buildingId, day: { $gte: from, $lte: to } })
+          .sort({ day: 1, at: 1, _id: 1 })
+          .limit(MAX_JOURNAL_LINES + 1)
+          .batchSize(PIECE)
+          .toArray();
+        if (journalPostings.length > MAX_JOURNAL_LINES)
+          throw new JournalTooLongError(MAX_JOURNAL_LINES);
+        return {
+          closedPeriods,
+          journalPostings,
+          paidDocuments: await loadPaidDocuments(db, journalPostings, closedPeriods),
+        };
+      },
+    );
     const buildRow = (posting: PostingDoc) => {
       const period = closedPeriods.find(({ until }) => until >= (posting.day ?? ""));
       const row = buildJournalRow(posting, period?.accountNumbers ?? accountNumbers);
