@@ -48,7 +48,7 @@ export class HistoryWindow {
    * The maximum duration of the backup. It is undefined if there is no limit, because the history window keeps being
    * raised.
    */
-  get limit(): number | undefined {
+  get limitSeconds(): number | undefined {
     return this.#isRaised ? undefined : this.#originalSeconds;
   }
 

@@ -39,7 +39,7 @@ export interface BackupOptions {
   client: MongoClient;
   prefix: string;
   /** The folder that contains all backups. Each backup gets a subfolder that is named after the time of its snapshot. */
-  to: string;
+  backupsDir: string;
   /** The version of Residents, which is recorded in the backup's manifest. */
   product: string;
   /** Whether old backups may be deleted if the disk is almost full. */
@@ -70,7 +70,7 @@ class CollectionsGoneError extends Error {}
  * @throws StartError for a failure that the user can fix, such as a full disk
  */
 export async function takeBackup(options: BackupOptions): Promise<Backup> {
-  const { client, prefix, to: backupsDir } = options;
+  const { client, prefix, backupsDir } = options;
   await refuseHalfRestored(client, prefix);
   const unfinishedDir = join(backupsDir, getUnfinishedName());
   const window = await HistoryWindow.open(client.db("admin"));
@@ -108,7 +108,7 @@ const isCollectionChange = (error: unknown): boolean =>
 function toUserError(
   error: unknown,
   backupsDir: string,
-  { limit: limitSeconds }: HistoryWindow,
+  { limitSeconds }: HistoryWindow,
 ): unknown {
   if (error instanceof MongoServerError && error.code === SNAPSHOT_TOO_OLD)
     return new StartError(
@@ -119,7 +119,7 @@ function toUserError(
 }
 
 async function dumpAll(options: BackupOptions, unfinishedDir: string): Promise<Backup> {
-  const { client, prefix, to: backupsDir, product } = options;
+  const { client, prefix, backupsDir, product } = options;
   const startedAt = performance.now();
   const session = client.startSession({ snapshot: true });
   try {
@@ -179,7 +179,7 @@ async function openSnapshot(client: MongoClient, prefix: string, session: Client
 }
 
 async function dumpServices(
-  { client, prefix, to: backupsDir, mayDelete = false, signal }: BackupOptions,
+  { client, prefix, backupsDir, mayDelete = false, signal }: BackupOptions,
   session: ClientSession,
   catalog: readonly CatalogEntry[],
   folder: string,

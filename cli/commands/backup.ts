@@ -51,7 +51,7 @@ async function backUp(
     const { folder, manifest } = await takeBackup({
       client,
       prefix,
-      to: backupsDir,
+      backupsDir,
       product: VERSION,
       mayDelete,
       signal,

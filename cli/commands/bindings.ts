@@ -33,7 +33,7 @@ run(async () => {
   const { values } = parseArgs({
     options: { remove: { type: "boolean", default: false } },
   });
-  const { api, record: relayDb } = createClients();
+  const { api, relayDb } = createClients();
   if (!relayDb)
     warn(
       "MONGO_URL is not set, so running releases are not seen, and the relay binds the queue of a removed service again",
@@ -99,7 +99,7 @@ async function retireRemovedServices(
       await retireService(relayDb, service);
 }
 
-function createClients(): { api: Management; record: Db | undefined } {
+function createClients(): { api: Management; relayDb: Db | undefined } {
   intoEnvironment(WORK_DIR, [
     "RABBITMQ_ROOT_URL",
     "EVENTS_VHOST",
@@ -114,7 +114,7 @@ function createClients(): { api: Management; record: Db | undefined } {
   const url = MONGO_URL || runFile?.mongoUrl;
   return {
     api: managementOf(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
-    record: url
+    relayDb: url
       ? new MongoClient(url, mongoFilesOf(url)).db(`${env.DB_PREFIX}_relay`)
       : undefined,
   };

@@ -161,7 +161,7 @@ async function supervise(
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
-      more: { ...sandbox?.settings, ...demoSettings(env, dataDir) },
+      extraEnv: { ...sandbox?.settings, ...demoSettings(env, dataDir) },
     }),
   }));
   const stopMs = env.DRAIN_NOTICE_MS + NODE_STOP_TIMEOUT_MS;
@@ -181,11 +181,11 @@ async function supervise(
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
   printMissingFeatures(env, plan.flat());
-  servers.keep();
+  servers.enableRestarts();
   startLogRotation([
     join(dataDir, "mongod.log"),
     join(dataDir, "rabbitmq.log"),
-    ...specs.map(({ id }) => nodes.logOf(id)),
+    ...specs.map(({ id }) => nodes.getLogPath(id)),
   ]);
   let stopWatching = async (): Promise<void> => {};
   try {
@@ -199,7 +199,7 @@ async function supervise(
       });
     const isReady = await Promise.race([
       waitUntilReady(endpoints, () => findRelayFault(servers.mongoUrl, plan.flat())),
-      nodes.waitForRefusal(),
+      nodes.waitForSetupFailure(),
       stopSignal.promise.then(() => false),
     ]);
     if (isReady && !hasGateway) {
@@ -298,7 +298,7 @@ function buildNodeEnv(
     port: number;
     metricsPort: number;
     adminPassword: string;
-    more: NodeJS.ProcessEnv;
+    extraEnv: NodeJS.ProcessEnv;
   },
 ): NodeJS.ProcessEnv {
   // SERVICES is not passed on, because moleculer-runner reads a variable of the same name and expects other values in
@@ -319,7 +319,7 @@ function buildNodeEnv(
     TRANSPORTER_URL: servers.transporterUrl,
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
     ADMIN_PASSWORD: node.adminPassword,
-    ...node.more,
+    ...node.extraEnv,
   };
 }
 

@@ -15,7 +15,7 @@ export interface Administrator {
 }
 
 export function composeMail(
-  { begun: newFaults, ended: endedFaults }: FaultChanges,
+  { newFaults, endedFaults }: FaultChanges,
   locale: string,
   portalUrl: string,
 ): { subject: string; text: string } {

@@ -177,10 +177,11 @@ export class SelfCheck {
     const state = this.#state;
     const { env } = this.#options;
     const changes = findUnreportedChanges(state.tracked, now);
-    if (changes.begun.length + changes.ended.length === 0) state.unsent = undefined;
+    if (changes.newFaults.length + changes.endedFaults.length === 0)
+      state.unsent = undefined;
     else if (!state.unsent || now - state.unsent.at >= MAIL_RETRY_MS)
       try {
-        for (const { fault } of changes.begun)
+        for (const { fault } of changes.newFaults)
           warn(`self-check: ${describeFault(fault, "en").message} ${fault.detail ?? ""}`);
         if (env.SMTP_URL) await mailFaultChanges(env, state.administrators, changes);
         state.tracked = markReported(state.tracked, changes);

@@ -53,8 +53,8 @@ export interface TrackedFault {
 }
 
 export interface FaultChanges {
-  begun: TrackedFault[];
-  ended: TrackedFault[];
+  newFaults: TrackedFault[];
+  endedFaults: TrackedFault[];
 }
 
 const isSameFault = (a: Fault, b: Fault): boolean =>
@@ -126,11 +126,11 @@ export const findUnreportedChanges = (
   now: number,
 ): FaultChanges => ({
   // `mail_failed` is left out, because it can't be reported by e-mail. Only the portal shows that fault.
-  begun: listActiveFaults(trackedFaults, now).filter(
+  newFaults: listActiveFaults(trackedFaults, now).filter(
     ({ told, fault, relapsedAt = now }) =>
       (!told || now - relapsedAt >= MIN_RELAPSE_MS) && fault.code !== "mail_failed",
   ),
-  ended: trackedFaults.filter(
+  endedFaults: trackedFaults.filter(
     ({ told, absentSince = now, hasReturned }) =>
       told === "begun" && now - absentSince >= (hasReturned ? DAY_MS : ENDED_AFTER_MS),
   ),
@@ -138,7 +138,7 @@ export const findUnreportedChanges = (
 
 export const markReported = (
   trackedFaults: readonly TrackedFault[],
-  { begun: newFaults, ended: endedFaults }: FaultChanges,
+  { newFaults, endedFaults }: FaultChanges,
 ): TrackedFault[] =>
   trackedFaults.map((entry) => {
     if (newFaults.includes(entry))

@@ -23,7 +23,7 @@ export interface MongodLogin {
    * Client options that log in as MongoDB's internal user, with the replica set's key. This works before any user
    * exists, so the server never has to run without authentication.
    */
-  asMember: MongoClientOptions;
+  systemUserOptions: MongoClientOptions;
   /** The credentials for a connection URL, in the form `user:password@`. */
   userInfo: string;
   ensureUser: (admin: Db) => Promise<void>;
@@ -42,7 +42,7 @@ export function prepareLogin(
   const pwd = ensureSecret(join(dataDir, "mongo-password"));
   return {
     args: ["--keyFile", keyFile, "--setParameter", "enableLocalhostAuthBypass=false"],
-    asMember: {
+    systemUserOptions: {
       auth: { username: "__system", password: ensureSecret(keyFile) },
       authSource: "local",
     },

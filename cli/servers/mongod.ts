@@ -34,7 +34,7 @@ export interface RunningServer {
   /** The server's process id, or null while it is not running. */
   readonly pid: number | null;
   /** After this call, the server is restarted with the same port and data whenever it exits. */
-  keep: () => void;
+  enableRestarts: () => void;
   /** Stops the server and all its child processes, without a restart. */
   stop: () => Promise<void>;
 }
@@ -94,7 +94,7 @@ export async function startMongod({
     launch: () => spawnMongod(spec),
     log,
     ...(onChange && { onChange }),
-    ready: (pid) => waitForPrimary(port, pid, log, login),
+    waitUntilReady: (pid) => waitForPrimary(port, pid, log, login),
   });
   const stop = async (): Promise<void> => {
     await server.stop(SERVER_STOP_TIMEOUT_MS);
@@ -115,7 +115,7 @@ export async function startMongod({
     get pid() {
       return server.pid ?? null;
     },
-    keep: () => server.keep(),
+    enableRestarts: () => server.enableRestarts(),
     stop,
   };
 }
@@ -238,7 +238,7 @@ async function isPrimary(host: string, login?: MongodLogin): Promise<boolean> {
   // 7.9).
   const client = new MongoClient(`mongodb://${host}/?directConnection=true`, {
     serverSelectionTimeoutMS: SELECTION_TIMEOUT_MS,
-    ...login?.asMember,
+    ...login?.systemUserOptions,
   });
   try {
     if (!(await ensurePrimary(client, host))) return false;

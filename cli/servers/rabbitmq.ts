@@ -95,7 +95,7 @@ export async function startRabbit({
     launch: () => spawnRabbit(spec),
     log,
     ...(onChange && { onChange }),
-    ready: (pid) => waitForRabbit(spec, pid),
+    waitUntilReady: (pid) => waitForRabbit(spec, pid),
   });
   // Stops the Erlang VM with SIGTERM, which lets it save its quorum queues, and then its remaining helper processes,
   // such as epmd.
@@ -123,7 +123,7 @@ export async function startRabbit({
     get pid() {
       return server.pid ?? null;
     },
-    keep: () => server.keep(),
+    enableRestarts: () => server.enableRestarts(),
     stop,
   };
 }

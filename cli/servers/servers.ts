@@ -23,7 +23,7 @@ export interface Servers {
   /** The process ids of the servers. An id is null if the server is external or is currently not running. */
   readonly pids: { mongod: number | null; rabbitmq: number | null };
   /** After this call, the servers that `startServers` has started are restarted whenever they exit. */
-  keep: () => void;
+  enableRestarts: () => void;
   /** Stops the servers that `startServers` has started. External servers keep running. */
   stop: () => Promise<void>;
 }
@@ -76,9 +76,9 @@ export async function startServers(options: ServersOptions): Promise<Servers> {
       get pids() {
         return { mongod: mongod?.pid ?? null, rabbitmq: broker?.pid ?? null };
       },
-      keep: () => {
-        mongod?.keep();
-        broker?.keep();
+      enableRestarts: () => {
+        mongod?.enableRestarts();
+        broker?.enableRestarts();
       },
       stop: async () => void (await Promise.all([mongod?.stop(), broker?.stop()])),
     };

@@ -146,14 +146,14 @@ export class Nodes {
    * Rejects with the message of the first node that fails with a SetupError. Such an error is a configuration problem,
    * which restarting the node would not fix.
    */
-  async waitForRefusal(): Promise<never> {
+  async waitForSetupFailure(): Promise<never> {
     throw new Error(await this.#setupFailure.promise);
   }
 
   start(): void {
     for (const node of this.#nodes.values()) {
       node.start();
-      node.keep();
+      node.enableRestarts();
     }
   }
 
@@ -163,7 +163,7 @@ export class Nodes {
       [...this.#nodes].map(async ([id, node]) => {
         if (await node.stop(stopMs)) return;
         warn(
-          `${id} did not stop within ${stopMs / 1000} s and was killed (nothing is lost; see the end of ${this.logOf(id)})`,
+          `${id} did not stop within ${stopMs / 1000} s and was killed (nothing is lost; see the end of ${this.getLogPath(id)})`,
         );
       }),
     );
@@ -185,7 +185,7 @@ export class Nodes {
     this.start();
   }
 
-  logOf(id: string): string {
+  getLogPath(id: string): string {
     return join(this.#options.logDir, `${id}.log`);
   }
 
@@ -194,7 +194,7 @@ export class Nodes {
     return new SupervisedProcess({
       name: spec.id,
       launch: () => this.#launch(spec),
-      log: this.logOf(spec.id),
+      log: this.getLogPath(spec.id),
       onChange,
     });
   }
@@ -237,7 +237,7 @@ export class Nodes {
       stream?.setEncoding("utf8").on("data", (chunk: string) => {
         const lines = (partialLine + chunk).split("\n");
         partialLine = lines.pop() ?? "";
-        appendLog(this.logOf(id), lines.map((line) => `${line}\n`).join(""));
+        appendLog(this.getLogPath(id), lines.map((line) => `${line}\n`).join(""));
         for (const line of lines.filter(isWarning)) {
           console.log(`[${id}] ${line}`);
           const setupError = line.includes("[Runner]") && line.split("SetupError: ")[1];

@@ -91,12 +91,14 @@ export function describeReadiness(readiness: Health | undefined): string {
  * Checks the progress of a start. `isUp` says whether this machine's own processes are working, and `waitingFor`
  * describes what is still not ready, if anything.
  */
-async function checkStart(urls: HealthUrls): Promise<{ isUp: boolean; lack?: string }> {
+async function checkStart(
+  urls: HealthUrls,
+): Promise<{ isUp: boolean; waitingFor?: string }> {
   const isUp = await areNodesReady(urls.nodeUrls);
-  if (!urls.url) return isUp ? { isUp } : { isUp, lack: NODE_NOT_READY };
+  if (!urls.url) return isUp ? { isUp } : { isUp, waitingFor: NODE_NOT_READY };
   const readiness = await fetchReadiness(urls.url);
   if (hasStarted(readiness)) return { isUp: true };
-  return { isUp: isUp || servesAll(readiness), lack: describeReadiness(readiness) };
+  return { isUp: isUp || servesAll(readiness), waitingFor: describeReadiness(readiness) };
 }
 
 /**
@@ -114,7 +116,7 @@ export async function waitUntilReady(
   const deadline = performance.now() + READY_MS;
   let upSince: number | undefined;
   for (;;) {
-    const { isUp, lack: waitingFor } = await checkStart(urls);
+    const { isUp, waitingFor } = await checkStart(urls);
     const now = performance.now();
     const reason = waitingFor ?? (await findFault?.());
     if (!reason) return true;

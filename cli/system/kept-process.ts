@@ -12,7 +12,7 @@ export interface SupervisedProcessOptions {
   /** Called when the process has started or exited. */
   onChange?: () => void;
   /** Resolves when a restarted process is ready. A "ready again" message is then printed. */
-  ready?: (pid: number) => Promise<unknown>;
+  waitUntilReady?: (pid: number) => Promise<unknown>;
 }
 
 const BACKOFF_MS = [500, 1_000, 2_000, 5_000, 10_000];
@@ -61,7 +61,7 @@ export class SupervisedProcess {
   }
 
   /** After this call, the process is restarted whenever it exits. Until then, the caller must handle an exit. */
-  keep(): void {
+  enableRestarts(): void {
     if (this.#restartsEnabled) return;
     this.#restartsEnabled = true;
     if (!this.#child) this.#scheduleRestart("it ended");
@@ -108,7 +108,7 @@ export class SupervisedProcess {
   #restart(): void {
     const startedAt = performance.now();
     const pid = this.#tryStart();
-    const { name, ready: waitUntilReady } = this.#options;
+    const { name, waitUntilReady } = this.#options;
     if (pid === undefined || !waitUntilReady) return;
     // A rejection is ignored. If the process has died, its exit is reported anyway, and if it is only slow, the nodes
     // report that it is unavailable.

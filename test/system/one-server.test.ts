@@ -249,7 +249,7 @@ it(
     await startProxy("nginx", careless, publicPort);
     const mongo = new MongoClient(
       withoutLogin(mongoUrl),
-      prepareLogin(join(home, ".data"), true)?.asMember,
+      prepareLogin(join(home, ".data"), true)?.systemUserOptions,
     );
     defer(() => mongo.close());
     await mongo

@@ -36,7 +36,7 @@ describe("a process that is kept alive", () => {
     });
     afterTest(() => kept.stop(1_000));
     kept.start();
-    kept.keep();
+    kept.enableRestarts();
     await waitFor(() => launches.length === 0 && kept.pid, { message: "the third" });
     expect(said.join("\n")).toMatch(
       /it exited \(exit code 3\).*in 0.5 s[\s\S]*it exited \(too many open files\).*in 1 s/,
@@ -64,7 +64,7 @@ describe("a process that is kept alive", () => {
     });
     afterTest(() => kept.stop(1_000));
     const pid = kept.start() as number;
-    kept.keep();
+    kept.enableRestarts();
     expect(await kept.stop(1_000)).toBe(true);
     expect(isAlive(pid)).toBe(false);
     await waitFor(() => kept.pid === undefined, { message: "its end" });

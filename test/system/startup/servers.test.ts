@@ -116,7 +116,7 @@ describe("the servers of a start", () => {
   });
 
   it("come again on the same ports with the same data when both are killed, and say so", async () => {
-    servers.keep();
+    servers.enableRestarts();
     const before = servers.pids;
     for (const pid of Object.values(before)) process.kill(pid as number, "SIGKILL");
     await waitFor(
