@@ -10,7 +10,7 @@ import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { claimDataDir } from "../installation/run-file.ts";
 import { loadDataSettings } from "../servers/connect.ts";
 import { mongoFolder, startMongod } from "../servers/mongod.ts";
-import { stopLeftovers } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/leftovers.ts";
 import { claimRandomPort } from "../system/ports.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
 import { Report } from "../terminal/report.ts";

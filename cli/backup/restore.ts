@@ -14,6 +14,7 @@ import { skipPositions } from "../../services/stream/repository.ts";
 import { findPauses } from "../installation/find-pauses.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { listCollections } from "./catalog.ts";
+import { findUsersDeletedSince, scheduleAccountDeletions } from "./deleted-accounts.ts";
 import { loadFile } from "./load-collection.ts";
 import { printLosses } from "./losses.ts";
 import {
@@ -24,7 +25,6 @@ import {
 } from "./manifest.ts";
 import { preventNumberReuse, readIssuedNumbers } from "./numbers.ts";
 import { describePauseChanges } from "./pauses.ts";
-import { findUsersDeletedSince, scheduleAccountDeletions } from "./people.ts";
 import { formatBytes, Progress } from "./progress.ts";
 
 export interface RestoreOptions {

@@ -36,7 +36,7 @@ import { commandLine, serviceCommand } from "../installation/command-line.ts";
 import { type MongoConnection, reachMongo } from "../servers/connect.ts";
 import { rabbitFolder } from "../servers/rabbitmq.ts";
 import { isLater } from "../servers/versions.ts";
-import { stopLeftovers } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/leftovers.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 
 const RABBIT_STOP_TIMEOUT_MS = 6_000;

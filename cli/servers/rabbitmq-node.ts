@@ -4,7 +4,7 @@ import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { becomesReady } from "../system/becomes-ready.ts";
-import { buildFolderMarker } from "../system/left-over.ts";
+import { buildFolderMarker } from "../system/leftovers.ts";
 import { isListening } from "../system/ports.ts";
 import { isAlive, readLastLines, runProgram, startServer } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempDisposableSync, readdirSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { buildFolderMarker, stopLeftovers } from "../system/left-over.ts";
+import { buildFolderMarker, stopLeftovers } from "../system/leftovers.ts";
 import { claimRandomPort } from "../system/ports.ts";
 import { describeExit, runProgram } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";

@@ -5,9 +5,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensureSecret } from "../installation/secrets.ts";
-import { SupervisedProcess } from "../system/kept-process.ts";
-import { stopLeftovers } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/leftovers.ts";
 import { claimPort } from "../system/ports.ts";
+import { SupervisedProcess } from "../system/supervised-process.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { type RunningServer, SERVER_STOP_TIMEOUT_MS } from "./mongod.ts";
 import { checkRabbit } from "./rabbit-check.ts";

@@ -3,7 +3,7 @@
  * the others.
  */
 import { mkdirSync, statfsSync } from "node:fs";
-import { stopLeftovers } from "../system/left-over.ts";
+import { stopLeftovers } from "../system/leftovers.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import {

@@ -3,7 +3,7 @@
  * Residents installs their security updates itself when it starts.
  */
 import { existsSync } from "node:fs";
-import { isProgramRunning } from "../system/left-over.ts";
+import { isProgramRunning } from "../system/leftovers.ts";
 import { describeFailure, say, warn } from "../terminal/say.ts";
 import { findDownload, type Update, withInstallLock } from "./install.ts";
 import { findMongodUpdates } from "./mongod-download.ts";

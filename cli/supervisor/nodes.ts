@@ -7,9 +7,9 @@ import { mkdirSync, readdirSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, join } from "node:path";
 import { IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
-import { SupervisedProcess } from "../system/kept-process.ts";
-import { buildFolderMarker, stopLeftovers } from "../system/left-over.ts";
+import { buildFolderMarker, stopLeftovers } from "../system/leftovers.ts";
 import { appendLog, isWarning } from "../system/logs.ts";
+import { SupervisedProcess } from "../system/supervised-process.ts";
 import { StartError, warn } from "../terminal/say.ts";
 
 export interface NodeSpec {

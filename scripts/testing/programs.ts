@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { findDescendantFolders, stopLeftovers } from "../../cli/system/left-over.ts";
+import { findDescendantFolders, stopLeftovers } from "../../cli/system/leftovers.ts";
 import { stopProcess } from "../../cli/system/processes.ts";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { say } from "../../cli/terminal/say.ts";

@@ -4,8 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { getRestartDelay, SupervisedProcess } from "../../cli/system/kept-process.ts";
 import { isAlive, readLastLines } from "../../cli/system/processes.ts";
+import {
+  getRestartDelay,
+  SupervisedProcess,
+} from "../../cli/system/supervised-process.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "@jest/globals";
-import { buildFolderMarker, stopLeftovers } from "../../cli/system/left-over.ts";
+import { buildFolderMarker, stopLeftovers } from "../../cli/system/leftovers.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 import { itOnLinux } from "../support/linux.ts";

@@ -14,7 +14,7 @@ import {
   waitForRabbit,
   writeRabbitFiles,
 } from "../../../cli/servers/rabbitmq-node.ts";
-import { stopLeftovers } from "../../../cli/system/left-over.ts";
+import { stopLeftovers } from "../../../cli/system/leftovers.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
 import { isAlive, requirePid } from "../../../cli/system/processes.ts";
 import { signal } from "../../world/signals.ts";
