@@ -3,7 +3,7 @@
  * lists.
  */
 import type { BrokerOptions } from "moleculer";
-import { amqpUrls } from "#backbone/support";
+import { parseAmqpUrls } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { createRegistry } from "#shared/domain/registry";
@@ -55,7 +55,7 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
       // that the process is restarted.
       watchdogMiddleware({
         limitMs: env.WATCHDOG_MS,
-        urls: amqpUrls(env.TRANSPORTER_URL),
+        urls: parseAmqpUrls(env.TRANSPORTER_URL),
       }),
       loopGuardMiddleware({ limitMs: env.LOOP_GUARD_MS }),
     ],

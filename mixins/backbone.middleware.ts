@@ -23,8 +23,8 @@ import { scopeKeys } from "./service/key-scope.ts";
 import { beginStart, endStart, startStep } from "./service/start-step.ts";
 import { settingsOf } from "./settings.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
-import { middlewareOf, serviceOf } from "./util/process/moleculer.ts";
-import { partOf } from "./util/values/part-of.ts";
+import { asMiddleware, asServiceSchema } from "./util/process/moleculer.ts";
+import { getField } from "./util/values/part-of.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
@@ -40,7 +40,7 @@ export function backbone(options: BackboneOptions): Middleware {
     restorer?.wrapHandler(next, schema.methods?.transaction === transaction) ?? next;
   const stop = (broker: ServiceBroker): Promise<void> =>
     disconnect(broker).finally(() => restorer?.stop(broker));
-  return middlewareOf({
+  return asMiddleware({
     name: "Backbone",
     created(broker: ServiceBroker) {
       if (broker.backbone)
@@ -51,7 +51,7 @@ export function backbone(options: BackboneOptions): Middleware {
       broker.backbone = createBackbone(options, settings, broker) as Backbone;
       sampleProblems(broker);
       if (options.relay ?? settings.hasAmqp)
-        broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
+        broker.createService(asServiceSchema("relay", { mixins: [relayMixin()] }));
     },
     async starting(broker: ServiceBroker) {
       try {
@@ -72,7 +72,7 @@ export function backbone(options: BackboneOptions): Middleware {
     serviceCreated(service: Service) {
       if (service.name !== "$node")
         service.broker.backbone.declarations.hasServices = true;
-      const handlers = Object.keys(partOf(service.schema, "consumes") ?? {});
+      const handlers = Object.keys(getField(service.schema, "consumes") ?? {});
       if (handlers.length > 0 && !("consumer" in service))
         throw new SetupError(
           `${service.name} has \`consumes\`, but no queue`,

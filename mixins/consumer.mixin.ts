@@ -21,8 +21,8 @@ import { handlersOf } from "./service/consumes.ts";
 import { jobActions, keepOwnActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
-import { mixinOf } from "./util/process/moleculer.ts";
-import { partOf } from "./util/values/part-of.ts";
+import { asMixin } from "./util/process/moleculer.ts";
+import { getField } from "./util/values/part-of.ts";
 
 export interface ConsumingService extends Service {
   consumer: Consumer;
@@ -42,7 +42,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       "consumerMixin() has no options",
       "put the handlers into the service's `consumes`, and delays into backbone()",
     );
-  return mixinOf({
+  return asMixin({
     mixins: [outboxMixin()],
     actions: { ...deadLetterActions, ...jobActions },
     merged: keepOwnActions,
@@ -103,7 +103,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
 function recordPauseEffect(service: Service): Promise<void> {
   const pauseEffect = checkWhilePaused(
     service.name,
-    partOf(service.schema, "whilePaused"),
+    getField(service.schema, "whilePaused"),
   );
   return recordService(backboneOf(service), normalizeServiceName(service), {
     whilePaused: pauseEffect ?? null,

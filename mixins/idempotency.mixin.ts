@@ -21,9 +21,13 @@ import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
 import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
-import { FINGERPRINT, fingerprintUser, SYSTEM } from "./util/process/actor.ts";
-import { mixinOf } from "./util/process/moleculer.ts";
-import { partOf } from "./util/values/part-of.ts";
+import {
+  FINGERPRINT_PREFIX,
+  fingerprintUser,
+  SYSTEM_ACTOR,
+} from "./util/process/actor.ts";
+import { asMixin } from "./util/process/moleculer.ts";
+import { getField } from "./util/values/part-of.ts";
 
 export interface IdempotencyMeta extends KeyedMeta {
   /** Chosen by the caller. It holds for one actor and one action, for 24 hours. */
@@ -45,11 +49,11 @@ export const findKeyedStore = (
 
 /** Use it beside `outboxMixin()` or `consumerMixin()`: the key is stored in the action's own transaction. */
 export const idempotencyMixin = (): Partial<ServiceSchema> =>
-  mixinOf({
+  asMixin({
     idempotent: true,
     created(this: Service) {
       backboneOf(this);
-      if (typeof partOf(this, "transaction") !== "function")
+      if (typeof getField(this, "transaction") !== "function")
         throw new SetupError(
           `${this.name} has idempotencyMixin(), but no database for its keys`,
           "add outboxMixin()",
@@ -62,7 +66,7 @@ export function withIdempotency(
   next: Handler,
   { name = "", service }: ActionSchema & { service: Service },
 ): Handler {
-  if (partOf(service.schema, "idempotent") !== true) return next;
+  if (getField(service.schema, "idempotent") !== true) return next;
   return async (ctx) => {
     const meta: IdempotencyMeta = ctx.meta;
     const { idempotencyKey: key, $idempotencyOf: outer } = meta;
@@ -104,18 +108,18 @@ async function once(
   const cause = causeOf(service, ctx);
   const store = backboneOf(service).store(normalizeServiceName(service), cause, ctx);
   const params = readParams(ctx);
-  const { actorId = SYSTEM } = cause;
+  const { actorId = SYSTEM_ACTOR } = cause;
   const asked = { actorId, action, key, params };
   // The fingerprint of a user without a known id may change between two calls. As a part of the parameters, a change is
   // refused; as the actor, it would run the action again.
   const isUnknown =
-    actorId.startsWith(FINGERPRINT) ||
+    actorId.startsWith(FINGERPRINT_PREFIX) ||
     backboneOf(service).settings.actorOf(ctx) === undefined;
   const user = isUnknown && fingerprintUser(ctx);
   const command = commandKey(
-    user ? { ...asked, actorId: SYSTEM, params: [params, user] } : asked,
+    user ? { ...asked, actorId: SYSTEM_ACTOR, params: [params, user] } : asked,
   );
-  const earlier = actorId !== SYSTEM && wasUsedByAnyone(store.db, asked);
+  const earlier = actorId !== SYSTEM_ACTOR && wasUsedByAnyone(store.db, asked);
   const { answer, isRepeated } = await runOnce(
     store,
     { ...command, state: "running" },
@@ -143,7 +147,7 @@ const firstParams = new WeakMap<object, unknown>();
  */
 function readParams(ctx: Context): unknown {
   const given: unknown = ctx.params ?? {};
-  const isRetry = Boolean(partOf(ctx, "_retryAttempts"));
+  const isRetry = Boolean(getField(ctx, "_retryAttempts"));
   const params: unknown =
     (isRetry && firstParams.get(given as object)) || JSON.parse(JSON.stringify(given));
   if (typeof given === "object") firstParams.set(given as object, params);
@@ -155,7 +159,7 @@ function readParams(ctx: Context): unknown {
  * must not run again, and nobody can tell whose the answer is.
  */
 function wasUsedByAnyone(db: Db, asked: Command): Promise<boolean> {
-  const { _id, hash } = commandKey({ ...asked, actorId: SYSTEM });
+  const { _id, hash } = commandKey({ ...asked, actorId: SYSTEM_ACTOR });
   // It shares its read with that of the key, which reports a failure.
   return readAnswer(db, _id).then(
     (doc) => doc?.hash === hash && !doc.state,

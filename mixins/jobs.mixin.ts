@@ -14,7 +14,7 @@ import { jobActions, keepOwnActions } from "./service/job-actions.ts";
 import { sampleSchedules } from "./service/metrics.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
-import { mixinOf } from "./util/process/moleculer.ts";
+import { asMixin } from "./util/process/moleculer.ts";
 
 interface WorkingService extends Service {
   jobs: JobRunner<string>;
@@ -32,7 +32,7 @@ export const jobsMixin = ({
   kinds,
   pools,
 }: JobsOptions<InlineJobKind>): Partial<ServiceSchema> =>
-  mixinOf({
+  asMixin({
     mixins: [outboxMixin()],
     actions: jobActions,
     merged: keepOwnActions,

@@ -17,7 +17,7 @@ import { sampleService } from "./service/metrics.ts";
 import { outboxActions } from "./service/operator-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
-import { mixinOf } from "./util/process/moleculer.ts";
+import { asMixin } from "./util/process/moleculer.ts";
 import { warnOfUnknownOptions, warnOnce } from "./util/process/warnings.ts";
 
 export interface OutboxOptions {
@@ -73,7 +73,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       "outboxMixin() has wrong options",
       'its only option is one word, such as { entity: "order" }',
     );
-  return mixinOf({
+  return asMixin({
     ...(entity && { entity }),
     actions: outboxActions,
     methods: { transaction },

@@ -18,7 +18,7 @@ import { backboneOf } from "./service/backbone-of-service.ts";
 import { pauseActions } from "./service/pause-actions.ts";
 import { retireSchedules } from "./service/schedule-actions.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
-import { mixinOf } from "./util/process/moleculer.ts";
+import { asMixin } from "./util/process/moleculer.ts";
 
 interface RelayService extends Service {
   relay: Relay;
@@ -46,7 +46,7 @@ function setRelayMetrics(
  * named `relay` with this mixin, unless its option `relay` is false.
  */
 export const relayMixin = (): Partial<ServiceSchema> =>
-  mixinOf({
+  asMixin({
     actions: {
       ...pauseActions,
       status: {

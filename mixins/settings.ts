@@ -3,9 +3,9 @@ import { EVENTS_EXCHANGE, queueNames, RETRY_DELAYS_S } from "./amqp/names.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { defaultActor } from "./util/process/actor.ts";
-import { amqpFault, mongoFault } from "./util/servers/server-urls.ts";
+import { checkAmqpUrl, checkMongoUrl } from "./util/servers/server-urls.ts";
 import { formatId } from "./util/values/ids.ts";
-import { partOf } from "./util/values/part-of.ts";
+import { getField } from "./util/values/part-of.ts";
 
 /** Returns the end of "… must be", or undefined for a valid value. */
 type Rule = (value: unknown) => string | undefined;
@@ -29,14 +29,14 @@ const url =
   (value) =>
     typeof value === "string" ? fault(value) : "a URL";
 const hasMethod = (method: string) => (value: unknown) =>
-  typeof partOf(value, method) === "function";
+  typeof getField(value, method) === "function";
 const aBoolean = rule("true or false", (value) => typeof value === "boolean");
 const aFunction = rule("a function", (value) => typeof value === "function");
 
 const RULES: Rules<BackboneOptions> = {
-  mongoUrl: url(mongoFault),
+  mongoUrl: url(checkMongoUrl),
   mongoClient: rule("a MongoClient", hasMethod("startSession")),
-  amqpUrl: (value) => (value === false ? undefined : url(amqpFault)(value)),
+  amqpUrl: (value) => (value === false ? undefined : url(checkAmqpUrl)(value)),
   managementUrl: name("a URL that begins with http:// or https://", /^(https?:\/\/|$)/),
   exchange: name("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
   database: aFunction,
@@ -76,9 +76,9 @@ const RULES: Rules<BackboneOptions> = {
   contracts: listOf(
     "a list of contracts: { service, events, consumes }",
     (one) =>
-      typeof partOf(one, "service") === "string" &&
-      typeof partOf(one, "events") === "object" &&
-      Array.isArray(partOf(one, "consumes")),
+      typeof getField(one, "service") === "string" &&
+      typeof getField(one, "events") === "object" &&
+      Array.isArray(getField(one, "consumes")),
   ),
   omitServices: listOf("a list of service names", (one) => typeof one === "string"),
   actorOf: aFunction,
@@ -90,8 +90,8 @@ const RULES: Rules<BackboneOptions> = {
   openTelemetry: rule(
     "the module @opentelemetry/api",
     (value) =>
-      hasMethod("inject")(partOf(value, "propagation")) &&
-      Boolean(partOf(value, "ROOT_CONTEXT")),
+      hasMethod("inject")(getField(value, "propagation")) &&
+      Boolean(getField(value, "ROOT_CONTEXT")),
   ),
   tenantField: name(
     "the name of a field that ends with Id, such as tenantId",
@@ -105,7 +105,7 @@ function faultsOf(options: unknown, rules: Rules<object>, path = ""): string[] {
   if (typeof options !== "object" || options === null)
     return [`${path.slice(0, -1) || "the options"} must be an object`];
   return Object.entries(options).flatMap(([key, value]) => {
-    const check = Object.hasOwn(rules, key) ? partOf(rules, key) : undefined;
+    const check = Object.hasOwn(rules, key) ? getField(rules, key) : undefined;
     if (!check)
       return `${path}${key} is not an option; there are ${Object.keys(rules).join(", ")}`;
     if (value === undefined) return [];

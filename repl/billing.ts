@@ -5,16 +5,16 @@
 import {
   type Arguments,
   type Ask,
-  asked,
   type Column,
-  defined,
-  facts,
+  formatFields,
+  formatTable,
+  formatTime,
   type Output,
+  omitUndefined,
+  selectVerb,
   stringOption,
-  table,
+  toOutput,
   UsageError,
-  verbOf,
-  when,
 } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
@@ -71,7 +71,7 @@ const formatState = ({
   failedRefunds,
   imbalance,
 }: BillingState): string =>
-  facts([
+  formatFields([
     ...payments.map(({ status, count }): [string, unknown] => [
       `payments ${status} today`,
       count,
@@ -103,12 +103,12 @@ const requireReason = (args: Arguments, verb: string): string => {
  * audit log.
  */
 const readOptionalReason = (args: Arguments) =>
-  defined({ reason: stringOption(args, "reason") });
+  omitUndefined({ reason: stringOption(args, "reason") });
 
 const createResolveCommand =
   (verb: string, outcome: string, successText: string) =>
   (ask: Ask, args: Arguments): Promise<Output> =>
-    asked(
+    toOutput(
       ask("billing.resolvePayment", {
         id: requireId(args, verb),
         outcome,
@@ -130,10 +130,10 @@ function formatStuckPayments(items: readonly StuckPayment[]): string {
       value: ({ payment }) => formatAmount(payment.amount, payment.currency),
       right: true,
     },
-    { title: "next look", value: ({ nextLookAt }) => when(nextLookAt) },
+    { title: "next look", value: ({ nextLookAt }) => formatTime(nextLookAt) },
     { title: "reason", value: ({ reason }) => reason },
   ];
-  return table(
+  return formatTable(
     items,
     columns.map((column) => ({ ...column, whole: true })),
     "No payment is stuck.",
@@ -142,14 +142,14 @@ function formatStuckPayments(items: readonly StuckPayment[]): string {
 
 const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   stuck: (ask) =>
-    asked(ask("billing.listStuckPayments"), ({ items }: { items: StuckPayment[] }) =>
+    toOutput(ask("billing.listStuckPayments"), ({ items }: { items: StuckPayment[] }) =>
       formatStuckPayments(items),
     ),
   refunds: (ask) =>
-    asked(
+    toOutput(
       ask("billing.listAllRefunds", { status: "failed" }),
       ({ items }: { items: Refund[] }) =>
-        table(
+        formatTable(
           items,
           [
             { title: "refund", value: ({ id }) => id, whole: true },
@@ -164,8 +164,8 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
         ),
     ),
   balance: (ask) =>
-    asked(ask("billing.trialBalance"), ({ lines, balanced }: TrialBalance) => {
-      const columns = table(lines, [
+    toOutput(ask("billing.trialBalance"), ({ lines, balanced }: TrialBalance) => {
+      const columns = formatTable(lines, [
         { title: "account", value: ({ account }) => account, whole: true },
         {
           title: "balance",
@@ -176,10 +176,10 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
       return `${columns}\n\n${balanced ? "The books balance." : "The books do NOT balance."}`;
     }),
   reconcile: (ask) =>
-    asked(
+    toOutput(
       ask("billing.reconcile", { limit: 100 }),
       ({ checked, items }: ReconcileResult) =>
-        table(
+        formatTable(
           items.flatMap(({ paymentId, differences }) =>
             differences.map((difference) => ({ paymentId, ...difference })),
           ),
@@ -193,7 +193,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
         ),
     ),
   look: (ask, args) =>
-    asked(
+    toOutput(
       ask("billing.lookAtPayment", {
         id: requireId(args, "look"),
         ...readOptionalReason(args),
@@ -202,7 +202,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
         `The payment is ${status}; the provider is being asked.`,
     ),
   retry: (ask, args) =>
-    asked(
+    toOutput(
       ask("billing.retryRefund", {
         id: requireId(args, "retry"),
         ...readOptionalReason(args),
@@ -210,7 +210,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
       () => "The refund is being sent again.",
     ),
   cancel: (ask, args) =>
-    asked(
+    toOutput(
       ask("billing.cancelPayment", {
         id: requireId(args, "cancel"),
         reason: requireReason(args, "cancel"),
@@ -225,7 +225,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
     "The money is kept, and the payment is not listed any more.",
   ),
   settle: (ask, args) =>
-    asked(
+    toOutput(
       ask("billing.settleRefund", {
         id: requireId(args, "settle"),
         reason: requireReason(args, "settle"),
@@ -233,18 +233,20 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
       () => "The refund was booked as paid from the building's bank account.",
     ),
   webhooks: (ask) =>
-    asked(ask("billing.listWebhooks", { limit: 50 }), ({ items }: { items: Webhook[] }) =>
-      table(
-        items,
-        [
-          { title: "received", value: ({ receivedAt }) => when(receivedAt) },
-          { title: "from", value: ({ provider }) => provider },
-          { title: "type", value: ({ type }) => type },
-          { title: "became", value: ({ status }) => status },
-          { title: "payment", value: ({ paymentId }) => paymentId, whole: true },
-        ],
-        "No webhooks have arrived.",
-      ),
+    toOutput(
+      ask("billing.listWebhooks", { limit: 50 }),
+      ({ items }: { items: Webhook[] }) =>
+        formatTable(
+          items,
+          [
+            { title: "received", value: ({ receivedAt }) => formatTime(receivedAt) },
+            { title: "from", value: ({ provider }) => provider },
+            { title: "type", value: ({ type }) => type },
+            { title: "became", value: ({ status }) => status },
+            { title: "payment", value: ({ paymentId }) => paymentId, whole: true },
+          ],
+          "No webhooks have arrived.",
+        ),
     ),
 };
 
@@ -265,6 +267,6 @@ export const billing = replCommand({
     precedingWords.length === 0 ? Object.keys(subcommands) : [],
   run: (ask, args) =>
     args.verb === undefined
-      ? asked(ask("billing.billingState"), formatState)
-      : verbOf(subcommands, "billing", args)(ask, args),
+      ? toOutput(ask("billing.billingState"), formatState)
+      : selectVerb(subcommands, "billing", args)(ask, args),
 });

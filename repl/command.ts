@@ -6,7 +6,7 @@ import type { ServiceBroker } from "moleculer";
 import {
   type Ask,
   type CommandDef,
-  commandOf,
+  createReplCommand,
   operatorId,
   type ReplCommand,
 } from "#backbone/repl";
@@ -42,4 +42,5 @@ export const createAsk =
       },
     });
 
-export const replCommand = (def: CommandDef): ReplCommand => commandOf(def, createAsk);
+export const replCommand = (def: CommandDef): ReplCommand =>
+  createReplCommand(def, createAsk);

@@ -6,16 +6,16 @@
 import {
   type Arguments,
   type Ask,
-  asked,
-  away,
-  defined,
+  formatTable,
+  formatTime,
+  formatUnavailable,
   integerOption,
   type Output,
+  omitUndefined,
+  selectVerb,
   stringOption,
-  table,
+  toOutput,
   UsageError,
-  verbOf,
-  when,
 } from "#backbone/repl";
 import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import { replCommand } from "./command.ts";
@@ -27,27 +27,27 @@ interface FailedDeliveryPage {
 }
 
 function listFailed(ask: Ask, args: Arguments): Promise<Output> {
-  const params = defined({
+  const params = omitUndefined({
     channel: stringOption(args, "channel"),
     limit: integerOption(args, "limit"),
     cursor: stringOption(args, "cursor"),
   });
-  return asked<FailedDeliveryPage>(
+  return toOutput<FailedDeliveryPage>(
     ask("ops.listFailedDeliveries", params),
     ({ items, nextCursor, unavailable }) =>
-      table(
+      formatTable(
         items,
         [
           { title: "id", value: ({ id }) => id, whole: true },
           { title: "channel", value: ({ channel }) => channel, whole: true },
           { title: "what", value: ({ what }) => what },
           { title: "cause", value: ({ cause }) => cause },
-          { title: "failed", value: ({ failedAt }) => when(failedAt) },
+          { title: "failed", value: ({ failedAt }) => formatTime(failedAt) },
         ],
         "No delivery has failed for good.",
       ) +
       (nextCursor ? `\nMore: --cursor ${nextCursor}` : "") +
-      away(unavailable),
+      formatUnavailable(unavailable),
   );
 }
 
@@ -57,7 +57,7 @@ function retry(ask: Ask, args: Arguments): Promise<Output> {
     throw new UsageError(
       "deliveries retry needs the id and --channel, both as `deliveries failed` shows them.",
     );
-  return asked<FailedDelivery>(
+  return toOutput<FailedDelivery>(
     ask("ops.retryFailedDelivery", { id: args.id, channel }),
     ({ id, what }) => `${what} ${id} will be sent again.`,
   );
@@ -77,5 +77,5 @@ export const deliveries = replCommand({
   ],
   words: (precedingWords) =>
     precedingWords.length === 0 ? Object.keys(subcommands) : [],
-  run: async (ask, args) => verbOf(subcommands, "deliveries", args)(ask, args),
+  run: async (ask, args) => selectVerb(subcommands, "deliveries", args)(ask, args),
 });

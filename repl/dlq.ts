@@ -1,4 +1,4 @@
-import { bulkCommands, dlqWith } from "#backbone/repl";
+import { bulkCommands, createDlqCommand } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
-export const dlq = replCommand(dlqWith(bulkCommands));
+export const dlq = replCommand(createDlqCommand(bulkCommands));

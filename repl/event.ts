@@ -3,7 +3,14 @@
  * it.
  */
 import { isId } from "#backbone/basics";
-import { away, cut, facts, table, UsageError, when } from "#backbone/repl";
+import {
+  formatFields,
+  formatTable,
+  formatTime,
+  formatUnavailable,
+  truncate,
+  UsageError,
+} from "#backbone/repl";
 import type { analytics } from "../services/analytics/contract.ts";
 import { replCommand } from "./command.ts";
 
@@ -33,16 +40,16 @@ export const event = replCommand({
       formatFailures(data),
       formatHistory(data),
     ].filter((part) => part !== "");
-    return { data, text: parts.join("\n\n") + away(data.unavailable) };
+    return { data, text: parts.join("\n\n") + formatUnavailable(data.unavailable) };
   },
 });
 
 const formatSummary = (event: EventHistory): string =>
-  facts([
+  formatFields([
     ["event", `${event.eventId} ${event.eventType} ${event.version}`],
     [
       "happened",
-      `${when(event.timestamp)}${event.producer ? ` in ${event.producer}` : ""}`,
+      `${formatTime(event.timestamp)}${event.producer ? ` in ${event.producer}` : ""}`,
     ],
     [
       "by",
@@ -54,22 +61,24 @@ const formatSummary = (event: EventHistory): string =>
     ],
     [
       "committed",
-      event.committed ? `${when(event.committed.at)} by ${event.committed.service}` : "-",
+      event.committed
+        ? `${formatTime(event.committed.at)} by ${event.committed.service}`
+        : "-",
     ],
     [
       "published",
-      `${event.published.state} ${when(event.published.at)} ${event.published.reason ?? ""}`.trimEnd(),
+      `${event.published.state} ${formatTime(event.published.at)} ${event.published.reason ?? ""}`.trimEnd(),
     ],
-    ["payload", cut(JSON.stringify(event.payload), 600)],
+    ["payload", truncate(JSON.stringify(event.payload), 600)],
   ]);
 
 const formatConsumers = (event: EventHistory): string =>
-  table(
+  formatTable(
     event.consumers,
     [
       { title: "consumer", value: (consumer) => consumer.service, whole: true },
       { title: "state", value: (consumer) => consumer.state, whole: true },
-      { title: "at", value: (consumer) => when(consumer.handledAt), whole: true },
+      { title: "at", value: (consumer) => formatTime(consumer.handledAt), whole: true },
       { title: "attempt", value: (consumer) => consumer.attempt, right: true },
       { title: "failures", value: (consumer) => consumer.failures.length, right: true },
       {
@@ -88,9 +97,9 @@ function formatFailures(event: EventHistory): string {
     consumer.failures.map((failure) => ({ service: consumer.service, ...failure })),
   );
   if (rows.length === 0) return "";
-  return table(rows, [
+  return formatTable(rows, [
     { title: "failed in", value: (row) => row.service, whole: true },
-    { title: "at", value: (row) => when(row.at), whole: true },
+    { title: "at", value: (row) => formatTime(row.at), whole: true },
     { title: "episode", value: (row) => row.episode, right: true },
     { title: "attempt", value: (row) => row.attempt, right: true },
     { title: "code", value: (row) => row.code },
@@ -100,8 +109,8 @@ function formatFailures(event: EventHistory): string {
 
 function formatHistory(event: EventHistory): string {
   if (event.history.length === 0) return "";
-  return table(event.history, [
-    { title: "at", value: (step) => when(step.at), whole: true },
+  return formatTable(event.history, [
+    { title: "at", value: (step) => formatTime(step.at), whole: true },
     { title: "service", value: (step) => step.service, whole: true },
     { title: "step", value: (step) => step.step, whole: true },
     { title: "by", value: (step) => step.actorId },

@@ -3,9 +3,9 @@
  * a part that hangs doesn't hide the others. A check that gets no response shows its last result.
  */
 
-import { inTime } from "#backbone/basics";
+import { withTimeout } from "#backbone/basics";
 import { needsConsumer, type Problem, type QueueDepth } from "#backbone/operations";
-import { age, facts } from "#backbone/repl";
+import { formatAge, formatFields } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
 /** How long each check waits for its response, in milliseconds. */
@@ -60,7 +60,7 @@ export const health = replCommand({
           ];
           return {
             isHealthy: failed + unroutable + unavailable.length === 0,
-            detail: `${pending} pending${oldest ? `, the oldest for ${age(oldest)}` : ""}, ${unroutable} unroutable, ${failed} failed${formatUnavailable(unavailable)}`,
+            detail: `${pending} pending${oldest ? `, the oldest for ${formatAge(oldest)}` : ""}, ${unroutable} unroutable, ${failed} failed${formatUnavailable(unavailable)}`,
           };
         },
       ),
@@ -80,7 +80,7 @@ export const health = replCommand({
         "queues",
         Promise.all([
           ask("ops.queues"),
-          inTime(CHECK_TIMEOUT_MS / 2, problems, createTimeoutError).catch(() => ({
+          withTimeout(CHECK_TIMEOUT_MS / 2, problems, createTimeoutError).catch(() => ({
             items: [],
           })),
         ]),
@@ -124,7 +124,7 @@ export const health = replCommand({
     ]);
     const width = Math.max(...lines.map(({ what }) => what.length));
     // The details are printed line by line and are never truncated, because operators need the complete reasons.
-    const text = facts(
+    const text = formatFields(
       lines.flatMap(({ what, state, detail }) =>
         detail
           .split("\n")
@@ -156,14 +156,14 @@ async function runCheck<T>(
 ): Promise<CheckResult> {
   try {
     const { isHealthy, detail } = evaluate(
-      await inTime<T>(CHECK_TIMEOUT_MS, request, createTimeoutError),
+      await withTimeout<T>(CHECK_TIMEOUT_MS, request, createTimeoutError),
     );
     lastResults.set(checkName, { at: Date.now(), detail });
     return { what: checkName, state: isHealthy ? "ok" : "look", detail };
   } catch (error) {
     const lastResult = lastResults.get(checkName);
     const lastResultText = lastResult
-      ? ` (${age(new Date(lastResult.at))} ago: ${lastResult.detail})`
+      ? ` (${formatAge(new Date(lastResult.at))} ago: ${lastResult.detail})`
       : "";
     return {
       what: checkName,

@@ -1,6 +1,6 @@
 /** The REPL command `market`, which shows a summary of the marketplace's quotes and jobs. */
 
-import { asked, facts } from "#backbone/repl";
+import { formatFields, toOutput } from "#backbone/repl";
 import type { marketplace } from "../services/marketplace/contract.ts";
 import { replCommand } from "./command.ts";
 
@@ -22,7 +22,7 @@ const formatState = ({
   stuckJobs,
   firstOfferSeconds,
 }: MarketplaceState): string =>
-  facts([
+  formatFields([
     ...quotes.map(({ status, count }): [string, unknown] => [`quotes ${status}`, count]),
     ...jobs.map(({ status, count }): [string, unknown] => [`jobs ${status}`, count]),
     ["jobs stuck", stuckJobs === 0 ? 0 : `${stuckJobs}: see \`saga\``],
@@ -34,5 +34,5 @@ export const market = replCommand({
   description:
     "A summary of the marketplace: quotes and jobs by status, time to the first offer, and stuck jobs.",
   example: "market --json",
-  run: (ask) => asked(ask("marketplace.marketplaceState"), formatState),
+  run: (ask) => toOutput(ask("marketplace.marketplaceState"), formatState),
 });

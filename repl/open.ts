@@ -2,7 +2,7 @@
 import type { REPLEval, REPLServer } from "node:repl";
 import type { ServiceBroker } from "moleculer";
 import repl from "moleculer-repl";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { complete } from "#backbone/repl";
 import { createAsk } from "./command.ts";
 import { commands } from "./index.ts";
@@ -72,7 +72,7 @@ function runLinesInSequence(server: REPLServer): void {
 function hideUsageErrorStacks({ logger }: ServiceBroker): void {
   const log = logger.error.bind(logger);
   logger.error = (...parts: unknown[]) => {
-    if (partOf(parts[0], "name") !== "CommanderError") log(...parts);
+    if (getField(parts[0], "name") !== "CommanderError") log(...parts);
   };
 }
 

@@ -3,7 +3,13 @@
  * retention period.
  */
 
-import { away, integerOption, stringOption, table, when } from "#backbone/repl";
+import {
+  formatTable,
+  formatTime,
+  formatUnavailable,
+  integerOption,
+  stringOption,
+} from "#backbone/repl";
 import type { Retained } from "#shared/operations/retention";
 import { replCommand } from "./command.ts";
 
@@ -54,7 +60,7 @@ export const retention = replCommand({
         ...(days !== undefined && { days }),
       },
     );
-    const text = table(summarizeAcrossServices(data.items), [
+    const text = formatTable(summarizeAcrossServices(data.items), [
       { title: "what", value: (summary) => summary.what },
       {
         title: "days",
@@ -63,13 +69,13 @@ export const retention = replCommand({
       },
       { title: "by", value: (summary) => summary.setting },
       { title: "documents", value: (summary) => summary.documents, right: true },
-      { title: "oldest", value: (summary) => when(summary.oldestAt) },
+      { title: "oldest", value: (summary) => formatTime(summary.oldestAt) },
       {
         title: days === undefined ? "expires in a day" : "would expire",
         value: (summary) => summary.goes,
         right: true,
       },
     ]);
-    return { data, text: text + away(data.unavailable) };
+    return { data, text: text + formatUnavailable(data.unavailable) };
   },
 });

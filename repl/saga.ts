@@ -6,13 +6,13 @@
 import {
   type Arguments,
   type Ask,
-  asked,
-  facts,
+  formatFields,
+  formatTable,
+  formatTime,
   type Output,
   stringOption,
-  table,
+  toOutput,
   UsageError,
-  when,
 } from "#backbone/repl";
 import type { analytics } from "../services/analytics/contract.ts";
 import { replCommand } from "./command.ts";
@@ -24,17 +24,17 @@ type StuckSaga = StuckSagaPage["items"][number];
 
 const formatWait = (wait: StuckSaga["waitsFor"]): string => {
   if (wait === null) return "nothing: it has ended";
-  return `${wait.for}, by ${wait.by}${wait.until ? `, until ${when(wait.until)}` : ""}`;
+  return `${wait.for}, by ${wait.by}${wait.until ? `, until ${formatTime(wait.until)}` : ""}`;
 };
 
 const listStuckSagas = (ask: Ask): Promise<Output> =>
-  asked(ask("analytics.listStuckSagas", { limit: 100 }), ({ items }: StuckSagaPage) =>
-    table(
+  toOutput(ask("analytics.listStuckSagas", { limit: 100 }), ({ items }: StuckSagaPage) =>
+    formatTable(
       items,
       [
         { title: "id", value: ({ id }) => id, whole: true },
         { title: "kind", value: ({ kind }) => kind, whole: true },
-        { title: "last step", value: ({ movedAt }) => when(movedAt) },
+        { title: "last step", value: ({ movedAt }) => formatTime(movedAt) },
         { title: "waits for", value: ({ waitsFor }) => formatWait(waitsFor) },
       ],
       "No saga is stuck.",
@@ -45,13 +45,13 @@ function formatSaga({ correlationId, story }: SagaDetails): string {
   if (!story)
     throw new UsageError(`No booking, job or house fee has the id ${correlationId}.`);
   const { kind, id, state, waitsFor, steps } = story;
-  const head = facts([
+  const head = formatFields([
     [kind, id],
     ["state", state],
     ["waits for", formatWait(waitsFor)],
   ]);
-  const timeline = table(steps, [
-    { title: "at", value: ({ at }) => when(at), whole: true },
+  const timeline = formatTable(steps, [
+    { title: "at", value: ({ at }) => formatTime(at), whole: true },
     { title: "step", value: ({ step }) => step },
     { title: "by", value: ({ actorId }) => actorId },
   ]);
@@ -65,7 +65,7 @@ const createIntervention =
       throw new UsageError(
         `saga ${verb} needs an id, as \`saga\` shows it, and --reason "why".`,
       );
-    return asked(
+    return toOutput(
       ask(`analytics.${verb}Saga`, { correlationId: args.id, reason }),
       ({ kind, id }: StuckSaga) =>
         `The intervention (${kind} ${id}) was requested; \`saga ${id}\` shows the result.`,
@@ -94,6 +94,9 @@ export const saga = replCommand({
     const { verb } = args;
     if (verb === undefined) return listStuckSagas(ask);
     if (verb === "resume" || verb === "compensate") return interventions[verb](ask, args);
-    return asked(ask("analytics.showSaga", { correlationId: String(verb) }), formatSaga);
+    return toOutput(
+      ask("analytics.showSaga", { correlationId: String(verb) }),
+      formatSaga,
+    );
   },
 });

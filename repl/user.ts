@@ -3,7 +3,13 @@
  * can replace the e-mail address or reset the second factor.
  */
 
-import { facts, stringOption, table, UsageError, when } from "#backbone/repl";
+import {
+  formatFields,
+  formatTable,
+  formatTime,
+  stringOption,
+  UsageError,
+} from "#backbone/repl";
 import type { iam } from "../services/iam/contract.ts";
 import { replCommand } from "./command.ts";
 
@@ -44,7 +50,7 @@ export const user = replCommand({
 });
 
 const formatAccount = (account: User): string =>
-  facts([
+  formatFields([
     ["account", account.id],
     ["name", account.displayName],
     [
@@ -52,7 +58,7 @@ const formatAccount = (account: User): string =>
       `${account.email}, ${account.emailVerified ? "verified" : "not verified"}`,
     ],
     ["language", `${account.locale}, ${account.timeZone}`],
-    ["since", `${when(account.createdAt)}, version ${account.version}`],
+    ["since", `${formatTime(account.createdAt)}, version ${account.version}`],
   ]);
 
 function formatRolesAndUnits({ roles, memberships }: User): string {
@@ -64,7 +70,7 @@ function formatRolesAndUnits({ roles, memberships }: User): string {
       unitId,
     })),
   ];
-  return table(
+  return formatTable(
     rows,
     [
       { title: "as", value: (row) => row.as, whole: true },

@@ -2,7 +2,7 @@
 import { readdirSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { findCommand } from "../installation/holder.ts";
 import { StartError, say } from "../terminal/say.ts";
 
@@ -42,7 +42,7 @@ const NO_SPACE_CODES = ["ENOSPC", "EDQUOT", "EFBIG"];
  * other error.
  */
 export function toDiskError(error: unknown, backupsDir: string): StartError | undefined {
-  const code = String(partOf(error, "code"));
+  const code = String(getField(error, "code"));
   if (NO_SPACE_CODES.includes(code))
     return new StartError(
       `Not enough space for the backup in ${backupsDir} (${code}); the incomplete backup was deleted`,

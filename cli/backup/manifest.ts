@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BSON } from "mongodb";
 import Type, { type Static } from "typebox";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { compileCheck } from "#backbone/contracts";
 import { StartError } from "../terminal/say.ts";
 
@@ -92,7 +92,7 @@ export function readManifest(folder: string): Manifest | undefined {
   const damagedError = (problem: string): StartError =>
     new StartError(`${join(folder, MANIFEST_FILE)} ${problem}`, "take another backup");
   const value = tryParseJson(text);
-  const format = partOf(value, "format");
+  const format = getField(value, "format");
   if (typeof format === "number" && format > FORMAT_VERSION)
     throw new StartError(
       `The backup in ${folder} has format ${format}, but this version supports only up to ${FORMAT_VERSION}`,
@@ -111,7 +111,7 @@ function readTextFile(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    if (partOf(error, "code") === "EACCES") throw error;
+    if (getField(error, "code") === "EACCES") throw error;
     return undefined;
   }
 }

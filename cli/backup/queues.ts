@@ -8,7 +8,7 @@ import {
   PARKED_QUEUE,
   readIdentity,
 } from "#backbone/operations";
-import { amqpUrls, tlsFilesOf } from "#backbone/support";
+import { loadAmqpTlsFiles, parseAmqpUrls } from "#backbone/support";
 import { parseLogin } from "#shared/node/amqp-login";
 import { contracts } from "../../services/contracts.ts";
 
@@ -83,11 +83,11 @@ async function withConnection<R>(
   work: (connection: ChannelModel) => Promise<R>,
 ): Promise<R> {
   let lastError: unknown;
-  for (const url of amqpUrls(amqpUrl)) {
+  for (const url of parseAmqpUrls(amqpUrl)) {
     try {
       const connection = await connect(url, {
         timeout: CONNECT_TIMEOUT_MS,
-        ...tlsFilesOf(url),
+        ...loadAmqpTlsFiles(url),
         ...parseLogin(url),
       });
       connection.on("error", () => {});

@@ -19,7 +19,7 @@ import {
   readReleases,
   retireService,
 } from "#backbone/operations";
-import { mongoFilesOf } from "#backbone/support";
+import { loadMongoTlsFiles } from "#backbone/support";
 import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
@@ -115,7 +115,7 @@ function createClients(): { api: Management; relayDb: Db | undefined } {
   return {
     api: managementOf(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
     relayDb: url
-      ? new MongoClient(url, mongoFilesOf(url)).db(`${env.DB_PREFIX}_relay`)
+      ? new MongoClient(url, loadMongoTlsFiles(url)).db(`${env.DB_PREFIX}_relay`)
       : undefined,
   };
 }

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { MongoClient } from "mongodb";
 import type { Health } from "#backbone/operations";
-import { mongoFilesOf } from "#backbone/support";
+import { loadMongoTlsFiles } from "#backbone/support";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
@@ -187,7 +187,7 @@ async function checkServers(
     checkVersions(versions, await findUpdates(BIN_DIR)),
   );
   if (!hasMongo) return;
-  const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   const databases = { client, prefix: env.DB_PREFIX };
   await report.check("access control", () => checkAccessControl(mongoUrl, env.DB_PREFIX));
   await report.check("rights", () => checkRights(databases, runs(env, "relay")));

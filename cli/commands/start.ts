@@ -5,7 +5,7 @@
 
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
-import { mongoFilesOf } from "#backbone/support";
+import { loadMongoTlsFiles } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
@@ -251,7 +251,7 @@ async function checkDatabases(
   env: Env,
   services: string[],
 ): Promise<void> {
-  const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   try {
     await refuseHalfRestored(client, env.DB_PREFIX);
     if (services.includes("iam"))
@@ -266,7 +266,7 @@ async function findRelayFault(
   services: string[],
 ): Promise<string | undefined> {
   if (!services.includes("relay")) return undefined;
-  await using client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  await using client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   return await findStreamRefusal(client);
 }
 

@@ -10,7 +10,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { parseArgs } from "node:util";
-import { amqpUrls } from "#backbone/support";
+import { parseAmqpUrls } from "#backbone/support";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../services/contracts.ts";
 import { queueNamesOf, teamsIn } from "../../services/ops/teams/team.ts";
@@ -34,7 +34,9 @@ run(async () => {
   const mongo = await reachMongo({ mayBeNew: false });
   try {
     const teams = teamsIn(mongo.client.db(`${mongo.prefix}_ops`));
-    const amqpUrl = mongo.amqpUrl ? URL.parse(amqpUrls(mongo.amqpUrl)[0] ?? "") : null;
+    const amqpUrl = mongo.amqpUrl
+      ? URL.parse(parseAmqpUrls(mongo.amqpUrl)[0] ?? "")
+      : null;
     const api = managementOf(process.env, mongo.dataDir, amqpUrl);
     await checkVhost(api);
     if (!plan) {

@@ -8,7 +8,7 @@ import { Readable } from "node:stream";
 import type { DateTime } from "luxon";
 import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { backbone } from "#backbone";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 import type { ActionName, ParamsOf, ResultOf } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
@@ -43,7 +43,7 @@ export async function openPast(env: Env): Promise<Past> {
   let behindMs = 0;
   const clock = (): Date => new Date(Date.now() - behindMs);
   const options = backboneOptions({ env, registry: createRegistry(contracts), clock });
-  const settings = middlewareOf({
+  const settings = asMiddleware({
     name: "Settings",
     created(own: ServiceBroker) {
       own.backbone.env = env;

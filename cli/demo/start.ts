@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { say, warn } from "../terminal/say.ts";
@@ -45,8 +45,8 @@ export async function runDemo(
   if (!hasDemo(env)) return onReady([]);
   const report = (what: string) => (error: unknown) => {
     // Ctrl-C reaches the process of the history too, and perhaps first.
-    if (!signal.aborted && partOf(error, "signal") !== "SIGINT")
-      warn(`${what}: ${messageOfError(partOf(error, "stderr") || error).trim()}`);
+    if (!signal.aborted && getField(error, "signal") !== "SIGINT")
+      warn(`${what}: ${messageOfError(getField(error, "stderr") || error).trim()}`);
     return undefined;
   };
   const offer = (isChanged: boolean) =>

@@ -1,6 +1,6 @@
 /** Enters the demo's repairs on their days. */
 import type { DateTime } from "luxon";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import type { Account } from "./client.ts";
 import { type House, LINDEN } from "./houses.ts";
 import type { Past } from "./past.ts";
@@ -73,7 +73,7 @@ async function advance(
       .call({ at, by: to === "closed" ? manager : staff }, "tickets.transition", step)
       .catch((error: unknown) => {
         // The running nodes close an old resolved ticket by themselves.
-        if (to !== "closed" || partOf(error, "status") !== 409) throw error;
+        if (to !== "closed" || getField(error, "status") !== 409) throw error;
       });
   }
 }

@@ -1,6 +1,6 @@
 /** Checks that MongoDB asks for a login. Without access control it accepts the password in a URL, but also clients that have none. */
 import { MongoClient } from "mongodb";
-import { isUnauthorized, messageOfError, mongoFilesOf } from "#backbone/support";
+import { isUnauthorized, loadMongoTlsFiles, messageOfError } from "#backbone/support";
 import { Advice } from "../terminal/report.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -16,7 +16,7 @@ export function removeLogin(url: string): string {
 export async function checkAccessControl(url: string, prefix: string): Promise<string> {
   try {
     await using client = new MongoClient(removeLogin(url), {
-      ...mongoFilesOf(url),
+      ...loadMongoTlsFiles(url),
       serverSelectionTimeoutMS: TIMEOUT_MS,
       socketTimeoutMS: TIMEOUT_MS,
     });

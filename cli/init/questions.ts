@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { SettingsError, type Source } from "#shared/settings/env";
 import { readEnv } from "../../services/settings.ts";
 import { StartError, warn } from "../terminal/say.ts";
@@ -76,7 +76,7 @@ function isMissing(file: string): boolean {
   try {
     return !statSync(file).isFile();
   } catch (error) {
-    return partOf(error, "code") !== "EACCES";
+    return getField(error, "code") !== "EACCES";
   }
 }
 

@@ -7,8 +7,8 @@
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MongoClient } from "mongodb";
-import { inTime, MINUTE_MS } from "#backbone/basics";
-import { mongoFilesOf } from "#backbone/support";
+import { MINUTE_MS, withTimeout } from "#backbone/basics";
+import { loadMongoTlsFiles } from "#backbone/support";
 import { textOf } from "#shared/node/log";
 import { users } from "../../services/iam/repository.ts";
 import {
@@ -107,7 +107,7 @@ export class SelfCheck {
     const results: Record<string, Fault[]> = {};
     const failures: Fault[] = [];
     const runStep = (name: string, work: () => Promise<unknown>) =>
-      inTime(CHECK_TIMEOUT_MS, work(), () => new Error("No answer in time")).catch(
+      withTimeout(CHECK_TIMEOUT_MS, work(), () => new Error("No answer in time")).catch(
         (error) =>
           failures.push({
             code: "check_failed",
@@ -215,7 +215,7 @@ export class SelfCheck {
     const options = {
       appName: "self-check",
       socketTimeoutMS: CHECK_TIMEOUT_MS,
-      ...mongoFilesOf(url),
+      ...loadMongoTlsFiles(url),
     };
     this.#client ??= MongoClient.connect(url, {
       serverSelectionTimeoutMS: MONGO_TIMEOUT_MS,

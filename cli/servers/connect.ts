@@ -6,7 +6,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { MongoClient } from "mongodb";
-import { mongoFilesOf } from "#backbone/support";
+import { loadMongoTlsFiles } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
@@ -70,7 +70,7 @@ export async function reachMongo({
     amqpUrl = AMQP_URL,
   ) => {
     await checkMongo(url);
-    const client = new MongoClient(url, { appName: "backup", ...mongoFilesOf(url) });
+    const client = new MongoClient(url, { appName: "backup", ...loadMongoTlsFiles(url) });
     return { client, prefix, dataDir, how: source, amqpUrl, close: () => client.close() };
   };
   if (MONGO_URL) return open(MONGO_URL, "given");

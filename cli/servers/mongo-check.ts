@@ -1,7 +1,12 @@
 /** Checks whether a MongoDB server is reachable and suitable for Residents. */
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { hintOfTls, isRefusedLogin, MONGO_TLS, tlsFault } from "#backbone/support";
+import {
+  buildTlsHint,
+  explainTlsError,
+  isAuthFailure,
+  MONGO_TLS,
+} from "#backbone/support";
 import { StartError, warn, warnOnce } from "../terminal/say.ts";
 
 export interface MongoServerInfo {
@@ -83,7 +88,7 @@ export async function checkMongo(
           `see its log, and check ${name}`,
         );
       warnOnce(
-        `MongoDB at ${name} does not answer yet (${formatShortReason(error)}); waiting for it${hintOfTls(formatShortReason(error), url, MONGO_TLS)}`,
+        `MongoDB at ${name} does not answer yet (${formatShortReason(error)}); waiting for it${buildTlsHint(formatShortReason(error), url, MONGO_TLS)}`,
       );
       await delay(RETRY_DELAY_MS);
     } finally {
@@ -100,7 +105,7 @@ export async function findStreamRefusal(
   client: MongoClient,
 ): Promise<string | undefined> {
   const changes = client.watch([], { maxAwaitTimeMS: 1 });
-  const isDenied = await changes.tryNext().then(() => false, isRefusedLogin);
+  const isDenied = await changes.tryNext().then(() => false, isAuthFailure);
   await changes.close();
   return isDenied ? "MongoDB refuses the relay's change stream" : undefined;
 }
@@ -111,12 +116,12 @@ export async function findStreamRefusal(
  */
 function toFatalError(error: unknown, name: string): StartError | undefined {
   if (error instanceof StartError) return error;
-  if (isRefusedLogin(error))
+  if (isAuthFailure(error))
     return new StartError(
       `MongoDB refuses the login of ${name}`,
       `correct user, password and authSource in ${name}`,
     );
-  const fault = tlsFault(error, name, MONGO_TLS);
+  const fault = explainTlsError(error, name, MONGO_TLS);
   return fault && new StartError(fault.reason, fault.remedy);
 }
 

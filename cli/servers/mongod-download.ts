@@ -5,7 +5,7 @@ import http from "node:http";
 import https from "node:https";
 import { basename, join } from "node:path";
 import type { MongoBinaryOpts } from "mongodb-memory-server-core/lib/util/MongoBinary.js";
-import { inTime } from "#backbone/basics";
+import { withTimeout } from "#backbone/basics";
 import { which } from "../system/processes.ts";
 import { describeFailure, StartError, say } from "../terminal/say.ts";
 import {
@@ -118,7 +118,7 @@ export async function prepareDownload(
 const installFromSite = (link: string, version: string): Promise<void> =>
   installAtomically(link, async (downloadDir) => {
     const { MongoBinary } = await import("mongodb-memory-server-core");
-    const mongod = await inTime(
+    const mongod = await withTimeout(
       DOWNLOAD_TIMEOUT_MS,
       MongoBinary.getPath(await prepareDownload(version, downloadDir)),
       () => new Error("the download from MongoDB's site is too slow"),

@@ -1,7 +1,13 @@
 /** Checks whether a RabbitMQ server is available and accepts our login. */
 import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "amqplib";
-import { AMQP_TLS, amqpUrls, hintOfTls, tlsFault, tlsFilesOf } from "#backbone/support";
+import {
+  AMQP_TLS,
+  buildTlsHint,
+  explainTlsError,
+  loadAmqpTlsFiles,
+  parseAmqpUrls,
+} from "#backbone/support";
 import { parseLogin } from "#shared/node/amqp-login";
 import { StartError, warnOnce } from "../terminal/say.ts";
 
@@ -16,13 +22,13 @@ export async function checkRabbit(
   name = "AMQP_URL",
   { waits = true } = {},
 ): Promise<string> {
-  const urls = amqpUrls(text);
+  const urls = parseAmqpUrls(text);
   for (let attempt = 0; ; attempt++) {
     const url = urls[attempt % urls.length] as string;
     try {
       const connection = await connect(url, {
         timeout: 3_000,
-        ...tlsFilesOf(url),
+        ...loadAmqpTlsFiles(url),
         ...parseLogin(url),
       });
       connection.on("error", () => {});
@@ -38,7 +44,7 @@ export async function checkRabbit(
           `see its log, and check ${name}`,
         );
       warnOnce(
-        `RabbitMQ at ${name} does not answer yet (${text.split("\n")[0]}); waiting for it${hintOfTls(text, url, AMQP_TLS)}`,
+        `RabbitMQ at ${name} does not answer yet (${text.split("\n")[0]}); waiting for it${buildTlsHint(text, url, AMQP_TLS)}`,
       );
       // Pauses only after all hosts have been tried, because another member of the cluster may be available.
       if (attempt % urls.length === urls.length - 1) await delay(RETRY_DELAY_MS);
@@ -51,7 +57,7 @@ export async function checkRabbit(
  * undefined if the connection should be retried.
  */
 function toFatalError(error: unknown, name: string): StartError | undefined {
-  const fault = tlsFault(error, name, AMQP_TLS);
+  const fault = explainTlsError(error, name, AMQP_TLS);
   if (fault) return new StartError(fault.reason, fault.remedy);
   const text = getErrorMessage(error);
   if (/ACCESS.REFUSED|403/.test(text))

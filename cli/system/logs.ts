@@ -4,7 +4,7 @@
  */
 import { appendFileSync, existsSync, statSync } from "node:fs";
 import { copyFile, rename, rm, stat, truncate } from "node:fs/promises";
-import { DAY_MS, partOf } from "#backbone/basics";
+import { DAY_MS, getField } from "#backbone/basics";
 import { warnOnce } from "../terminal/say.ts";
 
 const MAX_BYTES = 20 * 2 ** 20;
@@ -72,5 +72,5 @@ export function startLogRotation(files: readonly string[]): void {
 
 const warnOfLostLines = (file: string, error: unknown): void =>
   warnOnce(
-    `${file} can't be written (${partOf(error, "code")}), so log lines are lost; check its disk`,
+    `${file} can't be written (${getField(error, "code")}), so log lines are lost; check its disk`,
   );

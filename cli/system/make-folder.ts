@@ -1,6 +1,6 @@
 import { mkdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { StartError } from "../terminal/say.ts";
 
 /**
@@ -15,7 +15,7 @@ export function makeFolder(folder: string): void {
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
     throw new StartError(
-      `The folder ${folder} can't be created (${partOf(error, "code")})`,
+      `The folder ${folder} can't be created (${getField(error, "code")})`,
       "choose one that this user can write to, on a disk with free space",
     );
   }

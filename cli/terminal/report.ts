@@ -2,7 +2,7 @@
  * Runs checks and prints one line for each. A check that passes returns a description of what it found, and a check
  * that fails throws a StartError that says how to fix the fault.
  */
-import { inTime } from "#backbone/basics";
+import { withTimeout } from "#backbone/basics";
 import { textOf } from "#shared/node/log";
 import { StartError } from "./say.ts";
 
@@ -27,7 +27,7 @@ export class Report {
     try {
       print(
         "✓",
-        await inTime(this.#timeoutMs, Promise.resolve(check()), createTimeoutError),
+        await withTimeout(this.#timeoutMs, Promise.resolve(check()), createTimeoutError),
       );
       return true;
     } catch (error) {

@@ -2,8 +2,8 @@
  * The console output of the commands. Each step prints one line, and a failure prints its reason and how to fix it
  * instead of a stack trace.
  */
-import { partOf } from "#backbone/basics";
-import { Repeats, timesMore } from "#backbone/support";
+import { getField } from "#backbone/basics";
+import { formatRepeatCount, Repeats } from "#backbone/support";
 
 const repeats = new Repeats();
 
@@ -25,7 +25,7 @@ export const say = (line: string): void => console.log(`• ${line}`);
 export const warn = (line: string): void => console.log(`! ${line}`);
 /** Prints a warning, but at most once a minute if the same warning repeats. */
 export const warnOnce = (line: string): void =>
-  repeats.say(line, (repeatCount) => warn(`${line}${timesMore(repeatCount)}`));
+  repeats.say(line, (repeatCount) => warn(`${line}${formatRepeatCount(repeatCount)}`));
 export const fail = (line: string): void => console.error(`✗ ${line}`);
 
 /** Formats the time since `startedAt`, a value of `performance.now()`, such as `1.5 s`. */
@@ -33,8 +33,8 @@ export const seconds = (startedAt: number): string =>
   `${((performance.now() - startedAt) / 1000).toFixed(1)} s`;
 
 export function describeFailure(error: unknown): string {
-  const path = partOf(error, "path");
-  if (partOf(error, "code") === "EACCES" && path)
+  const path = getField(error, "path");
+  if (getField(error, "code") === "EACCES" && path)
     return `This user has no access to ${path}; remedy: run this as the service's own user, and give that user any files that root has made or copied (chown -R).`;
   return error instanceof Error ? error.message : String(error);
 }

@@ -5,10 +5,10 @@
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
-import { amqpUrls, tlsFilesOf } from "../util/servers/server-urls.ts";
-import { AMQP_TLS, tlsFault } from "../util/servers/tls-fault.ts";
+import { loadAmqpTlsFiles, parseAmqpUrls } from "../util/servers/server-urls.ts";
+import { AMQP_TLS, explainTlsError } from "../util/servers/tls-fault.ts";
 import { backOff } from "../util/time/back-off.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import { Pause } from "../util/time/pause.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
@@ -67,7 +67,7 @@ export class EventConnection {
    */
   async start(): Promise<void> {
     if (this.#loop) return;
-    const urls = amqpUrls(this.#options.url);
+    const urls = parseAmqpUrls(this.#options.url);
     const loop: ConnectLoop = { connection: deferred(), pause: new Pause() };
     this.#loop = loop;
     const firstConnection = loop.connection.promise;
@@ -114,7 +114,7 @@ export class EventConnection {
 
   /** Returns the error with which `start` must reject, or undefined if a later attempt to connect may succeed. */
   #toFatalError(error: Error): Error | undefined {
-    const fault = tlsFault(error, "AMQP_URL", AMQP_TLS);
+    const fault = explainTlsError(error, "AMQP_URL", AMQP_TLS);
     if (fault)
       return new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error });
     return this.#options.isFinal?.(error) ? error : undefined;
@@ -126,12 +126,12 @@ export class EventConnection {
    */
   async #connectUntilClosed(loop: ConnectLoop, url: string): Promise<void> {
     const { name, logger, setup, replyTimeoutMs = REPLY_TIMEOUT_MS } = this.#options;
-    const urls = amqpUrls(this.#options.url);
+    const urls = parseAmqpUrls(this.#options.url);
     const [firstUrl = url] = urls;
     const model = await connect(toConnectOptions(url) as never, {
       noDelay: true,
       timeout: CONNECT_TIMEOUT_MS,
-      ...tlsFilesOf(firstUrl),
+      ...loadAmqpTlsFiles(firstUrl),
       clientProperties: { connection_name: name },
     });
     const connectionClosed = deferred<void>();
@@ -243,7 +243,7 @@ async function closeConnection(model: ChannelModel): Promise<void> {
     model.close().then(resolve, () => resolve());
   });
   const createTimeoutError = () => new Error("RabbitMQ did not confirm the close.");
-  await inTime(CLOSE_TIMEOUT_MS, closing, createTimeoutError).catch((error: Error) =>
+  await withTimeout(CLOSE_TIMEOUT_MS, closing, createTimeoutError).catch((error: Error) =>
     destroyConnection(model, error),
   );
 }

@@ -3,7 +3,7 @@
  * amqplib 0.10 truncates headers after 64 KiB, and RabbitMQ rejects a frame that exceeds the negotiated size.
  */
 import type { Channel } from "amqplib";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 const MAX_ENCODED_BYTES = 64 * 1024;
 /**
@@ -32,7 +32,7 @@ function countBytes(value: unknown): number {
  * @throws RangeError if they are too large
  */
 export function checkHeaderSize({ connection }: Channel, headers: unknown): void {
-  const frameBytes = Number(partOf(connection, "frameMax")) || Number.POSITIVE_INFINITY;
+  const frameBytes = Number(getField(connection, "frameMax")) || Number.POSITIVE_INFINITY;
   const maxBytes = Math.min(MAX_ENCODED_BYTES, frameBytes - MAX_PROPERTIES_BYTES);
   const bytes = countBytes(headers);
   if (bytes > maxBytes)

@@ -5,7 +5,7 @@
  * that does not exist, which counts as such a change.
  */
 import type { ChannelModel } from "amqplib";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import {
   type ChannelSource,
   REPLY_CODE,
@@ -43,7 +43,7 @@ export function watchMajority(model: ChannelModel, hostCount: number): void {
     hostCount > 1 ? PROBE_INTERVAL_MS.severalHosts : PROBE_INTERVAL_MS.oneHost;
   const stop = repeatWhileOpen(model, intervalMs, () =>
     probeMajority(model).catch((error: unknown) => {
-      if (partOf(error, "code") === REPLY_CODE.accessRefused) stop();
+      if (getField(error, "code") === REPLY_CODE.accessRefused) stop();
     }),
   );
 }

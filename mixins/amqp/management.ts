@@ -3,7 +3,7 @@
  * bindings.
  */
 import { SetupError } from "../util/errors/setup-error.ts";
-import { amqpUrls } from "../util/servers/server-urls.ts";
+import { parseAmqpUrls } from "../util/servers/server-urls.ts";
 
 export interface ManagementUrls {
   /** The URL of the management API. If it contains no credentials, the credentials of `amqpUrl` are used. */
@@ -23,7 +23,8 @@ export interface ManagementApi {
 
 const TIMEOUT_MS = 10_000;
 
-const parseFirstUrl = (amqpUrl: string): URL => new URL(amqpUrls(amqpUrl)[0] as string);
+const parseFirstUrl = (amqpUrl: string): URL =>
+  new URL(parseAmqpUrls(amqpUrl)[0] as string);
 
 export const readVhost = ({ amqpUrl }: ManagementUrls): string =>
   decodeURIComponent(parseFirstUrl(amqpUrl).pathname.slice(1)) || "/";

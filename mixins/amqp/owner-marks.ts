@@ -6,7 +6,7 @@
  */
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import {
   type ChannelSource,
   ignoreReplyCodes,
@@ -43,7 +43,7 @@ async function markOwner(
     );
     return undefined;
   } catch (error) {
-    if (partOf(error, "code") !== REPLY_CODE.preconditionFailed) throw error;
+    if (getField(error, "code") !== REPLY_CODE.preconditionFailed) throw error;
     // The current owner is parsed from RabbitMQ's error text. It may be missing there, because RabbitMQ truncates long
     // texts.
     return (

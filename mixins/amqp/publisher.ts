@@ -7,7 +7,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConfirmChannel, Message } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
@@ -166,7 +166,7 @@ export class ConfirmedPublisher {
   }
 
   #send(channel: ConfirmChannel, entry: InFlightMessage): void {
-    this.#timer ??= detach(() =>
+    this.#timer ??= runDetached(() =>
       setInterval(() => this.#checkTimeouts(), TIMEOUT_CHECK_INTERVAL_MS),
     );
     this.#unconfirmed.markSent(entry);

@@ -1,6 +1,6 @@
 /** Reads the number of messages and consumers of queues from RabbitMQ. */
 import type { Channel } from "amqplib";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import type { EventConnection } from "./connection.ts";
 import { BrokerUnavailableError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
@@ -43,7 +43,7 @@ export async function queueDepths(
   if (!connection.connected)
     throw new BrokerUnavailableError("RabbitMQ is currently not connected.");
   const [depths, heldCounts] = await Promise.all([
-    inTime(REQUEST_TIMEOUT_MS, readDepths(connection, names), createTimeoutError),
+    withTimeout(REQUEST_TIMEOUT_MS, readDepths(connection, names), createTimeoutError),
     heldMessages?.(),
   ]);
   return depths.map(({ name, messages, consumers }) => ({

@@ -3,7 +3,7 @@
  * fail needs its own channel.
  */
 import type { Channel } from "amqplib";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import { closeChannel } from "./close-channel.ts";
 
 export const REPLY_CODE = {
@@ -35,5 +35,5 @@ export async function withTemporaryChannel<R>(
 export const ignoreReplyCodes =
   (...codes: number[]) =>
   (error: unknown): undefined => {
-    if (!codes.includes(Number(partOf(error, "code")))) throw error;
+    if (!codes.includes(Number(getField(error, "code")))) throw error;
   };

@@ -22,10 +22,10 @@ export {
   /** @deprecated */ VersionMismatchError,
 } from "../util/errors/errors.ts";
 export {
-  /** @deprecated */ hostPatternOf,
   /** @deprecated */ isHost,
   /** @deprecated */ isUrl,
-  /** @deprecated */ originOf,
+  /** @deprecated */ parseHostPattern as hostPatternOf,
+  /** @deprecated */ parseOrigin as originOf,
 } from "../util/servers/web-address.ts";
 export { /** @deprecated */ backOff } from "../util/time/back-off.ts";
 export {
@@ -37,10 +37,10 @@ export {
   /** @deprecated */ later,
   /** @deprecated */ MINUTE_MS,
 } from "../util/time/clock.ts";
-export { /** @deprecated */ inTime } from "../util/time/in-time.ts";
+export { /** @deprecated */ withTimeout as inTime } from "../util/time/in-time.ts";
 export {
-  /** @deprecated */ inPieces,
-  /** @deprecated */ PIECE,
+  /** @deprecated */ CHUNK_SIZE as PIECE,
+  /** @deprecated */ inChunks as inPieces,
 } from "../util/time/turns.ts";
 export { /** @deprecated */ canonicalJson } from "../util/values/canonical.ts";
 export {
@@ -53,15 +53,15 @@ export {
   /** @deprecated */ isId,
   /** @deprecated */ UUID,
 } from "../util/values/ids.ts";
-export { /** @deprecated */ partOf } from "../util/values/part-of.ts";
+export { /** @deprecated */ getField as partOf } from "../util/values/part-of.ts";
 export {
-  /** @deprecated */ namesOf,
-  /** @deprecated */ tableOf,
+  /** @deprecated */ buildRecord as tableOf,
+  /** @deprecated */ typedKeys as namesOf,
 } from "../util/values/tables.ts";
 export {
-  /** @deprecated */ blankFault,
-  /** @deprecated */ lineFault,
-  /** @deprecated */ surrogateFault,
-  /** @deprecated */ tidyLine,
-  /** @deprecated */ trimmer,
+  /** @deprecated */ checkNotBlank as blankFault,
+  /** @deprecated */ checkSingleLine as lineFault,
+  /** @deprecated */ checkSurrogates as surrogateFault,
+  /** @deprecated */ createTrimmer as trimmer,
+  /** @deprecated */ normalizeLine as tidyLine,
 } from "../util/values/text.ts";

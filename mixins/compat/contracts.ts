@@ -59,8 +59,8 @@ export { /** @deprecated */ MAX_ERRORS } from "../contracts/schema/schema-errors
 export {
   /** @deprecated */ type AsyncApiOptions,
   /** @deprecated */ type CatalogueEvent,
-  /** @deprecated */ catalogue,
   /** @deprecated */ envelopeSchema,
+  /** @deprecated */ listCatalogueEvents as catalogue,
 } from "../operations/asyncapi/document.ts";
 export {
   /** @deprecated */ type Json,

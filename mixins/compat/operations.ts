@@ -38,24 +38,24 @@ export {
 export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
 export {
   /** @deprecated */ type DeadLetterAction as QuestionName,
+  /** @deprecated */ DeadLetterDetail as Detail,
+  /** @deprecated */ DeadLetterItem as Item,
   /** @deprecated */ type DeadLetterParams as Asked,
-  /** @deprecated */ Detail,
   /** @deprecated */ deadLetterSchemas as questions,
-  /** @deprecated */ Item,
 } from "../dead-letters/action-schemas.ts";
 export { /** @deprecated */ deadLetterActions } from "../dead-letters/actions.ts";
 export { /** @deprecated */ DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
   /** @deprecated */ BulkVerb,
   /** @deprecated */ Filter,
-  /** @deprecated */ MOST_IN_STEP,
-  /** @deprecated */ MOST_SELECTED,
+  /** @deprecated */ MAX_SELECTION_PAGE as MOST_SELECTED,
+  /** @deprecated */ MAX_STEP_SIZE as MOST_IN_STEP,
 } from "../dead-letters/bulk-action-schemas.ts";
 export {
   /** @deprecated */ ATTEMPTS,
-  /** @deprecated */ consumerOf,
   /** @deprecated */ DEAD_LETTERS,
   /** @deprecated */ type DeadLetter,
+  /** @deprecated */ parseConsumer as consumerOf,
 } from "../dead-letters/dead-letter.ts";
 export { /** @deprecated */ DeadLetterNotFoundError } from "../dead-letters/errors.ts";
 export {
@@ -65,7 +65,9 @@ export {
   /** @deprecated */ replayFields,
   /** @deprecated */ Status,
 } from "../dead-letters/fields.ts";
-export { /** @deprecated */ readable } from "../dead-letters/incoming.ts";
+export {
+  /** @deprecated */ parseEnvelopeFields as readable,
+} from "../dead-letters/incoming.ts";
 export { /** @deprecated */ DeadLetterOperations } from "../dead-letters/operations.ts";
 export {
   /** @deprecated */ INBOX,

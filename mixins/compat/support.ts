@@ -88,33 +88,33 @@ export {
   /** @deprecated */ isCrashSpec,
 } from "../util/process/crash-point.ts";
 export {
-  /** @deprecated */ contextOf,
+  /** @deprecated */ getLogContext as contextOf,
   /** @deprecated */ withLogContext,
 } from "../util/process/log-context.ts";
 export {
-  /** @deprecated */ classOf,
-  /** @deprecated */ middlewareOf,
-  /** @deprecated */ mixinOf,
-  /** @deprecated */ paramsOf,
-  /** @deprecated */ serviceOf,
+  /** @deprecated */ asActionParams as paramsOf,
+  /** @deprecated */ asClass as classOf,
+  /** @deprecated */ asMiddleware as middlewareOf,
+  /** @deprecated */ asMixin as mixinOf,
+  /** @deprecated */ asServiceSchema as serviceOf,
 } from "../util/process/moleculer.ts";
 export {
-  /** @deprecated */ keyOf,
+  /** @deprecated */ formatRepeatCount as timesMore,
   /** @deprecated */ Repeats,
-  /** @deprecated */ timesMore,
+  /** @deprecated */ toMessageKey as keyOf,
 } from "../util/process/repeats.ts";
 export {
-  /** @deprecated */ amqpFault,
-  /** @deprecated */ amqpUrls,
-  /** @deprecated */ mongoFault,
-  /** @deprecated */ mongoFilesOf,
-  /** @deprecated */ plainAmqp,
-  /** @deprecated */ plainMongo,
-  /** @deprecated */ tlsFilesOf,
+  /** @deprecated */ checkAmqpUrl as amqpFault,
+  /** @deprecated */ checkMongoUrl as mongoFault,
+  /** @deprecated */ isRemotePlainAmqp as plainAmqp,
+  /** @deprecated */ isRemotePlainMongo as plainMongo,
+  /** @deprecated */ loadAmqpTlsFiles as tlsFilesOf,
+  /** @deprecated */ loadMongoTlsFiles as mongoFilesOf,
+  /** @deprecated */ parseAmqpUrls as amqpUrls,
 } from "../util/servers/server-urls.ts";
 export {
   /** @deprecated */ AMQP_TLS,
-  /** @deprecated */ hintOfTls,
+  /** @deprecated */ buildTlsHint as hintOfTls,
+  /** @deprecated */ explainTlsError as tlsFault,
   /** @deprecated */ MONGO_TLS,
-  /** @deprecated */ tlsFault,
 } from "../util/servers/tls-fault.ts";

@@ -6,9 +6,13 @@
 import type { ConsumeMessage } from "amqplib";
 import { decode } from "../amqp/envelope.ts";
 import { readEventMeta } from "../amqp/message.ts";
-import { type Archive, COMPENSATION } from "../dead-letters/archive-batch.ts";
-import { contentOf } from "../dead-letters/body.ts";
-import { DEAD_LETTERS, type DeadLetter, listKeys } from "../dead-letters/dead-letter.ts";
+import { type Archive, COMPENSATION_JOB } from "../dead-letters/archive-batch.ts";
+import { loadContent } from "../dead-letters/body.ts";
+import {
+  DEAD_LETTERS,
+  type DeadLetter,
+  listInboxKeys,
+} from "../dead-letters/dead-letter.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
@@ -27,7 +31,7 @@ export const createCompensationJob = (
   handlers: Handlers,
 ): AnyJobKind<never> =>
   completeKind({
-    kind: COMPENSATION,
+    kind: COMPENSATION_JOB,
     run:
       async ({ data }: JobDoc<{ id: string }>, tools) =>
       (tx: Tx) =>
@@ -44,7 +48,7 @@ async function compensate(
   const deadLetters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
   const deadLetter = await deadLetters.findOne({ _id: id });
   if (!deadLetter || deadLetter.status === "resolved" || deadLetter.compensatedAt) return;
-  const inboxKeys = listKeys(deadLetter);
+  const inboxKeys = listInboxKeys(deadLetter);
   if ((await ownCollection(tx, INBOX).idsAmong(inboxKeys)).size > 0) return;
   if (deadLetter.status === "replaying")
     throw new UnavailableError("A replay is on its way, and may succeed.");
@@ -53,7 +57,7 @@ async function compensate(
     backbone.registry.contracts.length > 0,
   );
   const decoded = decode(
-    await contentOf(db, deadLetter),
+    await loadContent(db, deadLetter),
     meta,
     backbone.registry,
     () => true,

@@ -43,7 +43,7 @@ import {
   messageOfError,
 } from "../util/errors/failure.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
@@ -381,7 +381,7 @@ export class Consumer implements Worker {
       }
       isOverdue = false;
       this.#runningBatches = [...this.#runningBatches, plan];
-      void detach(() => this.#track(() => this.#runPlan(plan)));
+      void runDetached(() => this.#track(() => this.#runPlan(plan)));
     }
   }
 

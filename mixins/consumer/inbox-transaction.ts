@@ -3,7 +3,7 @@
  * event's id is inserted there in the same transaction as the handler's writes. A second delivery violates the inbox's
  * unique key, so it has no effect, and is acknowledged as a duplicate.
  */
-import { refuseClosed } from "../dead-letters/closed.ts";
+import { rejectIfClosed } from "../dead-letters/closed.ts";
 import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
@@ -82,7 +82,7 @@ export function rejectClosedDeadLetters(
         }
       : [],
   );
-  return refuseClosed(db, service, copies, backbone.registry);
+  return rejectIfClosed(db, service, copies, backbone.registry);
 }
 
 export function buildInboxEntry(

@@ -21,7 +21,7 @@ import {
 import { inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
-import { RecordedError, reportError } from "../util/errors/report.ts";
+import { RecordedError, toErrorReport } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import type { RecordedAttempts } from "./delivery-steps.ts";
 import type { NextStep } from "./retry-policy.ts";
@@ -54,7 +54,7 @@ export class RetryRouter {
       consumer: this.#service,
       attempt,
       firstFailedAt: item.state.firstFailedAt ?? now.toISOString(),
-      ...reportError(error),
+      ...toErrorReport(error),
     };
     const queue =
       step.kind === "delay"
@@ -114,7 +114,7 @@ export class RetryRouter {
     now: Date,
   ): Promise<number> {
     const { event, state } = item;
-    const failure = { attempt, episode: state.episode, at: now, ...reportError(error) };
+    const failure = { attempt, episode: state.episode, at: now, ...toErrorReport(error) };
     const update = this.#attemptsCollection().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
       { ...this.#buildSeenUpdate(event, now), $push: { failures: failure } },

@@ -13,7 +13,7 @@ import {
   deriveEventMeta,
 } from "../telemetry/propagation.ts";
 import { withSpan } from "../telemetry/span.ts";
-import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
@@ -73,7 +73,9 @@ export async function runHandlers(
       const arrivals = group.map((item) => toArrival(item, run)) as Arrivals;
       const [{ tx }] = arrivals;
       const handle = () => runHandler(context, firstItem, arrivals, abort.signal);
-      await isolateContext(() => inScope({ tx, run }, handle)).catch(rethrowFromProgram);
+      await isolateContext(() => inScope({ tx, run }, handle)).catch(
+        rethrowFromApplication,
+      );
       for (const personId of group.flatMap((item) => findPersonToErase(item) ?? []))
         await erasePerson(tx, registry, personId);
       await run.end(undefined);

@@ -1,7 +1,7 @@
 /** Finds and removes personal data in events, as declared by the contracts. */
 
 import { formatId } from "../util/values/ids.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import type { EventDef } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
@@ -11,7 +11,7 @@ export function findPersonId(
   payload: unknown,
 ): string | undefined {
   const idField = def?.personal?.of;
-  const value = idField === undefined ? undefined : partOf(payload, idField);
+  const value = idField === undefined ? undefined : getField(payload, idField);
   return formatId(value);
 }
 
@@ -32,7 +32,7 @@ export function findErasedPersonId(
   def: EventDef | undefined,
   payload: unknown,
 ): string | undefined {
-  const value = def?.erases === undefined ? undefined : partOf(payload, def.erases);
+  const value = def?.erases === undefined ? undefined : getField(payload, def.erases);
   return formatId(value);
 }
 

@@ -20,7 +20,7 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import {
   changeEntities,
   changeEntity,
@@ -73,7 +73,7 @@ export class OutboxAdapter extends Official {
 
   override init(broker: ServiceBroker, service: Service): void {
     super.init(broker, service);
-    const name = String(partOf(service.schema, "collection"));
+    const name = String(getField(service.schema, "collection"));
     const { client, database } = backboneOf(service);
     this.client = client;
     this.db = database(normalizeServiceName(service));

@@ -11,7 +11,7 @@ import type { Tx } from "../outbox/tx.ts";
 import { transaction } from "../outbox.mixin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 /** The methods that moleculer-db gives a service. */
 export interface DbService extends Service {
@@ -47,7 +47,7 @@ export async function changeEntities<D extends Document>(
   write: (session: ClientSession) => Promise<D[]>,
   options?: GroupOptions,
 ): Promise<D[]> {
-  if (typeof partOf(service, "transaction") !== "function")
+  if (typeof getField(service, "transaction") !== "function")
     throw new SetupError(
       `${service.name} has the OutboxAdapter, but no outbox`,
       "add outboxMixin() to its mixins",
@@ -56,7 +56,7 @@ export async function changeEntities<D extends Document>(
   const running = findOuterTx(
     backboneOf(service).database(normalizeServiceName(service)),
   );
-  const eventType = `${partOf(service.schema, "entity") ?? normalizeServiceName(service)}.${change}`;
+  const eventType = `${getField(service.schema, "entity") ?? normalizeServiceName(service)}.${change}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
     docs = await write(takeSession(tx));

@@ -1,6 +1,6 @@
 /**
- * Schemas of the actions on dead letters, used by the owners' internal actions (`{service}.deadLetters.*`) and by
- * those who call them. A letter also has the field of its tenant, if there is one (`tenant.ts`).
+ * The schemas of the actions `{service}.deadLetters.*`, used by the services that offer these actions and by their
+ * callers. If the option `tenantField` is set, each returned dead letter also has that field.
  */
 import Type, { type Static } from "typebox";
 import type { FieldsOf } from "../contracts/contract.ts";
@@ -10,16 +10,18 @@ import {
   DeadLetterId,
   filterFields,
   page,
-  paging,
+  pagingFields,
   replayFields,
   Status,
-  word,
+  shortText,
 } from "./fields.ts";
 
-const Place = Type.String({ description: "File, line and column in the program." });
+const SourceLocation = Type.String({
+  description: "File, line and column in the program.",
+});
 const optionalTime = nullable(Time);
 
-export const Step = oneOf(
+export const AuditStep = oneOf(
   "archived",
   "edited",
   "replayed",
@@ -28,9 +30,9 @@ export const Step = oneOf(
   "restored",
   "dropped",
 );
-const target = { id: DeadLetterId };
+const idParams = { id: DeadLetterId };
 
-export const Item = Type.Object({
+export const DeadLetterItem = Type.Object({
   id: DeadLetterId,
   version: Type.Integer(),
   status: Status,
@@ -39,7 +41,7 @@ export const Item = Type.Object({
   eventType: Type.String(),
   code: Type.String(),
   message: Type.String(),
-  place: Type.Optional(Place),
+  place: Type.Optional(SourceLocation),
   compensatedAt: Type.Optional(Time),
   fingerprint: Type.String(),
   attempts: Type.Integer(),
@@ -57,18 +59,18 @@ export const AuditItem = Type.Object({
   deadLetterId: DeadLetterId,
   consumer: Type.String(),
   eventId: nullable(Type.String()),
-  step: Step,
+  step: AuditStep,
   at: Time,
   actorId: Type.String(),
   detail: Type.Record(Type.String(), Type.Unknown()),
 });
-const VerdictSchema = Type.Object({
+const ValidationSchema = Type.Object({
   ok: Type.Boolean(),
   code: nullable(Type.String()),
   message: nullable(Type.String()),
 });
-export const Detail = Type.Object({
-  ...Item.properties,
+export const DeadLetterDetail = Type.Object({
+  ...DeadLetterItem.properties,
   replayedAs: Type.Array(Type.String()),
   body: Type.String({ description: "Limited to 256 KiB." }),
   bodyEncoding: oneOf("utf8", "base64"),
@@ -82,11 +84,11 @@ export const Detail = Type.Object({
       at: Time,
       code: Type.String(),
       message: Type.String(),
-      place: Type.Optional(Place),
+      place: Type.Optional(SourceLocation),
     }),
   ),
   audit: Type.Array(AuditItem),
-  contract: VerdictSchema,
+  contract: ValidationSchema,
   legal: Type.Array(Type.String()),
 });
 export const Group = Type.Object({
@@ -103,7 +105,7 @@ const DryRun = Type.Object({
   id: DeadLetterId,
   allowed: Type.Boolean(),
   refusal: nullable(Type.Object({ code: Type.String(), message: Type.String() })),
-  contract: VerdictSchema,
+  contract: ValidationSchema,
   inbox: Type.Object({
     done: Type.Boolean(),
     handledAt: optionalTime,
@@ -116,14 +118,14 @@ const DryRun = Type.Object({
   body: Type.String(),
 });
 
-/** Parameters and result of each action. */
+/** The parameters and the result of each action. */
 export const deadLetterSchemas = {
-  list: { params: { ...filterFields, ...paging }, result: page(Item) },
+  list: { params: { ...filterFields, ...pagingFields }, result: page(DeadLetterItem) },
   groups: { params: filterFields, result: Type.Object({ items: Type.Array(Group) }) },
-  show: { params: target, result: Detail },
+  show: { params: idParams, result: DeadLetterDetail },
   edit: {
     params: {
-      ...target,
+      ...idParams,
       payload: Type.Optional(
         Type.Object({}, { description: "The complete new payload." }),
       ),
@@ -137,19 +139,19 @@ export const deadLetterSchemas = {
         ),
       ),
     },
-    result: Detail,
+    result: DeadLetterDetail,
   },
-  dryRun: { params: { ...target, ...replayFields }, result: DryRun },
-  replay: { params: { ...target, ...replayFields }, result: Detail },
-  discard: { params: { ...target, reason: text(500) }, result: Detail },
-  restore: { params: target, result: Detail },
+  dryRun: { params: { ...idParams, ...replayFields }, result: DryRun },
+  replay: { params: { ...idParams, ...replayFields }, result: DeadLetterDetail },
+  discard: { params: { ...idParams, reason: text(500) }, result: DeadLetterDetail },
+  restore: { params: idParams, result: DeadLetterDetail },
   audit: {
     params: {
-      consumer: Type.Optional(word),
+      consumer: Type.Optional(shortText),
       deadLetterId: Type.Optional(DeadLetterId),
-      actorId: Type.Optional(word),
-      step: Type.Optional(Step),
-      ...paging,
+      actorId: Type.Optional(shortText),
+      step: Type.Optional(AuditStep),
+      ...pagingFields,
     },
     result: page(AuditItem),
   },
@@ -160,4 +162,6 @@ export type DeadLetterAction = keyof DeadLetterSchemas;
 export type DeadLetterParams<Q extends DeadLetterAction> = FieldsOf<
   DeadLetterSchemas[Q]["params"]
 >;
-export type Answer<Q extends DeadLetterAction> = Static<DeadLetterSchemas[Q]["result"]>;
+export type DeadLetterResult<Q extends DeadLetterAction> = Static<
+  DeadLetterSchemas[Q]["result"]
+>;

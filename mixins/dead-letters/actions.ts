@@ -1,4 +1,4 @@
-/** The actions `{service}.deadLetters.<verb>`, with which operators reach the letters of a service. */
+/** Defines the actions `{service}.deadLetters.*`, with which operators inspect and change a service's dead letters. */
 import type { ActionSchema } from "moleculer";
 import Type from "typebox";
 import {
@@ -7,11 +7,11 @@ import {
   requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
-import { namesOf } from "../util/values/tables.ts";
+import { typedKeys } from "../util/values/tables.ts";
 import { type DeadLetterAction, deadLetterSchemas } from "./action-schemas.ts";
 import { DeadLetterOperations } from "./operations.ts";
 
-const answerTo = (name: DeadLetterAction): ActionSchema =>
+const createAction = (name: DeadLetterAction): ActionSchema =>
   checkedAction(
     Type.Object(deadLetterSchemas[name].params, closed),
     ({ self, service, params, ctx }) => {
@@ -30,5 +30,5 @@ const answerTo = (name: DeadLetterAction): ActionSchema =>
   );
 
 export const deadLetterActions: Actions = Object.fromEntries(
-  namesOf(deadLetterSchemas).map((name) => [`deadLetters.${name}`, answerTo(name)]),
+  typedKeys(deadLetterSchemas).map((name) => [`deadLetters.${name}`, createAction(name)]),
 );

@@ -1,4 +1,6 @@
-/** Archives several messages of a dead-letter queue in one transaction. */
+/**
+ * Stores several messages from a dead-letter queue in the archive (the collection `dead_letters`), in one transaction.
+ */
 
 import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
@@ -13,8 +15,8 @@ import { withTransaction } from "../mongo/with-transaction.ts";
 import { wasErased } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
 import { deriveEventMeta } from "../telemetry/propagation.ts";
-import { archiveDecision } from "./archive.ts";
-import { storedForm, writeChunks } from "./body.ts";
+import { decideArchiving } from "./archive.ts";
+import { toStoredBody, writeChunks } from "./body.ts";
 import { recordDropped } from "./closed.ts";
 import { compareBody, listBodyHashes } from "./compare-body.ts";
 import {
@@ -22,117 +24,142 @@ import {
   DEAD_LETTER_AUDIT,
   DEAD_LETTERS,
   type DeadLetter,
-  listKeys,
+  listInboxKeys,
 } from "./dead-letter.ts";
-import { type Incoming, incomingOf, readable } from "./incoming.ts";
+import {
+  type IncomingDeadLetter,
+  parseEnvelopeFields,
+  parseIncoming,
+} from "./incoming.ts";
 
+/** What the functions of this folder need to work on one service's archive of dead letters. */
 export interface Archive {
   backbone: Backbone;
   db: Db;
   service: string;
-  /** Whether the handler of this type has `onDeadLetter`. */
+  /** Returns whether the handler of this event type has an `onDeadLetter` function, which compensates for the failure. */
   isCompensated?: ((eventType: string) => boolean) | undefined;
 }
 
-/** The kind of job that runs it. */
-export const COMPENSATION = "onDeadLetter";
+/** The type of the background job that runs a handler's `onDeadLetter` function. */
+export const COMPENSATION_JOB = "onDeadLetter";
 
 export interface ArchiveCounts {
   archived: number;
   reopened: number;
+  /** Messages that were not stored, because the consumer has already handled their event. */
   dropped: number;
+  /** Messages that were not stored, because the archive already has the same failure. */
   known: number;
 }
 
 /**
- * Resolves after the majority commit. Repeating it with the same messages changes nothing.
- * @param plainBecause why they can't be stored in full; only their bytes and this reason are kept then
+ * Stores the messages as dead letters, and resolves when a majority of MongoDB's servers has the commit. A second call
+ * with the same messages stores no second dead letter.
+ * @param omitPropertiesReason if given, the messages' AMQP properties are left out, and this text is stored as the
+ * reason
  */
 export async function archiveBatch(
   archive: Archive,
   messages: readonly ConsumeMessage[],
-  plainBecause?: string,
+  omitPropertiesReason?: string,
 ): Promise<ArchiveCounts> {
   const { backbone, db, service, isCompensated } = archive;
   const now = backbone.clock();
   const queue = backbone.settings.queues.main(service);
-  const letters = messages.map((one) => {
-    const whole = incomingOf(one, service, backbone.registry, now, queue);
-    if (plainBecause === undefined) return whole;
-    const message = `${whole.message} Kept without its properties: ${plainBecause}`;
-    return { ...whole, properties: {}, message: message.slice(0, 500) };
+  const incomingMessages = messages.map((amqpMessage) => {
+    const incoming = parseIncoming(amqpMessage, service, backbone.registry, now, queue);
+    if (omitPropertiesReason === undefined) return incoming;
+    const message = `${incoming.message} Kept without its properties: ${omitPropertiesReason}`;
+    return { ...incoming, properties: {}, message: message.slice(0, 500) };
   });
-  const { counts, hooks } = await withTransaction(
+  const { counts, hooks: afterCommitHooks } = await withTransaction(
     backbone.client,
     async (session, run) => {
       const counts: ArchiveCounts = { archived: 0, reopened: 0, dropped: 0, known: 0 };
-      const hooks: (() => void)[] = [];
-      // Sequential, because the batch may contain two copies of one event.
-      for (const one of letters) {
-        const letter = await withoutErased(db, session, one, backbone.registry, now);
-        const { outcome, isNew } = await archiveOne(archive, session, letter, now);
+      const afterCommitHooks: (() => void)[] = [];
+      // The messages are stored one after the other, because the batch may contain two copies of the same event.
+      for (const incoming of incomingMessages) {
+        const redacted = await redactIfErased(
+          db,
+          session,
+          incoming,
+          backbone.registry,
+          now,
+        );
+        const { outcome, isNew } = await archiveOne(archive, session, redacted, now);
         counts[outcome]++;
-        if (isNew && isCompensated?.(one.eventType))
-          hooks.push(await scheduleCompensation(archive, one, run));
+        if (isNew && isCompensated?.(incoming.eventType))
+          afterCommitHooks.push(await scheduleCompensation(archive, incoming, run));
       }
-      return { counts, hooks };
+      return { counts, hooks: afterCommitHooks };
     },
   );
-  for (const hook of hooks) hook();
+  for (const hook of afterCommitHooks) hook();
   return counts;
 }
 
-/** @returns what to call after the commit */
+/**
+ * Schedules the job that runs the handler's `onDeadLetter` function for a new dead letter.
+ * @returns a function that the caller must run after the commit
+ */
 async function scheduleCompensation(
   { backbone, service }: Archive,
-  letter: Incoming,
+  incoming: IncomingDeadLetter,
   run: Run,
 ): Promise<() => void> {
   const event = {
-    eventId: letter.eventId,
-    meta: readEventMeta(letter as unknown as ConsumeMessage),
+    eventId: incoming.eventId,
+    meta: readEventMeta(incoming as unknown as ConsumeMessage),
   };
   const cause = deriveEventMeta(event, service, backbone.settings.metaKeys);
   const options = backbone.transactionOptions(service, cause);
   const { tx, committed } = openTx(options, run);
-  await tx.schedule({ kind: COMPENSATION, key: letter.id, data: { id: letter.id } });
+  await tx.schedule({
+    kind: COMPENSATION_JOB,
+    key: incoming.id,
+    data: { id: incoming.id },
+  });
   return committed;
 }
 
-/** `isNew`: this body has failed for the first time, and nothing has compensated for the event. */
+/**
+ * Stores one message, or drops it as a duplicate. In the result, `isNew` is true if this body has failed for the first
+ * time and no `onDeadLetter` function has run for the event yet.
+ */
 async function archiveOne(
   { db, backbone }: Archive,
   session: ClientSession,
-  incoming: Incoming,
+  incoming: IncomingDeadLetter,
   now: Date,
 ): Promise<{ outcome: keyof ArchiveCounts; isNew?: boolean }> {
-  const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
-  const existing = await letters.findOne({ _id: incoming.id }, { session });
+  const deadLetters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
+  const existing = await deadLetters.findOne({ _id: incoming.id }, { session });
   const keys = [{ ...incoming, replayedAs: [] }, ...(existing ? [existing] : [])].flatMap(
-    listKeys,
+    listInboxKeys,
   );
   const inbox = ownCollection<InboxEntry>(db, INBOX);
-  const done = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
+  const isHandled = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
   const isCorrected =
     existing !== null && (await isCorrection(db, existing, incoming, backbone.registry));
-  const decision = archiveDecision(
+  const decision = decideArchiving(
     existing,
-    done,
+    isHandled,
     incoming,
-    storedForm(incoming.content),
+    toStoredBody(incoming.content),
     now,
     isCorrected,
   );
   if (decision.kind === "drop") {
-    if (existing?.status === "discarded" && !done)
+    if (existing?.status === "discarded" && !isHandled)
       await recordDropped(db, existing, now, session);
-    return { outcome: done ? "dropped" : "known" };
+    return { outcome: isHandled ? "dropped" : "known" };
   }
   const { document, audit, kind } = decision;
   if (existing && isCorrected)
     document.earlierBodies = await listBodyHashes(db, existing);
-  if (kind === "insert") await letters.insertOne(document, { session });
-  else await letters.replaceOne({ _id: document._id }, document, { session });
+  if (kind === "insert") await deadLetters.insertOne(document, { session });
+  else await deadLetters.replaceOne({ _id: document._id }, document, { session });
   await writeChunks(db, session, document._id, incoming.content);
   await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, { session });
   return kind === "insert"
@@ -140,29 +167,37 @@ async function archiveOne(
     : { outcome: "reopened", isNew: isCorrected && !existing?.compensatedAt };
 }
 
-/** In doubt, a closed letter is opened again, and an open one keeps the operator's edit. */
+/**
+ * Returns whether the incoming message is a correction: an event with the dead letter's id, but a different body.
+ * Sometimes the bodies can't be compared, because the original body is lost. The message then counts as a correction
+ * only if the dead letter is discarded or compensated, which reopens it. An open dead letter keeps the operator's edit.
+ */
 async function isCorrection(
   db: Db,
-  letter: DeadLetter,
-  { content }: Incoming,
+  deadLetter: DeadLetter,
+  { content }: IncomingDeadLetter,
   registry: Registry,
 ): Promise<boolean> {
-  const likeness = await compareBody(db, letter, content, registry);
-  const isClosed = letter.status === "discarded" || letter.compensatedAt !== undefined;
-  return likeness === "other" || (likeness === "unknown" && isClosed);
+  const comparison = await compareBody(db, deadLetter, content, registry);
+  const isClosed =
+    deadLetter.status === "discarded" || deadLetter.compensatedAt !== undefined;
+  return comparison === "other" || (comparison === "unknown" && isClosed);
 }
 
-/** A copy may arrive after the person's account was deleted, or during the deletion. */
-async function withoutErased(
+/**
+ * Removes the personal fields from the message's body if the person's data have been erased. This is needed because a
+ * message may arrive during or after the deletion of the person's account.
+ */
+async function redactIfErased(
   db: Db,
   session: ClientSession,
-  incoming: Incoming,
+  incoming: IncomingDeadLetter,
   registry: Registry,
   now: Date,
-): Promise<Incoming> {
+): Promise<IncomingDeadLetter> {
   const { def } = registry.event(incoming.eventType) ?? {};
-  const person = findPersonId(def, readable(incoming.content).payload);
-  if (person === undefined || !(await wasErased(db, session, person, now)))
+  const personId = findPersonId(def, parseEnvelopeFields(incoming.content).payload);
+  if (personId === undefined || !(await wasErased(db, session, personId, now)))
     return incoming;
   return {
     ...incoming,

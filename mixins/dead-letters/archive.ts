@@ -1,49 +1,61 @@
-/** Decides how a message from a dead-letter queue changes the archive. */
+/** Decides whether a message from a dead-letter queue creates a dead letter, reopens one, or is dropped. */
 import { newId } from "../util/values/ids.ts";
-import { type AuditEntry, type DeadLetter, fingerprintOf } from "./dead-letter.ts";
-import type { Incoming } from "./incoming.ts";
+import { type AuditEntry, buildFingerprint, type DeadLetter } from "./dead-letter.ts";
+import type { IncomingDeadLetter } from "./incoming.ts";
 
 export type ArchiveDecision =
   | { kind: "insert" | "reopen"; document: DeadLetter; audit: AuditEntry }
-  /** `done`: the consumer has handled the event. `known`: this copy or a newer one is already archived. */
+  /**
+   * The message is not stored. The reason is `done` if the consumer has handled the event, and `known` if the archive
+   * already has this failure or a later one.
+   */
   | { kind: "drop"; because: "done" | "known" };
 
-/** How the body is stored. The caller decides this, because large bodies are stored in chunks. */
-export type Stored = Pick<DeadLetter, "body" | "bodyEncoding" | "bytes">;
+/**
+ * The fields that describe a dead letter's body. The caller computes them, because a large body is stored separately in
+ * chunks.
+ */
+export type StoredBody = Pick<DeadLetter, "body" | "bodyEncoding" | "bytes">;
 
 /**
- * @param existing the document of this consumer and event, or null
- * @param done the event is in the inbox, so it was handled
- * @param isCorrected its body is none that the existing letter has had
+ * Decides what to do with a message from a dead-letter queue.
+ * @param existing the stored dead letter of the same consumer and event, or null
+ * @param isHandled whether the consumer's inbox records the event as handled
+ * @param isCorrected whether the message's body differs from every body that `existing` has had
  */
-export function archiveDecision(
+export function decideArchiving(
   existing: DeadLetter | null,
-  done: boolean,
-  incoming: Incoming,
-  stored: Stored,
+  isHandled: boolean,
+  incoming: IncomingDeadLetter,
+  storedBody: StoredBody,
   now: Date,
   isCorrected = false,
 ): ArchiveDecision {
-  if (done) return { kind: "drop", because: "done" };
+  if (isHandled) return { kind: "drop", because: "done" };
   if (!existing)
     return {
       kind: "insert",
-      document: newDocument(incoming, stored, now),
-      audit: archived(incoming, now, false),
+      document: buildNewDeadLetter(incoming, storedBody, now),
+      audit: buildAuditEntry(incoming, now, false),
     };
   const isReplay =
     existing.status === "replaying" && incoming.episode >= existing.episode;
-  // A second copy of an archived retry cycle, after a crash between write and ack or a duplicate message.
+  // The archive already has the failure of this retry cycle (`episode`). A second copy arrives if the message was
+  // duplicated, or if the archiver crashed between its write and its ack.
   if (!isReplay && !isCorrected && incoming.episode <= existing.episode)
     return { kind: "drop", because: "known" };
   return {
     kind: "reopen",
-    document: reopened(existing, incoming, stored, now),
-    audit: { ...archived(incoming, now, true), eventId: existing.eventId },
+    document: buildReopened(existing, incoming, storedBody, now),
+    audit: { ...buildAuditEntry(incoming, now, true), eventId: existing.eventId },
   };
 }
 
-function newDocument(incoming: Incoming, stored: Stored, now: Date): DeadLetter {
+function buildNewDeadLetter(
+  incoming: IncomingDeadLetter,
+  storedBody: StoredBody,
+  now: Date,
+): DeadLetter {
   const { id, consumer, eventId, eventType, code } = incoming;
   return {
     _id: id,
@@ -51,9 +63,9 @@ function newDocument(incoming: Incoming, stored: Stored, now: Date): DeadLetter 
     eventId,
     replayedAs: [],
     eventType,
-    ...failureOf(incoming, now),
-    fingerprint: fingerprintOf(consumer, code, eventType),
-    ...stored,
+    ...toFailureFields(incoming, now),
+    fingerprint: buildFingerprint(consumer, code, eventType),
+    ...storedBody,
     edited: false,
     firstFailedAt: incoming.firstFailedAt,
     status: "open",
@@ -64,28 +76,32 @@ function newDocument(incoming: Incoming, stored: Stored, now: Date): DeadLetter 
   };
 }
 
-/** Reopens a letter with its latest failure and body. The history of the first failure is kept. */
-function reopened(
+/**
+ * Returns the existing dead letter, open again and with the latest failure and body. The time of its first failure is
+ * kept.
+ */
+function buildReopened(
   existing: DeadLetter,
-  incoming: Incoming,
-  stored: Stored,
+  incoming: IncomingDeadLetter,
+  storedBody: StoredBody,
   now: Date,
 ): DeadLetter {
   return {
     ...existing,
-    ...failureOf(incoming, now),
-    // A correction arrives in the first retry cycle, and must not make an old replay count again.
+    ...toFailureFields(incoming, now),
+    // The number of the retry cycle must not decrease. A corrected event arrives with the number 1, and after that a
+    // late duplicate of an old replay would look like a new failure.
     episode: Math.max(existing.episode, incoming.episode),
-    fingerprint: fingerprintOf(existing.consumer, incoming.code, existing.eventType),
-    ...stored,
+    fingerprint: buildFingerprint(existing.consumer, incoming.code, existing.eventType),
+    ...storedBody,
     status: "open",
     reason: null,
     version: existing.version + 1,
   };
 }
 
-const failureOf = (
-  { code, message, place, attempts, episode, properties }: Incoming,
+const toFailureFields = (
+  { code, message, place, attempts, episode, properties }: IncomingDeadLetter,
   now: Date,
 ) => ({
   code,
@@ -98,10 +114,10 @@ const failureOf = (
   updatedAt: now,
 });
 
-const archived = (
-  { id, consumer, eventId, code, episode, attempts }: Incoming,
+const buildAuditEntry = (
+  { id, consumer, eventId, code, episode, attempts }: IncomingDeadLetter,
   at: Date,
-  again: boolean,
+  isReopened: boolean,
 ): AuditEntry => ({
   _id: newId(),
   deadLetterId: id,
@@ -110,5 +126,5 @@ const archived = (
   step: "archived",
   at,
   actorId: `system:${consumer}`,
-  detail: { code, episode, attempts, again },
+  detail: { code, episode, attempts, again: isReopened },
 });

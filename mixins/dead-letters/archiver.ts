@@ -1,8 +1,10 @@
 /**
- * Moves messages from `{service}.dlq` to the archive: one document per consumer and event with its audit entry in one
- * transaction, then the ack. A dead letter has nowhere else to go, so the archiver waits for any obstacle: it keeps one
- * letter and retries with back-off, and returns the others to the queue once. Each minute it tries another letter, in case
- * only this one can't be stored.
+ * Moves messages from the queue `{service}.dlq` into the service's archive in MongoDB. Each dead letter is written
+ * together with its audit entry in one transaction, and its message is acknowledged afterwards.
+ *
+ * A dead letter has nowhere else to go, so the archiver never gives up. If a write fails, it keeps one message and
+ * retries that message with back-off, and it returns the other messages to the queue. Every minute it switches to
+ * another message, in case only the first one can't be stored.
  */
 
 import { setTimeout as delay } from "node:timers/promises";
@@ -16,17 +18,17 @@ import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
 import {
-  concernsAll,
+  affectsAllOperations,
   isInfrastructureFailure,
   messageOfError,
 } from "../util/errors/failure.ts";
 import type { Worker } from "../util/process/activity.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { namesOf } from "../util/values/tables.ts";
+import { typedKeys } from "../util/values/tables.ts";
 import { type Archive, archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";
-import { resolveHandled, resolveReplays } from "./resolve.ts";
+import { resolveAllHandled, resolveReplays } from "./resolve.ts";
 
 export interface ArchiverOptions extends Pick<Archive, "isCompensated"> {
   service: string;
@@ -35,22 +37,23 @@ export interface ArchiverOptions extends Pick<Archive, "isCompensated"> {
 }
 
 const PREFETCH = 50;
-/** Maximum size of the bodies in one transaction, in bytes. A larger body gets its own transaction. */
+/** The maximum total size of the bodies in one transaction, in bytes. A larger body gets its own transaction. */
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 /**
- * After this many deliveries without a result, a fresh copy of the letter goes to the end of the queue. This is far
- * below every limit at which RabbitMQ drops messages (since 4.0 it is 20 by default, also for queues declared by older
- * versions).
+ * After this many deliveries without a result, the archiver replaces a message by a fresh copy at the back of the
+ * queue, which resets its delivery count. Otherwise RabbitMQ would drop the message at the queue's delivery limit.
+ * Since RabbitMQ 4.0, that limit is 20 by default, even for queues that an older version declared.
  */
-export const RENEW_AFTER = 8;
-/** How long a stop waits for the current batch, in milliseconds. */
-const STOP_MS = 8_000;
+export const MOVE_AFTER_DELIVERIES = 8;
+/** How long `stop()` waits for the current batch. */
+const STOP_TIMEOUT_MS = 8_000;
 /**
- * Interval for checking replays in the inbox, and how often all letters are checked, in milliseconds. An erasure of stored
- * responses that has failed is repeated at the same interval.
+ * How often the archiver looks up replayed dead letters in the inbox, to mark the handled ones as resolved. The same
+ * timer also repeats any failed erasure of stored responses.
  */
-const RESOLVE_MS = 30_000;
-const RESOLVE_ALL_EVERY = 20;
+const RESOLVE_INTERVAL_MS = 30_000;
+/** Every 20th of these runs also looks up the open and the discarded dead letters. */
+const RUNS_PER_FULL_RESOLVE = 20;
 
 export class DeadLetterArchiver implements Worker {
   readonly #options: ArchiverOptions;
@@ -58,15 +61,19 @@ export class DeadLetterArchiver implements Worker {
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
   readonly #sendCopy: SendCopy;
-  readonly #probing: OutageProber;
-  #waiting: Delivery[] = [];
-  #working: Promise<void> | undefined;
-  #resolving: NodeJS.Timeout | undefined;
-  #resolved = 0;
+  readonly #prober: OutageProber;
+  #pending: Delivery[] = [];
+  #currentWork: Promise<void> | undefined;
+  #resolveTimer: NodeJS.Timeout | undefined;
+  #resolveRunCount = 0;
   #probeRun: Promise<void> | undefined;
   /**
-   * Counters since the start, for metrics. `dropped`: copies of handled events. `known`: second copies. `plain`: stored
-   * without properties. `renewed`: moved to the end of the queue. `tries`: writes, including failed ones.
+   * Counters for the metrics, since the archiver was created.
+   * - `dropped`: messages whose event the consumer had already handled.
+   * - `known`: duplicates of failures that were already archived.
+   * - `plain`: messages that were stored without their AMQP properties.
+   * - `renewed`: messages that were moved to the back of the queue.
+   * - `tries`: attempts to write, including the failed ones.
    */
   readonly counts = {
     archived: 0,
@@ -92,16 +99,16 @@ export class DeadLetterArchiver implements Worker {
       queue: backbone.settings.queues.deadLetters(service),
       logger,
       onDelivery: (delivery) => this.#receive(delivery),
-      // The broker has already returned all of it to the queue.
+      // RabbitMQ has put all unacknowledged messages back into the queue, so forget them here.
       onLost: () => {
-        this.#waiting = [];
+        this.#pending = [];
       },
     });
-    this.#probing = new OutageProber({
+    this.#prober = new OutageProber({
       subscription: this.#subscription,
       prefetch: PREFETCH,
-      retry: async (letter) => (await this.#write([letter])) === undefined,
-      moveToBack: (letter) => this.#toEnd(letter),
+      retry: async (delivery) => (await this.#write([delivery])) === undefined,
+      moveToBack: (delivery) => this.#copyToBack(delivery),
       onMoveFailed: (error) =>
         logger.error(`${service}: archiver fault, ${messageOfError(error)}`),
       onResumed: () => logger.info(`${service}: dead letters are archived again.`),
@@ -109,42 +116,48 @@ export class DeadLetterArchiver implements Worker {
   }
 
   async start(): Promise<void> {
-    if (this.#probing.state !== "stopped") return;
-    this.#probing.start();
+    if (this.#prober.state !== "stopped") return;
+    this.#prober.start();
     this.#options.backbone.activity.workers.add(this);
     this.#publisher.start();
     this.#subscription.resume(PREFETCH);
-    this.#resolving = setInterval(() => void this.#resolveHandled(), RESOLVE_MS);
-    this.#resolving.unref();
+    this.#resolveTimer = setInterval(
+      () => void this.#resolveHandled(),
+      RESOLVE_INTERVAL_MS,
+    );
+    this.#resolveTimer.unref();
     void this.#resolveHandled();
   }
 
-  /** Finishes the current batch and returns the rest. */
+  /** Stops consuming and waits for the current batch. All other received messages go back to the queue. */
   async stop(): Promise<void> {
-    if (this.#probing.state === "stopped") return;
+    if (this.#prober.state === "stopped") return;
     this.#options.backbone.activity.workers.delete(this);
-    clearInterval(this.#resolving);
-    this.#probing.stop();
+    clearInterval(this.#resolveTimer);
+    this.#prober.stop();
     await this.#subscription.pause();
-    this.#waiting = [];
-    // A commit without a response would be retried for 120 s. Letters that were not acked arrive again and are
-    // recognised.
+    this.#pending = [];
+    // The wait is limited, because a commit that gets no response is retried for 120 seconds. Giving up is safe:
+    // unacknowledged messages are delivered again, and are then recognised as duplicates.
     await Promise.race([
-      Promise.all([this.#working, this.#probeRun]),
-      delay(STOP_MS, undefined, { ref: false }),
+      Promise.all([this.#currentWork, this.#probeRun]),
+      delay(STOP_TIMEOUT_MS, undefined, { ref: false }),
     ]);
     await this.#subscription.close();
     await this.#publisher.stop();
   }
 
   busy(): string | undefined {
-    return this.#working && `${this.#options.service} archives dead letters`;
+    return this.#currentWork && `${this.#options.service} archives dead letters`;
   }
 
-  /** Letters that wait for the end of an outage do not count. */
+  /**
+   * Describes the messages that wait in the dead-letter queue, or returns undefined if there are none. While the
+   * archiver is paused by an outage, it reports no waiting messages.
+   */
   async waiting(): Promise<string | undefined> {
     const { backbone, service } = this.#options;
-    const depth = this.#isWorking && (await this.#subscription.depth());
+    const depth = this.#isRunning && (await this.#subscription.depth());
     if (Number.isNaN(depth))
       return `${backbone.settings.queues.deadLetters(service)} does not answer`;
     return depth ? `dead letters of ${service} wait: ${depth}` : undefined;
@@ -152,25 +165,25 @@ export class DeadLetterArchiver implements Worker {
 
   #receive(delivery: Delivery): void {
     this.#options.backbone.activity.steps++;
-    if (readDeliveryCount(delivery.message) >= RENEW_AFTER)
-      return void this.#renew(delivery);
-    if (!this.#probing.admit(delivery)) return;
-    this.#waiting.push(delivery);
-    // Letters from one read of the socket share a transaction.
-    this.#working ??= new Promise((resolve) => setImmediate(resolve))
-      .then(() => this.#work())
+    if (readDeliveryCount(delivery.message) >= MOVE_AFTER_DELIVERIES)
+      return void this.#moveToBackAndAck(delivery);
+    if (!this.#prober.admit(delivery)) return;
+    this.#pending.push(delivery);
+    // Start after `setImmediate`, so that all messages from the same read of the socket share one transaction.
+    this.#currentWork ??= new Promise((resolve) => setImmediate(resolve))
+      .then(() => this.#archivePending())
       .finally(() => {
-        this.#working = undefined;
-        const next = this.#isWorking && this.#waiting.pop();
+        this.#currentWork = undefined;
+        const next = this.#isRunning && this.#pending.pop();
         if (next) this.#receive(next);
       });
   }
 
-  /** Before the letter is parsed, because the parser may be what keeps failing. */
-  async #renew(delivery: Delivery): Promise<void> {
+  /** Moves a message to the back of the queue. The body is not parsed, because parsing it may be what keeps failing. */
+  async #moveToBackAndAck(delivery: Delivery): Promise<void> {
     const { service, logger } = this.#options;
     try {
-      await this.#toEnd(delivery);
+      await this.#copyToBack(delivery);
       this.#subscription.ack(delivery);
       this.counts.renewed++;
     } catch (error) {
@@ -181,99 +194,109 @@ export class DeadLetterArchiver implements Worker {
     }
   }
 
-  #toEnd({ message }: Delivery): Promise<void> {
+  #copyToBack({ message }: Delivery): Promise<void> {
     const { service, backbone } = this.#options;
     const { queues } = backbone.settings;
-    const added = brokerCauseHeaders(message, queues.main(service));
-    return this.#sendCopy(queues.deadLetters(service), message, added);
+    const extraHeaders = brokerCauseHeaders(message, queues.main(service));
+    return this.#sendCopy(queues.deadLetters(service), message, extraHeaders);
   }
 
-  get #isWorking(): boolean {
-    return this.#probing.state === "running";
+  get #isRunning(): boolean {
+    return this.#prober.state === "running";
   }
 
-  async #work(): Promise<void> {
-    while (this.#isWorking && this.#waiting.length > 0) {
+  async #archivePending(): Promise<void> {
+    while (this.#isRunning && this.#pending.length > 0) {
       const batch = this.#takeBatch();
       if (batch.length === 0) continue;
       const failure = await this.#write(batch);
       if (!failure) continue;
-      // One transaction per letter, so that a letter that can't be written does not block the others.
-      if (batch.length === 1 || concernsAll(failure)) await this.#pause(batch, failure);
-      else for (const letter of batch) await this.#archiveAlone(letter);
+      // Unless the error would affect any write, retry each message in its own transaction, so that one bad message
+      // doesn't block the others.
+      if (batch.length === 1 || affectsAllOperations(failure))
+        await this.#pause(batch, failure);
+      else for (const delivery of batch) await this.#archiveAlone(delivery);
     }
   }
 
-  async #archiveAlone(letter: Delivery): Promise<void> {
-    if (!this.#isWorking) return this.#subscription.giveBack(letter);
-    const failure = await this.#write([letter]);
-    if (failure) await this.#pause([letter], failure);
+  async #archiveAlone(delivery: Delivery): Promise<void> {
+    if (!this.#isRunning) return this.#subscription.giveBack(delivery);
+    const failure = await this.#write([delivery]);
+    if (failure) await this.#pause([delivery], failure);
   }
 
-  /** Writes all letters in one transaction. @returns the error, or undefined if they are archived and acked */
-  async #write(letters: readonly Delivery[]): Promise<unknown> {
-    const messages = letters.map(({ message }) => message);
+  /**
+   * Archives the messages in one transaction, and acknowledges them.
+   * @returns the error if the write has failed, otherwise undefined
+   */
+  async #write(deliveries: readonly Delivery[]): Promise<unknown> {
+    const messages = deliveries.map(({ message }) => message);
     this.counts.tries++;
     try {
       await archiveBatch(this.#archive, messages).then(
         (outcome) => {
-          for (const key of namesOf(outcome)) this.counts[key] += outcome[key];
+          for (const key of typedKeys(outcome)) this.counts[key] += outcome[key];
         },
-        (error: unknown) => this.#writePlain(messages, error),
+        (error: unknown) => this.#writeWithoutProperties(messages, error),
       );
     } catch (error) {
       return error;
     }
     crashPoint("archiver.before-ack");
-    for (const letter of letters) this.#subscription.ack(letter);
+    for (const delivery of deliveries) this.#subscription.ack(delivery);
     return undefined;
   }
 
-  /** If something in a single letter can't be stored, its bytes still can. @throws the error otherwise */
-  async #writePlain(messages: readonly ConsumeMessage[], error: unknown): Promise<void> {
+  /**
+   * Retries the failed write of a single message without its AMQP properties, because MongoDB may have rejected only
+   * those.
+   * @throws the given error if it concerns several messages, or is an outage
+   */
+  async #writeWithoutProperties(
+    messages: readonly ConsumeMessage[],
+    error: unknown,
+  ): Promise<void> {
     if (messages.length > 1 || isInfrastructureFailure(error)) throw error;
     const { service, logger } = this.#options;
-    const because = messageOfError(error);
-    logger.error(
-      `${service}: a dead letter is kept without its properties (${because}).`,
-    );
-    await archiveBatch(this.#archive, messages, because);
+    const reason = messageOfError(error);
+    logger.error(`${service}: a dead letter is kept without its properties (${reason}).`);
+    await archiveBatch(this.#archive, messages, reason);
     this.counts.plain++;
   }
 
   #takeBatch(): Delivery[] {
     const batch: Delivery[] = [];
     let bytes = 0;
-    for (const letter of this.#waiting) {
-      bytes += letter.message.content.length;
+    for (const delivery of this.#pending) {
+      bytes += delivery.message.content.length;
       if (batch.length > 0 && bytes > MAX_BATCH_BYTES) break;
-      batch.push(letter);
+      batch.push(delivery);
     }
-    this.#waiting.splice(0, batch.length);
-    return batch.filter((letter) => this.#subscription.isLive(letter));
+    this.#pending.splice(0, batch.length);
+    return batch.filter((delivery) => this.#subscription.isLive(delivery));
   }
 
-  async #pause(letters: readonly Delivery[], error: unknown): Promise<void> {
-    if (!(await this.#probing.begin(letters))) return;
+  async #pause(deliveries: readonly Delivery[], error: unknown): Promise<void> {
+    if (!(await this.#prober.begin(deliveries))) return;
     this.counts.outages++;
-    for (const letter of this.#waiting.splice(0)) this.#subscription.giveBack(letter);
+    for (const delivery of this.#pending.splice(0)) this.#subscription.giveBack(delivery);
     this.#options.logger.warn(
       `${this.#options.service}: dead letters can't be archived (${messageOfError(error)}); trying again.`,
     );
-    this.#probeRun = this.#probing.run();
+    this.#probeRun = this.#prober.run();
   }
 
   async #resolveHandled(): Promise<void> {
     const { service, logger } = this.#options;
     try {
       await blankAnswers(this.#archive.db);
-      const isForAll = this.#resolved++ % RESOLVE_ALL_EVERY === 0;
-      const run = isForAll ? resolveHandled : resolveReplays;
-      this.counts.resolved += await run(this.#archive);
-      if (isForAll) await deleteOrphanedChunks(this.#archive.db);
+      const isFullRun = this.#resolveRunCount++ % RUNS_PER_FULL_RESOLVE === 0;
+      const resolve = isFullRun ? resolveAllHandled : resolveReplays;
+      this.counts.resolved += await resolve(this.#archive);
+      if (isFullRun) await deleteOrphanedChunks(this.#archive.db);
     } catch (error) {
       logger.warn(
-        `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${RESOLVE_MS / 1000} s.`,
+        `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${RESOLVE_INTERVAL_MS / 1000} s.`,
       );
     }
   }

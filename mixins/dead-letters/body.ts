@@ -1,9 +1,12 @@
-/** Stores bodies of dead letters in the document, or in chunks if they approach MongoDB's limit of 16 MB. */
+/**
+ * Stores and loads the bodies of dead letters. A body that could approach MongoDB's document limit of 16 MB is split
+ * into chunks in a separate collection.
+ */
 import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
-import type { Stored } from "./archive.ts";
+import type { StoredBody } from "./archive.ts";
 import {
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,
@@ -11,14 +14,17 @@ import {
   type DeadLetterChunk,
 } from "./dead-letter.ts";
 
-/** At most 5.6 MB in base64. */
+/** The largest body that is stored in the dead letter's own document. In base64, it takes 5.6 MB. */
 const MAX_INLINE_BYTES = 4 * 1024 * 1024;
 const CHUNK_BYTES = 8 * 1024 * 1024;
 
 const needsChunks = (content: Buffer): boolean => content.length > MAX_INLINE_BYTES;
 
-/** A body in the document is a text if it is valid UTF-8. */
-export function storedForm(content: Buffer): Stored {
+/**
+ * Returns the dead letter's fields for a body: UTF-8 text if possible, otherwise base64. For a large body, the field
+ * `body` stays empty, and the caller must also call `writeChunks`.
+ */
+export function toStoredBody(content: Buffer): StoredBody {
   const bytes = content.length;
   if (needsChunks(content)) return { body: "", bodyEncoding: "chunks", bytes };
   const bodyEncoding = isUtf8(content) ? "utf8" : "base64";
@@ -45,8 +51,9 @@ export async function writeChunks(
 }
 
 /**
- * MongoDB's TTL index deletes old letters, but not their chunks. The transaction protects the chunks of a letter that
- * arrives again at the same moment.
+ * Deletes the chunks whose dead letter doesn't exist, because MongoDB's TTL index deletes only the dead letter itself.
+ * It uses a transaction, so that it can't delete the new chunks of a dead letter that is archived again at the same
+ * moment.
  */
 export const deleteOrphanedChunks = (db: Db): Promise<void> =>
   withTransaction(db.client, async (session) => {
@@ -76,15 +83,15 @@ export const deleteOrphanedChunks = (db: Db): Promise<void> =>
       );
   });
 
-/** The original or edited bytes. */
-export async function contentOf(
+/** Returns the current body of a dead letter as bytes, and reads its chunks if it has any. */
+export async function loadContent(
   db: Db,
-  letter: Pick<DeadLetter, "_id" | "body" | "bodyEncoding">,
+  deadLetter: Pick<DeadLetter, "_id" | "body" | "bodyEncoding">,
 ): Promise<Buffer> {
-  if (letter.bodyEncoding !== "chunks")
-    return Buffer.from(letter.body, letter.bodyEncoding);
+  if (deadLetter.bodyEncoding !== "chunks")
+    return Buffer.from(deadLetter.body, deadLetter.bodyEncoding);
   const chunks = await ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS)
-    .find({ deadLetterId: letter._id })
+    .find({ deadLetterId: deadLetter._id })
     .sort({ index: 1 })
     .toArray();
   return Buffer.concat(

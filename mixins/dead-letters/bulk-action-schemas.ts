@@ -1,21 +1,24 @@
 /**
- * The internal actions of a bulk operation: count, fix a page of the selection, process some letters, report the
- * results.
+ * The schemas of the internal actions that a bulk operation calls on each service: to count the matching dead letters,
+ * to select them page by page, to change them, and to get the results.
  */
 import Type from "typebox";
 import { closed, Id, nullable, oneOf, Time } from "../contracts/schema/fields.ts";
 import { DeadLetterId, filterFields, replayFields, Status } from "./fields.ts";
 
-/** Maximum number of letters per step. */
-export const MOST_IN_STEP = 100;
-/** Maximum number of letters in a page of the selection. */
-export const MOST_SELECTED = 1_000;
+/** The maximum number of dead letters that one step of a bulk operation changes. */
+export const MAX_STEP_SIZE = 100;
+/** The maximum number of dead letters in one page of a bulk operation's selection. */
+export const MAX_SELECTION_PAGE = 1_000;
 
 export const BulkVerb = oneOf("replay", "discard", "restore");
 export const Filter = Type.Object(filterFields, closed);
 
-/** A letter's state when it was selected. If it has been replayed since, the operation does not replay it. */
-const FrozenLetter = Type.Object({
+/**
+ * A dead letter's id, with the number of its retry cycle (`episode`) at the time when it was selected. A higher number
+ * later shows that somebody else has replayed it, so the bulk operation doesn't replay it again.
+ */
+const DeadLetterSnapshot = Type.Object({
   id: DeadLetterId,
   episode: nullable(Type.Integer({ description: "null: the letter did not exist." })),
 });
@@ -30,45 +33,52 @@ const selection = {
   filter: Filter,
   until: Type.Optional(Time),
 };
-const Selected = Type.Object({
-  letters: Type.Array(FrozenLetter),
+const SelectionPage = Type.Object({
+  letters: Type.Array(DeadLetterSnapshot),
   after: nullable(Type.String()),
 });
-const ids = Type.Array(DeadLetterId, { maxItems: MOST_SELECTED });
+const ids = Type.Array(DeadLetterId, { maxItems: MAX_SELECTION_PAGE });
 export const bulkActionSchemas = {
   count: { params: selection, result: Type.Object({ count: Type.Integer() }) },
   select: {
     params: {
       ...selection,
-      /** End of the previous page. */
+      /** The cursor that the previous page has returned in its field `after`. */
       after: Type.Optional(nullable(Type.String({ maxLength: 500 }))),
       limit: Type.Optional(
-        Type.Integer({ minimum: 1, maximum: MOST_SELECTED, default: MOST_SELECTED }),
+        Type.Integer({
+          minimum: 1,
+          maximum: MAX_SELECTION_PAGE,
+          default: MAX_SELECTION_PAGE,
+        }),
       ),
     },
-    result: Selected,
+    result: SelectionPage,
   },
-  /** Returns the existing letters among these ids with their current state. */
+  /** Returns each id with the current retry cycle of its dead letter, or with null if there is no such dead letter. */
   freeze: {
     params: { ids },
-    result: Type.Object({ letters: Type.Array(FrozenLetter) }),
+    result: Type.Object({ letters: Type.Array(DeadLetterSnapshot) }),
   },
   bulk: {
     params: {
       operationId: Id,
       verb: BulkVerb,
-      letters: Type.Array(FrozenLetter, { maxItems: MOST_IN_STEP }),
+      letters: Type.Array(DeadLetterSnapshot, { maxItems: MAX_STEP_SIZE }),
       reason: Type.Optional(nullable(Type.String())),
       dryRun: Type.Optional(Type.Boolean()),
       ...replayFields,
     },
     result: Type.Object({ outcomes: Type.Array(BulkOutcome) }),
   },
-  /** Counts, by current status, the letters that this operation was the last to change. */
+  /**
+   * Counts the dead letters that this bulk operation has changed, by their current status. Dead letters that a later
+   * bulk operation has changed are left out.
+   */
   tally: {
     params: {
       operationId: Id,
-      /** Resolved letters are counted only up to this number. */
+      /** The count of resolved dead letters stops at this number, which keeps the query cheap. */
       resolvedUpTo: Type.Optional(Type.Integer({ minimum: 1 })),
     },
     result: Type.Object({

@@ -1,16 +1,22 @@
 /**
- * Processes the part of a bulk operation that belongs to this service. A step may be repeated if its job has died:
- * letters with an audit entry of the operation are left unchanged and reported as done.
+ * Does one service's part of a bulk operation, which replays, discards or restores many dead letters. A step of the
+ * operation is repeated if its job has crashed. So a dead letter that already has an audit entry of this operation is
+ * left unchanged, and is reported as done.
  */
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { codeOf, isTransient, messageOfError } from "../util/errors/failure.ts";
-import type { Answer, DeadLetterParams } from "./action-schemas.ts";
+import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
-import { type Change, type LetterChange, type Operator, writeChanges } from "./change.ts";
-import { outlastLooks } from "./closed.ts";
+import {
+  type Change,
+  type DeadLetterChange,
+  type Operator,
+  writeChanges,
+} from "./change.ts";
+import { waitForCacheExpiry } from "./closed.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -18,152 +24,169 @@ import {
   type DeadLetter,
 } from "./dead-letter.ts";
 import { DeadLetterNotFoundError, SentMeanwhileError } from "./errors.ts";
-import { matchOf } from "./read.ts";
-import { replayed } from "./replay.ts";
-import { resolveReplays, resolveThese } from "./resolve.ts";
-import { discarded, restored } from "./steps.ts";
+import { buildFilter } from "./read.ts";
+import { prepareReplay } from "./replay.ts";
+import { resolveByIds, resolveReplays } from "./resolve.ts";
+import { decideDiscard, decideRestore } from "./steps.ts";
 
-/** Number of simultaneous transactions in a step. */
-const AT_A_TIME = 8;
-/** Only letters up to this size share a transaction, which holds all of them in memory. */
-const SMALL_BYTES = 16_384;
-const MAX_MESSAGE = 500;
+/** The number of transactions that a step runs at the same time, for the dead letters that it changes one by one. */
+const MAX_PARALLEL_TRANSACTIONS = 8;
+/** Only dead letters with a body up to this size share a transaction, because it holds all their bodies in memory. */
+const MAX_BATCHED_BODY_BYTES = 16_384;
+const MAX_MESSAGE_LENGTH = 500;
 
-type Step = DeadLetterParams<"bulk">;
-type Frozen = Step["letters"][number];
-type Outcome = Answer<"bulk">["outcomes"][number];
+type BulkStep = DeadLetterParams<"bulk">;
+type Snapshot = BulkStep["letters"][number];
+type Outcome = DeadLetterResult<"bulk">["outcomes"][number];
 
-const untilOf = (
+const buildSelectionFilter = (
   { service }: Archive,
   { filter, until }: DeadLetterParams<"count">,
 ): Filter<DeadLetter> => ({
-  ...matchOf({ ...filter, consumer: service }),
+  ...buildFilter({ ...filter, consumer: service }),
   ...(until !== undefined && { deadAt: { $lte: new Date(until) } }),
 });
 
-export async function count(
+export async function countSelection(
   archive: Archive,
   params: DeadLetterParams<"count">,
-): Promise<Answer<"count">> {
+): Promise<DeadLetterResult<"count">> {
   await resolveReplays(archive);
-  const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
-  return { count: await letters.countDocuments(untilOf(archive, params)) };
+  const deadLetters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
+  return {
+    count: await deadLetters.countDocuments(buildSelectionFilter(archive, params)),
+  };
 }
 
-/** Returns a page of the matching letters, oldest first. */
-export async function select(
+/**
+ * Returns the next page of the dead letters that match the filter, oldest first. `after` is the previous page's cursor.
+ */
+export async function selectPage(
   archive: Archive,
   { after, limit = 1_000, ...params }: DeadLetterParams<"select">,
-): Promise<Answer<"select">> {
+): Promise<DeadLetterResult<"select">> {
   if (!after) await resolveReplays(archive);
-  const place = after ? placeOf(after) : undefined;
-  const beyond = place && {
-    $or: [{ deadAt: { $gt: place.at } }, { deadAt: place.at, _id: { $gt: place.id } }],
+  const position = after ? parsePosition(after) : undefined;
+  const afterPosition = position && {
+    $or: [
+      { deadAt: { $gt: position.at } },
+      { deadAt: position.at, _id: { $gt: position.id } },
+    ],
   };
-  const found = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
+  const docs = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(
-      { $and: [untilOf(archive, params), beyond ?? {}] },
+      { $and: [buildSelectionFilter(archive, params), afterPosition ?? {}] },
       { projection: { episode: 1, deadAt: 1 } },
     )
     .sort({ deadAt: 1, _id: 1 })
     .limit(limit)
     .toArray();
-  const last = found.length === limit ? found.at(-1) : undefined;
+  const last = docs.length === limit ? docs.at(-1) : undefined;
   return {
-    letters: found.map(({ _id, episode }) => ({ id: _id, episode })),
+    letters: docs.map(({ _id, episode }) => ({ id: _id, episode })),
     after: last ? `${last.deadAt.toISOString()}|${last._id}` : null,
   };
 }
 
-const placeOf = (after: string): { at: Date; id: string } => {
-  const [at = "", id = ""] = after.split("|");
-  return { at: new Date(at), id };
+const parsePosition = (after: string): { at: Date; id: string } => {
+  const [isoTime = "", id = ""] = after.split("|");
+  return { at: new Date(isoTime), id };
 };
 
-/** Ids without a letter keep their place, and are refused when they are processed. */
-export async function freeze(
+/**
+ * Returns each id with the current retry cycle (`episode`) of its dead letter. An unknown id gets null, and is reported
+ * as refused when the bulk operation reaches it.
+ */
+export async function loadSnapshots(
   { db }: Archive,
   { ids }: DeadLetterParams<"freeze">,
-): Promise<Answer<"freeze">> {
-  const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
+): Promise<DeadLetterResult<"freeze">> {
+  const docs = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { episode: 1 } })
     .toArray();
-  const episodes = new Map(found.map(({ _id, episode }) => [_id, episode]));
+  const episodes = new Map(docs.map(({ _id, episode }) => [_id, episode]));
   return { letters: ids.map((id) => ({ id, episode: episodes.get(id) ?? null })) };
 }
 
-export async function statuses(
+export async function loadStatuses(
   { db }: Archive,
   { ids }: DeadLetterParams<"statuses">,
-): Promise<Answer<"statuses">> {
-  const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
+): Promise<DeadLetterResult<"statuses">> {
+  const docs = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { status: 1 } })
     .toArray();
-  return { items: found.map(({ _id, status }) => ({ id: _id, status })) };
+  return { items: docs.map(({ _id, status }) => ({ id: _id, status })) };
 }
 
-export async function tally(
+export async function countByStatus(
   archive: Archive,
   { operationId, resolvedUpTo }: DeadLetterParams<"tally">,
-): Promise<Answer<"tally">> {
+): Promise<DeadLetterResult<"tally">> {
   await resolveReplays(archive);
-  const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
-  const countOf = (status: DeadLetter["status"], limit?: number) =>
-    letters.countDocuments(
+  const deadLetters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
+  const countWithStatus = (status: DeadLetter["status"], limit?: number) =>
+    deadLetters.countDocuments(
       { operationId, status, consumer: archive.service },
       limit ? { limit } : {},
     );
-  // In this order, a letter that gets its result meanwhile is not missed.
+  // Count `replaying` first. A replay that ends between these queries is then counted twice at worst, but is not
+  // missed.
   return {
-    replaying: await countOf("replaying"),
-    open: await countOf("open"),
-    resolved: await countOf("resolved", resolvedUpTo),
-    discarded: await countOf("discarded"),
+    replaying: await countWithStatus("replaying"),
+    open: await countWithStatus("open"),
+    resolved: await countWithStatus("resolved", resolvedUpTo),
+    discarded: await countWithStatus("discarded"),
   };
 }
 
 /**
- * Processes the small letters together, and then each remaining one alone.
- * @throws on an outage, so that the step is repeated
+ * Replays, discards or restores the dead letters of one step, and returns the outcome for each. The small dead letters
+ * are changed in one transaction. The large ones get a transaction each, and so do all if that first transaction fails.
+ * @throws if MongoDB is unavailable or a write keeps conflicting, so that the caller repeats the step
  */
-export async function bulk(
+export async function runBulkStep(
   archive: Archive,
   operator: Operator,
-  step: Step,
-): Promise<Answer<"bulk">> {
-  await resolveThese(
+  step: BulkStep,
+): Promise<DeadLetterResult<"bulk">> {
+  await resolveByIds(
     archive,
     step.letters.map(({ id }) => id),
   );
-  const outcomes = await changeAll(archive, operator, step, {
-    bytes: { $lte: SMALL_BYTES },
+  const outcomes = await changeInTransaction(archive, operator, step, {
+    bytes: { $lte: MAX_BATCHED_BODY_BYTES },
   }).catch((error: unknown) =>
     isTransient(error) ? Promise.reject(error) : new Map<string, Outcome>(),
   );
-  const left = step.letters.filter(({ id }) => !outcomes.has(id));
-  const work = async (): Promise<void> => {
-    for (let one = left.shift(); one; one = left.shift()) {
-      const { id } = one;
-      const outcome = await changeAll(archive, operator, {
+  const remaining = step.letters.filter(({ id }) => !outcomes.has(id));
+  const processRemaining = async (): Promise<void> => {
+    for (let snapshot = remaining.shift(); snapshot; snapshot = remaining.shift()) {
+      const { id } = snapshot;
+      const outcome = await changeInTransaction(archive, operator, {
         ...step,
-        letters: [one],
+        letters: [snapshot],
       }).then(
-        (changed) => changed.get(id) ?? toRefusal(id, new DeadLetterNotFoundError(id)),
+        (singleOutcome) =>
+          singleOutcome.get(id) ?? toRefusal(id, new DeadLetterNotFoundError(id)),
         (error: unknown) => toRefusal(id, error),
       );
       outcomes.set(id, outcome);
     }
   };
-  await Promise.all(Array.from({ length: AT_A_TIME }, work));
-  if (step.verb === "discard" && !step.dryRun) await outlastLooks();
+  await Promise.all(Array.from({ length: MAX_PARALLEL_TRANSACTIONS }, processRemaining));
+  if (step.verb === "discard" && !step.dryRun) await waitForCacheExpiry();
   return { outcomes: step.letters.map(({ id }) => outcomes.get(id) as Outcome) };
 }
 
-/** Changes the letters that are not refused in one transaction. @returns the outcomes of those that it has found */
-function changeAll(
+/**
+ * Changes the step's dead letters that match `filter` in one transaction. A dead letter that can't be changed, for
+ * example because of its status, is skipped and gets the outcome `refused`.
+ * @returns the outcomes by id, for the dead letters that were found or are already done
+ */
+function changeInTransaction(
   archive: Archive,
   { actorId, correlationId }: Operator,
-  step: Step,
+  step: BulkStep,
   filter: Filter<DeadLetter> = {},
 ): Promise<Map<string, Outcome>> {
   const { backbone, service: consumer } = archive;
@@ -172,30 +195,34 @@ function changeAll(
   return backbone
     .store(consumer, { actorId, correlationId })
     .inTransaction(async (tx) => {
-      // The calling job may have died while its successor processes the same letters.
-      const done = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
+      // Skip the dead letters that this operation has already changed. An earlier run of the same step may have crashed
+      // after its commit, or may still be running.
+      const doneIds = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
         "deadLetterId",
         { deadLetterId: ids, "detail.operationId": operationId },
       );
-      const outcomes = new Map((done as string[]).map((id) => [id, toDone(id)]));
-      const found = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+      const outcomes = new Map((doneIds as string[]).map((id) => [id, toDone(id)]));
+      const docs = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
         .find({ ...filter, _id: ids, consumer })
         .toArray();
-      const letters = new Map(found.map((letter) => [letter._id, letter]));
-      const changes: LetterChange[] = [];
-      for (const frozen of step.letters) {
-        const letter = letters.get(frozen.id);
-        if (!letter || outcomes.has(frozen.id)) continue;
-        // A letter can still be refused after its row was made.
+      const deadLetters = new Map(docs.map((deadLetter) => [deadLetter._id, deadLetter]));
+      const changes: DeadLetterChange[] = [];
+      for (const snapshot of step.letters) {
+        const deadLetter = deadLetters.get(snapshot.id);
+        if (!deadLetter || outcomes.has(snapshot.id)) continue;
+        // Collect the outbox rows first, because a replay can still be rejected after its row was built.
         const rows: OutboxRow[] = [];
         const enqueue = (row: OutboxRow): void => void rows.push(row);
-        const change = await changeOf(archive, step, frozen, letter, { enqueue }).catch(
-          (error: unknown) => void outcomes.set(frozen.id, toRefusal(frozen.id, error)),
+        const change = await decideChange(archive, step, snapshot, deadLetter, {
+          enqueue,
+        }).catch(
+          (error: unknown) =>
+            void outcomes.set(snapshot.id, toRefusal(snapshot.id, error)),
         );
         if (!change) continue;
-        outcomes.set(frozen.id, toDone(frozen.id));
+        outcomes.set(snapshot.id, toDone(snapshot.id));
         if (step.dryRun) continue;
-        changes.push({ letter, ...marked(change, step) });
+        changes.push({ letter: deadLetter, ...withOperationId(change, step) });
         for (const row of rows) tx.enqueue(row);
       }
       await writeChanges(tx, actorId, changes);
@@ -203,7 +230,10 @@ function changeAll(
     });
 }
 
-const marked = ({ set, step, detail }: Change, { operationId }: Step): Change => ({
+const withOperationId = (
+  { set, step, detail }: Change,
+  { operationId }: BulkStep,
+): Change => ({
   set: { ...set, operationId },
   step,
   detail: { ...detail, operationId },
@@ -216,28 +246,36 @@ const toDone = (id: string): Outcome => ({
   message: null,
 });
 
-/** An unexpected error also affects only this letter. @throws an outage */
+/**
+ * Converts an error into the outcome `refused`. Unexpected errors are converted too, so that they affect only this dead
+ * letter.
+ * @throws the error itself if it is an outage or a write conflict, which a later attempt can overcome
+ */
 function toRefusal(id: string, error: unknown): Outcome {
   if (isTransient(error)) throw error;
-  const message = messageOfError(error).slice(0, MAX_MESSAGE);
+  const message = messageOfError(error).slice(0, MAX_MESSAGE_LENGTH);
   return { id, outcome: "refused", code: codeOf(error), message };
 }
 
-/** @throws the reason why the step is refused */
-async function changeOf(
+/**
+ * Returns how the step's verb changes one dead letter. For a replay, it also enqueues the outbox row.
+ * @throws an error that says why this dead letter can't be changed
+ */
+async function decideChange(
   archive: Archive,
-  { verb, reason, newEventId, force }: Step,
-  { episode }: Frozen,
-  letter: DeadLetter,
+  { verb, reason, newEventId, force }: BulkStep,
+  { episode }: Snapshot,
+  deadLetter: DeadLetter,
   tx: Pick<Tx, "enqueue">,
 ): Promise<Change> {
-  if (verb === "discard") return discarded(letter, reason ?? "");
-  if (verb === "restore") return restored(letter);
-  const change = await replayed(archive, letter, tx, {
+  if (verb === "discard") return decideDiscard(deadLetter, reason ?? "");
+  if (verb === "restore") return decideRestore(deadLetter);
+  const change = await prepareReplay(archive, deadLetter, tx, {
     ...(newEventId && { newEventId }),
     ...(force && { force }),
   });
-  // If two operations selected the same letter, the later one does not send it again.
-  if (letter.episode !== episode) throw new SentMeanwhileError();
+  // A different retry cycle means that somebody else has replayed the dead letter since it was selected, so don't send
+  // it again.
+  if (deadLetter.episode !== episode) throw new SentMeanwhileError();
   return change;
 }

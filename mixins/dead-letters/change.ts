@@ -1,6 +1,6 @@
 /**
- * The only place that changes a dead letter. One transaction contains the decision, the new state, the audit entry and,
- * for a replay, the outbox row.
+ * Writes the changes that operators make to dead letters. One transaction reads the dead letter, and stores its new
+ * state, the audit entry and, for a replay, the outbox row.
  */
 
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -18,50 +18,56 @@ import {
 import { DeadLetterNotFoundError } from "./errors.ts";
 
 export interface Operator {
-  /** A user's id, or `operator:<account>`. */
+  /** The id of a user, or `operator:<account>` for somebody who uses the REPL. */
   actorId: string;
   correlationId: string;
-  /** From `If-Match`: the version that the operator has seen. */
+  /** The version of the dead letter that the operator has seen, from the header `If-Match`. */
   expectedVersion?: number | undefined;
 }
 
-/** The result of a step. */
+/** A change to a dead letter: the fields to set, and the `step` and `detail` of its audit entry. */
 export interface Change {
   set: Partial<DeadLetter>;
   step: DeadLetterStep;
   detail: Record<string, unknown>;
 }
 
-export type Decide = (letter: DeadLetter, tx: Tx) => Promise<Change>;
+export type DecideChange = (deadLetter: DeadLetter, tx: Tx) => Promise<Change>;
 
-/** If two operators act at the same time, the second transaction conflicts, runs again and sees the new status. */
-export async function changeLetter(
+/**
+ * Loads a dead letter, lets `decide` compute a change, and stores that change in the same transaction. If two operators
+ * act at the same time, the second transaction conflicts, runs again, and then sees the new status.
+ */
+export async function changeDeadLetter(
   { backbone, service }: Archive,
   { actorId, correlationId, expectedVersion }: Operator,
   id: string,
-  decide: Decide,
+  decide: DecideChange,
 ): Promise<void> {
   await backbone.store(service, { actorId, correlationId }).inTransaction(async (tx) => {
-    const letter = await ownCollection<DeadLetter>(tx, DEAD_LETTERS).findOne({
+    const deadLetter = await ownCollection<DeadLetter>(tx, DEAD_LETTERS).findOne({
       _id: id,
       consumer: service,
     });
-    if (!letter) throw new DeadLetterNotFoundError(id);
-    checkVersion(letter, expectedVersion);
-    const change = await decide(letter, tx);
-    await writeChanges(tx, actorId, [{ letter, ...change }]);
+    if (!deadLetter) throw new DeadLetterNotFoundError(id);
+    checkVersion(deadLetter, expectedVersion);
+    const change = await decide(deadLetter, tx);
+    await writeChanges(tx, actorId, [{ letter: deadLetter, ...change }]);
   });
 }
 
-export type LetterChange = Change & {
+export type DeadLetterChange = Change & {
   letter: Pick<DeadLetter, "_id" | "version" | "consumer" | "eventId">;
 };
 
-/** The letters must have been read in the same transaction. */
+/**
+ * Stores the changes, each with an audit entry. The caller must have read the dead letters in the same transaction,
+ * because an update whose `version` is outdated would be skipped silently.
+ */
 export async function writeChanges(
   tx: Pick<Tx, "collection" | "now">,
   actorId: string,
-  changes: readonly LetterChange[],
+  changes: readonly DeadLetterChange[],
 ): Promise<void> {
   if (changes.length === 0) return;
   await ownCollection<DeadLetter>(tx, DEAD_LETTERS).bulkWrite(

@@ -1,6 +1,10 @@
 /**
- * An event whose dead letter was compensated or discarded has ended, and a copy of it is dropped. Another payload under the same
- * id is the sender's correction. It runs, unless a compensation has undone the event: then an operator decides.
+ * Stops a consumer from handling an event whose dead letter is closed. A dead letter is closed if an operator has
+ * discarded it, or if it is compensated, which means that the handler's `onDeadLetter` function has run.
+ *
+ * An exact copy of the event is dropped. A message with the same event id but another payload is the sender's
+ * correction, and is handled. The exception is a correction of a compensated event: it reopens the dead letter, so that
+ * an operator decides.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, Db, Filter } from "mongodb";
@@ -17,69 +21,92 @@ import {
 } from "./dead-letter.ts";
 import { EventClosedError } from "./errors.ts";
 
-/** For this many milliseconds, a consumer relies on having found no letters, unless its handler compensates. */
-const EMPTY_MS = 250;
+/**
+ * How long a consumer caches the answer to whether it has any unresolved dead letters. The cache is not used for events
+ * whose handler has an `onDeadLetter` function.
+ */
+const EMPTY_CHECK_CACHE_MS = 250;
 
 export class LetterClosed extends Error {
+  /** The discarded or compensated dead letter. The consumer drops the message, which is an exact copy of its event. */
   readonly letter: DeadLetter;
-  constructor(letter: DeadLetter) {
+  constructor(deadLetter: DeadLetter) {
     super("The event's dead letter was compensated or discarded.");
-    this.letter = letter;
+    this.letter = deadLetter;
   }
 }
 
-interface Copy {
+interface IncomingEvent {
   readonly eventId: string;
   readonly episode: number;
+  /** Whether the event's handler has an `onDeadLetter` function. */
   readonly isCompensated: boolean;
   readonly content?: Buffer | undefined;
 }
 
-const looks = new WeakMap<
+const emptyChecks = new WeakMap<
   Db,
   { consumer: string; at: number; isEmpty: Promise<boolean> }
 >();
 
-/** Await it after a discard's commit. From then on, no node relies on a look from before the letter existed. */
-export const outlastLooks = (): Promise<void> => delay(EMPTY_MS);
+/**
+ * Waits until no node can have a cached "there are no dead letters" from before this call. Await it after committing a
+ * discard, so that every node drops copies of the event once the operator has the response.
+ */
+export const waitForCacheExpiry = (): Promise<void> => delay(EMPTY_CHECK_CACHE_MS);
 
-/** Call it while the inbox entries are claimed, which holds up a compensation. @throws LetterClosed, EventClosedError */
-export async function refuseClosed(
+/**
+ * Throws if one of the events must not be handled, because its dead letter is discarded or compensated. Call it after
+ * the handler's transaction has written the events' inbox entries. A compensation writes the same entries, so it can't
+ * commit between this check and the handler's commit.
+ * @throws LetterClosed for an exact copy of such an event
+ * @throws EventClosedError for a message with another body that an operator must decide on
+ */
+export async function rejectIfClosed(
   db: Db,
   consumer: string,
-  copies: readonly Copy[],
+  events: readonly IncomingEvent[],
   registry?: Registry,
 ): Promise<void> {
-  if (copies.length === 0) return;
-  if (!copies.some((one) => one.isCompensated) && (await isEmpty(db, consumer))) return;
-  const ids = { $in: copies.map(({ eventId }) => eventId) };
-  const found = find(db, { consumer, $or: [{ eventId: ids }, { replayedAs: ids }] });
-  const letters = await bookkeeping("Reading the dead letters", found.toArray());
-  for (const letter of letters)
-    for (const copy of copies)
-      if (isClosedTo(copy, letter))
-        await refuseUnlessCorrected(db, letter, copy, registry);
+  if (events.length === 0) return;
+  if (
+    !events.some((event) => event.isCompensated) &&
+    (await isArchiveEmpty(db, consumer))
+  )
+    return;
+  const ids = { $in: events.map(({ eventId }) => eventId) };
+  const cursor = findWithLocalRead(db, {
+    consumer,
+    $or: [{ eventId: ids }, { replayedAs: ids }],
+  });
+  const deadLetters = await bookkeeping("Reading the dead letters", cursor.toArray());
+  for (const deadLetter of deadLetters)
+    for (const event of events)
+      if (blocksEvent(event, deadLetter))
+        await rejectUnlessCorrected(db, deadLetter, event, registry);
 }
 
-async function refuseUnlessCorrected(
+async function rejectUnlessCorrected(
   db: Db,
-  letter: DeadLetter,
-  { content }: Copy,
+  deadLetter: DeadLetter,
+  { content }: IncomingEvent,
   registry?: Registry,
 ): Promise<void> {
-  const likeness = content ? await compareBody(db, letter, content, registry) : "equal";
-  if (likeness === "equal") throw new LetterClosed(letter);
-  if (likeness === "unknown" || letter.compensatedAt) throw new EventClosedError();
+  const comparison = content
+    ? await compareBody(db, deadLetter, content, registry)
+    : "equal";
+  if (comparison === "equal") throw new LetterClosed(deadLetter);
+  if (comparison === "unknown" || deadLetter.compensatedAt) throw new EventClosedError();
 }
 
-/** Records in the letter's audit that a copy was dropped. */
+/** Adds an entry to the dead letter's audit log, which says that a copy of its event was dropped. */
 export async function recordDropped(
   db: Db,
-  letter: DeadLetter,
+  deadLetter: DeadLetter,
   at: Date,
   session?: ClientSession,
 ): Promise<void> {
-  const { _id: deadLetterId, consumer, eventId, status } = letter;
+  const { _id: deadLetterId, consumer, eventId, status } = deadLetter;
   await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(
     {
       _id: newId(),
@@ -95,17 +122,21 @@ export async function recordDropped(
   );
 }
 
-function isClosedTo({ eventId, episode }: Copy, letter: DeadLetter): boolean {
-  const { status, compensatedAt, replayedAs } = letter;
-  const isReplay = status === "replaying" && episode >= letter.episode;
+function blocksEvent(
+  { eventId, episode }: IncomingEvent,
+  deadLetter: DeadLetter,
+): boolean {
+  const { status, compensatedAt, replayedAs } = deadLetter;
+  const isReplay = status === "replaying" && episode >= deadLetter.episode;
   const isClosed = status === "discarded" || compensatedAt !== undefined;
-  return isClosed && !isReplay && [letter.eventId, ...replayedAs].includes(eventId);
+  return isClosed && !isReplay && [deadLetter.eventId, ...replayedAs].includes(eventId);
 }
 
-function isEmpty(db: Db, consumer: string): Promise<boolean> {
-  const [last, at] = [looks.get(db), performance.now()];
-  if (last?.consumer === consumer && at - last.at < EMPTY_MS) return last.isEmpty;
-  const isEmpty = find(db, {
+function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
+  const [cached, now] = [emptyChecks.get(db), performance.now()];
+  if (cached?.consumer === consumer && now - cached.at < EMPTY_CHECK_CACHE_MS)
+    return cached.isEmpty;
+  const isEmpty = findWithLocalRead(db, {
     consumer,
     status: { $in: ["open", "replaying", "discarded"] },
   })
@@ -116,10 +147,13 @@ function isEmpty(db: Db, consumer: string): Promise<boolean> {
       ({ length }) => length === 0,
       () => false,
     );
-  looks.set(db, { consumer, at, isEmpty });
+  emptyChecks.set(db, { consumer, at: now, isEmpty });
   return isEmpty;
 }
 
-/** A commit counts before the majority has it, because it no longer conflicts with the claim by then. */
-const find = (db: Db, filter: Filter<DeadLetter>) =>
+/**
+ * Finds dead letters with read concern "local", to also see a compensation that has committed but has not reached a
+ * majority yet. Such a compensation has released the event's inbox entry, so only this read can stop the handler.
+ */
+const findWithLocalRead = (db: Db, filter: Filter<DeadLetter>) =>
   ownCollection<DeadLetter>(db, DEAD_LETTERS).find(filter, { readConcern: "local" });

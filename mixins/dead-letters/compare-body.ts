@@ -1,58 +1,81 @@
-/** Tells a copy of a dead letter's event from a correction that its sender has given the same id. */
+/**
+ * Decides whether a message is a copy of a dead letter's event, or a correction that the sender has published under the
+ * same event id.
+ */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { parseTimestamp } from "../amqp/body-text.ts";
 import { blankBody } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
-import { contentOf } from "./body.ts";
+import { loadContent } from "./body.ts";
 import type { DeadLetter } from "./dead-letter.ts";
-import { readable } from "./incoming.ts";
+import { parseEnvelopeFields } from "./incoming.ts";
 
-/** `unknown`: what had arrived is lost, by an erasure, or by an edit of a release before 1.4.0. */
-export type Likeness = "equal" | "other" | "unknown";
+/**
+ * The result is `unknown` if the original body is lost, so that nothing can be compared. That happens when personal
+ * data are erased, or when a release before 1.4.0 has edited the body.
+ */
+export type BodyComparison = "equal" | "other" | "unknown";
 
 export async function compareBody(
   db: Db,
-  letter: DeadLetter,
+  deadLetter: DeadLetter,
   content: Buffer,
   registry?: Registry,
-): Promise<Likeness> {
-  const stored = await contentOf(db, letter);
-  const known = [...(letter.earlierBodies ?? []), ...hashBody(stored)];
-  // Release 1.4.0 has hashed the timestamp too. An edit keeps it, so the stored body still has it.
-  const { timestamp } = readable(stored);
-  // The letter has lost its personal fields if their owner's account was deleted.
-  const blanked = registry && Buffer.from(blankBody(content.toString(), registry));
-  const hashes = [content, ...(blanked ? [blanked] : [])].flatMap((one) =>
-    hashBody(one, timestamp),
+): Promise<BodyComparison> {
+  const storedContent = await loadContent(db, deadLetter);
+  const knownHashes = [...(deadLetter.earlierBodies ?? []), ...hashBody(storedContent)];
+  // Release 1.4.0 included the timestamp in the hashes that it stored. To match those hashes, the message is also
+  // hashed with the stored body's timestamp, which editing the payload doesn't change.
+  const { timestamp } = parseEnvelopeFields(storedContent);
+  // If the person's account was deleted, the stored body has lost its personal fields. So also compare the message
+  // without those fields.
+  const redactedContent =
+    registry && Buffer.from(blankBody(content.toString(), registry));
+  const hashes = [content, ...(redactedContent ? [redactedContent] : [])].flatMap(
+    (body) => hashBody(body, timestamp),
   );
-  if (hashes.some((hash) => known.includes(hash))) return "equal";
-  const { earlierBodies, edited, bytes } = letter;
-  const isLost = earlierBodies ? earlierBodies.length === 0 : edited || bytes === 0;
-  return isLost ? "unknown" : "other";
+  if (hashes.some((hash) => knownHashes.includes(hash))) return "equal";
+  const { earlierBodies, edited, bytes } = deadLetter;
+  const isOriginalLost = earlierBodies
+    ? earlierBodies.length === 0
+    : edited || bytes === 0;
+  return isOriginalLost ? "unknown" : "other";
 }
 
-/** The hashes of all bodies that the letter has had. Store them as `earlierBodies` when its body is replaced. */
-export const listBodyHashes = async (db: Db, letter: DeadLetter): Promise<string[]> => [
-  ...new Set([...(letter.earlierBodies ?? []), ...hashBody(await contentOf(db, letter))]),
+/**
+ * Returns the hashes of the dead letter's current body and of all its earlier bodies. Store them as `earlierBodies`
+ * when you replace the body.
+ */
+export const listBodyHashes = async (
+  db: Db,
+  deadLetter: DeadLetter,
+): Promise<string[]> => [
+  ...new Set([
+    ...(deadLetter.earlierBodies ?? []),
+    ...hashBody(await loadContent(db, deadLetter)),
+  ]),
 ];
 
 /**
- * Two bodies are the same event if they have a hash in common. Only type, version and payload count, unless the timestamp is
- * invalid: then a valid one is a correction. The hash of the whole body is also the one that release 1.4.0 looks for.
+ * Returns several hashes of a body. Two bodies count as the same event if they have a hash in common:
+ * - The hash of the whole envelope. Release 1.4.0 compares only this hash.
+ * - The hash of the type, version and payload, so that a different timestamp doesn't matter. It is left out if the
+ *   body's timestamp is invalid, so that repairing the timestamp counts as a correction.
+ * - The hash of the whole envelope with the given `timestamp` in place of its own.
  */
 function hashBody(content: Buffer, timestamp?: unknown): string[] {
   const hash = (data: Buffer | string): string =>
     createHash("sha256").update(data).digest("base64url");
   try {
-    // A replay may change the id.
-    const { eventId: _, ...whole } = JSON.parse(content.toString().trimStart());
-    const forms = [whole];
-    if (parseTimestamp(whole.timestamp))
-      forms.push([whole.eventType, whole.version, whole.payload]);
-    if (parseTimestamp(timestamp)) forms.push({ ...whole, timestamp });
-    return forms.map((form) => hash(canonicalJson(form)));
+    // The event id is not hashed, because a replay may give the event a new id.
+    const { eventId: _, ...envelope } = JSON.parse(content.toString().trimStart());
+    const variants = [envelope];
+    if (parseTimestamp(envelope.timestamp))
+      variants.push([envelope.eventType, envelope.version, envelope.payload]);
+    if (parseTimestamp(timestamp)) variants.push({ ...envelope, timestamp });
+    return variants.map((variant) => hash(canonicalJson(variant)));
   } catch {
     return [hash(content)];
   }

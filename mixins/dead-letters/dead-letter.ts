@@ -1,87 +1,116 @@
-/** Documents of the dead-letter archive, stored in the database of the owning service. */
+/** The documents of the dead-letter archive. Each service stores its dead letters in its own database. */
 import type { RefusalCode } from "../amqp/envelope.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 
 export const DEAD_LETTERS = "dead_letters";
-/** Append-only record of who did what to which dead letter. */
+/** The collection that records who did what to which dead letter. Entries are only appended. */
 export const DEAD_LETTER_AUDIT = "dead_letter_audit";
-/** Parts of bodies that are too large for one document. */
+/** The collection with the parts of bodies that are too large for one document. */
 export const DEAD_LETTER_CHUNKS = "dead_letter_chunks";
-/** Failed attempts, kept for the history of an event. */
+/** The collection that records each failed attempt to handle an event, so that operators can see the errors. */
 export const ATTEMPTS = "attempts";
 
 export interface FailedAttempt {
-  /** Number of the attempt within its retry cycle, from 1. */
+  /** The number of the attempt within its retry cycle, starting at 1. */
   attempt: number;
+  /** The number of the retry cycle. The first cycle is 1, and each replay of the dead letter starts the next. */
   episode: number;
   at: Date;
   code: string;
   message: string;
-  /** File, line and column in the program. */
+  /** The file, line and column of the application's code that threw the error. */
   place?: string;
 }
 
-/** One document per consumer and event in the collection `attempts`. */
+/** The failed attempts of one consumer to handle one event. It is a document in the collection `attempts`. */
 export interface AttemptsEntry {
   _id: string;
   consumer: string;
   eventId: string;
   eventType: string;
-  /** Time of the latest failure or wait, used by the TTL index. */
+  /** When the event last failed or was postponed. The TTL index deletes the document based on this time. */
   at: Date;
-  /** The same by MongoDB's clock. Absent in entries of earlier releases. */
+  /** The same time as `at`, but taken from MongoDB's clock. Documents of earlier releases don't have it. */
   seenAt?: Date;
   failures: FailedAttempt[];
 }
 
 /**
- * open -> replaying (sent again) -> resolved (handled, according to the inbox), or open again (failed again). open ->
- * discarded -> open (restored). `resolved` is final.
+ * The status of a dead letter:
+ * - `open`: it waits for an operator, who can replay or discard it.
+ * - `replaying`: its event was sent again. It becomes `resolved` if the handler succeeds, and `open` if it fails
+ *   again.
+ * - `discarded`: an operator has given up the event. Restoring the dead letter makes it `open` again.
+ * - `resolved`: the consumer has handled the event. This status is final.
  *
- * A successful replay only writes the consumer's inbox entry and does not update the archive. Every read and every step
- * therefore checks the inbox first (resolve.ts), and a sweep stores the result before the inbox entry expires. An event
- * is always either handled, dead or discarded.
+ * A successful handler writes only to the consumer's inbox, not to the archive. So the inbox is checked before dead
+ * letters are read or changed. The archiver also checks it regularly, to store `resolved` before the inbox entry
+ * expires.
  */
 export type DeadLetterStatus = "open" | "replaying" | "resolved" | "discarded";
 
 export interface DeadLetter {
-  /** `{consumer}:{eventId}`, or `{consumer}:sha256-{hex}` if the event id is not readable. Safe in URL paths. */
+  /**
+   * `{consumer}:{eventId}`, or `{consumer}:sha256-{hash of the body}` if the message has no readable event id. It can
+   * be used in a URL's path.
+   */
   _id: string;
   consumer: string;
-  /** From the original message, or null if it had none. Can't be edited. */
+  /** The event id of the original message, or null if it had none. Operators can't edit it. */
   eventId: string | null;
-  /** Other event ids used for replays, because the operator asked for a new one or repaired the envelope. */
+  /**
+   * The other event ids that this dead letter has got: from a replay with `newEventId`, or from an edit that repaired
+   * the envelope.
+   */
   replayedAs: string[];
   eventType: string;
-  /** The code of a refusal or error, RabbitMQ's reason such as `delivery_limit` or `maxlen`, or `unknown`. */
+  /**
+   * Why the event failed: the code of the handler's error or of the message's rejection, a reason from RabbitMQ such as
+   * `delivery_limit` or `maxlen`, or `unknown`.
+   */
   code: RefusalCode | "delivery_limit" | "unknown" | (string & {});
   message: string;
-  /** Where in the program the error arose. */
+  /** The file, line and column of the application's code that threw the error. */
   place?: string | null;
-  /** When the handler's `onDeadLetter` took effect. */
+  /** When the handler's `onDeadLetter` function ran successfully for this dead letter. */
   compensatedAt?: Date;
-  /** consumer + code + event type. Groups dead letters by cause. */
+  /**
+   * Identifies the cause, so that dead letters can be grouped by it. For example:
+   * `shipping|HANDLER_TIMEOUT|order.placed`.
+   */
   fingerprint: string;
-  /** The body for a replay: text, or base64 if it is not UTF-8. Empty if it is stored in chunks. */
+  /**
+   * The message's body, which a replay sends. It is text, or base64 if it is not valid UTF-8. It is empty if the body
+   * is stored in chunks.
+   */
   body: string;
   bodyEncoding: "utf8" | "base64" | "chunks";
   bytes: number;
   edited: boolean;
-  /** Hashes of the bodies that an edit or another arrival has replaced. An erasure empties it. */
+  /**
+   * The hashes of the previous bodies, which an edit or a corrected message has replaced. They let the consumer
+   * recognise late copies. Erasing personal data empties the list.
+   */
   earlierBodies?: string[];
-  /** AMQP properties and headers as received, converted to plain JSON. */
+  /** The message's AMQP properties and headers, converted to plain JSON. */
   properties: Record<string, unknown>;
   attempts: number;
-  /** The current retry cycle while replaying, otherwise the one that failed. */
+  /**
+   * The number of the retry cycle that has failed, or that is running during a replay. The first cycle is 1, and each
+   * replay starts the next.
+   */
   episode: number;
   firstFailedAt: Date;
   deadAt: Date;
   status: DeadLetterStatus;
-  /** Reason for discarding it. */
+  /** The operator's reason for discarding the dead letter. */
   reason: string | null;
-  /** The bulk operation that last changed it, if any. */
+  /** The id of the last bulk operation that has changed the dead letter, if any. */
   operationId?: string;
-  /** For optimistic concurrency: prevents two operators from replaying it twice. */
+  /**
+   * Increases with every change by an operator or the archiver. It is used for optimistic concurrency, so that two
+   * operators can't both replay the dead letter.
+   */
   version: number;
   createdAt: Date;
   updatedAt: Date;
@@ -101,37 +130,40 @@ export type DeadLetterStep =
   | "resolved"
   | "discarded"
   | "restored"
-  /** A copy of its event has arrived after the letter was closed. It is the only step that changes nothing. */
+  /**
+   * A copy of the event arrived after the dead letter was discarded or compensated, and was dropped. This is the only
+   * step that doesn't change the dead letter.
+   */
   | "dropped";
 
 export interface AuditEntry {
-  /** UUIDv7, which orders the steps across services. */
+  /** A UUIDv7. It sorts by time, so the audit entries of several services can be merged in order. */
   _id: string;
   deadLetterId: string;
   consumer: string;
   eventId: string | null;
   step: DeadLetterStep;
   at: Date;
-  /** A user's id, `operator:<account>` (REPL) or `system:<service>`. */
+  /** Who acted: a user's id, `operator:<account>` for the REPL, or `system:<service>` for an automatic step. */
   actorId: string;
   /**
-   * For edits: JSON-pointer changes. For replays: id of the outbox row. For discards: the reason. For bulk operations:
-   * their id.
+   * What the step did. An edit has the changed fields, a replay has the id of its outbox row, and a discard has the
+   * reason. A step of a bulk operation also has the operation's id.
    */
   detail: Record<string, unknown>;
 }
 
-export const fingerprintOf = (
+export const buildFingerprint = (
   consumer: string,
   code: string,
   eventType: string,
 ): string => `${consumer}|${code}|${eventType}`;
 
-export const deadLetterId = (consumer: string, eventId: string): string =>
+export const buildDeadLetterId = (consumer: string, eventId: string): string =>
   `${consumer}:${eventId}`;
 
-/** The keys in `inbox` and `attempts` of all event ids that a letter has had. */
-export const listKeys = ({
+/** Returns the `_id` that each of the dead letter's event ids has in the collections `inbox` and `attempts`. */
+export const listInboxKeys = ({
   consumer,
   eventId,
   replayedAs,
@@ -140,6 +172,9 @@ export const listKeys = ({
     id ? inboxKey(consumer, id) : [],
   );
 
-/** Finds the owner of a dead letter by its id. undefined: the id is invalid. */
-export const consumerOf = (id: string): string | undefined =>
+/**
+ * Returns the service that a dead letter's id names, such as `shipping` for `shipping:01b9f3a2-…`. Returns undefined if
+ * the id is malformed.
+ */
+export const parseConsumer = (id: string): string | undefined =>
   /^([a-z][\w-]*):[0-9a-z-]+$/i.exec(id)?.[1];

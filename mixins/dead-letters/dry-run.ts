@@ -1,60 +1,66 @@
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
-import type { Answer, DeadLetterParams } from "./action-schemas.ts";
+import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
-import { contentOf } from "./body.ts";
-import { type DeadLetter, type DeadLetterStatus, listKeys } from "./dead-letter.ts";
-import { contractVerdict } from "./edit.ts";
+import { loadContent } from "./body.ts";
+import { type DeadLetter, type DeadLetterStatus, listInboxKeys } from "./dead-letter.ts";
+import { validateContent } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
-import { find } from "./read.ts";
-import { resolveOne } from "./resolve.ts";
-import { MAX_SHOWN_BYTES } from "./views.ts";
+import { loadDeadLetter } from "./read.ts";
+import { resolveById } from "./resolve.ts";
+import { MAX_RETURNED_BODY_BYTES } from "./views.ts";
 
 export type ReplayOptions = Pick<DeadLetterParams<"replay">, "newEventId" | "force">;
 
+/** Reports whether a dead letter could be replayed, and what would be sent. It sends nothing. */
 export async function dryRun(
   archive: Archive,
   { id, ...options }: DeadLetterParams<"dryRun">,
-): Promise<Answer<"dryRun">> {
+): Promise<DeadLetterResult<"dryRun">> {
   const { db, backbone, service } = archive;
-  await resolveOne(archive, id);
-  const letter = await find(archive, id);
-  const content = await contentOf(db, letter);
-  const keys = listKeys(letter);
-  const done = await ownCollection<InboxEntry>(db, INBOX).findOne({ _id: { $in: keys } });
-  const refusal = refusalOf(() => decideOn(archive, letter, content, options));
+  await resolveById(archive, id);
+  const deadLetter = await loadDeadLetter(archive, id);
+  const content = await loadContent(db, deadLetter);
+  const keys = listInboxKeys(deadLetter);
+  const inboxEntry = await ownCollection<InboxEntry>(db, INBOX).findOne({
+    _id: { $in: keys },
+  });
+  const refusal = catchRefusal(() => checkReplay(archive, deadLetter, content, options));
   return {
     id,
     allowed: refusal === null,
     refusal,
-    contract: contractVerdict(content, backbone.registry),
+    contract: validateContent(content, backbone.registry),
     inbox: {
-      done: done !== null || letter.status === "resolved",
-      handledAt: done?.at.toISOString() ?? null,
+      done: inboxEntry !== null || deadLetter.status === "resolved",
+      handledAt: inboxEntry?.at.toISOString() ?? null,
       withinRetention: isWithinRetention(
-        letter,
+        deadLetter,
         backbone.settings.retention.inboxDays,
         backbone.clock(),
       ),
     },
     queue: backbone.settings.queues.main(service),
-    episode: letter.episode + 1,
-    eventId: letter.replayedAs.at(-1) ?? letter.eventId,
-    eventType: letter.eventType,
-    body: content.subarray(0, MAX_SHOWN_BYTES).toString("utf8"),
+    episode: deadLetter.episode + 1,
+    eventId: deadLetter.replayedAs.at(-1) ?? deadLetter.eventId,
+    eventType: deadLetter.eventType,
+    body: content.subarray(0, MAX_RETURNED_BODY_BYTES).toString("utf8"),
   };
 }
 
-/** Decides with the data in the archive. @throws the errors of `decideReplay` */
-export function decideOn(
+/**
+ * Checks that the dead letter may be replayed now, and returns its new status.
+ * @throws the errors of `decideReplay` if the replay is not allowed
+ */
+export function checkReplay(
   { backbone }: Archive,
-  letter: DeadLetter,
+  deadLetter: DeadLetter,
   content: Buffer,
   options: ReplayOptions,
 ): DeadLetterStatus {
-  return decideReplay(letter, {
-    contract: contractVerdict(content, backbone.registry),
+  return decideReplay(deadLetter, {
+    contract: validateContent(content, backbone.registry),
     inboxRetentionDays: backbone.settings.retention.inboxDays,
     force: options.force ?? false,
     newEventId: options.newEventId ?? false,
@@ -62,7 +68,7 @@ export function decideOn(
   });
 }
 
-function refusalOf(decide: () => unknown): Answer<"dryRun">["refusal"] {
+function catchRefusal(decide: () => unknown): DeadLetterResult<"dryRun">["refusal"] {
   try {
     decide();
     return null;

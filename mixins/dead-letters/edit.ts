@@ -4,25 +4,28 @@ import type { Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
 import { EditRefusedError } from "./errors.ts";
-import { type Readable, readable } from "./incoming.ts";
-import { type Change, jsonDiff } from "./json-diff.ts";
-import type { Verdict } from "./model.ts";
-import { type Tenant, tenantOf } from "./tenant.ts";
+import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";
+import { type FieldChange, jsonDiff } from "./json-diff.ts";
+import type { ValidationResult } from "./model.ts";
+import { readTenant, type Tenant } from "./tenant.ts";
 
-/** `payload` replaces the payload of a readable envelope. `body` replaces a body without one. */
+/**
+ * An operator's edit. `payload` replaces only the event's payload. `body` replaces the whole message, which is needed
+ * if its envelope (id, type, version and timestamp) can't be read.
+ */
 export type Edit = { payload: object } | { body: object };
 
-export interface Edited {
+export interface EditResult {
   body: string;
   eventId: string;
   eventType: string;
   tenant: Tenant;
-  /** Stored in the audit. */
-  diff: Change[];
+  /** The changed fields, which are stored in the audit entry. */
+  diff: FieldChange[];
 }
 
-/** Whether the consumer would accept this body. */
-export function contractVerdict(content: Buffer, registry: Registry): Verdict {
+/** Returns whether the body is a valid event according to the contracts, and otherwise why it is not. */
+export function validateContent(content: Buffer, registry: Registry): ValidationResult {
   const decoded = decode(content, {}, registry);
   return decoded.ok
     ? { ok: true, code: null, message: null }
@@ -33,29 +36,36 @@ export function contractVerdict(content: Buffer, registry: Registry): Verdict {
       };
 }
 
-/** @throws EditRefusedError with the field's name */
-export function decideEdit(content: Buffer, edit: Edit, registry: Registry): Edited {
-  const before = readable(content);
+/**
+ * Validates an operator's edit, and returns the new body with the list of changes.
+ * @throws EditRefusedError with the path of the invalid field
+ */
+export function decideEdit(content: Buffer, edit: Edit, registry: Registry): EditResult {
+  const oldEnvelope = parseEnvelopeFields(content);
   return "payload" in edit
-    ? editPayload(before, edit.payload, registry)
-    : editBody(content, before, edit.body, registry);
+    ? editPayload(oldEnvelope, edit.payload, registry)
+    : editBody(content, oldEnvelope, edit.body, registry);
 }
 
-function editPayload(before: Readable, payload: object, registry: Registry): Edited {
-  const { eventId, eventType, version, timestamp } = before;
+function editPayload(
+  oldEnvelope: PartialEnvelope,
+  payload: object,
+  registry: Registry,
+): EditResult {
+  const { eventId, eventType, version, timestamp } = oldEnvelope;
   if (!eventId || !eventType || !version || !timestamp) {
     throw new EditRefusedError(
       "The body has no readable envelope. Send the complete event as `body`.",
     );
   }
-  const known = registry.event(eventType);
-  if (!known)
+  const eventContract = registry.event(eventType);
+  if (!eventContract)
     throw new EditRefusedError(
       `No contract declares ${eventType}, so the payload can't be validated. Deploy its contract first.`,
     );
-  const reading = known.read(version as Version, payload);
-  if (!reading.ok) throw new EditRefusedError(reading.message);
-  const tenant = sameTenant(before, { ...before, payload }, registry);
+  const parsed = eventContract.read(version as Version, payload);
+  if (!parsed.ok) throw new EditRefusedError(parsed.message);
+  const tenant = checkSameTenant(oldEnvelope, { ...oldEnvelope, payload }, registry);
   const body = JSON.stringify({
     eventId,
     version,
@@ -69,65 +79,75 @@ function editPayload(before: Readable, payload: object, registry: Registry): Edi
     eventId,
     eventType,
     tenant,
-    diff: jsonDiff(before.payload, payload, "/payload"),
+    diff: jsonDiff(oldEnvelope.payload, payload, "/payload"),
   };
 }
 
 function editBody(
   content: Buffer,
-  before: Readable,
+  oldEnvelope: PartialEnvelope,
   body: object,
   registry: Registry,
-): Edited {
+): EditResult {
   const text = JSON.stringify(body);
-  let after = body as Readable;
-  if (isId(after.eventId)) after = { ...after, eventId: canonicalIds(after.eventId) };
+  let newEnvelope = body as PartialEnvelope;
+  if (isId(newEnvelope.eventId))
+    newEnvelope = { ...newEnvelope, eventId: canonicalIds(newEnvelope.eventId) };
   for (const field of ["eventId", "eventType"] as const) {
-    if (before[field] !== undefined && after[field] !== before[field]) {
+    if (oldEnvelope[field] !== undefined && newEnvelope[field] !== oldEnvelope[field]) {
       throw new EditRefusedError(
-        `${field} can't be edited: it is ${before[field]}.`,
+        `${field} can't be edited: it is ${oldEnvelope[field]}.`,
         `/body/${field}`,
       );
     }
   }
-  checkSize(after.payload);
-  const verdict = contractVerdict(Buffer.from(text), registry);
-  if (!verdict.ok)
+  checkSize(newEnvelope.payload);
+  const validation = validateContent(Buffer.from(text), registry);
+  if (!validation.ok)
     throw new EditRefusedError(
-      `The body is not a valid event: ${verdict.message}`,
+      `The body is not a valid event: ${validation.message}`,
       "/body",
     );
-  const tenant = sameTenant(before, after, registry);
-  const { eventId, eventType } = after as Required<Readable>;
-  const was: unknown =
-    Object.keys(before).length > 0
-      ? before
+  const tenant = checkSameTenant(oldEnvelope, newEnvelope, registry);
+  const { eventId, eventType } = newEnvelope as Required<PartialEnvelope>;
+  const oldValue: unknown =
+    Object.keys(oldEnvelope).length > 0
+      ? oldEnvelope
       : `(${content.length} bytes without a readable envelope)`;
   return {
     body: text,
     eventId,
     eventType,
     tenant,
-    diff: jsonDiff(was, body),
+    diff: jsonDiff(oldValue, body),
   };
 }
 
 /**
- * The tenant must stay the same, because effects belong to it. If the old body named none, or a value that the contract
- * refuses, any tenant is allowed.
- * @param after accepted by its contract
+ * Checks that an edit doesn't move the event to another tenant, because the handler would then change that tenant's
+ * data. An edit may set any tenant if the old body had none, or had a value that is neither a UUID nor allowed by the
+ * event's schema.
+ * @param newEnvelope must already have been validated against its contract
+ * @returns the tenant of the edited event
  */
-function sameTenant(before: Readable, after: Readable, registry: Registry): Tenant {
+function checkSameTenant(
+  oldEnvelope: PartialEnvelope,
+  newEnvelope: PartialEnvelope,
+  registry: Registry,
+): Tenant {
   const { tenantField: field = "" } = registry;
-  const tenant = tenantOf(after.payload, registry);
-  const from = tenantOf(before.payload, registry)[field] ?? null;
-  if (from === null || canonicalIds(tenant[field] ?? "") === canonicalIds(from))
+  const tenant = readTenant(newEnvelope.payload, registry);
+  const oldTenant = readTenant(oldEnvelope.payload, registry)[field] ?? null;
+  if (oldTenant === null || canonicalIds(tenant[field] ?? "") === canonicalIds(oldTenant))
     return tenant;
-  const { eventType = "", version, payload } = after;
-  const withOld = { ...(payload as object), [field]: from };
-  if (isId(from) || registry.event(eventType)?.read(version as Version, withOld).ok)
+  const { eventType = "", version, payload } = newEnvelope;
+  const payloadWithOldTenant = { ...(payload as object), [field]: oldTenant };
+  if (
+    isId(oldTenant) ||
+    registry.event(eventType)?.read(version as Version, payloadWithOldTenant).ok
+  )
     throw new EditRefusedError(
-      `The ${field.replace(/Id$/, "")} can't be edited: it is ${from}.`,
+      `The ${field.replace(/Id$/, "")} can't be edited: it is ${oldTenant}.`,
       `/payload/${field}`,
     );
   return tenant;

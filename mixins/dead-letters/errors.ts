@@ -1,4 +1,4 @@
-/** Errors of steps on dead letters. */
+/** The errors of the actions on dead letters. */
 import { at, conflict, invalid, notFound } from "../util/errors/errors.ts";
 import type { DeadLetterStatus } from "./dead-letter.ts";
 
@@ -9,20 +9,25 @@ export const DeadLetterNotFoundError = notFound(
 
 export const DeadLetterStateError = conflict(
   "DEAD_LETTER_STATE",
-  (verb: string, status: DeadLetterStatus, legal: readonly string[]) =>
-    `A dead letter that is ${STATUS_TEXT[status]} can't be ${PAST[verb] ?? verb}. ${legalText(status, legal)}`,
-  (_, status, legal) => ({ status, legal }),
+  (verb: string, status: DeadLetterStatus, allowedVerbs: readonly string[]) =>
+    `A dead letter that is ${STATUS_TEXT[status]} can't be ${PAST_TENSES[verb] ?? verb}. ${describeAllowedVerbs(status, allowedVerbs)}`,
+  (_, status, allowedVerbs) => ({ status, legal: allowedVerbs }),
 );
 
-const legalText = (status: DeadLetterStatus, legal: readonly string[]): string =>
-  legal.length > 0 ? `Allowed steps: ${legal.join(", ")}.` : (NOTHING[status] ?? "");
+const describeAllowedVerbs = (
+  status: DeadLetterStatus,
+  allowedVerbs: readonly string[],
+): string =>
+  allowedVerbs.length > 0
+    ? `Allowed steps: ${allowedVerbs.join(", ")}.`
+    : (NO_VERB_HINTS[status] ?? "");
 
-const NOTHING: Partial<Record<DeadLetterStatus, string>> = {
+const NO_VERB_HINTS: Partial<Record<DeadLetterStatus, string>> = {
   replaying:
     "Wait for its result. If the copy is known to be lost, replay it with force.",
   resolved: "No further steps are possible.",
 };
-const PAST: Record<string, string> = {
+const PAST_TENSES: Record<string, string> = {
   edit: "edited",
   replay: "replayed",
   discard: "discarded",
@@ -35,7 +40,10 @@ const STATUS_TEXT: Record<DeadLetterStatus, string> = {
   discarded: "discarded",
 };
 
-/** The inbox entry that prevents a second effect may have expired. */
+/**
+ * The dead letter is older than the inbox's retention period. If its event was handled, the inbox may have forgotten
+ * that, so a replay could make the event take effect twice.
+ */
 export const InboxExpiredError = conflict(
   "DEAD_LETTER_TOO_OLD",
   (firstFailedAt: Date, days: number) =>
@@ -44,7 +52,7 @@ export const InboxExpiredError = conflict(
   (firstFailedAt, days) => ({ firstFailedAt, inboxRetentionDays: days }),
 );
 
-/** The replay would fail immediately. */
+/** The body is not a valid event, so the consumer would reject the replay immediately. */
 export const NotReplayableError = invalid(
   "DEAD_LETTER_NOT_REPLAYABLE",
   (code: string, message: string) =>
@@ -52,25 +60,31 @@ export const NotReplayableError = invalid(
   (code, message) => ({ verdict: { code, message } }),
 );
 
-/** The change breaks the contract, or affects fields that can't be edited. */
+/** The edited event does not match its schema, or the edit changes a field that must stay the same. */
 export const EditRefusedError = invalid(
   "DEAD_LETTER_EDIT_REFUSED",
   (message: string, _path?: string) => message,
   (message, path = "/payload") => at(path, message),
 );
 
-/** The first copy may still take effect, so another one must have the same id. */
+/**
+ * A dead letter that is being replayed can't be sent again under a new event id, because both messages could take
+ * effect.
+ */
 export const ReplayUnderWayError = conflict(
   "DEAD_LETTER_REPLAYING",
   "It is already being replayed. With force it can be sent again with the same eventId, but not with a new one, because both could take effect.",
 );
 
-/** A bulk operation replays a selected letter only if nobody else has done so. */
+/** A bulk operation skips a dead letter with this error if somebody else has replayed it since it was selected. */
 export const SentMeanwhileError = conflict(
   "DEAD_LETTER_SENT_MEANWHILE",
   "It has been replayed since it was selected, and has failed again. Select it again to replay it once more.",
 );
-/** The event has not run. Its dead letter is open again, with the new body. */
+/**
+ * A message was not handled, because the dead letter with its event id is compensated or discarded. The dead letter is
+ * opened again with the message's body, so that an operator can decide.
+ */
 export const EventClosedError = conflict(
   "DEAD_LETTER_CLOSED",
   "The event has arrived with another body, after its dead letter was compensated, or changed and discarded; remedy: replay the letter if this body shall take effect.",

@@ -1,22 +1,22 @@
-/** Schema pieces shared by the actions for dead letters. */
+/** Parts of schemas that several actions on dead letters share. */
 import Type from "typebox";
 import { oneOf, reference } from "../contracts/schema/fields.ts";
 import { pageOf } from "../contracts/schema/paging.ts";
 
 export const page = pageOf;
 
-export const word = reference(1, 500);
+export const shortText = reference(1, 500);
 export const Status = oneOf("open", "replaying", "resolved", "discarded");
-/** `{consumer}:{eventId}` */
+/** The id of a dead letter, in the form `{consumer}:{eventId}`. */
 export const DeadLetterId = reference(3, 200);
 
 export const filterFields = {
-  consumer: Type.Optional(word),
-  eventType: Type.Optional(word),
+  consumer: Type.Optional(shortText),
+  eventType: Type.Optional(shortText),
   fingerprint: Type.Optional(Type.String({ minLength: 1, maxLength: 1200 })),
   status: Type.Optional(Status),
 };
-export const paging = {
+export const pagingFields = {
   cursor: Type.Optional(Type.String({ maxLength: 500 })),
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 100, default: 20 })),
 };

@@ -1,4 +1,7 @@
-/** Extracts everything known about a message from a dead-letter queue. Never throws, whatever it contains. */
+/**
+ * Extracts the event, the cause of the failure and other details from a message of a dead-letter queue. Nothing here
+ * throws, however malformed the message is.
+ */
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
 import { decodeBodyText } from "../amqp/body-text.ts";
@@ -6,17 +9,17 @@ import { decode } from "../amqp/envelope.ts";
 import { DELIVERY_LIMIT, HEADER, mainQueueName } from "../amqp/names.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
-import { partOf } from "../util/values/part-of.ts";
-import { consumerOf, deadLetterId } from "./dead-letter.ts";
-import { jsonSafe, type SafeHeaders } from "./json-safe.ts";
-import { type Tenant, tenantOf } from "./tenant.ts";
+import { getField } from "../util/values/part-of.ts";
+import { buildDeadLetterId, parseConsumer } from "./dead-letter.ts";
+import { type SafeHeaders, toSafeJson } from "./json-safe.ts";
+import { readTenant, type Tenant } from "./tenant.ts";
 
-/** Larger bodies are not parsed, in bytes. */
+/** A body that is larger than this is not parsed. */
 const MAX_PARSED_BYTES = 4 * 1024 * 1024;
-const MAX_TEXT = 500;
+const MAX_TEXT_LENGTH = 500;
 
-export interface Incoming {
-  /** Id of the document in the archive. */
+export interface IncomingDeadLetter {
+  /** The `_id` of the dead letter in the archive. */
   id: string;
   consumer: string;
   eventId: string | null;
@@ -32,8 +35,11 @@ export interface Incoming {
   properties: Record<string, unknown>;
 }
 
-/** Fields of the envelope that could be read and have the right type. */
-export interface Readable {
+/**
+ * The fields of an event's envelope that could be read from a body. A field is absent if it is missing or has the wrong
+ * type.
+ */
+export interface PartialEnvelope {
   eventId?: string;
   eventType?: string;
   version?: string;
@@ -41,12 +47,12 @@ export interface Readable {
   payload?: unknown;
 }
 
-export function readable(content: Buffer): Readable {
+export function parseEnvelopeFields(content: Buffer): PartialEnvelope {
   if (content.length > MAX_PARSED_BYTES) return {};
   try {
     const body: unknown = JSON.parse(decodeBodyText(content));
     if (typeof body !== "object" || body === null || Array.isArray(body)) return {};
-    const { eventId, eventType, version, timestamp, payload } = body as Readable;
+    const { eventId, eventType, version, timestamp, payload } = body as PartialEnvelope;
     return {
       ...(isId(eventId) && { eventId: canonicalIds(eventId) }),
       ...(typeof eventType === "string" && { eventType }),
@@ -59,52 +65,65 @@ export function readable(content: Buffer): Readable {
   }
 }
 
-/** @param queue the consumer's main queue */
-export function incomingOf(
+/**
+ * Converts a message from the dead-letter queue into the data that the archive stores.
+ * @param queue the name of the consumer's main queue, in which the message has failed
+ */
+export function parseIncoming(
   message: ConsumeMessage,
   consumer: string,
   registry: Registry,
   now: Date,
   queue = mainQueueName(consumer),
-): Incoming {
+): IncomingDeadLetter {
   const { content } = message;
-  const properties = jsonSafe(message.properties) as Record<string, unknown> & {
+  const properties = toSafeJson(message.properties) as Record<string, unknown> & {
     headers?: SafeHeaders;
   };
   const headers = properties.headers ?? {};
-  const known = readable(content);
-  const cause = causeOf(message, headers, queue, registry);
+  const envelope = parseEnvelopeFields(content);
+  const cause = determineCause(message, headers, queue, registry);
   return {
-    id: idOf(headers[HEADER.deadLetter], consumer, known.eventId, content),
+    id: chooseId(headers[HEADER.deadLetter], consumer, envelope.eventId, content),
     consumer,
-    eventId: known.eventId ?? null,
-    eventType: known.eventType?.slice(0, MAX_TEXT) ?? text(properties.type) ?? "unknown",
-    tenant: tenantOf(known.payload, registry),
+    eventId: envelope.eventId ?? null,
+    eventType:
+      envelope.eventType?.slice(0, MAX_TEXT_LENGTH) ??
+      toText(properties.type) ??
+      "unknown",
+    tenant: readTenant(envelope.payload, registry),
     ...cause,
-    episode: count(headers[HEADER.episode]) ?? 1,
-    firstFailedAt: dateOf(headers[HEADER.firstFailedAt]) ?? now,
+    episode: toCount(headers[HEADER.episode]) ?? 1,
+    firstFailedAt: toDate(headers[HEADER.firstFailedAt]) ?? now,
     content,
     properties,
   };
 }
 
-/** A replay contains the id of its dead letter, so that a failure returns to it even if the event id has changed. */
-function idOf(
-  named: unknown,
+/**
+ * Returns the id of the message's dead letter. A replayed message has this id in a header, so a new failure reopens the
+ * same dead letter even if the replay used a new event id.
+ */
+function chooseId(
+  idHeader: unknown,
   consumer: string,
   eventId: string | undefined,
   content: Buffer,
 ): string {
-  if (typeof named === "string" && consumerOf(named) === consumer) return named;
-  return deadLetterId(
+  if (typeof idHeader === "string" && parseConsumer(idHeader) === consumer)
+    return idHeader;
+  return buildDeadLetterId(
     consumer,
     eventId ?? `sha256-${createHash("sha256").update(content).digest("hex")}`,
   );
 }
 
-type Cause = Pick<Incoming, "code" | "message" | "place" | "attempts">;
+type Cause = Pick<IncomingDeadLetter, "code" | "message" | "place" | "attempts">;
 
-/** By the reason in `x-death`. Our own queues limit only the deliveries, so the others come from a policy or a sender. */
+/**
+ * Explanations for the reasons that RabbitMQ gives in the header `x-death`. Our main queues have only a delivery limit,
+ * so the other reasons come from a RabbitMQ policy, the sender or another consumer.
+ */
 const BROKER_REASONS = new Map([
   [
     "delivery_limit",
@@ -121,26 +140,33 @@ const BROKER_REASONS = new Map([
   ["rejected", "Another consumer of the queue has rejected it."],
 ]);
 
-/** If RabbitMQ has dead-lettered it from this queue. It also notes every wait in a retry queue. */
+/**
+ * Returns RabbitMQ's reason if RabbitMQ itself has dead-lettered the message from the given queue. The header `x-death`
+ * also has entries for the retry queues that the message has passed, and those are ignored.
+ */
 function findBrokerCause(headers: SafeHeaders, queue: string): Cause | undefined {
   const deaths = headers["x-death"];
   const death = Array.isArray(deaths)
-    ? deaths.find((one) => partOf(one, "queue") === queue)
+    ? deaths.find((entry) => getField(entry, "queue") === queue)
     : undefined;
-  const code = text(partOf(death, "reason"));
+  const code = toText(getField(death, "reason"));
   if (!code) return undefined;
   return {
     code,
     message: BROKER_REASONS.get(code) ?? `RabbitMQ has dead-lettered it (${code}).`,
-    // The header with the deliveries also counts those from the dead-letter queue.
+    // Use the limit as the number of attempts, because RabbitMQ's delivery count also includes the deliveries from the
+    // dead-letter queue.
     attempts:
-      code === "delivery_limit" ? DELIVERY_LIMIT : (count(headers[HEADER.attempt]) ?? 0),
+      code === "delivery_limit"
+        ? DELIVERY_LIMIT
+        : (toCount(headers[HEADER.attempt]) ?? 0),
   };
 }
 
 /**
- * A copy loses `x-death`, so it needs the broker's cause in our own headers. RabbitMQ 4 keeps the delivery count when it
- * dead-letters a message, so the archiver copies every such letter.
+ * Returns headers that preserve RabbitMQ's reason for dead-lettering a message. The archiver adds them when it copies
+ * the message, because a copy loses the header `x-death`. Every message that has reached the delivery limit is copied,
+ * since RabbitMQ 4 keeps its high delivery count in the dead-letter queue.
  */
 export function brokerCauseHeaders(
   { properties }: ConsumeMessage,
@@ -155,29 +181,32 @@ export function brokerCauseHeaders(
   };
 }
 
-/** In this order: the broker's reason, the consumer's headers, the content, unknown. */
-function causeOf(
+/**
+ * Returns why the message has failed. It uses the first source that has an answer: RabbitMQ's reason, the error headers
+ * that the consumer has set, or a validation of the body. Otherwise the cause is `unknown`.
+ */
+function determineCause(
   message: ConsumeMessage,
   headers: SafeHeaders,
   queue: string,
   registry: Registry,
 ): Cause {
-  const brokers = findBrokerCause(headers, queue);
-  if (brokers) return brokers;
-  const attempts = count(headers[HEADER.attempt]) ?? 1;
-  const code = text(headers[HEADER.errorCode]);
+  const brokerCause = findBrokerCause(headers, queue);
+  if (brokerCause) return brokerCause;
+  const attempts = toCount(headers[HEADER.attempt]) ?? 1;
+  const code = toText(headers[HEADER.errorCode]);
   if (code)
     return {
       code,
-      message: text(headers[HEADER.errorMessage]) ?? "",
-      place: text(headers[HEADER.errorPlace]),
+      message: toText(headers[HEADER.errorMessage]) ?? "",
+      place: toText(headers[HEADER.errorPlace]),
       attempts,
     };
   const decoded = decode(message.content, {}, registry);
   if (!decoded.ok)
     return {
       code: decoded.refusal.code,
-      message: decoded.refusal.message.slice(0, MAX_TEXT),
+      message: decoded.refusal.message.slice(0, MAX_TEXT_LENGTH),
       attempts,
     };
   return {
@@ -187,14 +216,14 @@ function causeOf(
   };
 }
 
-const text = (value: unknown): string | undefined =>
-  typeof value === "string" && value !== "" ? value.slice(0, MAX_TEXT) : undefined;
-const count = (value: unknown): number | undefined =>
+const toText = (value: unknown): string | undefined =>
+  typeof value === "string" && value !== "" ? value.slice(0, MAX_TEXT_LENGTH) : undefined;
+const toCount = (value: unknown): number | undefined =>
   typeof value === "number" && Number.isSafeInteger(value) && value >= 0
     ? value
     : undefined;
 
-function dateOf(value: unknown): Date | undefined {
+function toDate(value: unknown): Date | undefined {
   const date = typeof value === "string" ? new Date(value) : undefined;
   return date && !Number.isNaN(date.getTime()) ? date : undefined;
 }

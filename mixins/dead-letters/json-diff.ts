@@ -1,39 +1,46 @@
-/** Describes the changes of an edit as JSON pointers (RFC 6901). */
+/**
+ * Lists the differences between two JSON values. Each changed field is named by a JSON pointer (RFC 6901), such as
+ * `/address/city`.
+ */
 import type { EventDef } from "../contracts/contract.ts";
 import { isPersonalPath } from "../contracts/personal.ts";
 
-export interface Change {
-  /** "" is the whole document. */
+export interface FieldChange {
+  /** The JSON pointer of the field. An empty string means the whole document. */
   path: string;
-  /** Absent: the field was added. */
+  /** The old value. It is absent if the field was added. */
   from?: unknown;
-  /** Absent: the field was removed. */
+  /** The new value. It is absent if the field was removed. */
   to?: unknown;
-  /** The values are omitted because they are personal data. */
+  /** Set if `from` and `to` are omitted, because they are personal data. */
   personal?: true;
 }
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
-const escaped = (key: string): string => key.replaceAll("~", "~0").replaceAll("/", "~1");
+const escapeKey = (key: string): string =>
+  key.replaceAll("~", "~0").replaceAll("/", "~1");
 
-export function jsonDiff(from: unknown, to: unknown, path = ""): Change[] {
+export function jsonDiff(from: unknown, to: unknown, path = ""): FieldChange[] {
   if (Object.is(from, to)) return [];
   if (!isObject(from) || !isObject(to) || Array.isArray(from) !== Array.isArray(to))
     return [{ path, from, to }];
   return [...new Set([...Object.keys(from), ...Object.keys(to)])].flatMap((key) => {
-    const at = `${path}/${escaped(key)}`;
-    if (!Object.hasOwn(to, key)) return [{ path: at, from: from[key] }];
-    if (!Object.hasOwn(from, key)) return [{ path: at, to: to[key] }];
-    return jsonDiff(from[key], to[key], at);
+    const childPath = `${path}/${escapeKey(key)}`;
+    if (!Object.hasOwn(to, key)) return [{ path: childPath, from: from[key] }];
+    if (!Object.hasOwn(from, key)) return [{ path: childPath, to: to[key] }];
+    return jsonDiff(from[key], to[key], childPath);
   });
 }
 
-/** The audit is kept for ever, so it records that personal data were edited, but not their values. */
-export const withoutPersonal = (
-  changes: readonly Change[],
+/**
+ * Removes the old and new values of personal fields from the changes. The audit log is kept permanently, so it may
+ * record only that such a field was edited.
+ */
+export const omitPersonalValues = (
+  changes: readonly FieldChange[],
   def: EventDef | undefined,
-): Change[] =>
+): FieldChange[] =>
   def?.personal
     ? changes.map((change) =>
         isPersonalPath(change.path, def) ? { path: change.path, personal: true } : change,

@@ -1,6 +1,6 @@
 /** The state machine of dead letters, and the conditions for a replay. */
 import { DAY_MS } from "../util/time/clock.ts";
-import { namesOf } from "../util/values/tables.ts";
+import { typedKeys } from "../util/values/tables.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
 import {
   DeadLetterStateError,
@@ -11,59 +11,71 @@ import {
 
 export type Verb = "edit" | "replay" | "discard" | "restore";
 
-const NEXT: Record<DeadLetterStatus, Partial<Record<Verb, DeadLetterStatus>>> = {
+const TRANSITIONS: Record<DeadLetterStatus, Partial<Record<Verb, DeadLetterStatus>>> = {
   open: { edit: "open", replay: "replaying", discard: "discarded" },
-  // A copy is on its way, and any other step could conflict with its effect.
+  // Nothing is allowed during a replay, because the handler may be about to succeed.
   replaying: {},
   discarded: { restore: "open" },
   resolved: {},
 };
 
-export const legalVerbs = (status: DeadLetterStatus): Verb[] => namesOf(NEXT[status]);
+export const listAllowedVerbs = (status: DeadLetterStatus): Verb[] =>
+  typedKeys(TRANSITIONS[status]);
 
-/** @throws DeadLetterStateError */
-export function next(status: DeadLetterStatus, verb: Verb): DeadLetterStatus {
-  const to = NEXT[status][verb];
-  if (!to) throw new DeadLetterStateError(verb, status, legalVerbs(status));
-  return to;
+/**
+ * Returns the status that a dead letter has after the verb, such as `replaying` after `replay`.
+ * @throws DeadLetterStateError if the verb is not allowed in the current status
+ */
+export function nextStatus(status: DeadLetterStatus, verb: Verb): DeadLetterStatus {
+  const newStatus = TRANSITIONS[status][verb];
+  if (!newStatus) throw new DeadLetterStateError(verb, status, listAllowedVerbs(status));
+  return newStatus;
 }
 
-export type Verdict =
+export type ValidationResult =
   | { ok: true; code: null; message: null }
   | { ok: false; code: string; message: string };
 
-export interface ReplayCircumstances {
-  /** Whether the consumer would accept this body. */
-  contract: Verdict;
+export interface ReplayConditions {
+  /** The result of validating the dead letter's body against the event's contract. */
+  contract: ValidationResult;
   inboxRetentionDays: number;
-  /** The operator confirms what the inbox no longer shows, or that the current replay was lost. */
+  /**
+   * The operator has checked that an old event was not handled, which the inbox can't tell any more, or knows that the
+   * current replay was lost.
+   */
   force: boolean;
   newEventId: boolean;
   now: Date;
 }
 
 /**
- * With force, a lost replay (its queue was purged, for example) can be repeated. The event id stays the same, so the
- * inbox still prevents a second effect.
- * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError, InboxExpiredError
+ * Checks that a dead letter may be replayed, and returns its new status. With `force`, an operator can repeat a replay
+ * that was lost, for example because its queue was purged. The event id must then stay the same, so that the inbox
+ * prevents a second effect.
+ * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
+ * allowed
  */
 export function decideReplay(
-  letter: DeadLetter,
-  { contract, inboxRetentionDays, force, newEventId, now }: ReplayCircumstances,
+  deadLetter: DeadLetter,
+  { contract, inboxRetentionDays, force, newEventId, now }: ReplayConditions,
 ): DeadLetterStatus {
-  if (force && newEventId && letter.status === "replaying")
+  if (force && newEventId && deadLetter.status === "replaying")
     throw new ReplayUnderWayError();
   const status =
-    force && letter.status === "replaying"
-      ? letter.status
-      : next(letter.status, "replay");
+    force && deadLetter.status === "replaying"
+      ? deadLetter.status
+      : nextStatus(deadLetter.status, "replay");
   if (!contract.ok) throw new NotReplayableError(contract.code, contract.message);
-  if (!force && !isWithinRetention(letter, inboxRetentionDays, now))
-    throw new InboxExpiredError(letter.firstFailedAt, inboxRetentionDays);
+  if (!force && !isWithinRetention(deadLetter, inboxRetentionDays, now))
+    throw new InboxExpiredError(deadLetter.firstFailedAt, inboxRetentionDays);
   return status;
 }
 
-/** Whether the inbox still shows if the event was handled. */
+/**
+ * Returns whether the dead letter first failed within the inbox's retention period. Only then is the inbox sure to know
+ * whether the event has been handled since.
+ */
 export const isWithinRetention = (
   { firstFailedAt }: Pick<DeadLetter, "firstFailedAt">,
   days: number,

@@ -1,21 +1,33 @@
-/** Operators' actions on the dead letters of a service, one method for each entry in action-schemas.ts. */
+/** Implements the actions `{service}.deadLetters.*`, with one method for each action. */
 import type { Backbone } from "../backbone.ts";
 import type { DeadLetterParams } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
-import { contentOf, storedForm } from "./body.ts";
-import { bulk, count, freeze, select, statuses, tally } from "./bulk.ts";
-import { changeLetter, type Decide, type Operator } from "./change.ts";
-import { outlastLooks } from "./closed.ts";
+import { loadContent, toStoredBody } from "./body.ts";
+import {
+  countByStatus,
+  countSelection,
+  loadSnapshots,
+  loadStatuses,
+  runBulkStep,
+  selectPage,
+} from "./bulk.ts";
+import { changeDeadLetter, type DecideChange, type Operator } from "./change.ts";
+import { waitForCacheExpiry } from "./closed.ts";
 import { listBodyHashes } from "./compare-body.ts";
 import { dryRun } from "./dry-run.ts";
 import { decideEdit, type Edit } from "./edit.ts";
 import { EditRefusedError } from "./errors.ts";
-import { withoutPersonal } from "./json-diff.ts";
-import { next } from "./model.ts";
-import { audit, groups, list, show } from "./read.ts";
-import { replayed } from "./replay.ts";
-import { resolveOne } from "./resolve.ts";
-import { discarded, restored } from "./steps.ts";
+import { omitPersonalValues } from "./json-diff.ts";
+import { nextStatus } from "./model.ts";
+import {
+  groupDeadLetters,
+  listAuditEntries,
+  listDeadLetters,
+  showDeadLetter,
+} from "./read.ts";
+import { prepareReplay } from "./replay.ts";
+import { resolveById } from "./resolve.ts";
+import { decideDiscard, decideRestore } from "./steps.ts";
 import type { DetailView } from "./views.ts";
 
 export class DeadLetterOperations {
@@ -28,84 +40,100 @@ export class DeadLetterOperations {
   }
 
   list(params: DeadLetterParams<"list">) {
-    return list(this.#archive, params);
+    return listDeadLetters(this.#archive, params);
   }
   groups(params: DeadLetterParams<"groups">) {
-    return groups(this.#archive, params);
+    return groupDeadLetters(this.#archive, params);
   }
   show(params: DeadLetterParams<"show">) {
-    return show(this.#archive, params);
+    return showDeadLetter(this.#archive, params);
   }
   audit(params: DeadLetterParams<"audit">) {
-    return audit(this.#archive, params);
+    return listAuditEntries(this.#archive, params);
   }
 
-  /** @throws DeadLetterStateError, EditRefusedError */
+  /**
+   * Replaces the payload or the whole body of an open dead letter.
+   * @throws DeadLetterStateError if the dead letter is not open
+   * @throws EditRefusedError if the edit is invalid
+   */
   edit({ id, payload, body }: DeadLetterParams<"edit">): Promise<DetailView> {
     if ((payload === undefined) === (body === undefined))
       throw new EditRefusedError("Send either payload or body.", "");
     const edit: Edit = payload !== undefined ? { payload } : { body: body as object };
     const { db, backbone } = this.#archive;
-    return this.#step(id, async (letter) => {
-      next(letter.status, "edit");
-      const edited = decideEdit(await contentOf(db, letter), edit, backbone.registry);
-      const { diff, eventId, eventType, tenant } = edited;
-      // A repaired envelope contains its own event id; the letter keeps its id.
-      const repaired =
-        eventId === letter.eventId || letter.replayedAs.includes(eventId)
+    return this.#changeAndShow(id, async (deadLetter) => {
+      nextStatus(deadLetter.status, "edit");
+      const editResult = decideEdit(
+        await loadContent(db, deadLetter),
+        edit,
+        backbone.registry,
+      );
+      const { diff, eventId, eventType, tenant } = editResult;
+      // An edit that repairs the envelope can introduce an event id. The dead letter keeps its own id, and records the
+      // new event id in `replayedAs`.
+      const addedEventIds =
+        eventId === deadLetter.eventId || deadLetter.replayedAs.includes(eventId)
           ? []
           : [eventId];
       const set = {
-        ...storedForm(Buffer.from(edited.body)),
+        ...toStoredBody(Buffer.from(editResult.body)),
         edited: true,
-        earlierBodies: await listBodyHashes(db, letter),
+        earlierBodies: await listBodyHashes(db, deadLetter),
         eventType,
         ...tenant,
-        replayedAs: [...letter.replayedAs, ...repaired],
+        replayedAs: [...deadLetter.replayedAs, ...addedEventIds],
       };
       const { def } = backbone.registry.event(eventType) ?? {};
-      return { set, step: "edited", detail: { diff: withoutPersonal(diff, def) } };
+      return { set, step: "edited", detail: { diff: omitPersonalValues(diff, def) } };
     });
   }
 
-  /** @throws DeadLetterStateError, NotReplayableError, InboxExpiredError */
+  /**
+   * Sends the dead letter's event to its consumer again.
+   * @throws DeadLetterStateError, NotReplayableError or InboxExpiredError if the replay is not allowed
+   */
   replay({ id, ...options }: DeadLetterParams<"replay">): Promise<DetailView> {
-    return this.#step(id, (letter, tx) => replayed(this.#archive, letter, tx, options));
+    return this.#changeAndShow(id, (deadLetter, tx) =>
+      prepareReplay(this.#archive, deadLetter, tx, options),
+    );
   }
   async discard({ id, reason }: DeadLetterParams<"discard">): Promise<DetailView> {
-    const view = await this.#step(id, async (letter) => discarded(letter, reason));
-    await outlastLooks();
+    const view = await this.#changeAndShow(id, async (deadLetter) =>
+      decideDiscard(deadLetter, reason),
+    );
+    await waitForCacheExpiry();
     return view;
   }
   restore({ id }: DeadLetterParams<"restore">): Promise<DetailView> {
-    return this.#step(id, async (letter) => restored(letter));
+    return this.#changeAndShow(id, async (deadLetter) => decideRestore(deadLetter));
   }
   dryRun(params: DeadLetterParams<"dryRun">) {
     return dryRun(this.#archive, params);
   }
 
   count(params: DeadLetterParams<"count">) {
-    return count(this.#archive, params);
+    return countSelection(this.#archive, params);
   }
   select(params: DeadLetterParams<"select">) {
-    return select(this.#archive, params);
+    return selectPage(this.#archive, params);
   }
   freeze(params: DeadLetterParams<"freeze">) {
-    return freeze(this.#archive, params);
+    return loadSnapshots(this.#archive, params);
   }
   bulk(params: DeadLetterParams<"bulk">) {
-    return bulk(this.#archive, this.#operator, params);
+    return runBulkStep(this.#archive, this.#operator, params);
   }
   tally(params: DeadLetterParams<"tally">) {
-    return tally(this.#archive, params);
+    return countByStatus(this.#archive, params);
   }
   statuses(params: DeadLetterParams<"statuses">) {
-    return statuses(this.#archive, params);
+    return loadStatuses(this.#archive, params);
   }
 
-  async #step(id: string, decide: Decide): Promise<DetailView> {
-    await resolveOne(this.#archive, id);
-    await changeLetter(this.#archive, this.#operator, id, decide);
-    return show(this.#archive, { id });
+  async #changeAndShow(id: string, decide: DecideChange): Promise<DetailView> {
+    await resolveById(this.#archive, id);
+    await changeDeadLetter(this.#archive, this.#operator, id, decide);
+    return showDeadLetter(this.#archive, { id });
   }
 }

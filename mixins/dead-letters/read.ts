@@ -1,4 +1,7 @@
-/** Queries for dead letters. Each first updates their status from the inbox. */
+/**
+ * Reads dead letters and their audit log. Before dead letters are returned, those whose replay has succeeded are marked
+ * as resolved.
+ */
 import type { Filter } from "mongodb";
 import {
   DEFAULT_LIMIT,
@@ -8,9 +11,9 @@ import {
 } from "../contracts/schema/paging.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
-import type { Answer, DeadLetterParams } from "./action-schemas.ts";
+import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
-import { contentOf } from "./body.ts";
+import { loadContent } from "./body.ts";
 import {
   ATTEMPTS,
   type AttemptsEntry,
@@ -18,72 +21,86 @@ import {
   DEAD_LETTER_AUDIT,
   DEAD_LETTERS,
   type DeadLetter,
-  listKeys,
+  listInboxKeys,
 } from "./dead-letter.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
-import { resolveOne, resolveReplays } from "./resolve.ts";
-import { auditView, type DetailView, detailView, itemView } from "./views.ts";
+import { resolveById, resolveReplays } from "./resolve.ts";
+import { type DetailView, toAuditView, toDetailView, toItemView } from "./views.ts";
 
-const MAX_AUDIT_SHOWN = 200;
+const MAX_AUDIT_ENTRIES = 200;
 const MAX_GROUPS = 200;
 
-export type LetterFilter = Pick<
+export type DeadLetterFilter = Pick<
   DeadLetterParams<"list">,
   "consumer" | "eventType" | "fingerprint" | "status"
 >;
 
-export const matchOf = ({
+export const buildFilter = ({
   consumer,
   eventType,
   fingerprint,
   status,
-}: LetterFilter): Filter<DeadLetter> => ({
+}: DeadLetterFilter): Filter<DeadLetter> => ({
   ...(consumer !== undefined && { consumer }),
   ...(eventType !== undefined && { eventType }),
   ...(fingerprint !== undefined && { fingerprint }),
   ...(status !== undefined && { status }),
 });
 
-/** Newest first by time and id. All services use this order, so that their pages can be merged. */
-export async function list(
+/**
+ * Returns a page of the service's dead letters, newest first by time and id. All services use this order, so that their
+ * pages can be merged.
+ */
+export async function listDeadLetters(
   archive: Archive,
   { cursor, limit = DEFAULT_LIMIT, ...filter }: DeadLetterParams<"list">,
-): Promise<Answer<"list">> {
+): Promise<DeadLetterResult<"list">> {
   await resolveReplays(archive);
-  const after = cursor === undefined ? undefined : cursorOf(cursor);
+  const position = cursor === undefined ? undefined : parseCursor(cursor);
   const match: Filter<DeadLetter> = {
-    ...matchOf(filter),
+    ...buildFilter(filter),
     consumer: archive.service,
-    ...(after && {
-      $or: [{ deadAt: { $lt: after.at } }, { deadAt: after.at, _id: { $lt: after.id } }],
+    ...(position && {
+      $or: [
+        { deadAt: { $lt: position.at } },
+        { deadAt: position.at, _id: { $lt: position.id } },
+      ],
     }),
   };
-  const found = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
+  const docs = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(match, { projection: { body: 0, properties: 0 } })
     .sort({ deadAt: -1, _id: -1 })
     .limit(limit + 1)
     .toArray();
-  const items = found.map((letter) => itemView(letter, archive.backbone.registry));
-  return pageOf(items, limit, toListKey);
+  const items = docs.map((deadLetter) =>
+    toItemView(deadLetter, archive.backbone.registry),
+  );
+  return buildPage(items, limit, toListKey);
 }
 
 export const toListKey = ({ deadAt, id }: { deadAt: string; id: string }): string =>
   `${deadAt}|${id}`;
 
-/** The first `limit` items and the cursor of the next page. `more`: further items exist. */
-export function pageOf<I>(
-  sorted: I[],
+/**
+ * Returns the first `limit` items, with the cursor of the next page if there is one.
+ * @param hasMore true if the caller knows that there are more items than those in `sortedItems`
+ */
+export function buildPage<I>(
+  sortedItems: I[],
   limit: number,
   toKey: (item: I) => string,
-  more = false,
+  hasMore = false,
 ): Page<I> {
-  const items = sorted.slice(0, limit);
-  const last = more || sorted.length > limit ? items.at(-1) : undefined;
-  return { items, nextCursor: last ? encodeCursor(toKey(last)) : null };
+  const items = sortedItems.slice(0, limit);
+  const lastItem = hasMore || sortedItems.length > limit ? items.at(-1) : undefined;
+  return { items, nextCursor: lastItem ? encodeCursor(toKey(lastItem)) : null };
 }
 
-/** @throws InvalidInputError */
-function cursorOf(cursor: string): { at: Date; id: string } {
+/**
+ * Returns the time and the id of the previous page's last dead letter.
+ * @throws InvalidInputError if the cursor is malformed
+ */
+function parseCursor(cursor: string): { at: Date; id: string } {
   const [time = "", id = ""] = Buffer.from(cursor, "base64url")
     .toString("utf8")
     .split("|");
@@ -96,20 +113,26 @@ function cursorOf(cursor: string): { at: Date; id: string } {
   return { at, id };
 }
 
-/** By default only open ones. */
-export async function groups(
+/**
+ * Counts the dead letters by their cause (`fingerprint`), largest group first. Unless the filter names a status, only
+ * open dead letters are counted.
+ */
+export async function groupDeadLetters(
   archive: Archive,
   filter: DeadLetterParams<"groups">,
-): Promise<Answer<"groups">> {
+): Promise<DeadLetterResult<"groups">> {
   await resolveReplays(archive);
-  type Row = Omit<Answer<"groups">["items"][number], "firstSeen" | "lastSeen"> & {
+  type Row = Omit<
+    DeadLetterResult<"groups">["items"][number],
+    "firstSeen" | "lastSeen"
+  > & {
     firstSeen: Date;
     lastSeen: Date;
   };
   const rows = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .aggregate<Row>(
       [
-        { $match: matchOf({ status: "open", ...filter, consumer: archive.service }) },
+        { $match: buildFilter({ status: "open", ...filter, consumer: archive.service }) },
         { $sort: { deadAt: 1 } },
         {
           $group: {
@@ -139,46 +162,52 @@ export async function groups(
   };
 }
 
-/** @throws DeadLetterNotFoundError */
-export async function find({ db, service }: Archive, id: string): Promise<DeadLetter> {
-  const letter = await ownCollection<DeadLetter>(db, DEAD_LETTERS).findOne({
+/**
+ * Loads one of the service's dead letters.
+ * @throws DeadLetterNotFoundError if the service has no dead letter with this id
+ */
+export async function loadDeadLetter(
+  { db, service }: Archive,
+  id: string,
+): Promise<DeadLetter> {
+  const deadLetter = await ownCollection<DeadLetter>(db, DEAD_LETTERS).findOne({
     _id: id,
     consumer: service,
   });
-  if (!letter) throw new DeadLetterNotFoundError(id);
-  return letter;
+  if (!deadLetter) throw new DeadLetterNotFoundError(id);
+  return deadLetter;
 }
 
-/** Returns a letter with its error chain, its audit and the result of contract validation. */
-export async function show(
+/** Returns a dead letter with the errors of its attempts, its audit entries, and the result of validating its body. */
+export async function showDeadLetter(
   archive: Archive,
   { id }: DeadLetterParams<"show">,
 ): Promise<DetailView> {
-  await resolveOne(archive, id);
-  const letter = await find(archive, id);
+  await resolveById(archive, id);
+  const deadLetter = await loadDeadLetter(archive, id);
   const { db, backbone } = archive;
   const [content, attempts, audit] = await Promise.all([
-    contentOf(db, letter),
+    loadContent(db, deadLetter),
     ownCollection<AttemptsEntry>(db, ATTEMPTS)
-      .find({ _id: { $in: listKeys(letter) } })
+      .find({ _id: { $in: listInboxKeys(deadLetter) } })
       .toArray(),
     ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
       .find({ deadLetterId: id })
       .sort({ _id: 1 })
-      .limit(MAX_AUDIT_SHOWN)
+      .limit(MAX_AUDIT_ENTRIES)
       .toArray(),
   ]);
   const failures = attempts
     .flatMap((entry) => entry.failures)
     .sort((a, b) => a.at.getTime() - b.at.getTime());
-  return detailView(letter, content, failures, audit, backbone.registry);
+  return toDetailView(deadLetter, content, failures, audit, backbone.registry);
 }
 
-/** Newest first. */
-export async function audit(
+/** Returns a page of the service's audit log, newest entry first. */
+export async function listAuditEntries(
   { db, service }: Archive,
   params: DeadLetterParams<"audit">,
-): Promise<Answer<"audit">> {
+): Promise<DeadLetterResult<"audit">> {
   const { cursor, limit = DEFAULT_LIMIT, deadLetterId, actorId, step } = params;
   const match: Filter<AuditEntry> = {
     consumer: service,
@@ -189,10 +218,10 @@ export async function audit(
       _id: { $lt: decodeCursor(cursor) },
     }),
   };
-  const found = await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
+  const docs = await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
     .find(match)
     .sort({ _id: -1 })
     .limit(limit + 1)
     .toArray();
-  return pageOf(found.map(auditView), limit, ({ id }) => id);
+  return buildPage(docs.map(toAuditView), limit, ({ id }) => id);
 }

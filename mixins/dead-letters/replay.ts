@@ -1,4 +1,6 @@
-/** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
+/**
+ * Replays a dead letter through the outbox. The event goes only to the queue of the consumer that failed to handle it.
+ */
 import { decodeBodyText, parseTimestamp } from "../amqp/body-text.ts";
 import { readEventMeta } from "../amqp/message.ts";
 import { HEADER } from "../amqp/names.ts";
@@ -7,29 +9,33 @@ import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
-import { contentOf, storedForm } from "./body.ts";
+import { loadContent, toStoredBody } from "./body.ts";
 import type { Change } from "./change.ts";
 import type { DeadLetter } from "./dead-letter.ts";
-import { decideOn, type ReplayOptions } from "./dry-run.ts";
-import { type Readable, readable } from "./incoming.ts";
+import { checkReplay, type ReplayOptions } from "./dry-run.ts";
+import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";
 
-/** @throws DeadLetterStateError, NotReplayableError, InboxExpiredError */
-export async function replayed(
+/**
+ * Enqueues the outbox row that sends the event again, and returns the change to the dead letter, which the caller must
+ * store.
+ * @throws DeadLetterStateError, NotReplayableError or InboxExpiredError if the replay is not allowed
+ */
+export async function prepareReplay(
   archive: Archive,
-  letter: DeadLetter,
+  deadLetter: DeadLetter,
   tx: Pick<Tx, "enqueue">,
   options: ReplayOptions,
 ): Promise<Change> {
-  const content = await contentOf(archive.db, letter);
-  const status = decideOn(archive, letter, content, options);
+  const content = await loadContent(archive.db, deadLetter);
+  const status = checkReplay(archive, deadLetter, content, options);
   const withNewId = options.newEventId;
-  const queue = archive.backbone.settings.queues.main(letter.consumer);
-  const envelope = readable(content) as Required<Readable>;
+  const queue = archive.backbone.settings.queues.main(deadLetter.consumer);
+  const envelope = parseEnvelopeFields(content) as Required<PartialEnvelope>;
   const eventId = withNewId ? newId() : envelope.eventId;
   const body = withNewId
     ? JSON.stringify({ ...envelope, eventId })
     : decodeBodyText(content);
-  const episode = letter.episode + 1;
+  const episode = deadLetter.episode + 1;
   const row: OutboxRow = {
     _id: newId(),
     eventId,
@@ -37,20 +43,22 @@ export async function replayed(
     version: envelope.version as Version,
     timestamp: parseTimestamp(envelope.timestamp) as Date,
     body,
-    // The original cause of the event is kept. The audit names the operator.
-    meta: readEventMeta({ properties: letter.properties as never }),
+    // The replay keeps the event's original actor and correlation id. The operator is recorded only in the audit log.
+    meta: readEventMeta({ properties: deadLetter.properties as never }),
     target: {
       queue,
-      headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },
+      headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: deadLetter._id },
     },
     arrived: ON_ARRIVAL,
   };
   tx.enqueue(row);
-  const replayedAs = withNewId ? [...letter.replayedAs, eventId] : letter.replayedAs;
-  const forced = options.force && { forced: true };
+  const replayedAs = withNewId
+    ? [...deadLetter.replayedAs, eventId]
+    : deadLetter.replayedAs;
+  const forcedDetail = options.force && { forced: true };
   return {
-    set: { episode, replayedAs, ...storedForm(Buffer.from(body)), status },
+    set: { episode, replayedAs, ...toStoredBody(Buffer.from(body)), status },
     step: "replayed",
-    detail: { outboxId: row._id, eventId, queue, episode, ...forced },
+    detail: { outboxId: row._id, eventId, queue, episode, ...forcedDetail },
   };
 }

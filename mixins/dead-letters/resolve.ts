@@ -1,51 +1,65 @@
 /**
- * Marks dead letters as `resolved` if their event is in the inbox. Called before every read and step, and regularly by
- * the archiver, so that the result is stored before the inbox entry expires.
+ * Marks dead letters as `resolved` if the consumer's inbox shows that their event has been handled. This runs before
+ * dead letters are read or changed. The archiver also runs it regularly, so that the status is stored before the inbox
+ * entry expires.
  */
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import type { Archive } from "./archive-batch.ts";
-import { type LetterChange, writeChanges } from "./change.ts";
+import { type DeadLetterChange, writeChanges } from "./change.ts";
 import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";
 
-/** Checks only letters that are being replayed, so it is cheap. @returns the number of resolved ones */
+/**
+ * Resolves the dead letters whose replay has succeeded. It checks only those with the status `replaying`, so it is
+ * cheap.
+ * @returns the number of dead letters that it has resolved
+ */
 export const resolveReplays = (archive: Archive): Promise<number> =>
   resolveWhere(archive, { status: "replaying" });
 
-/** Also checks letters whose event was handled because of a late duplicate. */
-export const resolveHandled = (archive: Archive): Promise<number> =>
+/**
+ * Resolves every dead letter whose event has been handled. That includes open and discarded dead letters, because a
+ * late duplicate of their event may have succeeded.
+ */
+export const resolveAllHandled = (archive: Archive): Promise<number> =>
   resolveWhere(archive, { status: { $in: ["replaying", "open", "discarded"] } });
 
-export const resolveOne = (archive: Archive, id: string): Promise<number> =>
-  resolveThese(archive, [id]);
+export const resolveById = (archive: Archive, id: string): Promise<number> =>
+  resolveByIds(archive, [id]);
 
-export const resolveThese = (archive: Archive, ids: readonly string[]): Promise<number> =>
+export const resolveByIds = (archive: Archive, ids: readonly string[]): Promise<number> =>
   resolveWhere(archive, { _id: { $in: [...ids] }, status: { $ne: "resolved" } });
 
-const BATCH = 200;
+const BATCH_SIZE = 200;
 
 async function resolveWhere(
   archive: Archive,
-  where: Filter<DeadLetter>,
+  filter: Filter<DeadLetter>,
 ): Promise<number> {
-  let resolved = 0;
+  let totalResolved = 0;
   for (;;) {
-    const found = await handled(archive, where);
-    const now = await resolveAll(archive, found);
-    resolved += now;
-    if (found.length < BATCH || now === 0) return resolved;
+    const handled = await findHandled(archive, filter);
+    const resolvedCount = await markResolved(archive, handled);
+    totalResolved += resolvedCount;
+    if (handled.length < BATCH_SIZE || resolvedCount === 0) return totalResolved;
   }
 }
 
-type Found = LetterChange["letter"] & {
+type HandledDeadLetter = DeadLetterChange["letter"] & {
   status: DeadLetter["status"];
   done: { eventId: string; at: Date; attempt: number }[];
 };
 
-/** One query: MongoDB looks up the ids of each letter in the inbox. */
-function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<Found[]> {
-  const keyOf = (id: string) => ({ $concat: [inboxKey(service, ""), id] });
+/**
+ * Returns a batch of the dead letters that match the filter and have an inbox entry for one of their event ids. Those
+ * inbox entries are in the field `done`.
+ */
+function findHandled(
+  { db, service }: Archive,
+  filter: Filter<DeadLetter>,
+): Promise<HandledDeadLetter[]> {
+  const toInboxKey = (id: string) => ({ $concat: [inboxKey(service, ""), id] });
   const ids = {
     $concatArrays: [
       "$replayedAs",
@@ -53,15 +67,15 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
     ],
   };
   return ownCollection<DeadLetter>(db, DEAD_LETTERS)
-    .aggregate<Found>([
-      { $match: { ...where, consumer: service } },
+    .aggregate<HandledDeadLetter>([
+      { $match: { ...filter, consumer: service } },
       {
         $project: {
           consumer: 1,
           eventId: 1,
           version: 1,
           status: 1,
-          keys: { $map: { input: ids, in: keyOf("$$this") } },
+          keys: { $map: { input: ids, in: toInboxKey("$$this") } },
         },
       },
       {
@@ -73,38 +87,47 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
         },
       },
       { $match: { "done.0": { $exists: true } } },
-      { $limit: BATCH },
+      { $limit: BATCH_SIZE },
     ])
     .toArray();
 }
 
-/** One transaction for all, because thousands may have been replayed together. */
-async function resolveAll(
+/**
+ * Sets the status `resolved`, and returns how many dead letters it has changed. It uses one transaction for the whole
+ * batch, because a bulk replay can leave thousands to resolve.
+ */
+async function markResolved(
   { backbone, service }: Archive,
-  found: readonly Found[],
+  handled: readonly HandledDeadLetter[],
 ): Promise<number> {
-  if (found.length === 0) return 0;
+  if (handled.length === 0) return 0;
   const actorId = `system:${service}`;
   return backbone.store(service, { actorId }).inTransaction(async (tx) => {
-    const current = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
-      .find({ _id: { $in: found.map(({ _id }) => _id) } }, { projection: { version: 1 } })
+    const currentDocs = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+      .find(
+        { _id: { $in: handled.map(({ _id }) => _id) } },
+        { projection: { version: 1 } },
+      )
       .toArray();
-    const versions = new Map(current.map(({ _id, version }) => [_id, version]));
-    // Letters that were changed in the meantime are left for the next check.
-    const same = found.filter(({ _id, version }) => versions.get(_id) === version);
-    await writeChanges(tx, actorId, same.map(toChange));
-    return same.length;
+    const versions = new Map(currentDocs.map(({ _id, version }) => [_id, version]));
+    // Skip the dead letters that somebody has changed since they were found. The next check resolves them.
+    const unchanged = handled.filter(({ _id, version }) => versions.get(_id) === version);
+    await writeChanges(tx, actorId, unchanged.map(toChange));
+    return unchanged.length;
   });
 }
 
-const toChange = ({ done: [entry], ...letter }: Found): LetterChange => ({
-  letter,
+const toChange = ({
+  done: [inboxEntry],
+  ...deadLetter
+}: HandledDeadLetter): DeadLetterChange => ({
+  letter: deadLetter,
   set: { status: "resolved" },
   step: "resolved",
   detail: {
-    from: letter.status,
-    handledAt: entry?.at,
-    handledAs: entry?.eventId,
-    attempt: entry?.attempt,
+    from: deadLetter.status,
+    handledAt: inboxEntry?.at,
+    handledAs: inboxEntry?.eventId,
+    attempt: inboxEntry?.attempt,
   },
 });

@@ -1,18 +1,24 @@
-/** How a discard and a restore change a letter. Used for single letters and bulk operations. */
+/** Computes how discarding or restoring changes a dead letter, both for single dead letters and for bulk operations. */
 import type { Change } from "./change.ts";
 import type { DeadLetter } from "./dead-letter.ts";
-import { next } from "./model.ts";
+import { nextStatus } from "./model.ts";
 
-/** @throws DeadLetterStateError */
-export const discarded = (letter: DeadLetter, reason: string): Change => ({
-  set: { status: next(letter.status, "discard"), reason },
+/**
+ * Returns the change that discards a dead letter.
+ * @throws DeadLetterStateError unless the dead letter is open
+ */
+export const decideDiscard = (deadLetter: DeadLetter, reason: string): Change => ({
+  set: { status: nextStatus(deadLetter.status, "discard"), reason },
   step: "discarded",
   detail: { reason },
 });
 
-/** @throws DeadLetterStateError */
-export const restored = (letter: DeadLetter): Change => ({
-  set: { status: next(letter.status, "restore"), reason: null },
+/**
+ * Returns the change that opens a discarded dead letter again.
+ * @throws DeadLetterStateError unless the dead letter is discarded
+ */
+export const decideRestore = (deadLetter: DeadLetter): Change => ({
+  set: { status: nextStatus(deadLetter.status, "restore"), reason: null },
   step: "restored",
-  detail: { discardedBecause: letter.reason },
+  detail: { discardedBecause: deadLetter.reason },
 });

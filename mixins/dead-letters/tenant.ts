@@ -1,17 +1,25 @@
-/** The tenant of a dead letter. It is stored and shown under the name that it has in payloads: the option `tenantField`. */
+/**
+ * Reads the tenant that a dead letter belongs to. The option `tenantField` names the payload's field with the tenant's
+ * id, and the dead letter stores that id under the same name.
+ */
 import type { Registry } from "../contracts/registry.ts";
 import { formatId } from "../util/values/ids.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
-/** One field, to be spread into a letter; none without the option. */
+/**
+ * An object to spread into a dead letter, such as `{ shopId: "17" }`. It is empty if the option `tenantField` is not
+ * set.
+ */
 export type Tenant = Readonly<Record<string, string | null>>;
 
-/** @param source a payload or a letter */
-export function tenantOf(
+/**
+ * Returns the tenant's field of an event's payload or of a dead letter. Its value is null if `source` names no tenant.
+ */
+export function readTenant(
   source: unknown,
   { tenantField }: Pick<Registry, "tenantField">,
 ): Tenant {
   if (tenantField === undefined) return {};
-  const value = partOf(source, tenantField);
+  const value = getField(source, tenantField);
   return { [tenantField]: formatId(value) ?? null };
 }

@@ -1,76 +1,84 @@
-/** Converts documents to what operators see. Lists contain no bodies, because these hold personal data. */
+/**
+ * Converts stored dead letters and audit entries to the responses that operators get. Lists leave out the bodies,
+ * because bodies contain personal data.
+ */
 
 import type { Registry } from "../contracts/registry.ts";
-import type { Answer } from "./action-schemas.ts";
+import type { DeadLetterResult } from "./action-schemas.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";
-import { contractVerdict } from "./edit.ts";
-import { readable } from "./incoming.ts";
-import { legalVerbs } from "./model.ts";
-import { tenantOf } from "./tenant.ts";
+import { validateContent } from "./edit.ts";
+import { parseEnvelopeFields } from "./incoming.ts";
+import { listAllowedVerbs } from "./model.ts";
+import { readTenant } from "./tenant.ts";
 
-type ItemView = Answer<"list">["items"][number];
-type AuditView = Answer<"audit">["items"][number];
-export type DetailView = Answer<"show">;
+type ItemView = DeadLetterResult<"list">["items"][number];
+type AuditView = DeadLetterResult<"audit">["items"][number];
+export type DetailView = DeadLetterResult<"show">;
 
-/** Limit for the shown body, in bytes. */
-export const MAX_SHOWN_BYTES = 256 * 1024;
+/** A longer body is cut off in responses. */
+export const MAX_RETURNED_BODY_BYTES = 256 * 1024;
 
-export const itemView = (
-  letter: Omit<DeadLetter, "body" | "properties">,
+export const toItemView = (
+  deadLetter: Omit<DeadLetter, "body" | "properties">,
   registry: Registry,
 ): ItemView => ({
-  id: letter._id,
-  version: letter.version,
-  status: letter.status,
-  consumer: letter.consumer,
-  eventId: letter.eventId,
-  eventType: letter.eventType,
-  code: letter.code,
-  message: letter.message,
-  ...(letter.place && { place: letter.place }),
-  ...(letter.compensatedAt && { compensatedAt: letter.compensatedAt.toISOString() }),
-  fingerprint: letter.fingerprint,
-  attempts: letter.attempts,
-  episode: letter.episode,
-  bytes: letter.bytes,
-  edited: letter.edited,
-  ...tenantOf(letter, registry),
-  reason: letter.reason,
-  firstFailedAt: letter.firstFailedAt.toISOString(),
-  deadAt: letter.deadAt.toISOString(),
-  createdAt: letter.createdAt.toISOString(),
-  updatedAt: letter.updatedAt.toISOString(),
+  id: deadLetter._id,
+  version: deadLetter.version,
+  status: deadLetter.status,
+  consumer: deadLetter.consumer,
+  eventId: deadLetter.eventId,
+  eventType: deadLetter.eventType,
+  code: deadLetter.code,
+  message: deadLetter.message,
+  ...(deadLetter.place && { place: deadLetter.place }),
+  ...(deadLetter.compensatedAt && {
+    compensatedAt: deadLetter.compensatedAt.toISOString(),
+  }),
+  fingerprint: deadLetter.fingerprint,
+  attempts: deadLetter.attempts,
+  episode: deadLetter.episode,
+  bytes: deadLetter.bytes,
+  edited: deadLetter.edited,
+  ...readTenant(deadLetter, registry),
+  reason: deadLetter.reason,
+  firstFailedAt: deadLetter.firstFailedAt.toISOString(),
+  deadAt: deadLetter.deadAt.toISOString(),
+  createdAt: deadLetter.createdAt.toISOString(),
+  updatedAt: deadLetter.updatedAt.toISOString(),
 });
 
-export const auditView = ({ _id, at, ...entry }: AuditEntry): AuditView => ({
+export const toAuditView = ({ _id, at, ...entry }: AuditEntry): AuditView => ({
   id: _id,
   ...entry,
   at: at.toISOString(),
 });
 
-export function detailView(
-  letter: DeadLetter,
+export function toDetailView(
+  deadLetter: DeadLetter,
   content: Buffer,
   failures: FailedAttempt[],
   audit: AuditEntry[],
   registry: Registry,
 ): DetailView {
-  const bodyEncoding = letter.bodyEncoding === "chunks" ? "base64" : letter.bodyEncoding;
+  const bodyEncoding =
+    deadLetter.bodyEncoding === "chunks" ? "base64" : deadLetter.bodyEncoding;
   return {
-    ...itemView(letter, registry),
-    replayedAs: letter.replayedAs,
-    body: content.subarray(0, MAX_SHOWN_BYTES).toString(bodyEncoding),
+    ...toItemView(deadLetter, registry),
+    replayedAs: deadLetter.replayedAs,
+    body: content.subarray(0, MAX_RETURNED_BODY_BYTES).toString(bodyEncoding),
     bodyEncoding,
-    bodyTruncated: content.length > MAX_SHOWN_BYTES,
+    bodyTruncated: content.length > MAX_RETURNED_BODY_BYTES,
     payload:
-      content.length > MAX_SHOWN_BYTES ? null : (readable(content).payload ?? null),
-    properties: letter.properties,
+      content.length > MAX_RETURNED_BODY_BYTES
+        ? null
+        : (parseEnvelopeFields(content).payload ?? null),
+    properties: deadLetter.properties,
     errors: failures.map(({ at, ...failure }) => ({
       ...failure,
       at: at.toISOString(),
     })),
-    audit: audit.map(auditView),
-    contract: contractVerdict(content, registry),
-    legal: legalVerbs(letter.status),
+    audit: audit.map(toAuditView),
+    contract: validateContent(content, registry),
+    legal: listAllowedVerbs(deadLetter.status),
   };
 }

@@ -1,4 +1,7 @@
-/** Who publishes which events and who gets them, by the installation's record, with the figures of the last minute. */
+/**
+ * Collects the data for the flow diagram: which services publish and consume each event type, the state of each queue,
+ * and the rates of the last minute.
+ */
 
 import { isWildcard } from "../amqp/names.ts";
 import { queueDepths } from "../amqp/queue-depths.ts";
@@ -18,23 +21,29 @@ import { later } from "../util/time/clock.ts";
 
 export type Flow = Awaited<ReturnType<typeof readFlow>>;
 
-/** An event that a node or an outbox has held for this many milliseconds counts as waiting. */
-const WAITING_FROM_MS = 2_000;
+/** An event that has been in an outbox or on a node for this long counts as waiting. */
+const MIN_WAITING_MS = 2_000;
 
-/** Counting an outbox stops here, to limit its cost. */
+/** The count of an outbox's waiting events stops at this number, to keep the query cheap. */
 const MAX_COUNT = 100_000;
-/** Nobody waits for an optional event that has no queue. */
-const WANTED: typeof RETURNED = {
+/**
+ * The filter for outbox rows that count as waiting. It leaves out optional events that RabbitMQ has returned because no
+ * queue is bound for them, since nobody needs those.
+ */
+const AWAITED_ROWS: typeof RETURNED = {
   ...LEFT_TO_SWEEP,
   $nor: [{ ...RETURNED, optional: true }],
 };
 
-const sum = (rates: readonly Rate[]): number =>
-  rates.reduce((all, { perMinute }) => all + perMinute, 0);
-const toSorted = (names: readonly string[]): string[] =>
+const sumRates = (rates: readonly Rate[]): number =>
+  rates.reduce((total, { perMinute }) => total + perMinute, 0);
+const sortUnique = (names: readonly string[]): string[] =>
   [...new Set(names)].filter(Boolean).sort();
 
-/** @throws BrokerUnavailableError */
+/**
+ * Returns the publishers, the event types and the queues, each with its current rates.
+ * @throws BrokerUnavailableError if RabbitMQ can't be reached
+ */
 export async function readFlow(backbone: Backbone) {
   const { record, registry, settings } = backbone;
   const [databases, reports] = await Promise.all([
@@ -44,15 +53,18 @@ export async function readFlow(backbone: Backbone) {
     backbone.pauses.refresh(),
   ]);
   const rates = reports.flatMap(({ traffic = [] }) => traffic);
-  const published = rates.filter(({ figure }) => figure === "published");
+  const publishRates = rates.filter(({ figure }) => figure === "published");
   const consumers = record.subscribers
     .filter(({ consumes }) => consumes.length > 0)
     .sort((a, b) => a.service.localeCompare(b.service));
-  // Without contracts, a type is known once it has been published or a queue is bound for it.
-  const types = toSorted([
+  // An application may have no contracts, so also include the types that have been published or that a service
+  // subscribes to.
+  const types = sortUnique([
     ...registry.contracts.flatMap(({ events }) => Object.keys(events)),
-    ...published.map(({ eventType }) => eventType),
-    ...consumers.flatMap(({ consumes }) => consumes.filter((one) => !isWildcard(one))),
+    ...publishRates.map(({ eventType }) => eventType),
+    ...consumers.flatMap(({ consumes }) =>
+      consumes.filter((pattern) => !isWildcard(pattern)),
+    ),
   ]).filter(
     (type) => !registry.omitted.some(({ events }) => Object.hasOwn(events, type)),
   );
@@ -62,20 +74,20 @@ export async function readFlow(backbone: Backbone) {
   };
   return {
     exchange: settings.exchange,
-    publishers: toSorted([...databases.keys()].filter(mayPublish)).map((service) => ({
+    publishers: sortUnique([...databases.keys()].filter(mayPublish)).map((service) => ({
       service,
-      perMinute: sum(published.filter((rate) => rate.service === service)),
+      perMinute: sumRates(publishRates.filter((rate) => rate.service === service)),
     })),
     events: types.map((eventType) => {
-      const own = published.filter((rate) => rate.eventType === eventType);
+      const typeRates = publishRates.filter((rate) => rate.eventType === eventType);
       const owner = registry.event(eventType)?.owner ?? "";
       return {
         eventType,
-        publishers: toSorted([owner, ...own.map(({ service }) => service)]),
+        publishers: sortUnique([owner, ...typeRates.map(({ service }) => service)]),
         consumers: consumers.flatMap(({ service, consumes }) =>
           matchesAny(consumes, eventType) ? service : [],
         ),
-        perMinute: sum(own),
+        perMinute: sumRates(typeRates),
       };
     }),
     waitingInOutboxes: await countInOutboxes(backbone, new Set(databases.values())),
@@ -89,9 +101,9 @@ async function countInOutboxes(
 ): Promise<number> {
   const count = async (name: string): Promise<number> => {
     const db = withTimedReads(client.db(name));
-    const oldest = await oldestWaiting(db, WANTED);
-    return oldest && later(oldest, WAITING_FROM_MS) < clock()
-      ? countWaiting(db, MAX_COUNT, WANTED)
+    const oldest = await oldestWaiting(db, AWAITED_ROWS);
+    return oldest && later(oldest, MIN_WAITING_MS) < clock()
+      ? countWaiting(db, MAX_COUNT, AWAITED_ROWS)
       : 0;
   };
   return (await Promise.all([...databases].map(count))).reduce((a, b) => a + b, 0);
@@ -107,7 +119,7 @@ async function readQueues(
   const { client, connection, declarations, heldMessages, settings } = backbone;
   const { main, retry } = settings.queues;
   const listRetryQueues = (service: string): string[] =>
-    toSorted(declarations.listDelays(service).map((delay) => retry(service, delay)));
+    sortUnique(declarations.listDelays(service).map((delay) => retry(service, delay)));
   const names = consumers.flatMap(({ service }) => [
     main(service),
     ...listRetryQueues(service),
@@ -116,25 +128,31 @@ async function readQueues(
   const countMessages = (queues: string[]): number =>
     depths
       .filter(({ name }) => queues.includes(name))
-      .reduce((all, { messages }) => all + (messages ?? 0), 0);
-  const read = async ({ service, consumes }: Subscriber) => {
-    const rate = (figure: Figure): number =>
-      sum(rates.filter((one) => one.service === service && one.figure === figure));
+      .reduce((total, { messages }) => total + (messages ?? 0), 0);
+  const readQueue = async ({ service, consumes }: Subscriber) => {
+    const sumFigure = (figure: Figure): number =>
+      sumRates(
+        rates.filter((rate) => rate.service === service && rate.figure === figure),
+      );
     const name = main(service);
     const pause = backbone.pauses.find({ service });
-    const subscribed = depths.find((queue) => queue.name === name)?.consumers ?? 0;
-    // RabbitMQ does not count what nodes have prefetched. Without a consumer, those events are back in the queue.
-    const held = (pause || subscribed > 0 ? reports : [])
+    const consumerCount = depths.find((queue) => queue.name === name)?.consumers ?? 0;
+    // Add the messages that nodes have prefetched, because RabbitMQ's queue depth leaves them out. If the queue has no
+    // consumer and no pause, those messages are already back in the queue.
+    const prefetchedCount = (pause || consumerCount > 0 ? reports : [])
       .flatMap(({ workers }) => workers)
-      .filter((one) => "consumer" in one)
-      .filter((one) => pause || one.holdsForMs >= WAITING_FROM_MS)
-      .reduce((all, one) => all + (one.consumer === service ? (one.held ?? 0) : 0), 0);
+      .filter((worker) => "consumer" in worker)
+      .filter((worker) => pause || worker.holdsForMs >= MIN_WAITING_MS)
+      .reduce(
+        (total, worker) => total + (worker.consumer === service ? (worker.held ?? 0) : 0),
+        0,
+      );
     const db = client.db(databases.get(service) ?? settings.databaseOf(service));
     return {
       service,
       name,
       bindings: [...consumes],
-      consumers: subscribed,
+      consumers: consumerCount,
       pause: pause
         ? {
             reason: pause.reason,
@@ -142,16 +160,17 @@ async function readQueues(
             pausedAt: pause.pausedAt.toISOString(),
           }
         : null,
-      waiting: countMessages([name]) + held,
+      waiting: countMessages([name]) + prefetchedCount,
       retrying: countMessages(listRetryQueues(service)),
-      perMinute: rate("handled"),
-      failuresPerMinute: rate("failed"),
-      handlingMs: rate("handled") > 0 ? rate("handlingMs") / rate("handled") : null,
+      perMinute: sumFigure("handled"),
+      failuresPerMinute: sumFigure("failed"),
+      handlingMs:
+        sumFigure("handled") > 0 ? sumFigure("handlingMs") / sumFigure("handled") : null,
       deadLetters: await ownCollection(db, DEAD_LETTERS).countDocuments(
         { consumer: service, status: "open" },
         { maxTimeMS: MAX_TIME_MS },
       ),
     };
   };
-  return Promise.all(consumers.map(read));
+  return Promise.all(consumers.map(readQueue));
 }

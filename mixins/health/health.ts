@@ -1,4 +1,6 @@
-/** Whether a node can serve requests, and whether the work of the installation moves. */
+/**
+ * The health check, which tells whether this node can serve requests, and whether events and jobs are making progress.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
@@ -11,20 +13,25 @@ import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
 import { type Dependencies, type DependencyState, listProblems } from "./outages.ts";
 import { classify, type Problem, toProblemKey } from "./problem.ts";
 
-const ANSWER_MS = 1_500;
+const CHECK_TIMEOUT_MS = 1_500;
 
 export interface Health {
   /**
-   * `degraded`: requests are served and events stored, but a service is away or some work does not move. `unavailable`:
-   * nothing can be stored, or this node has no service to offer.
+   * - `ready`: transactions commit, and events and jobs are moving. There may be warnings.
+   * - `degraded`: transactions commit, but a service is down, or some events or jobs are not moving.
+   * - `unavailable`: this node can't store anything, or the services that the contracts declare are not running.
+   * - `stopping`: the caller has said that the node is shutting down.
    */
   status: "ready" | "degraded" | "unavailable" | "stopping";
-  /** Each with its cause and its remedy. */
+  /** The current problems. Each says what is wrong and what to do about it. */
   problems: Problem[];
   dependencies: Dependencies;
 }
 
-/** Answers within 1.5 s, also during an outage. @param stopping the node takes no more requests */
+/**
+ * Returns the node's health. It returns within 1.5 seconds, even during an outage.
+ * @param stopping pass true while the node is shutting down, to get the status `stopping`
+ */
 export async function checkHealth(
   broker: ServiceBroker,
   stopping = false,
@@ -35,33 +42,38 @@ export async function checkHealth(
       "checkHealth() needs a broker with a backbone",
       "add backbone() to its middlewares, or call operations.health",
     );
-  const deadline = delay(ANSWER_MS, undefined, { ref: false });
-  const within = <T>(probe: Promise<T>): Promise<T | undefined> =>
+  const deadline = delay(CHECK_TIMEOUT_MS, undefined, { ref: false });
+  const withinDeadline = <T>(probe: Promise<T>): Promise<T | undefined> =>
     Promise.race([probe.catch(() => undefined), deadline]);
   const { client, reports, pauses } = backbone;
-  const [pong, lease, inForce = []] = await Promise.all([
-    within(client.db("admin").command({ ping: 1 })),
-    within(readLease(backbone)),
-    within(pauses.refresh()),
+  const [pong, lease, activePauses = []] = await Promise.all([
+    withinDeadline(client.db("admin").command({ ping: 1 })),
+    withinDeadline(readLease(backbone)),
+    withinDeadline(pauses.refresh()),
   ]);
-  // A lease that is held proves that a majority has just confirmed a write.
-  if (!lease) await within(reports.beat());
+  // Test whether MongoDB confirms writes by sending this node's heartbeat. That is needless if a relay holds its lease
+  // (a lock that expires), because the lease's recent renewal was such a write.
+  if (!lease) await withinDeadline(reports.beat());
   const isStalled = !lease && reports.isUnconfirmed && (pong || reports.isPrimaryAlive);
   const dependencies: Dependencies = {
     mongodb: { state: isStalled ? "stalled" : pong ? "up" : "down" },
-    rabbitmq: { state: rabbitState(backbone) },
+    rabbitmq: { state: readRabbitState(backbone) },
     relay: toRelayState(lease),
-    services: serviceStates(broker),
+    services: readServiceStates(broker),
   };
-  const paused = inForce.map((pause) => toProblem(backbone, pause));
-  // The relay may not have looked since, or may be of a release that knows no pauses.
-  const found = (lease?.problems ?? []).filter(
-    ({ subject }) => !paused.some((one) => one.subject === subject),
+  const pauseProblems = activePauses.map((pause) => toProblem(backbone, pause));
+  // For anything that is paused, drop the problems that the relay has stored. The relay may have found them before the
+  // pause, or may run an earlier release that ignores pauses.
+  const relayProblems = (lease?.problems ?? []).filter(
+    ({ subject }) => !pauseProblems.some((problem) => problem.subject === subject),
   );
-  const problems = listProblems(dependencies, [...found, ...paused]);
-  const status = stopping ? "stopping" : verdict(broker, dependencies, problems);
-  // This node does not depend on them, so they do not decide its status.
-  dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
+  const problems = listProblems(dependencies, [...relayProblems, ...pauseProblems]);
+  const status = stopping ? "stopping" : decideStatus(broker, dependencies, problems);
+  // Add the services without a contract only after deciding the status, because this node doesn't depend on them.
+  dependencies.services = {
+    ...listUndeclaredServices(backbone),
+    ...dependencies.services,
+  };
   return { status, problems, dependencies };
 }
 
@@ -74,14 +86,17 @@ const toProblem = ({ settings }: Backbone, pause: PauseDoc): Problem => ({
   remedy: "resume it when its reason is gone; until then, its work waits",
 });
 
-/** Keeps the metric of the problems up to date, for as long as the broker exists. */
+/**
+ * Registers a function that runs the health check to update the metric `health.problems`. A problem's value is 1 while
+ * it lasts, and 0 afterwards.
+ */
 export function sampleProblems(broker: ServiceBroker): void {
   const { metrics } = broker.backbone;
-  const known = new Map<string, Problem>();
+  const seenProblems = new Map<string, Problem>();
   metrics.sampleForReaders(async () => {
     const { problems } = await checkHealth(broker);
-    for (const problem of problems) known.set(toProblemKey(problem), problem);
-    for (const problem of known.values()) {
+    for (const problem of problems) seenProblems.set(toProblemKey(problem), problem);
+    for (const problem of seenProblems.values()) {
       const { code, subject } = problem;
       const labels = { kind: classify(problem), code, subject };
       metrics.set("health.problems", problems.includes(problem) ? 1 : 0, labels);
@@ -89,40 +104,54 @@ export function sampleProblems(broker: ServiceBroker): void {
   });
 }
 
-/** The consumers in the record that this node has no contract for, such as those of a later release. */
-function recordedStates({ record, registry }: Backbone): Dependencies["services"] {
-  const others = record.releases.filter(
+/**
+ * Returns the states of the consuming services that are recorded in MongoDB, but have no contract on this node. An
+ * example is a service that a later release has added.
+ */
+function listUndeclaredServices({
+  record,
+  registry,
+}: Backbone): Dependencies["services"] {
+  const undeclaredReleases = record.releases.filter(
     ({ service, handles }) => handles && !registry.contract(service),
   );
   const isUp = (name: string): boolean =>
-    others.some(({ service, isRunning }) => service === name && isRunning);
+    undeclaredReleases.some(({ service, isRunning }) => service === name && isRunning);
   return Object.fromEntries(
-    others.map(({ service }) => [service, { state: isUp(service) ? "up" : "down" }]),
+    undeclaredReleases.map(({ service }) => [
+      service,
+      { state: isUp(service) ? "up" : "down" },
+    ]),
   );
 }
 
-function verdict(
+function decideStatus(
   { started }: ServiceBroker,
   { mongodb, relay, services }: Dependencies,
   problems: readonly Problem[],
 ): Health["status"] {
   const names = Object.keys(services).filter((name) => name !== "relay");
-  const away = names.filter((name) => services[name]?.state !== "up");
-  // A node that is still starting may be about to run the missing ones itself.
-  const offersNothing = away.length > 0 && (away.length === names.length || !started);
-  if (mongodb.state !== "up" || offersNothing) return "unavailable";
-  const hasOnlyWarnings = problems.every((one) => classify(one) === "warning");
+  const downServices = names.filter((name) => services[name]?.state !== "up");
+  // While the node is starting, one missing service is enough for `unavailable`, because the node may be about to start
+  // that service itself.
+  const lacksServices =
+    downServices.length > 0 && (downServices.length === names.length || !started);
+  if (mongodb.state !== "up" || lacksServices) return "unavailable";
+  const hasOnlyWarnings = problems.every((problem) => classify(problem) === "warning");
   return hasOnlyWarnings && relay.state === "up" ? "ready" : "degraded";
 }
 
-function rabbitState({ connection, consuming, settings }: Backbone): DependencyState {
+function readRabbitState({ connection, consuming, settings }: Backbone): DependencyState {
   if (!settings.hasAmqp) return "unused";
   if (!connection.connected || !consuming.connected) return "down";
   if (connection.blocked) return "blocked";
   return connection.stalled || consuming.stalled ? "stalled" : "up";
 }
 
-/** The relay's lease, if it is held by MongoDB's clock. */
+/**
+ * Reads the relay's lease, the lock that the active relay holds. Returns null if it has expired according to MongoDB's
+ * clock.
+ */
 const readLease = (backbone: Backbone): Promise<LeaseWithProblems | null> =>
   ownCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(
     { _id: LEASE_ID, $expr: { $gt: ["$expiresAt", "$$NOW"] } },
@@ -143,17 +172,17 @@ function toRelayState(
   };
 }
 
-/** Whether each service in the contracts is available on any node. */
-function serviceStates(
+/** Returns for each service in the contracts whether any node runs it. */
+function readServiceStates(
   broker: ServiceBroker,
 ): Record<string, { state: DependencyState }> {
-  const present = new Set(
+  const availableServices = new Set(
     broker.registry.getServiceList({ onlyAvailable: true }).map(normalizeServiceName),
   );
   return Object.fromEntries(
     broker.backbone.registry.contracts.map(({ service }) => [
       service,
-      { state: present.has(service) ? ("up" as const) : ("down" as const) },
+      { state: availableServices.has(service) ? ("up" as const) : ("down" as const) },
     ]),
   );
 }

@@ -1,6 +1,7 @@
 /**
- * Judges a kind of jobs by whether its jobs end. If none does while others wait, they may just be long, so that is a warning.
- * It is a stall once the cause is certain.
+ * Finds problems with background jobs, mainly by watching whether the jobs of each type (`kind`) finish. If jobs are
+ * waiting and none finishes, the running jobs may simply be long, so that is only a warning. It is reported as a stall
+ * if the cause is known, such as a time-out.
  */
 
 import type { Db } from "mongodb";
@@ -13,71 +14,81 @@ import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import { DAY_MS, later, MINUTE_MS } from "../util/time/clock.ts";
 import { groupBy } from "../util/values/tables.ts";
-import { findOverdue, findUnclaimed, selectServed } from "./unclaimed-jobs.ts";
+import { buildServedFilter, findOverdue, findUnclaimed } from "./unclaimed-jobs.ts";
 import {
   type Finding,
-  GROWTH_PATIENCE,
+  GROWTH_GRACE,
   GROWTH_WINDOW,
   type Symptom,
   type Trend,
 } from "./watch.ts";
 
-/** Twice as many as the default retries allow, so it is a job that is never given up. */
+/**
+ * A job that has failed this often is reported. The default retries give up after half as many failures, so this
+ * concerns jobs that are retried without a limit.
+ */
 export const TOO_MANY_FAILURES = 50;
-/** Fewer jobs than this are no backlog, even if they all fail. */
-const SHORT_LINE = 10;
+/** Jobs that keep failing are reported as a growing backlog only if there are at least this many. */
+const MIN_FAILING_BACKLOG = 10;
 
-export interface JobsOfDatabase {
+export interface JobCheckInput {
   db: Db;
-  /** The services that have this database. */
+  /** The names of the services that use this database, separated by commas. It becomes the `subject` of the problems. */
   subject: string;
   runners: readonly RunnerReport[];
-  /** A node that runs one of them does not report, so it may take and end any job. */
+  /**
+   * Whether one of these services runs on a node that sends no reports. Such a node could start and finish jobs
+   * unnoticed.
+   */
   hasSilentNode: boolean;
-  /** The stored kinds that an operator has paused. */
+  /** The job types that an operator has paused, under the names that are stored in the jobs. */
   paused: readonly string[];
   schedules: readonly StoredSchedule[];
-  /** By the domain's clock. */
+  /** The current time according to the application's clock, which also decides when jobs are due. */
   now: Date;
   leaseMs: number;
   measure: (series: string, size: number) => Trend;
 }
 
-interface Count {
+interface LaneCount {
   _id: { kind: string; lane: string };
-  /** Due, or waiting for the end of an outage. */
+  /** The number of jobs that are not running, and are either due or postponed by an outage. */
   waiting: number;
   running: number;
   oldest: Date | null;
-  /** Those that have failed before, and the time of the latest error. */
+  /** The number of jobs that have failed at least once. `failedAt` is the time of their latest error. */
   failing: number;
   failedAt: Date | null;
-  /** The most of one job. */
+  /** The highest number of failures that any one of the jobs has. */
   failures: number;
-  /** The latest error that may say why no job ends, and when its job is due again. */
+  /**
+   * The latest time-out or outage error, which may explain why no job finishes. `dueAt` is when the job with that error
+   * is due again.
+   */
   cause: { at: Date; dueAt: Date; code: string } | null;
 }
 
-export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> {
+export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
   const { db, subject, runners, hasSilentNode, paused, schedules, now } = jobs;
   const findings = hasSilentNode
     ? []
     : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
-  for (const one of schedules)
-    if (!paused.includes(one._id))
-      findings.push(...findOverdue(one, now), ...findFailedRun(one));
+  for (const schedule of schedules)
+    if (!paused.includes(schedule._id))
+      findings.push(...findOverdue(schedule, now), ...findFailedRun(schedule));
   if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
-  // A schedule's run is given up at the next due time, so its failures are counted across runs.
+  // A schedule's job is given up when the next one becomes due, so add up the failures of its consecutive jobs.
   const failuresByKind = new Map(
     schedules
       .filter(({ state }) => state === "active")
       .map(({ _id, failures = 0, job }) => [_id, failures + (job?.failures ?? 0)]),
   );
-  for (const [kind, own] of groupBy(counts, ({ _id }) => _id.kind)) {
-    const most = Math.max(...own.map((one) => one.failures));
-    failuresByKind.set(kind, Math.max(most, failuresByKind.get(kind) ?? 0));
-    if (!paused.includes(kind)) findings.push(...judgeKind(jobs, kind, own, counts));
+  for (const [kind, kindCounts] of groupBy(counts, ({ _id }) => _id.kind)) {
+    const maxFailures = Math.max(...kindCounts.map((count) => count.failures));
+    failuresByKind.set(kind, Math.max(maxFailures, failuresByKind.get(kind) ?? 0));
+    if (!paused.includes(kind))
+      findings.push(...findKindSymptoms(jobs, kind, kindCounts, counts));
   }
   for (const [kind, failures] of failuresByKind)
     if (failures >= TOO_MANY_FAILURES && !paused.includes(kind))
@@ -94,115 +105,150 @@ function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Sympt
   return [{ code: "schedule_failed", subject, patience: 0, message, remedy }];
 }
 
-/** A kind's lanes without the throttled ones, and what its nodes report. */
+/**
+ * What is known about one job type: the counts of its lanes (waiting lines) that are not throttled, and how many of its
+ * jobs each node has finished.
+ */
 interface KindState {
   kind: string;
-  own: readonly (Count & { isLimited: boolean })[];
+  own: readonly (LaneCount & { isLimited: boolean })[];
   ends: readonly { count: number; at: Date }[];
-  /** A line that is worked off before its jobs are this old is short. */
+  /**
+   * Returns whether a time is long enough ago that a job which was due then counts as delayed. A short backlog is
+   * worked off sooner.
+   */
   isOld: (time: Date | null) => boolean;
 }
 
-function judgeKind(
-  jobs: JobsOfDatabase,
+function findKindSymptoms(
+  jobs: JobCheckInput,
   kind: string,
-  lanes: readonly Count[],
-  all: readonly Count[],
+  lanes: readonly LaneCount[],
+  allCounts: readonly LaneCount[],
 ): Symptom[] {
   const { subject, runners, hasSilentNode, now, leaseMs } = jobs;
-  const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
-  // Nodes before 1.4.0 do not say how many of their jobs end.
-  if (hasSilentNode || knowing.some((one) => !one.ended)) return [];
-  const ends = knowing.flatMap(
-    (one) => one.ended?.find((its) => its.kind === kind) ?? [],
+  const kindRunners = runners.filter(({ kinds }) => kinds.includes(kind));
+  // Without every node's count of finished jobs, nothing can be concluded. Nodes before release 1.4.0 don't report that
+  // count.
+  if (hasSilentNode || kindRunners.some((runner) => !runner.ended)) return [];
+  const completions = kindRunners.flatMap(
+    (runner) => runner.ended?.find((entry) => entry.kind === kind) ?? [],
   );
   const isOld = (time: Date | null): boolean =>
     time !== null && later(time, GROWTH_WINDOW * leaseMs) < now;
-  const is = (list: "limited" | "throttled", { _id }: Count): boolean =>
-    knowing.some(
-      ({ [list]: its }) => its?.kinds.includes(kind) || its?.lanes.includes(_id.lane),
+  const isListedAs = (list: "limited" | "throttled", { _id }: LaneCount): boolean =>
+    kindRunners.some(
+      ({ [list]: listed }) =>
+        listed?.kinds.includes(kind) || listed?.lanes.includes(_id.lane),
     );
-  // Whatever errors the jobs behind a throttle have, they wait because the other side has asked for it.
-  const throttled = lanes.filter((one) => is("limited", one) && is("throttled", one));
-  const own = lanes
-    .filter((one) => !throttled.includes(one))
-    .map((one) => ({ ...one, isLimited: is("limited", one) }));
-  const atLimit = own.filter((one) => one.isLimited && isOld(one.oldest));
-  const heldBack = sum([...throttled, ...atLimit], (one) => one.waiting);
-  const limit = describeLimit(countWaiting(heldBack, kind), throttled.length > 0);
-  const state = { kind, own, ends, isOld };
+  // Jobs in a throttled lane wait because an external service has asked for a break. So they are reported only as
+  // waiting, whatever errors they have.
+  const throttledLanes = lanes.filter(
+    (lane) => isListedAs("limited", lane) && isListedAs("throttled", lane),
+  );
+  const unthrottledLanes = lanes
+    .filter((lane) => !throttledLanes.includes(lane))
+    .map((lane) => ({ ...lane, isLimited: isListedAs("limited", lane) }));
+  const lanesAtLimit = unthrottledLanes.filter(
+    (lane) => lane.isLimited && isOld(lane.oldest),
+  );
+  const rateLimitedCount = sum(
+    [...throttledLanes, ...lanesAtLimit],
+    (lane) => lane.waiting,
+  );
+  const limitSymptom = describeLimit(
+    formatWaiting(rateLimitedCount, kind),
+    throttledLanes.length > 0,
+  );
+  const state = { kind, own: unthrottledLanes, ends: completions, isOld };
   return [
-    ...(heldBack > 0 ? [{ subject, source: `${kind} limit`, ...limit }] : []),
+    ...(rateLimitedCount > 0
+      ? [{ subject, source: `${kind} limit`, ...limitSymptom }]
+      : []),
     ...findGrowth(jobs, state),
-    ...findStandstill(subject, state, all),
+    ...findStandstill(subject, state, allCounts),
   ];
 }
 
 function findGrowth(
-  { subject, measure }: JobsOfDatabase,
-  { kind, own, ends, isOld }: KindState,
+  { subject, measure }: JobCheckInput,
+  { kind, own: unthrottledLanes, ends: completions, isOld }: KindState,
 ): Symptom[] {
-  const grows = (series: string, size: number): boolean =>
+  const hasGrown = (series: string, size: number): boolean =>
     measure(`${subject} ${kind} ${series}`, size) === "growing";
-  const ended = sum(ends, ({ count }) => count);
-  const waiting = sum(own, (one) => one.waiting);
-  // Jobs that fail slowly hold up the line. Those that fail quickly pile up while they wait for their retries.
-  const pile = sum(own, (one) => Math.max(one.failing, one.isLimited ? 0 : one.waiting));
-  const isEnding = grows("ended", ended);
-  const isGrowing = grows("waiting", waiting);
-  const isPilingUp = grows("pile", pile) && pile >= SHORT_LINE;
-  const about = { subject, source: `${kind} growth`, patience: GROWTH_PATIENCE };
-  if (isGrowing && isEnding && own.some((one) => !one.isLimited && isOld(one.oldest)))
-    return [{ ...about, ...describeGrowth(countWaiting(waiting, kind)) }];
-  const isFailing = own.some(
-    ({ failedAt }) => failedAt && ends.every(({ at }) => at < failedAt),
+  const endedCount = sum(completions, ({ count }) => count);
+  const waiting = sum(unthrottledLanes, (lane) => lane.waiting);
+  // Count the backlog in both ways, and take the larger. Jobs that fail slowly make the other jobs wait. Jobs that fail
+  // quickly are not due, but accumulate until their retries.
+  const backlog = sum(unthrottledLanes, (lane) =>
+    Math.max(lane.failing, lane.isLimited ? 0 : lane.waiting),
   );
-  if (isPilingUp && isFailing && !isEnding)
-    return [{ ...about, ...describePileUp(countWaiting(pile, kind)) }];
+  const areJobsEnding = hasGrown("ended", endedCount);
+  const isGrowing = hasGrown("waiting", waiting);
+  const isPilingUp = hasGrown("pile", backlog) && backlog >= MIN_FAILING_BACKLOG;
+  const symptomBase = { subject, source: `${kind} growth`, patience: GROWTH_GRACE };
+  if (
+    isGrowing &&
+    areJobsEnding &&
+    unthrottledLanes.some((lane) => !lane.isLimited && isOld(lane.oldest))
+  )
+    return [{ ...symptomBase, ...describeGrowth(formatWaiting(waiting, kind)) }];
+  const isFailing = unthrottledLanes.some(
+    ({ failedAt }) => failedAt && completions.every(({ at }) => at < failedAt),
+  );
+  if (isPilingUp && isFailing && !areJobsEnding)
+    return [{ ...symptomBase, ...describePileUp(formatWaiting(backlog, kind)) }];
   return [];
 }
 
 function findStandstill(
   subject: string,
-  { kind, own, ends, isOld }: KindState,
-  all: readonly Count[],
+  { kind, own: unthrottledLanes, ends: completions, isOld }: KindState,
+  allCounts: readonly LaneCount[],
 ): Symptom[] {
-  const lines = own.filter((one) => one.waiting > 0);
-  const waiting = sum(lines, (one) => one.waiting);
+  const waitingLanes = unthrottledLanes.filter((lane) => lane.waiting > 0);
+  const waiting = sum(waitingLanes, (lane) => lane.waiting);
   if (waiting === 0) return [];
-  const about = { subject, source: kind, marker: String(sum(ends, (one) => one.count)) };
-  const some = countWaiting(waiting, kind);
-  // A job keeps its last error. That explains nothing once another job has ended, or once its retry has long been due:
-  // the outage is then over and jobs run, or the job waits for its turn under a rate limit.
-  const cause = own.find(
+  const symptomBase = {
+    subject,
+    source: kind,
+    marker: String(sum(completions, (completion) => completion.count)),
+  };
+  const waitingText = formatWaiting(waiting, kind);
+  // Look for an error that explains why no job finishes. A job keeps its last error, so the error may be outdated. It
+  // is ignored if any job has finished since. If the job's retry has long been due, the error is also ignored in two
+  // cases: jobs are running again after an outage, or none is running because of a rate limit.
+  const causeCode = unthrottledLanes.find(
     ({ cause, running, isLimited }) =>
       cause &&
-      ends.every(({ at }) => at <= cause.at) &&
+      completions.every(({ at }) => at <= cause.at) &&
       (!isOld(cause.dueAt) ||
         (running === 0 ? !isLimited : cause.code === JobTimeoutError.code)),
   )?.cause?.code;
-  // In a pool, they also wait behind other kinds.
-  const isBehindOthers = lines.some(({ _id: { lane } }) =>
-    all.some(
+  // Check whether the waiting jobs are queued behind a running job. In a pool's lane, that job can also be of another
+  // type.
+  const isBehindOthers = waitingLanes.some(({ _id: { lane } }) =>
+    allCounts.some(
       ({ _id, running }) =>
         running > 0 && _id.lane === lane && (_id.kind === kind || lane !== DEFAULT_LANE),
     ),
   );
-  const warning = { ...about, ...describeWaiting(some) };
-  if (cause) return [warning, { ...about, ...describeStalled(some, cause) }];
+  const warning = { ...symptomBase, ...describeWaiting(waitingText) };
+  if (causeCode)
+    return [warning, { ...symptomBase, ...describeStalled(waitingText, causeCode) }];
   return isBehindOthers ? [warning] : [];
 }
 
-const sum = <T>(all: readonly T[], count: (one: T) => number): number =>
-  all.reduce((total, one) => total + count(one), 0);
+const sum = <T>(items: readonly T[], count: (item: T) => number): number =>
+  items.reduce((total, item) => total + count(item), 0);
 
-/** By kind and lane. Distant timers are not read. */
+/** Counts the jobs of each type and lane. Jobs that are due more than a day from now are not read. */
 function countJobs(
   db: Db,
   runners: readonly RunnerReport[],
   now: Date,
-): Promise<Count[]> {
-  const { lane, kind } = selectServed(runners);
+): Promise<LaneCount[]> {
+  const { lane, kind } = buildServedFilter(runners);
   const dueBy = { $cond: ["$awaySince", later(now, MINUTE_MS), now] };
   const isRunning = { $gt: ["$leasedUntil", "$$NOW"] };
   const isWaiting = { $and: [{ $lte: ["$dueAt", dueBy] }, { $not: [isRunning] }] };
@@ -227,48 +273,48 @@ function countJobs(
     },
   ];
   return withDeadline(MAX_TIME_MS, (deadline) =>
-    ownCollection<JobDoc>(db, JOBS).aggregate<Count>(pipeline, deadline).toArray(),
+    ownCollection<JobDoc>(db, JOBS).aggregate<LaneCount>(pipeline, deadline).toArray(),
   );
 }
 
 type Description = Omit<Symptom, "subject">;
 
-const countWaiting = (count: number, kind: string): string =>
+const formatWaiting = (count: number, kind: string): string =>
   count === 1
     ? `A job of the kind ${kind} waits`
     : `${count} jobs of the kind ${kind} wait`;
 
-const describeWaiting = (some: string): Description => ({
+const describeWaiting = (waitingText: string): Description => ({
   code: "jobs_waiting",
-  message: `${some}, and none has ended for a while`,
+  message: `${waitingText}, and none has ended for a while`,
   remedy:
     "look under Jobs in the console: if they are just long, wait or raise the kind's concurrency; if they hang, restore what they call, and give the kind a timeoutMs",
 });
 
-const describeStalled = (some: string, code: string): Description => ({
+const describeStalled = (waitingText: string, code: string): Description => ({
   code: "jobs_stalled",
-  patience: GROWTH_PATIENCE,
-  message: `${some}, and none ends, because ${code === JobTimeoutError.code ? "they pass their time limit" : `something that they need is unavailable (${code})`}`,
+  patience: GROWTH_GRACE,
+  message: `${waitingText}, and none ends, because ${code === JobTimeoutError.code ? "they pass their time limit" : `something that they need is unavailable (${code})`}`,
   remedy: "restore what the console names under Jobs; they then continue by themselves",
 });
 
-const describeLimit = (some: string, isThrottled: boolean): Description => ({
+const describeLimit = (waitingText: string, isThrottled: boolean): Description => ({
   code: "jobs_waiting",
-  message: `${some}, because ${isThrottled ? "the other side has asked for a break (throttle)" : "they arrive faster than their rate limit allows"}`,
+  message: `${waitingText}, because ${isThrottled ? "the other side has asked for a break (throttle)" : "they arrive faster than their rate limit allows"}`,
   remedy: isThrottled
     ? "wait; if it happens often, lower perSecond"
     : "wait, or raise the limit if the other side permits it",
 });
 
-const describeGrowth = (some: string): Description => ({
+const describeGrowth = (waitingText: string): Description => ({
   code: "jobs_growing",
-  message: `${some}, because they arrive faster than they end`,
+  message: `${waitingText}, because they arrive faster than they end`,
   remedy: "raise the kind's concurrency, or run the service on more nodes",
 });
 
-const describePileUp = (some: string): Description => ({
+const describePileUp = (waitingText: string): Description => ({
   code: "jobs_growing",
-  message: `${some}, because their runs fail while new ones arrive`,
+  message: `${waitingText}, because their runs fail while new ones arrive`,
   remedy: "remove the cause that the console shows under Jobs",
 });
 

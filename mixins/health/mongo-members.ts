@@ -1,6 +1,7 @@
 /**
- * Finds the members of a replica set that are down. It listens to the driver, which polls every member anyway:
- * `replSetGetStatus` would need a privilege that a node's user lacks.
+ * Finds the members of MongoDB's replica set that are down. It listens to the heartbeats that the driver sends to every
+ * member anyway. The command `replSetGetStatus` is not used, because it needs a privilege that the application's
+ * database user lacks.
  */
 import type {
   MongoClient,
@@ -11,9 +12,9 @@ import type { Finding } from "./watch.ts";
 
 export class MongoMembers {
   readonly #client: Pick<MongoClient, "on" | "off">;
-  /** As the primary lists them. undefined: no primary has answered yet. */
+  /** The addresses of all members, as the primary lists them. It is undefined until a primary has responded. */
   #addresses: string[] | undefined;
-  readonly #down = new Set<string>();
+  readonly #downAddresses = new Set<string>();
 
   constructor(client: Pick<MongoClient, "on" | "off">) {
     this.#client = client;
@@ -31,12 +32,14 @@ export class MongoMembers {
   }
 
   findSymptoms(): Finding[] {
-    const all = this.#addresses;
-    if (!all) return [{ unknown: ["mongodb_member_down"] }];
-    const down = all.filter((address) => this.#down.has(address.toLowerCase())).length;
-    // Without any member, health reports an outage instead.
-    if (down === 0 || down === all.length) return [];
-    const message = `${down} of ${all.length} members of MongoDB ${down === 1 ? "is" : "are"} down, cut off or recovering, and without a majority nothing can be stored`;
+    const addresses = this.#addresses;
+    if (!addresses) return [{ unknown: ["mongodb_member_down"] }];
+    const downCount = addresses.filter((address) =>
+      this.#downAddresses.has(address.toLowerCase()),
+    ).length;
+    // If all members are down, report nothing here, because the health check already reports that as an outage.
+    if (downCount === 0 || downCount === addresses.length) return [];
+    const message = `${downCount} of ${addresses.length} members of MongoDB ${downCount === 1 ? "is" : "are"} down, cut off or recovering, and without a majority nothing can be stored`;
     const remedy =
       "start the member that rs.status() shows as unhealthy, or restore the network from the relay's node to it; if it is gone for good, replace it";
     return [{ code: "mongodb_member_down", subject: "mongodb", message, remedy }];
@@ -47,11 +50,11 @@ export class MongoMembers {
     const isPrimary = reply.isWritablePrimary || reply.ismaster;
     if (isPrimary) this.#addresses = [...hosts, ...passives, ...arbiters];
     if (isPrimary || reply.secondary || reply.arbiterOnly)
-      this.#down.delete(connectionId);
-    else this.#down.add(connectionId);
+      this.#downAddresses.delete(connectionId);
+    else this.#downAddresses.add(connectionId);
   };
 
   readonly #onFailure = ({ connectionId }: ServerHeartbeatFailedEvent): void => {
-    this.#down.add(connectionId);
+    this.#downAddresses.add(connectionId);
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Looks for work that does not move, in the whole installation. Only the active relay does so, and it stores the problems
- * with its lease, where the health check of every node reads them.
+ * Looks for events and jobs that make no progress, in all services. Only the active relay runs these checks. It stores
+ * the problems in its lease document in MongoDB, where every node's health check reads them.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -24,25 +24,41 @@ import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
 import { MongoMembers } from "./mongo-members.ts";
-import { findNodeSymptoms, listSilentNodes } from "./nodes.ts";
+import { findNodeSymptoms, listUnreportingNodes } from "./nodes.ts";
 import { findUnroutable } from "./outboxes.ts";
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 import { findParked, findQueueSymptoms, QUEUE_CODES } from "./queues.ts";
 import { findRelaySymptoms } from "./relay.ts";
 import { findReplicaSymptoms, type Membership, readMembership } from "./replicas.ts";
-import { Backlogs, type Finding, isSymptom, type Symptom, Watch } from "./watch.ts";
+import {
+  Backlogs,
+  type Finding,
+  isSymptom,
+  type Symptom,
+  SymptomTracker,
+} from "./watch.ts";
 
-/** All of these count leases of the relay. Between two looks at the servers while there is a symptom, and otherwise: */
-const LOOK_EVERY = 2;
-const QUIET_LOOK_EVERY = 6;
-/** Between two questions to the management API. */
-const MEMBERS_EVERY = 6;
-/** A relay that has not looked for this long starts from what is stored. */
-const VALID_FOR = 12;
-/** Only a relay ends a problem. Those of 1.2.0 let their problems run out, and its nodes expect a time. */
-const NEVER = new Date("9999-01-01");
+/**
+ * How often the servers are checked while there is a symptom. Like the next three constants, it is measured in periods
+ * of the relay's lease, which last 5 seconds by default.
+ */
+const CHECK_INTERVAL = 2;
+/** How many lease periods pass between checks of the servers while there is no symptom. */
+const QUIET_CHECK_INTERVAL = 6;
+/** How many lease periods pass between requests to RabbitMQ's management API. */
+const MEMBERSHIP_INTERVAL = 6;
+/**
+ * If this relay's last check is more lease periods ago than this, another relay may have been active since. It then
+ * starts from the stored problems instead of its own state.
+ */
+const MAX_STATE_AGE = 12;
+/**
+ * The value stored as `problemsUntil`. Problems don't expire, because they last until a relay finds them gone. The
+ * field is still written, because nodes of release 1.2.0 need it.
+ */
+const NEVER_EXPIRES = new Date("9999-01-01");
 
-/** The checks that ask a server, and the problems that each can find. */
+/** The checks that query MongoDB or RabbitMQ, each with the codes of the problems that it can find. */
 const CHECKS = {
   nodes: ["node_cut_off"],
   queues: QUEUE_CODES,
@@ -59,14 +75,16 @@ const CHECKS = {
   replicas: ["too_few_replicas"],
 } satisfies Record<string, readonly ProblemCode[]>;
 
-const NOT_ASKED: Finding = { unknown: ["check_failed", ...Object.values(CHECKS).flat()] };
+const SERVERS_NOT_CHECKED: Finding = {
+  unknown: ["check_failed", ...Object.values(CHECKS).flat()],
+};
 
 export interface LeaseWithProblems extends LeaseDoc {
   problems?: Problem[];
   problemsUntil?: Date;
 }
 
-/** A projection for the lease. */
+/** A projection that reads the problems from the relay's lease document, or an empty list if they have expired. */
 export const CURRENT_PROBLEMS = {
   problems: { $cond: [{ $gt: ["$problemsUntil", "$$NOW"] }, "$problems", []] },
 };
@@ -79,14 +97,14 @@ export class ProgressMonitor {
   readonly #mongoMembers: MongoMembers;
   readonly #backlogs = new Backlogs();
   readonly #failuresLog = new LogThrottle();
-  #watch = new Watch();
-  /** As they are stored. */
+  #tracker = new SymptomTracker();
+  /** The problems as they are currently stored in MongoDB. */
   #problems: readonly Problem[] = [];
   #savedInEpoch: number | undefined;
-  #members: { at: number; reading: Promise<Membership> } | undefined;
-  #lookedAt = Number.NEGATIVE_INFINITY;
-  #dueAt = 0;
-  #isLooking = false;
+  #membership: { at: number; reading: Promise<Membership> } | undefined;
+  #lastCheckAt = Number.NEGATIVE_INFINITY;
+  #serverCheckDueAt = 0;
+  #isChecking = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(broker: ServiceBroker, relay: Relay, logger: Logger) {
@@ -99,7 +117,7 @@ export class ProgressMonitor {
 
   start(): void {
     const { leaseMs } = this.#backbone.settings.relay;
-    this.#timer ??= setInterval(() => void this.#look(), leaseMs).unref();
+    this.#timer ??= setInterval(() => void this.#runChecks(), leaseMs).unref();
     this.#mongoMembers.start();
   }
 
@@ -113,33 +131,36 @@ export class ProgressMonitor {
     return ownCollection<LeaseWithProblems>(this.#backbone.database("relay"), "leases");
   }
 
-  async #look(): Promise<void> {
+  async #runChecks(): Promise<void> {
     const { leaseMs } = this.#backbone.settings.relay;
-    // Rounded, so that a timer that is a moment early does not cost a whole interval.
+    // The time in lease periods. It is rounded, so that a timer that fires slightly early doesn't delay a check by a
+    // whole period.
     const now = Math.round(performance.now() / leaseMs);
     const { term } = this.#relay;
-    if (!term || this.#isLooking) return;
-    this.#isLooking = true;
+    if (!term || this.#isChecking) return;
+    this.#isChecking = true;
     try {
-      if (now - this.#lookedAt > VALID_FOR) await this.#takeOver();
-      this.#lookedAt = now;
+      if (now - this.#lastCheckAt > MAX_STATE_AGE) await this.#loadStoredProblems();
+      this.#lastCheckAt = now;
       const trend = this.#backlogs.measure("outboxes", term.oldestWaitingSeconds, now);
       const findings = [
         ...findRelaySymptoms(term, trend, leaseMs),
         ...this.#mongoMembers.findSymptoms(),
-        ...(now < this.#dueAt ? [NOT_ASKED] : await this.#askServers(term, now)),
+        ...(now < this.#serverCheckDueAt
+          ? [SERVERS_NOT_CHECKED]
+          : await this.#checkServers(term, now)),
       ];
-      const problems = withoutSuperseded(this.#watch.update(findings, now));
+      const problems = withoutSuperseded(this.#tracker.update(findings, now));
       term.backlog.isStalled = problems.some(({ code }) => code === "relay_stalled");
       await this.#save(problems, term.epoch);
     } catch {
-      // The health check notices an outage of MongoDB by itself.
+      // The error is ignored, because each node's health check detects an outage of MongoDB itself.
     } finally {
-      this.#isLooking = false;
+      this.#isChecking = false;
     }
   }
 
-  async #takeOver(): Promise<void> {
+  async #loadStoredProblems(): Promise<void> {
     const lease = await withDeadline(MAX_TIME_MS, (deadline) =>
       this.#leases.findOne(
         { _id: LEASE_ID },
@@ -147,32 +168,43 @@ export class ProgressMonitor {
       ),
     );
     this.#problems = lease?.problems ?? [];
-    this.#watch = new Watch(this.#problems);
-    this.#dueAt = 0;
+    this.#tracker = new SymptomTracker(this.#problems);
+    this.#serverCheckDueAt = 0;
   }
 
-  async #askServers({ returned }: TermSnapshot, now: number): Promise<Finding[]> {
-    const heard = this.#broker.registry.getNodeList({ onlyAvailable: true });
-    const all = this.#backbone.reports.read(heard.flatMap((one) => one.instanceID ?? []));
-    const running = all.then((reports) => reports.filter((one) => one.isRunning));
-    const found = await Promise.all([
-      this.#check("nodes", all.then(findNodeSymptoms)),
-      this.#check("queues", this.#checkQueues(running, now)),
-      this.#check("jobs", this.#checkJobs(running, now)),
-      // Every sweep tries such events again, so without a return there are none.
-      returned > 0 ? this.#check("outboxes", this.#checkDatabases(findUnroutable)) : [],
+  async #checkServers(
+    { returned: returnedCount }: TermSnapshot,
+    now: number,
+  ): Promise<Finding[]> {
+    const availableNodes = this.#broker.registry.getNodeList({ onlyAvailable: true });
+    const allReports = this.#backbone.reports.read(
+      availableNodes.flatMap((node) => node.instanceID ?? []),
+    );
+    const runningReports = allReports.then((reports) =>
+      reports.filter((report) => report.isRunning),
+    );
+    const findings = await Promise.all([
+      this.#check("nodes", allReports.then(findNodeSymptoms)),
+      this.#check("queues", this.#checkQueues(runningReports, now)),
+      this.#check("jobs", this.#checkJobs(runningReports, now)),
+      // Look for unroutable events only if RabbitMQ has returned any. The relay sends such events again regularly, so
+      // without a return there are none.
+      returnedCount > 0
+        ? this.#check("outboxes", this.#checkDatabases(findUnroutable))
+        : [],
       this.#check("replicas", this.#checkReplicas(now)),
     ]);
-    this.#dueAt = now + (found.flat().some(isSymptom) ? LOOK_EVERY : QUIET_LOOK_EVERY);
-    return found.flat();
+    this.#serverCheckDueAt =
+      now + (findings.flat().some(isSymptom) ? CHECK_INTERVAL : QUIET_CHECK_INTERVAL);
+    return findings.flat();
   }
 
   async #check(
     subject: keyof typeof CHECKS,
-    finding: Promise<Finding[]>,
+    check: Promise<Finding[]>,
   ): Promise<Finding[]> {
     try {
-      return await finding;
+      return await check;
     } catch (error) {
       if (this.#timer && this.#failuresLog.isDue(false))
         this.#logger.warn(`The ${subject} can't be checked (${messageOfError(error)}).`);
@@ -185,50 +217,57 @@ export class ProgressMonitor {
     }
   }
 
-  async #checkQueues(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
+  async #checkQueues(
+    runningReports: Promise<NodeReport[]>,
+    now: number,
+  ): Promise<Finding[]> {
     const { connection, record, settings, pauses } = this.#backbone;
-    const [reports] = await Promise.all([running, pauses.refresh()]);
+    const [reports] = await Promise.all([runningReports, pauses.refresh()]);
     const services = record.subscribers.flatMap(({ service, consumes }) =>
       consumes.length > 0 && !pauses.find({ service }) ? service : [],
     );
     if (record.subscribers.every(({ consumes }) => consumes.length === 0)) return [];
     const names = [...services.map(settings.queues.main), settings.queues.parked];
-    return (await queueDepths(connection, names)).flatMap((queue, at) => {
-      const service = services[at];
+    return (await queueDepths(connection, names)).flatMap((queue, index) => {
+      const service = services[index];
       if (!service) return findParked(queue);
       const isGrowing =
         this.#backlogs.measure(queue.name, queue.messages ?? 0, now) === "growing";
-      const hasSilentNode = listSilentNodes(this.#broker, reports, service).length > 0;
+      const hasUnreportingNode =
+        listUnreportingNodes(this.#broker, reports, service).length > 0;
       return findQueueSymptoms(
-        { ...queue, service, isGrowing, hasSilentNode },
+        { ...queue, service, isGrowing, hasSilentNode: hasUnreportingNode },
         reports,
         settings.relay.leaseMs,
       );
     });
   }
 
-  async #checkJobs(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
+  async #checkJobs(
+    runningReports: Promise<NodeReport[]>,
+    now: number,
+  ): Promise<Finding[]> {
     const { clock, pauses, settings } = this.#backbone;
-    const [reports, inForce] = await Promise.all([running, pauses.refresh()]);
-    const scheduling = (await readServices(this.#backbone)).filter(
-      (one) => one.hasSchedules,
+    const [reports, activePauses] = await Promise.all([runningReports, pauses.refresh()]);
+    const servicesWithSchedules = (await readServices(this.#backbone)).filter(
+      (service) => service.hasSchedules,
     );
     const workers = reports
-      .flatMap((one) => one.workers)
-      .filter((one) => "database" in one);
+      .flatMap((report) => report.workers)
+      .filter((worker) => "database" in worker);
     return this.#checkDatabases(async (db, subject, services) =>
       findJobSymptoms({
         db,
         subject,
         runners: workers.filter(({ database }) => database === db.databaseName),
         hasSilentNode: services.some(
-          (one) => listSilentNodes(this.#broker, reports, one).length > 0,
+          (service) => listUnreportingNodes(this.#broker, reports, service).length > 0,
         ),
         paused: await listStoredKinds(
           db,
-          inForce.filter(({ service, kind }) => kind && services.includes(service)),
+          activePauses.filter(({ service, kind }) => kind && services.includes(service)),
         ),
-        schedules: scheduling.some(({ _id }) => services.includes(_id))
+        schedules: servicesWithSchedules.some(({ _id }) => services.includes(_id))
           ? await readSchedules(withTimedReads(db), this.#backbone.reports, {
               service: { $in: services },
             })
@@ -244,45 +283,57 @@ export class ProgressMonitor {
     find: (db: Db, subject: string, services: string[]) => Promise<Finding[]>,
   ): Promise<Finding[]> {
     const { client } = this.#backbone;
-    const all = [...(await readDatabases(this.#backbone))];
-    const found = [...groupBy(all, ([, database]) => database)].map(([name, owners]) => {
-      const services = owners.map(([service]) => service);
-      return find(client.db(name), services.join(", "), services);
-    });
-    return (await Promise.all(found)).flat();
+    const serviceDatabases = [...(await readDatabases(this.#backbone))];
+    const findings = [...groupBy(serviceDatabases, ([, database]) => database)].map(
+      ([name, owners]) => {
+        const services = owners.map(([service]) => service);
+        return find(client.db(name), services.join(", "), services);
+      },
+    );
+    return (await Promise.all(findings)).flat();
   }
 
   async #checkReplicas(now: number): Promise<Symptom[]> {
     const { settings, management, declarations } = this.#backbone;
     if (!settings.hasManagement) return [];
-    if (!this.#members || now - this.#members.at >= MEMBERS_EVERY)
-      this.#members = { at: now, reading: readMembership(management()) };
-    return findReplicaSymptoms(await this.#members.reading, declarations.queues);
+    if (!this.#membership || now - this.#membership.at >= MEMBERSHIP_INTERVAL)
+      this.#membership = { at: now, reading: readMembership(management()) };
+    return findReplicaSymptoms(await this.#membership.reading, declarations.queues);
   }
 
   async #save(problems: readonly Problem[], epoch: number): Promise<void> {
     if (epoch === this.#savedInEpoch && isDeepStrictEqual(problems, this.#problems))
       return;
-    const update = { $set: { problems: [...problems], problemsUntil: NEVER } };
+    const update = { $set: { problems: [...problems], problemsUntil: NEVER_EXPIRES } };
     await withDeadline(MAX_TIME_MS, (deadline) =>
       this.#leases.updateOne({ _id: LEASE_ID, epoch }, update, deadline),
     );
-    for (const { message, remedy } of without(problems, this.#problems))
+    for (const { message, remedy } of subtractProblems(problems, this.#problems))
       this.#logger.warn(`${message}; remedy: ${remedy}.`);
-    for (const { code, subject } of without(this.#problems, problems))
+    for (const { code, subject } of subtractProblems(this.#problems, problems))
       this.#logger.info(`The problem ${code} of ${subject} has ended.`);
     this.#problems = problems;
     this.#savedInEpoch = epoch;
   }
 }
 
-const without = (all: readonly Problem[], others: readonly Problem[]): Problem[] =>
-  all.filter((one) => !others.map(toProblemKey).includes(toProblemKey(one)));
+const subtractProblems = (
+  problems: readonly Problem[],
+  excluded: readonly Problem[],
+): Problem[] =>
+  problems.filter(
+    (problem) => !excluded.map(toProblemKey).includes(toProblemKey(problem)),
+  );
 
-/** The stall says all that the warning before it has said. */
-const withoutSuperseded = (all: readonly Problem[]): Problem[] =>
-  all.filter(
+/**
+ * Removes the warning `jobs_waiting` of each subject that also has the problem `jobs_stalled`, which says the same and
+ * adds the cause.
+ */
+const withoutSuperseded = (problems: readonly Problem[]): Problem[] =>
+  problems.filter(
     ({ code, subject }) =>
       code !== "jobs_waiting" ||
-      !all.some((one) => one.code === "jobs_stalled" && one.subject === subject),
+      !problems.some(
+        (other) => other.code === "jobs_stalled" && other.subject === subject,
+      ),
   );

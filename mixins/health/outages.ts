@@ -1,41 +1,57 @@
-/** Puts the state of the servers, the services and the relay into words. Only the first cause is named, not what follows from it. */
+/**
+ * Turns the states of the servers, the services and the relay into problems with a message and a remedy. If a server
+ * has an outage, the outages that follow from it are left out.
+ */
 import { classify, type Problem } from "./problem.ts";
 
 export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
 
 export interface Dependencies {
-  /** `stalled`: it has a primary, but confirms no write. */
+  /** The state is `stalled` if MongoDB has a primary, but confirms no writes. */
   mongodb: { state: DependencyState };
-  /** `stalled`: connected, but a request has had no reply for some seconds. `unused`: `amqpUrl` is false. */
+  /**
+   * The state is `stalled` if the node is connected, but a request has had no reply for some seconds. It is `unused` if
+   * the option `amqpUrl` is false.
+   */
   rabbitmq: { state: DependencyState };
-  /** `stalled`: a relay holds the lease, but its change stream fails, or rows wait and nothing was published for a while. */
+  /**
+   * The state is `stalled` if a relay is active, but its change stream is failing, or if it has published nothing for a
+   * while although events are waiting.
+   */
   relay: {
     state: DependencyState;
     holder: string | null;
     oldestWaitingSeconds: number | null;
-    /** Set while a full queue refuses events with these routing keys. */
+    /** The routing keys of the events that RabbitMQ currently rejects, for example because a queue is full. */
     refusedKeys?: string[];
-    /** Why the change stream does not work, with the remedy. */
+    /** Why the relay's change stream is failing, and what to do about it. */
     streamFault?: string;
   };
   services: Record<string, { state: DependencyState }>;
 }
 
-/** @param found by the relay */
+/**
+ * Returns the current outages, together with the problems that the relay has found.
+ * @param storedProblems the problems that the relay has found, and the pauses
+ */
 export function listProblems(
   dependencies: Dependencies,
-  found: readonly Problem[],
+  storedProblems: readonly Problem[],
 ): Problem[] {
   const { mongodb, rabbitmq, relay, services } = dependencies;
-  const servers = [MONGODB[mongodb.state], RABBITMQ[rabbitmq.state]].filter(
-    (one) => one !== undefined,
-  );
-  return servers.length > 0
-    ? [...servers, ...found.filter((one) => classify(one) !== "outage")]
-    : [...findMissing(services), ...findRelayOutages(relay), ...found];
+  const serverProblems = [
+    MONGODB_PROBLEMS[mongodb.state],
+    RABBITMQ_PROBLEMS[rabbitmq.state],
+  ].filter((problem) => problem !== undefined);
+  return serverProblems.length > 0
+    ? [
+        ...serverProblems,
+        ...storedProblems.filter((problem) => classify(problem) !== "outage"),
+      ]
+    : [...findMissingServices(services), ...findRelayOutages(relay), ...storedProblems];
 }
 
-const findMissing = (services: Dependencies["services"]): Problem[] =>
+const findMissingServices = (services: Dependencies["services"]): Problem[] =>
   Object.entries(services)
     .filter(([, { state }]) => state !== "up")
     .map(([subject]) => ({
@@ -45,7 +61,7 @@ const findMissing = (services: Dependencies["services"]): Problem[] =>
       remedy: "start a node with it; if there is one, see its log and its transporter",
     }));
 
-const MONGODB: Partial<Record<DependencyState, Problem>> = {
+const MONGODB_PROBLEMS: Partial<Record<DependencyState, Problem>> = {
   down: {
     code: "mongodb_unavailable",
     subject: "mongodb",
@@ -61,7 +77,7 @@ const MONGODB: Partial<Record<DependencyState, Problem>> = {
   },
 };
 
-const RABBITMQ: Partial<Record<DependencyState, Problem>> = {
+const RABBITMQ_PROBLEMS: Partial<Record<DependencyState, Problem>> = {
   down: {
     code: "rabbitmq_unavailable",
     subject: "rabbitmq",

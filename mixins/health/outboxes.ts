@@ -1,4 +1,4 @@
-/** Finds events that wait in their outbox because no queue is bound for them. */
+/** Finds events that wait in their outbox because no queue is bound for their type. */
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";

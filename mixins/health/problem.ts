@@ -1,11 +1,16 @@
-/** What health reports. Anybody may read it, so it has names, numbers and error codes, but never the text of an error. Only a pause quotes its operator. */
+/**
+ * The problems that the health check reports. The report may be public, so a problem contains names, numbers and error
+ * codes, but never an error's message. The only free text is an operator's reason for a pause.
+ */
 
 /**
- * - `outage`: a server, a service or the relay fails now. It is reported at once, and often ends by itself within seconds.
- * - `stall`: work has not moved for a while, or nobody can tell, although the servers answer.
- * - `warning`: work moves, so the status stays `ready`.
+ * The kind of each problem:
+ * - `outage`: a server, a service or the relay is failing right now. It is reported immediately, and often ends
+ *   within seconds.
+ * - `stall`: the servers respond, but some work has made no progress for a while, or its progress can't be checked.
+ * - `warning`: something needs attention, but the node's status stays `ready`.
  */
-const KINDS = {
+const PROBLEM_KINDS = {
   mongodb_unavailable: "outage",
   writes_unconfirmed: "outage",
   rabbitmq_unavailable: "outage",
@@ -36,22 +41,29 @@ const KINDS = {
   check_failed: "stall",
 } as const;
 
-export type ProblemCode = keyof typeof KINDS;
+export type ProblemCode = keyof typeof PROBLEM_KINDS;
 
 export interface Problem {
-  /** Later releases may add codes. */
+  /** What kind of problem it is, such as `no_consumer`. Later releases may add codes. */
   code: ProblemCode;
-  /** The queue, service, node or server. Together with `code`, it identifies the problem. */
+  /** The queue, service, node or server that has the problem. Together with `code`, it identifies the problem. */
   subject: string;
-  /** What does not move, and why. It has no full stop, so that it can begin a longer sentence. */
+  /** What is wrong, and why. It has no full stop, so that it can begin a longer sentence. */
   message: string;
+  /** What an operator should do about the problem. */
   remedy: string;
 }
 
-/** The relay may run a later release, which knows more codes. The check of the replicas can only miss a warning. */
-export const classify = ({ code, subject }: Problem): (typeof KINDS)[ProblemCode] =>
+/**
+ * Returns whether a problem is an outage, a stall or a warning. An unknown code, which can come from a relay of a later
+ * release, is a warning. So is a failed check of the queues' replicas, because that check can only find warnings.
+ */
+export const classify = ({
+  code,
+  subject,
+}: Problem): (typeof PROBLEM_KINDS)[ProblemCode] =>
   code === "check_failed" && subject === "replicas"
     ? "warning"
-    : (KINDS[code] ?? "warning");
+    : (PROBLEM_KINDS[code] ?? "warning");
 
 export const toProblemKey = ({ code, subject }: Problem): string => `${code} ${subject}`;

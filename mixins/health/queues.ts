@@ -1,18 +1,21 @@
-/** Compares what RabbitMQ says about a service's queue with what its nodes report. */
+/**
+ * Finds problems of a service's queue, by comparing RabbitMQ's numbers for the queue with the reports of the service's
+ * nodes.
+ */
 import type { QueueDepth } from "../amqp/queue-depths.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
 import type { ProblemCode } from "./problem.ts";
-import { type Finding, GROWTH_PATIENCE, PATIENCE, type Symptom } from "./watch.ts";
+import { DEFAULT_GRACE, type Finding, GROWTH_GRACE, type Symptom } from "./watch.ts";
 
 export interface QueueState extends QueueDepth {
   service: string;
   isGrowing: boolean;
-  /** A node runs the service without reporting, and may be the one that gets the events. */
+  /** Whether the service also runs on a node that sends no reports. That node could be receiving the events unnoticed. */
   hasSilentNode?: boolean;
 }
 
-type Reported = ConsumerReport & { node: string };
+type NodeConsumerReport = ConsumerReport & { node: string };
 
 export const QUEUE_CODES: readonly ProblemCode[] = [
   "no_consumer",
@@ -22,10 +25,10 @@ export const QUEUE_CODES: readonly ProblemCode[] = [
   "letters_parked",
 ];
 
-const PAUSED = "its database takes no writes";
-const RESTORE_WRITES =
+const PAUSED_CAUSE = "its database takes no writes";
+const RESTORE_WRITES_REMEDY =
   "make the service's database writable; the node's log has the error";
-const CHECK_BROKER =
+const CHECK_BROKER_REMEDY =
   "check that the queue has a leader, and that its nodes reach a member of RabbitMQ's majority (rabbitmq-diagnostics cluster_status)";
 
 export function findQueueSymptoms(
@@ -34,20 +37,23 @@ export function findQueueSymptoms(
   leaseMs: number,
 ): Finding[] {
   const nodes = reports.flatMap(({ node, workers }) =>
-    workers.flatMap((one) =>
-      "consumer" in one && one.consumer === queue.service ? { ...one, node } : [],
+    workers.flatMap((worker) =>
+      "consumer" in worker && worker.consumer === queue.service
+        ? { ...worker, node }
+        : [],
     ),
   );
-  const postponed = findPostponed(queue, nodes, leaseMs);
-  // RabbitMQ also reports no consumer and no message if the queue has no leader, so that proves nothing.
+  const postponedSymptoms = findPostponed(queue, nodes, leaseMs);
+  // RabbitMQ also reports zero consumers and zero messages for a queue without a leader. So these numbers don't prove
+  // that the queue's earlier problems are gone, and those problems are marked as unknown.
   if (!queue.consumers)
     return [
       { unknown: QUEUE_CODES, subject: queue.name },
-      ...postponed,
+      ...postponedSymptoms,
       ...(queue.messages || nodes.length > 0 ? [describeUnconsumed(queue, nodes)] : []),
     ];
   return [
-    ...postponed,
+    ...postponedSymptoms,
     ...findStalled(queue, nodes),
     ...(queue.isGrowing ? [describeGrowth(queue)] : []),
   ];
@@ -55,7 +61,7 @@ export function findQueueSymptoms(
 
 function describeUnconsumed(
   { name, service, messages }: QueueState,
-  nodes: readonly Reported[],
+  nodes: readonly NodeConsumerReport[],
 ): Symptom {
   const [cause, remedy] =
     nodes.length === 0
@@ -64,53 +70,61 @@ function describeUnconsumed(
           `start ${service}, or retire it if it is gone for good`,
         ]
       : nodes.some(({ isPaused }) => isPaused)
-        ? [PAUSED, RESTORE_WRITES]
-        : [`${service} is not subscribed, or the queue has no leader`, CHECK_BROKER];
-  const holds = messages ? `holds ${countEvents(messages)} and has` : "has";
-  const message = `${name} ${holds} no consumer, because ${cause}`;
-  // The report of a node that has ended still counts for a while.
-  const patience = messages ? PATIENCE : 2 * PATIENCE;
+        ? [PAUSED_CAUSE, RESTORE_WRITES_REMEDY]
+        : [
+            `${service} is not subscribed, or the queue has no leader`,
+            CHECK_BROKER_REMEDY,
+          ];
+  const verbPhrase = messages ? `holds ${formatEventCount(messages)} and has` : "has";
+  const message = `${name} ${verbPhrase} no consumer, because ${cause}`;
+  // For an empty queue, wait twice as long before reporting. The only evidence is then a node's report, which stays
+  // valid for a while after the node has stopped.
+  const patience = messages ? DEFAULT_GRACE : 2 * DEFAULT_GRACE;
   return { code: "no_consumer", subject: name, patience, message, remedy };
 }
 
-/** Of nodes that do not report, only the growth of their queues is noticed. */
+/**
+ * Finds nodes that hold events but finish none, and queues whose events reach no node. A node that sends no reports
+ * can't be judged here, so its stall shows only as a growing queue.
+ */
 function findStalled(
-  { name, service, messages, hasSilentNode }: QueueState,
-  nodes: readonly Reported[],
+  { name, service, messages, hasSilentNode: hasUnreportingNode }: QueueState,
+  nodes: readonly NodeConsumerReport[],
 ): Symptom[] {
-  const stalled = { code: "consumer_stalled", subject: name } as const;
-  const holding = nodes.filter(({ holdsForMs }) => holdsForMs > 0);
-  if (holding.length > 0)
-    return holding.map(({ node, results, isWithinLimits, isPaused }) => ({
-      ...stalled,
+  const symptomBase = { code: "consumer_stalled", subject: name } as const;
+  const nodesWithMessages = nodes.filter(({ holdsForMs }) => holdsForMs > 0);
+  if (nodesWithMessages.length > 0)
+    return nodesWithMessages.map(({ node, results, isWithinLimits, isPaused }) => ({
+      ...symptomBase,
       source: node,
       marker: String(results),
-      patience: isWithinLimits ? Infinity : PATIENCE,
-      message: `${service} on ${node} holds events and finishes none, because ${isPaused ? PAUSED : "MongoDB or RabbitMQ does not confirm their results"}`,
+      patience: isWithinLimits ? Infinity : DEFAULT_GRACE,
+      message: `${service} on ${node} holds events and finishes none, because ${isPaused ? PAUSED_CAUSE : "MongoDB or RabbitMQ does not confirm their results"}`,
       remedy: isPaused
-        ? RESTORE_WRITES
+        ? RESTORE_WRITES_REMEDY
         : "see the node's log; if it is stopped, its events return to the queue",
     }));
-  if (!messages || nodes.length === 0 || hasSilentNode) return [];
+  if (!messages || nodes.length === 0 || hasUnreportingNode) return [];
   return [
     {
-      ...stalled,
+      ...symptomBase,
       marker: String(nodes.reduce((sum, { results }) => sum + results, 0)),
-      message: `${name} holds ${countEvents(messages)}, but RabbitMQ delivers none to the nodes of ${service}`,
-      remedy: `look for a foreign consumer (rabbitmqctl list_consumers), and ${CHECK_BROKER}`,
+      message: `${name} holds ${formatEventCount(messages)}, but RabbitMQ delivers none to the nodes of ${service}`,
+      remedy: `look for a foreign consumer (rabbitmqctl list_consumers), and ${CHECK_BROKER_REMEDY}`,
     },
   ];
 }
 
 const findPostponed = (
   { name, service }: QueueState,
-  nodes: readonly Reported[],
+  nodes: readonly NodeConsumerReport[],
   leaseMs: number,
 ): Symptom[] =>
   nodes.flatMap(({ postponed }) =>
-    postponed && postponed.forMs >= PATIENCE * leaseMs
+    postponed && postponed.forMs >= DEFAULT_GRACE * leaseMs
       ? {
-          // The node has measured the time. It reports for a while after the end, which must not count.
+          // Report it immediately, because the node has already measured the duration. A further delay could be filled
+          // by a report that is repeated after the postponing has ended.
           patience: 0,
           code: "events_postponed",
           subject: name,
@@ -124,8 +138,8 @@ const findPostponed = (
 const describeGrowth = ({ name, service, messages }: QueueState): Symptom => ({
   code: "queue_growing",
   subject: name,
-  patience: GROWTH_PATIENCE,
-  message: `${name} holds ${countEvents(messages)} and keeps growing, because they arrive faster than ${service} handles them`,
+  patience: GROWTH_GRACE,
+  message: `${name} holds ${formatEventCount(messages)} and keeps growing, because they arrive faster than ${service} handles them`,
   remedy: `run ${service} on more nodes, or find what makes its handlers slow`,
 });
 
@@ -136,12 +150,12 @@ export const findParked = ({ name, messages }: QueueDepth): Symptom[] =>
           code: "letters_parked",
           subject: name,
           patience: 0,
-          message: `${name} holds ${countEvents(messages)} that could not be archived as dead letters`,
+          message: `${name} holds ${formatEventCount(messages)} that could not be archived as dead letters`,
           remedy:
             "make the service's database writable, then move them to the queue that their x-death header names",
         },
       ]
     : [];
 
-const countEvents = (count: number | null): string =>
+const formatEventCount = (count: number | null): string =>
   count === 1 ? "1 event" : `${count} events`;

@@ -1,9 +1,9 @@
-/** Finds a relay that holds its lease, but publishes nothing or too little. */
+/** Detects that the active relay publishes nothing, or publishes more slowly than events are committed. */
 import type { TermSnapshot } from "../relay/relay.ts";
 import type { ProblemCode } from "./problem.ts";
-import { type Finding, GROWTH_PATIENCE, type Symptom, type Trend } from "./watch.ts";
+import { type Finding, GROWTH_GRACE, type Symptom, type Trend } from "./watch.ts";
 
-const STANDSTILL_MS = 15_000;
+const STALL_AFTER_MS = 15_000;
 
 export function findRelaySymptoms(
   { backlog, streamFault, oldestWaitingSeconds: seconds }: TermSnapshot,
@@ -19,14 +19,14 @@ export function findRelaySymptoms(
   if (backlog.isEmpty === false)
     add("relay_stalled", {
       marker: String(backlog.outcomeCount),
-      patience: STANDSTILL_MS / leaseMs,
+      patience: STALL_AFTER_MS / leaseMs,
       message: `The relay publishes nothing, and the oldest event has waited for ${seconds} s`,
       remedy:
         "check RabbitMQ's alarms and members (rabbitmq-diagnostics cluster_status), and see the relay's log",
     });
   if (trend === "growing")
     add("outbox_growing", {
-      patience: GROWTH_PATIENCE,
+      patience: GROWTH_GRACE,
       message: `The relay keeps falling behind: the oldest event has waited in its outbox for ${seconds} s`,
       remedy:
         "see the relay's log: either RabbitMQ confirms too slowly, or a service's database takes no writes",

@@ -1,4 +1,4 @@
-/** Finds jobs and schedules that are due, and that no node will take. */
+/** Finds jobs and schedules that are due, but that no running node will start. */
 
 import type { Db, Filter } from "mongodb";
 import { LEASE_MS } from "../jobs/job.ts";
@@ -11,38 +11,48 @@ import type { RunnerReport } from "../util/process/activity.ts";
 import type { Finding, Symptom } from "./watch.ts";
 
 const projection = { kind: 1, lane: 1, leasedUntil: 1 };
-/** A node that lives has renewed its leases by then. */
+/**
+ * An expression that is true if less than half of a job's lease (its lock) is left. A node that is still running the
+ * job would have renewed the lease by then.
+ */
 const IS_ABANDONED = { $lte: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS / 2] }] };
 
-/** @param leftovers the ids of jobs whose schedule was removed */
+/**
+ * Returns a symptom if a job is due, and no node runs jobs of its type and lane.
+ * @param paused the job types that an operator has paused, which are ignored
+ * @param orphanedJobIds the jobs whose schedule was removed, which are ignored too
+ */
 export async function findUnclaimed(
   db: Db,
   subject: string,
   runners: readonly RunnerReport[],
   paused: readonly string[],
-  leftovers: readonly string[],
+  orphanedJobIds: readonly string[],
   now: Date,
 ): Promise<Finding[]> {
   const findJob = (filter: Filter<JobDoc>): Promise<JobDoc | null> =>
     withDeadline(MAX_TIME_MS, (deadline) =>
       ownCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
     );
-  // Without a runner, a collection of that name may be the application's own.
+  // If no node runs jobs in this database, a collection named `jobs` may belong to the application instead. So check it
+  // only if a document has our field `leasedUntil`.
   if (runners.length === 0 && !(await findJob({}))?.leasedUntil) return [];
-  const unserved = { $or: selectUnserved(runners, now), $expr: IS_ABANDONED };
-  const served = [...paused];
+  const unservedFilter = { $or: buildUnservedFilters(runners, now), $expr: IS_ABANDONED };
+  const excludedKinds = [...paused];
   for (;;) {
     const job = await findJob({
-      ...unserved,
-      kind: { $nin: served },
-      _id: { $nin: leftovers },
+      ...unservedFilter,
+      kind: { $nin: excludedKinds },
+      _id: { $nin: orphanedJobIds },
     });
     if (!job) return [];
-    // A node that does not report shows itself by the leases that it renews.
+    // A node that sends no reports may be running this job type. It would be renewing the lease of some job, so look
+    // for such a job first.
     const { kind, lane = null } = job;
-    const running = { lane: lane as string, kind, $expr: { $not: [IS_ABANDONED] } };
-    if (!(await findJob(running))) return [describeUnclaimed(subject, job, runners)];
-    served.push(kind);
+    const runningFilter = { lane: lane as string, kind, $expr: { $not: [IS_ABANDONED] } };
+    if (!(await findJob(runningFilter)))
+      return [describeUnclaimed(subject, job, runners)];
+    excludedKinds.push(kind);
   }
 }
 
@@ -61,20 +71,28 @@ function describeUnclaimed(
   job: JobDoc,
   runners: readonly RunnerReport[],
 ): Symptom {
-  const [cause, remedy] = explain(job, runners);
+  const [cause, remedy] = explainUnclaimed(job, runners);
   const message = `Jobs of the kind ${job.kind} are due and nobody takes them, because ${cause}`;
   return { code: "jobs_unclaimed", subject, marker: job._id, message, remedy };
 }
 
-export const selectServed = (runners: readonly RunnerReport[]) => ({
-  // Jobs in the default lane have no lane field.
-  lane: { $in: [null, ...new Set(runners.flatMap((one) => one.lanes))] as string[] },
-  kind: { $in: [...new Set(runners.flatMap((one) => one.kinds))] },
+export const buildServedFilter = (runners: readonly RunnerReport[]) => ({
+  // null matches the jobs in the default lane, which have no field `lane`.
+  lane: {
+    $in: [null, ...new Set(runners.flatMap((runner) => runner.lanes))] as string[],
+  },
+  kind: { $in: [...new Set(runners.flatMap((runner) => runner.kinds))] },
 });
 
-/** Both branches have bounds in the index, so the jobs of working runners are not read. */
-function selectUnserved(runners: readonly RunnerReport[], now: Date): Filter<JobDoc>[] {
-  const { lane, kind } = selectServed(runners.filter(({ fault }) => !fault));
+/**
+ * Returns two filters that together match the due jobs whose type or lane no working runner serves. Both filters can
+ * use index bounds, so MongoDB doesn't read the jobs that are being served.
+ */
+function buildUnservedFilters(
+  runners: readonly RunnerReport[],
+  now: Date,
+): Filter<JobDoc>[] {
+  const { lane, kind } = buildServedFilter(runners.filter(({ fault }) => !fault));
   const dueAt = { $lte: now };
   return [
     { lane, kind: { $nin: kind.$in }, dueAt },
@@ -82,18 +100,18 @@ function selectUnserved(runners: readonly RunnerReport[], now: Date): Filter<Job
   ];
 }
 
-function explain(
+function explainUnclaimed(
   { kind, lane = DEFAULT_LANE }: JobDoc,
   runners: readonly RunnerReport[],
 ): [cause: string, remedy: string] {
-  const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
-  const fault = knowing.find((one) => one.fault)?.fault;
+  const kindRunners = runners.filter(({ kinds }) => kinds.includes(kind));
+  const fault = kindRunners.find((runner) => runner.fault)?.fault;
   if (fault)
     return [
       `claiming them fails (${fault})`,
       "make the service's database writable; the node's log has the error",
     ];
-  return knowing.length > 0
+  return kindRunners.length > 0
     ? [`no node has the lane ${lane}`, "start a node with a pool for that lane"]
     : [
         "no node runs that kind",

@@ -1,39 +1,57 @@
 /**
- * The one measure of progress: a symptom becomes a problem when it has lasted for some time, and its marker has not moved.
- * It ends when a look finds it gone, never because a look can't tell.
- * Times are counted in leases of the relay, which is 5 s by default.
+ * Decides when a symptom, such as a queue without a consumer, is reported as a problem. That happens when the symptom
+ * has lasted for a grace time without any progress. The problem ends when a check finds the symptom gone, but not when
+ * a check is inconclusive.
+ *
+ * All times here are measured in periods of the relay's lease, which last 5 seconds by default.
  */
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 
-/** Longer than the restart of a node, or an election. */
-export const PATIENCE = 8;
-/** A backlog grows if it is larger than this long ago. */
+/**
+ * How many lease periods a symptom must last before it is reported, 40 seconds by default. That is longer than the
+ * restart of a node, or the election of a new primary.
+ */
+export const DEFAULT_GRACE = 8;
+/** A backlog counts as growing if it is larger now than this many lease periods ago. */
 export const GROWTH_WINDOW = 10;
-/** Longer than the window, within which a single burst looks like growth. */
-export const GROWTH_PATIENCE = 15;
+/**
+ * How many lease periods a backlog must keep growing before it is reported. It exceeds `GROWTH_WINDOW`, because a
+ * single burst looks like growth for that long.
+ */
+export const GROWTH_GRACE = 15;
 
 export interface Symptom extends Problem {
-  /** Changes whenever the work moves. */
+  /**
+   * A value that changes whenever the work makes progress, such as the number of finished jobs. A change restarts the
+   * grace time.
+   */
   marker?: string;
-  /** Tells apart symptoms of the same problem, such as those of two nodes. */
+  /** Distinguishes several symptoms of the same problem, for example by the node that has each symptom. */
   source?: string;
-  /** Default: `PATIENCE`. It is infinite while slow work is within its limits, whose time keeps counting. */
+  /**
+   * How many lease periods the symptom must last before it is reported. Default: `DEFAULT_GRACE`. Infinity means that
+   * the work is slow but still within its time limit. The symptom's duration is then measured, but the symptom is not
+   * reported.
+   */
   patience?: number;
 }
 
-/** What a look can't tell. These symptoms and problems stay as they were. */
-export interface Gap {
+/**
+ * Says that a check could not tell whether certain problems exist. Their symptoms then stay as they were after the
+ * previous check.
+ */
+export interface Inconclusive {
   unknown: readonly ProblemCode[];
-  /** Default of both: all. */
+  /** `subject` and `source` restrict which symptoms are meant. Without them, all symptoms with these codes are meant. */
   subject?: string;
   source?: string;
 }
 
-export type Finding = Symptom | Gap;
+export type Finding = Symptom | Inconclusive;
 
 export const isSymptom = (finding: Finding): finding is Symptom => "code" in finding;
 
-interface Seen {
+interface TrackedSymptom {
   problem: Problem;
   source?: string;
   since: number;
@@ -41,65 +59,88 @@ interface Seen {
   isReported: boolean;
 }
 
-const hides = (
-  gap: Gap,
-  { problem: { code, subject }, source = gap.source }: Seen,
+const covers = (
+  inconclusive: Inconclusive,
+  { problem: { code, subject }, source = inconclusive.source }: TrackedSymptom,
 ): boolean =>
-  gap.unknown.includes(code) &&
-  (gap.subject ?? subject) === subject &&
-  (gap.source ?? source) === source;
+  inconclusive.unknown.includes(code) &&
+  (inconclusive.subject ?? subject) === subject &&
+  (inconclusive.source ?? source) === source;
 
-export class Watch {
-  /** By problem and source. What is inherited has no source. */
-  #seen = new Map<string, Seen>();
+export class SymptomTracker {
+  /** The current symptoms, by problem and source. The key of a problem from the previous relay has no source. */
+  #tracked = new Map<string, TrackedSymptom>();
 
-  /** @param inherited what the previous relay has reported; it stays a problem if the first look finds its symptom */
-  constructor(inherited: readonly Problem[] = []) {
-    for (const problem of inherited)
-      this.#seen.set(toProblemKey(problem), {
+  /**
+   * @param previousProblems the problems that the previous relay has reported. If the first check finds their symptoms
+   * again, they stay reported without a new grace time.
+   */
+  constructor(previousProblems: readonly Problem[] = []) {
+    for (const problem of previousProblems)
+      this.#tracked.set(toProblemKey(problem), {
         problem,
         since: Number.MIN_SAFE_INTEGER,
         isReported: true,
       });
   }
 
-  /** @param findings all that there are now */
+  /**
+   * Records the results of a check, and returns the problems to report.
+   * @param findings all results of this check. A symptom that is neither listed nor covered by an inconclusive result
+   * has ended.
+   */
   update(findings: readonly Finding[], now: number): Problem[] {
-    const gaps = findings.filter((one) => "unknown" in one);
-    const seen = new Map(
-      [...this.#seen].filter(([, one]) => gaps.some((gap) => hides(gap, one))),
+    const inconclusiveFindings = findings.filter((finding) => "unknown" in finding);
+    const tracked = new Map(
+      [...this.#tracked].filter(([, entry]) =>
+        inconclusiveFindings.some((inconclusive) => covers(inconclusive, entry)),
+      ),
     );
     for (const symptom of findings.filter(isSymptom)) {
-      const { marker, source = "", patience = PATIENCE, ...problem } = symptom;
+      const {
+        marker: progressMarker,
+        source = "",
+        patience: gracePeriods = DEFAULT_GRACE,
+        ...problem
+      } = symptom;
       const key = toProblemKey(problem);
-      const before = this.#seen.get(`${key} ${source}`);
-      const start = this.#seen.get(key)?.since ?? now;
-      const since = before && before.marker === marker ? before.since : start;
-      const isReported = now - since >= patience;
-      seen.set(`${key} ${source}`, { problem, source, since, marker, isReported });
+      const previous = this.#tracked.get(`${key} ${source}`);
+      const initialSince = this.#tracked.get(key)?.since ?? now;
+      const since =
+        previous && previous.marker === progressMarker ? previous.since : initialSince;
+      const isReported = now - since >= gracePeriods;
+      tracked.set(`${key} ${source}`, {
+        problem,
+        source,
+        since,
+        marker: progressMarker,
+        isReported,
+      });
     }
-    this.#seen = seen;
-    const reported = [...seen.values()].flatMap((one) =>
-      one.isReported ? one.problem : [],
+    this.#tracked = tracked;
+    const problems = [...tracked.values()].flatMap((entry) =>
+      entry.isReported ? entry.problem : [],
     );
-    return [...new Map(reported.map((one) => [toProblemKey(one), one])).values()];
+    return [
+      ...new Map(problems.map((problem) => [toProblemKey(problem), problem])).values(),
+    ];
   }
 }
 
 export type Trend = "growing" | "steady" | "shrinking";
 
-/** The recent sizes of backlogs. */
+/** Remembers the recent sizes of several backlogs, to tell whether each one is growing. */
 export class Backlogs {
   readonly #samples = new Map<string, { at: number; size: number }[]>();
 
-  /** Records a size. A backlog that has just appeared counts as growing. */
+  /** Records the current size of a backlog, and returns its trend. A backlog that was empty before counts as growing. */
   measure(name: string, size: number, now: number): Trend {
-    const earlier = (this.#samples.get(name) ?? []).filter(
+    const recentSamples = (this.#samples.get(name) ?? []).filter(
       ({ at }) => now - at <= GROWTH_WINDOW,
     );
-    this.#samples.set(name, size === 0 ? [] : [...earlier, { at: now, size }]);
-    const before = earlier[0]?.size ?? 0;
-    if (size > before) return "growing";
-    return size > 0 && size === before ? "steady" : "shrinking";
+    this.#samples.set(name, size === 0 ? [] : [...recentSamples, { at: now, size }]);
+    const oldestSize = recentSamples[0]?.size ?? 0;
+    if (size > oldestSize) return "growing";
+    return size > 0 && size === oldestSize ? "steady" : "shrinking";
   }
 }

@@ -13,7 +13,7 @@ import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { Store } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
+import { affectsAllOperations, isDuplicateKey } from "../util/errors/failure.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
 import {
   type AnswerDoc,
@@ -197,7 +197,7 @@ function storeAnswer(
 
 /** A command can also fail because of what its twin in another process has just done, such as taking the last seat. */
 async function hasRival(db: Db, { _id }: CommandKey, error: unknown): Promise<boolean> {
-  if (concernsAll(error)) return false;
+  if (affectsAllOperations(error)) return false;
   if (isDuplicateKey(error) && error.message.includes(`.${ownName(db, IDEMPOTENCY)} `))
     return true;
   // A transaction may have seen the twin's commit before the majority has.

@@ -10,7 +10,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Activity, RunnerReport, WorkerReport } from "../util/process/activity.ts";
 import type { Rate } from "../util/process/traffic.ts";
 import { DAY_MS } from "../util/time/clock.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 
 export const REPORTS = "backbone.node_reports";
 
@@ -118,7 +118,7 @@ export class NodeReports {
    */
   async announce(): Promise<void> {
     const reporting = Promise.resolve(this.#pendingWrite).then(() => this.beat());
-    await inTime(MAJORITY_TIMEOUT_MS, reporting, Error).catch(() => {});
+    await withTimeout(MAJORITY_TIMEOUT_MS, reporting, Error).catch(() => {});
   }
 
   /**

@@ -25,7 +25,12 @@ export {
   unavailable,
   VersionMismatchError,
 } from "../util/errors/errors.ts";
-export { hostPatternOf, isHost, isUrl, originOf } from "../util/servers/web-address.ts";
+export {
+  isHost,
+  isUrl,
+  parseHostPattern,
+  parseOrigin,
+} from "../util/servers/web-address.ts";
 export { backOff } from "../util/time/back-off.ts";
 export {
   type Clock,
@@ -36,17 +41,17 @@ export {
   later,
   MINUTE_MS,
 } from "../util/time/clock.ts";
-export { inTime } from "../util/time/in-time.ts";
-export { inPages, inPieces, PIECE } from "../util/time/turns.ts";
+export { withTimeout } from "../util/time/in-time.ts";
+export { CHUNK_SIZE, inChunks, inPages } from "../util/time/turns.ts";
 export { canonicalJson } from "../util/values/canonical.ts";
 export { characterStart, excerpt } from "../util/values/excerpt.ts";
 export { canonicalIds, firstIdAt, isId, newId, UUID } from "../util/values/ids.ts";
-export { partOf } from "../util/values/part-of.ts";
-export { namesOf, tableOf } from "../util/values/tables.ts";
+export { getField } from "../util/values/part-of.ts";
+export { buildRecord, typedKeys } from "../util/values/tables.ts";
 export {
-  blankFault,
-  lineFault,
-  surrogateFault,
-  tidyLine,
-  trimmer,
+  checkNotBlank,
+  checkSingleLine,
+  checkSurrogates,
+  createTrimmer,
+  normalizeLine,
 } from "../util/values/text.ts";

@@ -69,8 +69,8 @@ export {
   type AsyncApiOptions,
   asyncApiOf,
   type CatalogueEvent,
-  catalogue,
   envelopeSchema,
+  listCatalogueEvents,
 } from "../operations/asyncapi/document.ts";
 export {
   type Json,

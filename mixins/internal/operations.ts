@@ -28,26 +28,26 @@ export { withHeartbeat } from "../amqp/url.ts";
 export {
   type DeadLetterAction,
   /** @deprecated */ type DeadLetterAction as QuestionName,
+  DeadLetterDetail,
+  DeadLetterItem,
   type DeadLetterParams,
   /** @deprecated */ type DeadLetterParams as Asked,
-  Detail,
   deadLetterSchemas,
   /** @deprecated */ deadLetterSchemas as questions,
-  Item,
 } from "../dead-letters/action-schemas.ts";
 export { deadLetterActions } from "../dead-letters/actions.ts";
 export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
   BulkVerb,
   Filter,
-  MOST_IN_STEP,
-  MOST_SELECTED,
+  MAX_SELECTION_PAGE,
+  MAX_STEP_SIZE,
 } from "../dead-letters/bulk-action-schemas.ts";
 export {
   ATTEMPTS,
-  consumerOf,
   DEAD_LETTERS,
   type DeadLetter,
+  parseConsumer,
 } from "../dead-letters/dead-letter.ts";
 export { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
 export {
@@ -57,7 +57,7 @@ export {
   replayFields,
   Status,
 } from "../dead-letters/fields.ts";
-export { readable } from "../dead-letters/incoming.ts";
+export { parseEnvelopeFields } from "../dead-letters/incoming.ts";
 export { DeadLetterOperations } from "../dead-letters/operations.ts";
 export { checkHealth, type Health } from "../health/health.ts";
 export { TOO_MANY_FAILURES } from "../health/jobs.ts";
@@ -81,7 +81,7 @@ export * as bulk from "../operations/bulk/commands.ts";
 export { checkSelection } from "../operations/bulk/model.ts";
 export { type BulkDoc, ensureBulkIndexes } from "../operations/bulk/repository.ts";
 export * as bulkSchemas from "../operations/bulk/schemas.ts";
-export { sharesOfIds } from "../operations/bulk/start.ts";
+export { groupIdsIntoShares } from "../operations/bulk/start.ts";
 export { BULK_STATES } from "../operations/bulk/states.ts";
 export { createBulkJob } from "../operations/bulk/step.ts";
 export { listConsoleFiles } from "../operations/console/files.ts";

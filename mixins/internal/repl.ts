@@ -4,24 +4,28 @@ export { bulkCommands } from "../operations/repl/bulk.ts";
 export {
   type Arguments,
   type Ask,
-  asked,
   type CommandDef,
-  commandOf,
-  defined,
+  createReplCommand,
   integerOption,
-  kebab,
   numberOption,
   type Output,
+  omitUndefined,
   operatorId,
-  pagingOf,
   type ReplCommand,
+  readPagingOptions,
+  selectVerb,
   stringOption,
+  toKebabCase,
+  toOutput,
   UsageError,
-  verbOf,
 } from "../operations/repl/command.ts";
 export { type ReplOptions, replCommands } from "../operations/repl/commands.ts";
 export { complete } from "../operations/repl/complete.ts";
-export { type BulkCommands, dlqWith, type Many } from "../operations/repl/dlq.ts";
+export {
+  type BulkCommands,
+  createDlqCommand,
+  type Many,
+} from "../operations/repl/dlq.ts";
 export { eventTypes, retire } from "../operations/repl/installation.ts";
 export { jobs } from "../operations/repl/jobs.ts";
 export { outbox } from "../operations/repl/outbox.ts";
@@ -29,12 +33,12 @@ export { pauseCommands } from "../operations/repl/pauses.ts";
 export { queues } from "../operations/repl/queues.ts";
 export { relay } from "../operations/repl/relay.ts";
 export {
-  age,
-  away,
   type Column,
-  cut,
-  facts,
-  more,
-  table,
-  when,
+  formatAge,
+  formatFields,
+  formatNextPageHint,
+  formatTable,
+  formatTime,
+  formatUnavailable,
+  truncate,
 } from "../operations/repl/table.ts";

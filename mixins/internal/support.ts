@@ -64,9 +64,9 @@ export {
 export {
   codeOf,
   isAllDuplicateKeys,
+  isAuthFailure,
   isDuplicateKey,
   isInfrastructureFailure,
-  isRefusedLogin,
   isTransient,
   /** @deprecated */ isTransient as isPassing,
   isUnauthorized,
@@ -74,22 +74,27 @@ export {
   messageOfError,
 } from "../util/errors/failure.ts";
 export { armCrashPoint, CRASH_POINTS, isCrashSpec } from "../util/process/crash-point.ts";
-export { contextOf, withLogContext } from "../util/process/log-context.ts";
+export { getLogContext, withLogContext } from "../util/process/log-context.ts";
 export {
-  classOf,
-  middlewareOf,
-  mixinOf,
-  paramsOf,
-  serviceOf,
+  asActionParams,
+  asClass,
+  asMiddleware,
+  asMixin,
+  asServiceSchema,
 } from "../util/process/moleculer.ts";
-export { keyOf, Repeats, timesMore } from "../util/process/repeats.ts";
+export { formatRepeatCount, Repeats, toMessageKey } from "../util/process/repeats.ts";
 export {
-  amqpFault,
-  amqpUrls,
-  mongoFault,
-  mongoFilesOf,
-  plainAmqp,
-  plainMongo,
-  tlsFilesOf,
+  checkAmqpUrl,
+  checkMongoUrl,
+  isRemotePlainAmqp,
+  isRemotePlainMongo,
+  loadAmqpTlsFiles,
+  loadMongoTlsFiles,
+  parseAmqpUrls,
 } from "../util/servers/server-urls.ts";
-export { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";
+export {
+  AMQP_TLS,
+  buildTlsHint,
+  explainTlsError,
+  MONGO_TLS,
+} from "../util/servers/tls-fault.ts";

@@ -10,7 +10,7 @@ import { storedKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
-import { type ErrorReport, reportError } from "../util/errors/report.ts";
+import { type ErrorReport, toErrorReport } from "../util/errors/report.ts";
 import { isPlainObject } from "../util/values/checkpoint.ts";
 import { formatId, newId, UUID } from "../util/values/ids.ts";
 import type { FailedJob, ListJobs } from "./action-schemas.ts";
@@ -97,7 +97,7 @@ export async function keepFailedJob(
     mentions,
     failures,
     ...(lane && { lane }),
-    error: reportError(error),
+    error: toErrorReport(error),
     ...(giveUpError && { giveUpError }),
     failedAt: tx.now,
     status: "open",

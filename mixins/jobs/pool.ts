@@ -5,7 +5,7 @@
 import type { Logger } from "../contracts/tools.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import { codeOf } from "../util/errors/failure.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
@@ -128,7 +128,7 @@ export class JobPool {
   }
 
   #claim(): void {
-    this.#claiming ??= detach(() => this.#claimAll()).then((readable) => {
+    this.#claiming ??= runDetached(() => this.#claimAll()).then((readable) => {
       this.#claiming = undefined;
       if (!this.#running) return;
       // A job may have been added or finished since the last check.

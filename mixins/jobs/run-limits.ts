@@ -4,7 +4,7 @@ import type { Collection } from "mongodb";
 import type { JobDoc } from "../outbox/job-row.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import { abortable } from "../util/time/abortable.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import { LEASE_MS, releaseJob } from "./job.ts";
 
 const TIMEOUT_MS = 3_600_000;
@@ -75,7 +75,7 @@ export async function runLeased<R>(
   } catch (error) {
     // A run that goes on keeps its lease, so that no other node works beside it at once.
     if (error instanceof JobStoppedError)
-      await inTime(NOTICE_MS, Promise.allSettled([running]), Error)
+      await withTimeout(NOTICE_MS, Promise.allSettled([running]), Error)
         .then(() => releaseJob(jobs, job))
         .catch(() => {});
     else interrupt.signal.throwIfAborted();

@@ -12,11 +12,11 @@ import { continueRequest } from "../telemetry/propagation.ts";
 import { activeSpan } from "../telemetry/span.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import { codeOf, isTransient } from "../util/errors/failure.ts";
-import { rethrowFromProgram } from "../util/errors/origin.ts";
-import { describeError, RecordedError, reportError } from "../util/errors/report.ts";
+import { rethrowFromApplication } from "../util/errors/origin.ts";
+import { describeError, RecordedError, toErrorReport } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { later } from "../util/time/clock.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { keepFailedJob } from "./failed-jobs.ts";
@@ -238,7 +238,7 @@ export class JobRun<O extends string> {
       const end = await program(own as never);
       return { job: this.#job, end, checkpoint: new Checkpoint(own) };
     } catch (error) {
-      return rethrowFromProgram(error);
+      return rethrowFromApplication(error);
     }
   }
 
@@ -272,7 +272,7 @@ export class JobRun<O extends string> {
           dueAt: later(now, inMs),
           leasedUntil: new Date(0),
           token: null,
-          lastError: { ...reportError(error), at: now },
+          lastError: { ...toErrorReport(error), at: now },
           ...(free && { awaySince: job.awaySince ?? now }),
         },
         ...(!free && !isTransient(error) && { $unset: { awaySince: 1 } }),
@@ -296,7 +296,7 @@ export class JobRun<O extends string> {
     };
     try {
       const asking = this.#ask((own) => this.#kind.giveUp(own, error));
-      const ending = await inTime(END_TIMEOUT_MS, asking, endsLate);
+      const ending = await withTimeout(END_TIMEOUT_MS, asking, endsLate);
       await this.#end({ ...ending, keep });
     } catch (again) {
       if (again instanceof JobLostError) return;
@@ -306,7 +306,7 @@ export class JobRun<O extends string> {
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
         this.#recordRun(tx, "failed", failures);
-        await keepFailedJob(tx, { ...failure, giveUpError: reportError(again) });
+        await keepFailedJob(tx, { ...failure, giveUpError: toErrorReport(again) });
       });
     }
   }
@@ -332,7 +332,7 @@ export class JobRun<O extends string> {
         if (endTogether) await endTogether(ends);
         else if (typeof item.end === "function") await (item.end as Settle<O>)(tx);
       };
-      await inTime(END_TIMEOUT_MS, settle(), endsLate);
+      await withTimeout(END_TIMEOUT_MS, settle(), endsLate);
     };
     const group = { group: `end of ${kind}`, lingerMs: END_LINGER_MS };
     if (endTogether) await store.inSharedTransaction(ending, endAll, group);

@@ -8,7 +8,7 @@ import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { continueTrace } from "../telemetry/propagation.ts";
 import { inSpan } from "../telemetry/span.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import {
@@ -276,7 +276,7 @@ export class JobRunner<O extends string> implements Worker {
     backbone.activity.steps++;
     this.#runs.set(run, job);
     // The pool may have been woken by a call, to which the job does not belong.
-    return detach(() => (span ? inSpan(span, work) : work())).finally(() => {
+    return runDetached(() => (span ? inSpan(span, work) : work())).finally(() => {
       this.#runs.delete(run);
       if (run.wasReplaced) this.#wake();
       if (!run.hasEnded) return;

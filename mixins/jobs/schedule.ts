@@ -12,7 +12,7 @@ import { JOBS, type JobDoc, type NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { ACCIDENTS, type Repeat } from "./job.ts";
 import { POLL_MS } from "./pool.ts";
@@ -113,7 +113,7 @@ export class Schedule {
       const inMs = this.#leftMs > 0 ? Math.min(this.#leftMs, POLL_MS) : POLL_MS;
       if (own === this.#timer) this.#timer = setTimeout(tick, inMs).unref();
     };
-    this.#timer ??= detach(() => setTimeout(tick).unref());
+    this.#timer ??= runDetached(() => setTimeout(tick).unref());
   }
 
   stop(): void {

@@ -1,7 +1,7 @@
 /** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
 import { randomBytes } from "node:crypto";
 import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
-import { mongoFilesOf } from "../util/servers/server-urls.ts";
+import { loadMongoTlsFiles } from "../util/servers/server-urls.ts";
 import { chooseRuntimeOptions } from "./runtime.ts";
 
 /** Default deadline for reads of a service's database, in milliseconds of MongoDB's execution time. */
@@ -41,7 +41,7 @@ export function createMongoClient(url: string, appName: string): MongoClient {
     ([name]) => !given.has(name.toLowerCase()),
   );
   return new MongoClient(url, {
-    ...mongoFilesOf(url),
+    ...loadMongoTlsFiles(url),
     ...chooseRuntimeOptions(url),
     ...Object.fromEntries(defaults),
     appName,

@@ -10,7 +10,7 @@ import {
 import { CommitUnknownError } from "../util/errors/errors.ts";
 import { isTransient } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 
 /** With MongoDB's defaults, an election takes about 12 s, and the driver needs a few more to notice. Milliseconds. */
 const ELECTION_MS = 20_000;
@@ -46,7 +46,7 @@ export async function commit(
   for (let tries = 0; ; tries++) {
     try {
       const leftMs = Math.max(1, Math.ceil(deadline - performance.now()));
-      return await inTime(leftMs, session.commitTransaction(), late);
+      return await withTimeout(leftMs, session.commitTransaction(), late);
     } catch (error) {
       cause ??= error;
       // If the first error was not transient, it is thrown instead of the abort: a retry would be refused for the same data.

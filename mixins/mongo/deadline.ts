@@ -1,6 +1,6 @@
 /** The driver ignores `timeoutMS`, and only a server that answers enforces `maxTimeMS`. So a deadline needs a timer too. */
 import { MongoNetworkTimeoutError } from "mongodb";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 
 /** The server's own error should arrive first, because it also frees the connection. Milliseconds. */
 const GRACE_MS = 1_000;
@@ -10,7 +10,7 @@ export const withDeadline = <T>(
   ms: number,
   operation: (deadline: { maxTimeMS: number }) => Promise<T>,
 ): Promise<T> =>
-  inTime(
+  withTimeout(
     ms + GRACE_MS,
     operation({ maxTimeMS: ms }),
     () => new MongoNetworkTimeoutError(`MongoDB has not answered within ${ms} ms`),

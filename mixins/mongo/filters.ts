@@ -3,7 +3,7 @@
  * and match other people's rows. So conditions get `null` instead, as they do with the driver's defaults.
  */
 import { warnOnce } from "../util/process/warnings.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 type Rewrite = (value: unknown, key: string) => unknown;
 
@@ -44,7 +44,7 @@ export const keepMatches = <T>(pipeline: T, collection: string): T =>
 
 /** `$pull` removes the elements that match a condition. */
 export function keepPulls<T>(update: T, collection: string): T {
-  const pull = partOf(update, "$pull");
+  const pull = getField(update, "$pull");
   return pull ? { ...update, $pull: keepConditions(pull, collection) } : update;
 }
 

@@ -5,8 +5,8 @@
 
 import type { AbstractCursor, Collection, Document } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
-import { partOf } from "../util/values/part-of.ts";
-import { refusePromises } from "../util/values/promises.ts";
+import { getField } from "../util/values/part-of.ts";
+import { rejectPromises } from "../util/values/promises.ts";
 import {
   type Batch,
   type Ids,
@@ -84,7 +84,7 @@ export function guardCollection<T extends Document>(
       name !== "findOne" || attempt.writes.mayChange(collection as never, listIds(args));
     const admit = (run: Run, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
-        refusePromises(one, `${name} on ${collectionName}`);
+        rejectPromises(one, `${name} on ${collectionName}`);
       if (isRead) return run.locks.noteRead(namespace, listIds(args));
       // A lock must not refuse a program only because its collection is new.
       run.noteWrite(namespace, () => listWritten(collection as never, name, args, true));
@@ -139,7 +139,7 @@ export function guardCollection<T extends Document>(
 }
 
 const listIds = (args: readonly unknown[]): Ids =>
-  partOf(args.at(-1), "collation") ? undefined : listMatchedIds(args[0]);
+  getField(args.at(-1), "collation") ? undefined : listMatchedIds(args[0]);
 
 function listWritten(
   collection: Collection,

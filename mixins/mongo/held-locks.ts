@@ -5,7 +5,7 @@
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { LockSharedError } from "../util/errors/errors.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
 import type { Ids } from "./batching/batch.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
@@ -170,7 +170,7 @@ export class HeldLocks {
       await earlier;
       // If that one takes too long, this one goes on, and each key still keeps its holders apart.
       if (previous?.running)
-        await inTime(TURN_MS, previous.running, Error).catch(() => {});
+        await withTimeout(TURN_MS, previous.running, Error).catch(() => {});
       inner.turn = {};
     };
     inner.turn = { wait: earlier || previous?.running ? wait() : undefined };
@@ -197,7 +197,11 @@ export class HeldLocks {
       throw attempt.abort(new LockSharedError(key));
     }
     for (const one of own) one.awaited = (one.awaited ?? new Set()).add(taker);
-    await inTime(TURN_MS, taker.running as Promise<void>, () => new LockSharedError(key));
+    await withTimeout(
+      TURN_MS,
+      taker.running as Promise<void>,
+      () => new LockSharedError(key),
+    );
     for (const one of own) one.awaited?.delete(taker);
   }
 

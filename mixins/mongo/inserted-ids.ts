@@ -1,6 +1,6 @@
 /** The ids of the documents that an attempt has inserted. After a rollback, they name nothing. */
 import type { Collection } from "mongodb";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import { toKey } from "./batching/batch.ts";
 
 interface Inserted {
@@ -31,14 +31,14 @@ export class InsertedIds {
     options: object,
     command: Command,
   ): Command {
-    if (!INSERTS.includes(method) && !partOf(options, "upsert")) return command;
+    if (!INSERTS.includes(method) && !getField(options, "upsert")) return command;
     return async () => {
       const isGenerated = method !== "bulkWrite" && !args.some(hasId);
       const result = await command();
       const ids = [
-        ...["insertedId", "upsertedId", "_id"].map((name) => partOf(result, name)),
+        ...["insertedId", "upsertedId", "_id"].map((name) => getField(result, name)),
         ...["insertedIds", "upsertedIds"].flatMap((name) =>
-          Object.values(partOf(result, name) ?? {}),
+          Object.values(getField(result, name) ?? {}),
         ),
       ];
       for (const id of ids) if (id != null) this.add(collection, id, isGenerated);

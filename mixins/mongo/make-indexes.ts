@@ -5,7 +5,7 @@
 import type { Collection, Document, IndexDescription } from "mongodb";
 import { isUnauthorized } from "../util/errors/failure.ts";
 import { DAY_S } from "../util/time/clock.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
 /** IndexNotFound, IndexBuildAborted: another service or node replaces the same index. */
@@ -28,7 +28,7 @@ export async function makeIndexes<T extends Document>(
       await collection.createIndexes([...indexes]);
       return;
     } catch (error) {
-      const code = partOf(error, "code");
+      const code = getField(error, "code");
       const mayPass =
         code === INDEX_OPTIONS_CONFLICT || REPLACED_MEANWHILE.includes(code);
       if (!mayPass || tries === MAX_TRIES) throw error;

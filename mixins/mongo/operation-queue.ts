@@ -2,7 +2,7 @@
 import { MongoInvalidArgumentError } from "mongodb";
 import { BookkeepingError, isDuplicateKey } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import {
   DeferralFailed,
   isOfTheWork,
@@ -101,7 +101,7 @@ export class OperationQueue {
     const deadline = performance.now() + STRAY_MS;
     while (this.#pending.size + this.#tracked.size > 0 && performance.now() < deadline) {
       await this.idle;
-      await inTime(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
+      await withTimeout(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
       await settlePromises();
     }
   }

@@ -1,6 +1,6 @@
 /** What differs when a client talks to the router (mongos) of a sharded cluster. */
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 const NAMESPACE_EXISTS = 48;
 const NOT_SUPPORTED_IN_TRANSACTION = 263;
@@ -52,13 +52,13 @@ export async function createMissingCollections(
   error: unknown,
 ): Promise<boolean> {
   const used = namespacesUsed.get(session);
-  if (!used || partOf(error, "code") !== NOT_SUPPORTED_IN_TRANSACTION) return false;
+  if (!used || getField(error, "code") !== NOT_SUPPORTED_IN_TRANSACTION) return false;
   for (const namespace of used) {
     const dot = namespace.indexOf(".");
     const [db, name] = [client.db(namespace.slice(0, dot)), namespace.slice(dot + 1)];
     if (await db.listCollections({ name }, { nameOnly: true }).hasNext()) continue;
     await db.createCollection(name).catch((refusal: unknown) => {
-      if (partOf(refusal, "code") !== NAMESPACE_EXISTS) throw refusal;
+      if (getField(refusal, "code") !== NAMESPACE_EXISTS) throw refusal;
     });
   }
   return true;

@@ -1,6 +1,6 @@
 /** Copies of what a transaction sends later, and of what a program is handed. */
 import { isPlainObject } from "../util/values/checkpoint.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 const IMMUTABLE: readonly unknown[] = [
   "ObjectId",
@@ -46,7 +46,7 @@ function copyContainer(value: object): unknown {
 export function isCopyable(value: unknown, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return typeof value !== "function";
   if (!Array.isArray(value) && !isPlainObject(value))
-    return value instanceof Date || IMMUTABLE.includes(partOf(value, "_bsontype"));
+    return value instanceof Date || IMMUTABLE.includes(getField(value, "_bsontype"));
   return (
     depth < MAX_DEPTH && Object.values(value).every((one) => isCopyable(one, depth + 1))
   );

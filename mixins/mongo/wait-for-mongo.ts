@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Document, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { isRefusedLogin, messageOfError } from "../util/errors/failure.ts";
-import { MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";
+import { isAuthFailure, messageOfError } from "../util/errors/failure.ts";
+import { explainTlsError, MONGO_TLS } from "../util/servers/tls-fault.ts";
 import { isRouter, noteSharded } from "./sharding.ts";
 
 const RETRY_MS = 2_000;
@@ -60,8 +60,8 @@ function refusalOf(hello: Document, { options }: MongoClient): Error | undefined
 /** The error to throw if waiting can't help. */
 function finalErrorOf(error: unknown): Error | undefined {
   if (error instanceof MongoNotReplicaSetError) return error;
-  if (isRefusedLogin(error)) return error;
-  const fault = tlsFault(error, "MONGO_URL", MONGO_TLS);
+  if (isAuthFailure(error)) return error;
+  const fault = explainTlsError(error, "MONGO_URL", MONGO_TLS);
   return (
     fault && new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error })
   );

@@ -1,4 +1,7 @@
-/** Answers the REPL and the console in a cluster that has only the library. The broker's registry names its services. */
+/**
+ * Carries out the requests of the REPL and the console by calling the cluster's services. It finds those services in
+ * Moleculer's registry, so the application needs no service of its own for this.
+ */
 
 import type { ServiceBroker } from "moleculer";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
@@ -9,46 +12,55 @@ import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";
 import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 
-/** In milliseconds. By default, Moleculer would wait for ever for a node that hangs. */
-const PATIENCE_MS = 30_000;
+/** The time limit of each call. By default, Moleculer would wait forever for a node that hangs. */
+const CALL_TIMEOUT_MS = 30_000;
 
-const OF_RELAY = ["flow", "retire", "pause", "resume", "pauses"];
+const RELAY_ACTIONS = ["flow", "retire", "pause", "resume", "pauses"];
 
 type Call = (action: string, params: object) => Promise<unknown>;
 
 /**
- * Services with this action: their name as in queues and ids, and the prefix of their actions, which includes a version.
- * The registry keeps the actions of a node that has left, so its services are reported as not answering.
+ * Finds the services that have the given action. The result maps each service's name, as used in queues and ids, to the
+ * prefix of its actions, such as `shipping` to `v2.shipping`. Services that are down are included, because the registry
+ * keeps the actions of a node that has left. Callers then report them as unavailable.
  */
-function servicesWith({ registry }: ServiceBroker, action: string): Map<string, string> {
-  const running: { name: string; fullName?: string }[] = registry.getServiceList({});
+function findServicesWithAction(
+  { registry }: ServiceBroker,
+  action: string,
+): Map<string, string> {
+  const runningServices: { name: string; fullName?: string }[] = registry.getServiceList(
+    {},
+  );
   const actions: { name: string }[] = registry.getActionList({});
   const prefixes = actions
     .flatMap(({ name }) =>
       name.endsWith(`.${action}`) ? name.slice(0, -action.length - 1) : [],
     )
     .sort();
-  const serviceAt = (prefix: string): { name: string } =>
-    running.find(({ fullName }) => fullName === prefix) ?? { name: prefix };
+  const findService = (prefix: string): { name: string } =>
+    runningServices.find(({ fullName }) => fullName === prefix) ?? { name: prefix };
   return new Map(
-    prefixes.map((prefix) => [normalizeServiceName(serviceAt(prefix)), prefix]),
+    prefixes.map((prefix) => [normalizeServiceName(findService(prefix)), prefix]),
   );
 }
 
-export const callWith =
+export const createCall =
   (broker: ServiceBroker, meta: object): Call =>
   (action, params) =>
-    // A copy, because services write into it.
-    broker.call(action, params, { meta: { ...meta }, timeout: PATIENCE_MS });
+    // Pass a copy of `meta`, because the called service may change it.
+    broker.call(action, params, { meta: { ...meta }, timeout: CALL_TIMEOUT_MS });
 
-/** The services with this action, and how to call any of their actions whose name begins with `group`. */
-function reach(
+/**
+ * Returns the names of the services that have the action `{group}{action}`, and a function that calls any action of
+ * that group on one of them. An example of a group is `deadLetters.`.
+ */
+function discoverServices(
   broker: ServiceBroker,
   call: Call,
   action: string,
   group = "",
 ): [string[], AskService] {
-  const prefixes = servicesWith(broker, group + action);
+  const prefixes = findServicesWithAction(broker, group + action);
   return [
     [...prefixes.keys()],
     (service, name, params) =>
@@ -56,16 +68,19 @@ function reach(
   ];
 }
 
-export const findOwners = (broker: ServiceBroker, call: Call): ClusterLetters =>
-  new ClusterLetters(...reach(broker, call, "list", "deadLetters."));
+export const createDeadLetterClient = (
+  broker: ServiceBroker,
+  call: Call,
+): ClusterLetters =>
+  new ClusterLetters(...discoverServices(broker, call, "list", "deadLetters."));
 
-function questionsTo(
+function createRequestHandlers(
   broker: ServiceBroker,
   call: Call,
 ): Record<string, (params: never) => Promise<unknown>> {
-  const letters = findOwners(broker, call);
-  const outboxes = new ClusterOutboxes(...reach(broker, call, "outboxState"));
-  const jobs = new ClusterJobs(...reach(broker, call, "jobsState"));
+  const deadLetters = createDeadLetterClient(broker, call);
+  const outboxes = new ClusterOutboxes(...discoverServices(broker, call, "outboxState"));
+  const jobs = new ClusterJobs(...discoverServices(broker, call, "jobsState"));
   return {
     ...(broker.backbone && { health: () => checkHealth(broker) }),
     queues: () =>
@@ -83,29 +98,35 @@ function questionsTo(
     listFailedJobs: (params) => jobs.listFailed(params),
     retryFailedJob: (params) => jobs.retryFailed(params),
     discardFailedJob: (params) => jobs.discardFailed(params),
-    listDeadLetters: (params) => letters.list(params),
-    groupDeadLetters: (params) => letters.groups(params),
-    showDeadLetter: (params) => letters.askOwner("show", params),
-    editDeadLetter: (params) => letters.askOwner("edit", params),
-    replayDeadLetter: (params) => letters.replay(params),
-    discardDeadLetter: (params) => letters.askOwner("discard", params),
-    restoreDeadLetter: (params) => letters.askOwner("restore", params),
-    audit: (params) => letters.audit(params),
+    listDeadLetters: (params) => deadLetters.list(params),
+    groupDeadLetters: (params) => deadLetters.groups(params),
+    showDeadLetter: (params) => deadLetters.askOwner("show", params),
+    editDeadLetter: (params) => deadLetters.askOwner("edit", params),
+    replayDeadLetter: (params) => deadLetters.replay(params),
+    discardDeadLetter: (params) => deadLetters.askOwner("discard", params),
+    restoreDeadLetter: (params) => deadLetters.askOwner("restore", params),
+    audit: (params) => deadLetters.audit(params),
   };
 }
 
-/** A name with a dot is an action. Other questions go to all services that they concern, or to `operationsService()`. */
+/**
+ * Returns a function that carries out an operator's request by its name:
+ * - A request such as `listDeadLetters` calls all services that it concerns, and merges their results.
+ * - A request such as `pause` goes to the relay.
+ * - A name with a dot, such as `relay.status`, is called as an action.
+ * - Any other name is an action of the service that `operationsService()` creates.
+ */
 export function askCluster(
   broker: ServiceBroker,
   meta: object,
-): <R>(name: string, params?: object, more?: object) => Promise<R> {
-  return async (name, params = {}, more = {}) => {
-    const call = callWith(broker, { ...meta, ...more });
-    const question = questionsTo(broker, call)[name];
-    if (question) return question(params as never) as never;
-    if (OF_RELAY.includes(name)) return call(`relay.${name}`, params) as never;
+): <R>(name: string, params?: object, extraMeta?: object) => Promise<R> {
+  return async (name, params = {}, extraMeta = {}) => {
+    const call = createCall(broker, { ...meta, ...extraMeta });
+    const handler = createRequestHandlers(broker, call)[name];
+    if (handler) return handler(params as never) as never;
+    if (RELAY_ACTIONS.includes(name)) return call(`relay.${name}`, params) as never;
     if (name.includes(".")) return call(name, params) as never;
-    const [service] = servicesWith(broker, "listBulkLetters").values();
+    const [service] = findServicesWithAction(broker, "listBulkLetters").values();
     if (!service)
       throw new SetupError(
         "No node has the service for operations",

@@ -1,9 +1,12 @@
-/** Asks several services at once. One that is away leaves a gap, which the answer names. */
+/**
+ * Calls several services in parallel. If a service is unavailable, the result names that service, and still has the
+ * responses of the others.
+ */
 import { isInfrastructureFailure } from "../util/errors/failure.ts";
 
 export interface Gathered<T> {
   answers: T[];
-  /** Services that did not answer. */
+  /** The services that did not respond. */
   unavailable: string[];
 }
 
@@ -20,6 +23,6 @@ export async function gatherFrom<T>(
     }
   };
   const outcomes = await Promise.all(services.map(ask));
-  const unavailable = services.filter((_, at) => outcomes[at]?.length === 0);
+  const unavailable = services.filter((_, index) => outcomes[index]?.length === 0);
   return { answers: outcomes.flat(), unavailable };
 }

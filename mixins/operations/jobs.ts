@@ -1,16 +1,19 @@
-/** The jobs of a cluster: their state, and those that were given up. */
+/** Reads and controls the background jobs of all services in the cluster, including the permanently failed jobs. */
 import type { FailedJob, ListJobs } from "../jobs/action-schemas.ts";
 import type { JobsOfKind } from "../jobs/state.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { gatherFrom } from "./gather.ts";
-import { type AskService, iso } from "./outboxes.ts";
+import { type AskService, toIsoTime } from "./outboxes.ts";
 
-interface OneJob {
+interface JobRef {
   service: string;
   id: string;
 }
 
-/** Methods that are given a service without jobs throw NotFoundError. */
+/**
+ * Calls the job actions of the cluster's services. A method throws NotFoundError if it is given a service that has no
+ * such actions.
+ */
 export class ClusterJobs {
   readonly #services: string[];
   readonly #ask: AskService;
@@ -22,14 +25,14 @@ export class ClusterJobs {
 
   async states() {
     const { answers, unavailable } = await gatherFrom(this.#services, async (service) =>
-      (await this.#askOne<JobsOfKind[]>(service, "jobsState", {})).map(
-        // Nodes of earlier releases keep no failed jobs.
+      (await this.#callService<JobsOfKind[]>(service, "jobsState", {})).map(
+        // Nodes of earlier releases don't keep failed jobs, and so don't report `failed`.
         ({ nextAt, lastError, failed = 0, ...counts }) => ({
           service,
           ...counts,
           failed,
-          nextAt: iso(nextAt),
-          lastError: lastError && { ...lastError, at: iso(lastError.at) ?? "" },
+          nextAt: toIsoTime(nextAt),
+          lastError: lastError && { ...lastError, at: toIsoTime(lastError.at) ?? "" },
         }),
       ),
     );
@@ -39,7 +42,8 @@ export class ClusterJobs {
   async listFailed({ service, ...params }: ListJobs & { service?: string }) {
     const { answers, unavailable } = await gatherFrom(
       service === undefined ? this.#services : [service],
-      (one) => this.#askOne<{ items: FailedJob[] }>(one, "failedJobs.list", params),
+      (serviceName) =>
+        this.#callService<{ items: FailedJob[] }>(serviceName, "failedJobs.list", params),
     );
     return { items: answers.flatMap(({ items }) => items), unavailable };
   }
@@ -50,18 +54,18 @@ export class ClusterJobs {
   }: Record<"service" | "kind", string>): Promise<
     Record<"service" | "kind" | "dueAt", string>
   > {
-    return this.#askOne(service, "jobsRunNow", params);
+    return this.#callService(service, "jobsRunNow", params);
   }
 
-  retryFailed({ service, ...params }: OneJob): Promise<FailedJob> {
-    return this.#askOne(service, "failedJobs.retry", params);
+  retryFailed({ service, ...params }: JobRef): Promise<FailedJob> {
+    return this.#callService(service, "failedJobs.retry", params);
   }
 
-  discardFailed({ service, ...params }: OneJob & { reason: string }): Promise<FailedJob> {
-    return this.#askOne(service, "failedJobs.discard", params);
+  discardFailed({ service, ...params }: JobRef & { reason: string }): Promise<FailedJob> {
+    return this.#callService(service, "failedJobs.discard", params);
   }
 
-  async #askOne<R>(service: string, action: string, params: object): Promise<R> {
+  async #callService<R>(service: string, action: string, params: object): Promise<R> {
     if (!this.#services.includes(service))
       throw new NotFoundError(`A service with jobs named ${service}`);
     return (await this.#ask(service, action, params)) as R;

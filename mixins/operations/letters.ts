@@ -1,25 +1,31 @@
-/** The dead letters of a cluster. An id names its owner; lists ask all owners and merge their pages. */
+/**
+ * Reads and changes the dead letters of all services in the cluster. A request for one dead letter goes to the service
+ * that its id names. A request for a list goes to all services, and their pages are merged.
+ */
 import { DEFAULT_LIMIT, type Page } from "../contracts/schema/paging.ts";
 import type {
-  Answer,
   DeadLetterAction,
   DeadLetterParams,
+  DeadLetterResult,
 } from "../dead-letters/action-schemas.ts";
-import { consumerOf } from "../dead-letters/dead-letter.ts";
+import { parseConsumer } from "../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
-import { pageOf, toListKey } from "../dead-letters/read.ts";
+import { buildPage, toListKey } from "../dead-letters/read.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
-type Answers = { [Q in DeadLetterAction]: Answer<Q> };
+type ActionResults = { [Q in DeadLetterAction]: DeadLetterResult<Q> };
 
-/** `A`: the answers, if letters have the field of a tenant. */
-export class ClusterLetters<A extends Answers = Answers> {
-  /** The services with dead letters. */
+/**
+ * Calls the dead-letter actions of the cluster's services. The type parameter `A` has the actions' results, so that an
+ * application can add its tenant's field to them.
+ */
+export class ClusterLetters<A extends ActionResults = ActionResults> {
+  /** The names of the services that store dead letters. */
   readonly names: readonly string[];
   readonly #ask: (service: string, action: DeadLetterAction, params: object) => unknown;
 
-  /** @param ask calls the action `deadLetters.{action}` of an owner */
+  /** @param ask calls the action `deadLetters.{action}` of one service */
   constructor(
     owners: readonly string[],
     ask: (service: string, action: DeadLetterAction, params: object) => Promise<unknown>,
@@ -36,25 +42,34 @@ export class ClusterLetters<A extends Answers = Answers> {
     return this.#ask(service, action, params as object) as Promise<A[Q]>;
   }
 
-  /** @throws DeadLetterNotFoundError if the id does not belong to a service with dead letters */
+  /**
+   * Calls an action of the service that the dead letter's id names.
+   * @throws DeadLetterNotFoundError if the id names no service that stores dead letters
+   */
   async askOwner<Q extends DeadLetterAction>(
     action: Q,
     params: DeadLetterParams<Q> & { id: string },
   ): Promise<A[Q]> {
-    const service = consumerOf(params.id);
+    const service = parseConsumer(params.id);
     if (!service || !this.names.includes(service))
       throw new DeadLetterNotFoundError(params.id);
     return this.ask(service, action, params);
   }
 
-  /** @param only restricts the result to one service @throws NotFoundError if it has no dead letters */
+  /**
+   * Runs `askOne` for every service that stores dead letters, or only for `onlyService` if that is given.
+   * @throws NotFoundError if `onlyService` is not such a service
+   */
   async gather<T>(
-    only: string | undefined,
+    onlyService: string | undefined,
     askOne: (service: string) => Promise<T>,
   ): Promise<Gathered<T>> {
-    if (only !== undefined && !this.names.includes(only))
-      throw new NotFoundError(`A consumer named ${only}`);
-    return gatherFrom(only === undefined ? [...this.names] : [only], askOne);
+    if (onlyService !== undefined && !this.names.includes(onlyService))
+      throw new NotFoundError(`A consumer named ${onlyService}`);
+    return gatherFrom(
+      onlyService === undefined ? [...this.names] : [onlyService],
+      askOne,
+    );
   }
 
   async list(params: DeadLetterParams<"list">) {
@@ -64,7 +79,9 @@ export class ClusterLetters<A extends Answers = Answers> {
     return mergePages<A["list"]["items"][number]>(pages, toListKey, params.limit);
   }
 
-  async groups(params: DeadLetterParams<"groups">): Promise<Answer<"groups"> & Gaps> {
+  async groups(
+    params: DeadLetterParams<"groups">,
+  ): Promise<DeadLetterResult<"groups"> & UnavailableServices> {
     const { answers, unavailable } = await this.gather(params.consumer, (service) =>
       this.ask(service, "groups", params),
     );
@@ -74,14 +91,18 @@ export class ClusterLetters<A extends Answers = Answers> {
     return { items, unavailable };
   }
 
-  async audit(params: DeadLetterParams<"audit">): Promise<Answer<"audit"> & Gaps> {
-    const only =
+  async audit(
+    params: DeadLetterParams<"audit">,
+  ): Promise<DeadLetterResult<"audit"> & UnavailableServices> {
+    const onlyService =
       params.consumer ??
-      (params.deadLetterId === undefined ? undefined : consumerOf(params.deadLetterId));
-    const pages = await this.gather(only, (service) =>
+      (params.deadLetterId === undefined
+        ? undefined
+        : parseConsumer(params.deadLetterId));
+    const pages = await this.gather(onlyService, (service) =>
       this.ask(service, "audit", params),
     );
-    return mergePages<Answer<"audit">["items"][number]>(
+    return mergePages<DeadLetterResult<"audit">["items"][number]>(
       pages,
       ({ id }) => id,
       params.limit,
@@ -98,9 +119,12 @@ export class ClusterLetters<A extends Answers = Answers> {
   }
 }
 
-type Gaps = Pick<Gathered<never>, "unavailable">;
+type UnavailableServices = Pick<Gathered<never>, "unavailable">;
 
-/** Each page is sorted by descending keys, and so is the result. */
+/**
+ * Merges the pages of several services into one page, sorted by descending key. Each service's page must have the same
+ * order.
+ */
 function mergePages<I>(
   { answers, unavailable }: Gathered<Page<I>>,
   toKey: (item: I) => string,
@@ -109,6 +133,6 @@ function mergePages<I>(
   const sorted = answers
     .flatMap(({ items }) => items)
     .sort((a, b) => (toKey(a) < toKey(b) ? 1 : -1));
-  const more = answers.some(({ nextCursor }) => nextCursor !== null);
-  return { ...pageOf(sorted, limit, toKey, more), unavailable };
+  const hasMore = answers.some(({ nextCursor }) => nextCursor !== null);
+  return { ...buildPage(sorted, limit, toKey, hasMore), unavailable };
 }

@@ -1,4 +1,7 @@
-/** The outboxes of a cluster: their state, their failed rows, and publishing again. */
+/**
+ * Reads the outboxes of all services in the cluster, retries or discards their failed rows, and republishes their
+ * events.
+ */
 
 import type {
   DiscardFailed,
@@ -20,10 +23,13 @@ export type AskService = (
   params: object,
 ) => Promise<unknown>;
 
-export const iso = (date: Date | string | null): string | null =>
+export const toIsoTime = (date: Date | string | null): string | null =>
   date === null ? null : new Date(date).toISOString();
 
-/** Methods that are given a service without an outbox throw NotFoundError. */
+/**
+ * Calls the outbox actions of the cluster's services. A method throws NotFoundError if it is given a service that has
+ * no outbox.
+ */
 export class ClusterOutboxes {
   readonly #services: readonly string[];
   readonly #ask: AskService;
@@ -33,16 +39,21 @@ export class ClusterOutboxes {
     this.#ask = ask;
   }
 
-  /** `S`: the answer of `relay.status`. */
+  /**
+   * Returns the state of each outbox and of the relay. The type parameter `S` is the result of the action
+   * `relay.status`.
+   */
   async states<S>() {
     const { outboxes, unavailable } = await this.#findOutboxes();
-    const items = outboxes.map(([{ database: _, ...state }, ...sharing]) => ({
+    const items = outboxes.map(([{ database: _, ...state }, ...otherStates]) => ({
       ...state,
-      service: [state, ...sharing].map(({ service }) => service).join(", "),
-      oldestPendingAt: iso(state.oldestPendingAt),
-      lastPublishedAt: iso(state.lastPublishedAt),
+      service: [state, ...otherStates].map(({ service }) => service).join(", "),
+      oldestPendingAt: toIsoTime(state.oldestPendingAt),
+      lastPublishedAt: toIsoTime(state.lastPublishedAt),
     }));
-    const relay = await gatherFrom(["relay"], (one) => this.#ask(one, "status", {}));
+    const relay = await gatherFrom(["relay"], (serviceName) =>
+      this.#ask(serviceName, "status", {}),
+    );
     return {
       relay: (relay.answers[0] ?? null) as S | null,
       items,
@@ -60,9 +71,9 @@ export class ClusterOutboxes {
       "republishOutbox",
       { ...rest, to },
     );
-    const sum = (of: keyof Omit<Republished, "service">): number =>
-      answers.reduce((all, one) => all + one[of], 0);
-    if (sum("republished") > 0) await this.#sweep();
+    const sum = (field: keyof Omit<Republished, "service">): number =>
+      answers.reduce((total, result) => total + result[field], 0);
+    if (sum("republished") > 0) await this.#requestSweep();
     return {
       items: answers,
       to,
@@ -84,8 +95,8 @@ export class ClusterOutboxes {
     service,
     ...rest
   }: OneFailed & { service: string }): Promise<FailedRow> {
-    const row = await this.#askOne<FailedRow>(service, "failedRows.retry", rest);
-    await this.#sweep();
+    const row = await this.#callService<FailedRow>(service, "failedRows.retry", rest);
+    await this.#requestSweep();
     return row;
   }
 
@@ -93,19 +104,22 @@ export class ClusterOutboxes {
     service,
     ...rest
   }: DiscardFailed & { service: string }): Promise<FailedRow> {
-    return this.#askOne(service, "failedRows.discard", rest);
+    return this.#callService(service, "failedRows.discard", rest);
   }
 
-  async #askOne<R>(service: string, action: string, params: object): Promise<R> {
+  async #callService<R>(service: string, action: string, params: object): Promise<R> {
     if (!this.#services.includes(service))
       throw new NotFoundError(`A service with an outbox named ${service}`);
     return (await this.#ask(service, action, params)) as R;
   }
 
-  /** Services in one database share an outbox, whose rows must not be counted once for each. */
+  /**
+   * Fetches each service's outbox state, and groups the states by database. Services with the same database share one
+   * outbox, whose rows must be counted only once.
+   */
   async #findOutboxes() {
     const { answers, unavailable } = await gatherFrom([...this.#services], (service) =>
-      this.#askOne<OutboxState>(service, "outboxState", {}),
+      this.#callService<OutboxState>(service, "outboxState", {}),
     );
     const groups = groupBy(answers, ({ database, service }) => database ?? service);
     return {
@@ -115,12 +129,12 @@ export class ClusterOutboxes {
   }
 
   async #gather<R>(
-    only: string | undefined,
+    onlyService: string | undefined,
     action: string,
     params: object,
   ): Promise<Gathered<R>> {
-    const ask = (service: string) => this.#askOne<R>(service, action, params);
-    if (only !== undefined) return gatherFrom([only], ask);
+    const ask = (service: string) => this.#callService<R>(service, action, params);
+    if (onlyService !== undefined) return gatherFrom([onlyService], ask);
     const found = await this.#findOutboxes();
     const { answers, unavailable } = await gatherFrom(
       found.outboxes.map(([first]) => first.service),
@@ -129,8 +143,11 @@ export class ClusterOutboxes {
     return { answers, unavailable: [...found.unavailable, ...unavailable] };
   }
 
-  /** Optional: the relay's next sweep sends the rows in any case. */
-  async #sweep(): Promise<void> {
+  /**
+   * Asks the relay to look for unpublished rows now. A failure is ignored, because the relay's next regular sweep sends
+   * the rows anyway.
+   */
+  async #requestSweep(): Promise<void> {
     await this.#ask("relay", "sweep", {}).catch(() => {});
   }
 }

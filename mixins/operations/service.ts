@@ -1,4 +1,7 @@
-/** `operationsService()`: what concerns the whole installation. It keeps the bulk operations in its own database. */
+/**
+ * Defines the service `operations`, for the tasks that concern all services. It stores the bulk operations in its own
+ * database.
+ */
 import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
@@ -12,8 +15,8 @@ import { checkHealth } from "../health/health.ts";
 import { jobsMixin } from "../jobs.mixin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
 import { startStep } from "../service/start-step.ts";
-import { mixinOf, serviceOf } from "../util/process/moleculer.ts";
-import { callWith, findOwners } from "./ask.ts";
+import { asMixin, asServiceSchema } from "../util/process/moleculer.ts";
+import { createCall, createDeadLetterClient } from "./ask.ts";
 import type { BulkCommand } from "./bulk/command.ts";
 import * as commands from "./bulk/commands.ts";
 import { ensureBulkIndexes } from "./bulk/repository.ts";
@@ -26,7 +29,10 @@ const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
     const actorId = requireOperator(ctx, "Bulk operations require an actor.");
     return run({
       params: params as never,
-      owners: findOwners(self.broker, callWith(self.broker, buildOperatorMeta(actorId))),
+      owners: createDeadLetterClient(
+        self.broker,
+        createCall(self.broker, buildOperatorMeta(actorId)),
+      ),
       store: store(service, { actorId }),
       actorId,
       now: clock(),
@@ -36,37 +42,47 @@ const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
 
 const bulkJob = createBulkJob<never>(({ deps }, { _id, startedBy }) => {
   const broker: ServiceBroker = deps;
-  const call = callWith(broker, { ...buildOperatorMeta(startedBy), correlationId: _id });
-  return { owners: findOwners(broker, call), clock: broker.backbone.clock };
+  const call = createCall(broker, {
+    ...buildOperatorMeta(startedBy),
+    correlationId: _id,
+  });
+  return { owners: createDeadLetterClient(broker, call), clock: broker.backbone.clock };
 });
 
-/** Hooks of mixins run from right to left, so the jobs get these `deps`. */
-const brokerAsDeps = mixinOf({
+/**
+ * A mixin that passes the broker to the jobs as their `deps`. List it after `jobsMixin`, because Moleculer runs the
+ * mixins' `created` hooks from right to left.
+ */
+const brokerAsDeps = asMixin({
   created(this: Service) {
     Object.assign(this, { deps: this.broker });
   },
 });
 
-const staleBindings = (remove: boolean): ActionSchema =>
+const createBindingsAction = (remove: boolean): ActionSchema =>
   checkedAction(Type.Object({}, closed), async ({ self, ctx }) => {
-    const by = requireOperator(ctx, "Steps on bindings require an actor.");
+    const actorId = requireOperator(ctx, "Steps on bindings require an actor.");
     const items = await findStaleBindings(backboneOf(self), remove);
     for (const { queue, pattern } of remove ? items : [])
-      self.logger.info(`${by} has removed the binding ${pattern} of ${queue}.`);
+      self.logger.info(`${actorId} has removed the binding ${pattern} of ${queue}.`);
     return { items };
   });
 
-/** @example broker.createService(operationsService()) */
+/**
+ * Returns the schema of the service `operations`, which runs bulk operations on dead letters, reports health, and
+ * removes stale bindings. The web console needs this service.
+ * @example broker.createService(operationsService())
+ */
 export const operationsService = (): ServiceSchema =>
-  serviceOf("operations", {
+  asServiceSchema("operations", {
     mixins: [jobsMixin({ kinds: [bulkJob] }), brokerAsDeps],
     actions: {
       ...Object.fromEntries(
         Object.entries(commands).map(([name, command]) => [name, toAction(command)]),
       ),
       health: checkedAction(Type.Object({}), ({ self }) => checkHealth(self.broker)),
-      listStaleBindings: staleBindings(false),
-      removeStaleBindings: staleBindings(true),
+      listStaleBindings: createBindingsAction(false),
+      removeStaleBindings: createBindingsAction(true),
     },
     started(this: Service) {
       return startStep(this.broker, () =>

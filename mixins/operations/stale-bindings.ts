@@ -3,23 +3,23 @@ import { type BindingSpec, buildTopology } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 
 /**
- * The bindings of the installation's queues that no running release wants. A service that is down keeps those of its
- * last release, and queues that the record does not know are left alone.
+ * Returns the RabbitMQ bindings that no service needs any more, and deletes them if `remove` is true. A service that is
+ * down still needs the bindings of its last release. Queues that don't belong to a known service are left alone.
  */
 export async function findStaleBindings(
   backbone: Backbone,
   remove: boolean,
 ): Promise<readonly BindingSpec[]> {
   const { record, settings } = backbone;
-  const found = await readBindings(backbone.management(), settings.exchange);
-  if (!found) return [];
+  const existing = await readBindings(backbone.management(), settings.exchange);
+  if (!existing) return [];
   await record.refresh();
   const contracts = [...backbone.services(), ...record.subscribers];
-  const wanted = buildTopology({ contracts }, settings.ordered, settings);
+  const expectedTopology = buildTopology({ contracts }, settings.ordered, settings);
   const { bindings } = findStaleTopology(
-    { queues: [], bindings: found.bindings },
-    wanted,
+    { queues: [], bindings: existing.bindings },
+    expectedTopology,
   );
-  if (remove) for (const binding of bindings) await found.remove(binding);
+  if (remove) for (const binding of bindings) await existing.remove(binding);
   return bindings;
 }

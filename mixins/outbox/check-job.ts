@@ -2,7 +2,7 @@
 
 import { isDate } from "node:util/types";
 import { formatId, newId } from "../util/values/ids.ts";
-import { refuseLoss } from "../util/values/losses.ts";
+import { rejectLossyValues } from "../util/values/losses.ts";
 import type { JobKey, JobRequest, NewJob } from "./job-row.ts";
 
 /** A day, or an instant with its zone. Other texts depend on the machine that reads them. */
@@ -30,7 +30,7 @@ export function checkJob(job: JobRequest): NewJob {
     ...job,
     ...checkJobKey({ ...job, key: job?.key ?? newId() }),
   } as NewJob;
-  refuseLoss(job.data, "BSON", `The data of a job ${job.kind}`);
+  rejectLossyValues(job.data, "BSON", `The data of a job ${job.kind}`);
   if ("dueAt" in job)
     return job.dueAt === undefined ? checked : { ...checked, dueAt: parseDueAt(job) };
   const other = Object.keys(job).find((name) => OTHER_NAMES.test(name));

@@ -4,7 +4,7 @@ import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import type { Activity, Worker } from "../util/process/activity.ts";
-import { detach } from "../util/process/async-context.ts";
+import { runDetached } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed-events.ts";
 import { ON_ARRIVAL } from "./row.ts";
@@ -86,7 +86,7 @@ export function startDelayedEventsTimer(
   };
 
   activity.workers.add(worker);
-  delayWakers.set(store.db, (dueAt) => detach(() => wake(dueAt)));
+  delayWakers.set(store.db, (dueAt) => runDetached(() => wake(dueAt)));
   turn = look();
   return () => {
     isStopped = true;

@@ -10,7 +10,7 @@ import { RolledBack } from "../mongo/guard-ending.ts";
 import type { Run } from "../mongo/run.ts";
 import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
-import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
@@ -57,7 +57,7 @@ async function runOwn<R>(
       const run = findRun(tx) as Run;
       const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
       last = run;
-      return runFunction(run.attempt, enter).catch(rethrowFromProgram);
+      return runFunction(run.attempt, enter).catch(rethrowFromApplication);
     });
   const result = await (call && inputRestorer
     ? inputRestorer.watchTransaction(call, transact)

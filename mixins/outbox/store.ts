@@ -4,7 +4,7 @@ import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import type { Preload } from "../mongo/batching/preloaded.ts";
 import { getScope, inScope } from "../mongo/scope.ts";
-import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import type { GroupCommit, Member } from "./batching/group-commit.ts";
 import { findOuterTx, inTransaction, joinOrBegin } from "./join-or-begin.ts";
@@ -82,7 +82,7 @@ export function openStore<O extends string>(
       const options = getOptions();
       const run = (members: readonly Member<O, typeof item>[]): Promise<void> =>
         inScope({ ...getScope(), tx: members[0]?.tx }, () => all(members)).catch(
-          rethrowFromProgram,
+          rethrowFromApplication,
         );
       return groups.add(
         `${options.service}/${group}`,

@@ -7,14 +7,14 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
-import { refuseLoss } from "../util/values/losses.ts";
+import { rejectLossyValues } from "../util/values/losses.ts";
 import { DELAYED, delayWakers, toDelayed } from "./delayed-events.ts";
 import { type NewEvent, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
 
 /** @returns the new eventId @throws if the event is invalid, which rolls the change back too */
 export function writeEvent(open: OpenTransaction, event: NewEvent): string {
   const { service, now, cause, registry } = open;
-  refuseLoss(event.payload, "JSON", `The payload of ${event.eventType}`);
+  rejectLossyValues(event.payload, "JSON", `The payload of ${event.eventType}`);
   const row = outboxRow(event, service, now, cause, registry);
   const { dueAt } = event.options;
   if (dueAt && dueAt > now) writeDelayed(open, row, dueAt);

@@ -3,7 +3,7 @@
  * two failures at the same position, the stream restarts at the current time. Failures to reach the server don't count.
  */
 import { MongoServerError } from "mongodb";
-import { isServerOutOfReach } from "../util/errors/failure.ts";
+import { isServerUnreachable } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
 /**
@@ -56,7 +56,7 @@ export class StreamPosition<T> {
     this.#failures += 1;
     if (isTokenLost(error)) return "lost";
     // A connection error is not caused by the stream's position, so the stream is reopened at the same position.
-    if (isServerOutOfReach(error)) return "open again";
+    if (isServerUnreachable(error)) return "open again";
     const isRepeatedFailure =
       this.#lastFailure !== undefined && isSamePosition(this.#lastFailure.token, token);
     this.#lastFailure = { token };

@@ -8,7 +8,7 @@ import type { Tools } from "../contracts/tools.ts";
 import { pickContext, readTraceparent } from "../telemetry/propagation.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { formatId } from "../util/values/ids.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 /** @throws SetupError without the middleware */
 export function backboneOf({ broker, name }: Service): Backbone {
@@ -24,7 +24,7 @@ export const toolsOf = (service: Service): Tools<never> => ({
   call: createCall(service.broker),
   registry: backboneOf(service).registry,
   logger: service.logger,
-  deps: partOf(service, "deps") as never,
+  deps: getField(service, "deps") as never,
 });
 
 /** The metadata of the events that a call publishes. Without a call, the service itself acts. */
@@ -32,14 +32,14 @@ export function causeOf(service: Service, ctx: Context | null | undefined): Even
   const itself = `system:${normalizeServiceName(service)}`;
   const { actorOf, metaKeys, openTelemetry } = backboneOf(service).settings;
   const traceparent =
-    readTraceparent(openTelemetry) ?? header(partOf(ctx?.meta, "traceparent"));
+    readTraceparent(openTelemetry) ?? header(getField(ctx?.meta, "traceparent"));
   if (!ctx) return { actorId: itself, ...(traceparent && { traceparent }) };
   const { span, meta, requestID } = ctx;
   const context = pickContext(meta, metaKeys);
   const traceID = header(span?.traceID);
   return {
     correlationId:
-      header(formatId(partOf(meta, "correlationId"))) ?? header(requestID) ?? ctx.id,
+      header(formatId(getField(meta, "correlationId"))) ?? header(requestID) ?? ctx.id,
     actorId: actorOf(ctx) ?? itself,
     ...(traceparent && { traceparent }),
     ...(context && { context }),

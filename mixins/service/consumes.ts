@@ -16,7 +16,7 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import { backboneOf } from "./backbone-of-service.ts";
 
 /** Runs in the transaction of the inbox entry, and maybe several times. It must write through `tx` only. */
@@ -64,7 +64,7 @@ const PATTERN = /^(?=.{1,255}$)([\w-]+|[*#])(\.([\w-]+|[*#]))*$/;
  */
 function mergeConsumes(schema: unknown, service: string): Record<string, unknown> {
   const merged: Record<string, unknown> = {};
-  for (const mixin of [partOf(schema, "mixins") ?? []].flat().reverse())
+  for (const mixin of [getField(schema, "mixins") ?? []].flat().reverse())
     for (const [pattern, entry] of Object.entries(mergeConsumes(mixin, service))) {
       if (Object.hasOwn(merged, pattern) && merged[pattern] !== entry)
         warnOnce(
@@ -73,7 +73,7 @@ function mergeConsumes(schema: unknown, service: string): Record<string, unknown
         );
       merged[pattern] = entry;
     }
-  const own = partOf(schema, "consumes");
+  const own = getField(schema, "consumes");
   return typeof own === "object" ? { ...merged, ...own } : merged;
 }
 
@@ -83,7 +83,7 @@ export function handlersOf(service: Service): Handlers {
   // The hook `merged` may have changed the latter.
   const schema = {
     ...service.originalSchema,
-    consumes: partOf(service.schema, "consumes"),
+    consumes: getField(service.schema, "consumes"),
   };
   const entries = Object.entries(mergeConsumes(schema, service.name));
   if ((contract?.consumes ?? entries).length === 0)
@@ -120,8 +120,8 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
   const handler = (
     typeof entry === "function" ? { handle: entry } : entry
   ) as EventHandler;
-  const handle: unknown = partOf(handler, "handle");
-  if (typeof (handle ?? partOf(handler, "handleAll")) !== "function")
+  const handle: unknown = getField(handler, "handle");
+  if (typeof (handle ?? getField(handler, "handleAll")) !== "function")
     throw new SetupError(
       `${about} is no function`,
       "make it async (event, tx) => { … }, or an object with `handle` or `handleAll`",

@@ -4,18 +4,19 @@ import type { Service, ServiceBroker } from "moleculer";
 import { BSON, MongoClient } from "mongodb";
 import { ambientClients } from "../mongo/scope.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 
 const ADD_MIDDLEWARE =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';
 
 /** @throws SetupError */
 export function checkDataLayer(service: Service): void {
-  const has = (method: string): boolean => typeof partOf(service, method) === "function";
-  if (has("_create") && !partOf(partOf(service.schema, "adapter"), "writesEvents"))
+  const has = (method: string): boolean =>
+    typeof getField(service, method) === "function";
+  if (has("_create") && !getField(getField(service.schema, "adapter"), "writesEvents"))
     throw new SetupError(
       `With its adapter, moleculer-db would change the entities of ${service.name} without events`,
-      partOf(service.schema, "model")
+      getField(service.schema, "model")
         ? 'set adapter: new MongooseOutboxAdapter(uri), from "@residents/backbone/mongoose"'
         : 'set adapter: new OutboxAdapter(), from "@residents/backbone/db"',
     );

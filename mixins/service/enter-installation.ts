@@ -12,7 +12,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import { UNSHARDED_COLLECTIONS } from "../relay/unsharded-collections.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import { backboneOf } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
 
@@ -32,7 +32,7 @@ export async function checkCollections(service: Service): Promise<void> {
   const db = database(normalizeServiceName(service));
   await checkCollectionNames(db);
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.service);
-  if (!(partOf(service, "jobs") instanceof JobRunner)) return;
+  if (!(getField(service, "jobs") instanceof JobRunner)) return;
   await checkJobsName(db);
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.jobs);
 }

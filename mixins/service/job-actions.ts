@@ -18,7 +18,7 @@ import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
 import { jobsState } from "../jobs/state.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { getField } from "../util/values/part-of.ts";
 import { backboneOf } from "./backbone-of-service.ts";
 import { jobsRunNow } from "./schedule-actions.ts";
 
@@ -60,11 +60,11 @@ export const jobActions: Actions = {
 
 /** The action with this name and a handler that is not ours, in a schema or its mixins. */
 function findOwnAction(schema: unknown, name: string): unknown {
-  const action = partOf(partOf(schema, "actions"), name);
-  const handler = partOf(action, "handler") ?? action;
-  if (typeof handler === "function" && handler !== partOf(jobActions[name], "handler"))
+  const action = getField(getField(schema, "actions"), name);
+  const handler = getField(action, "handler") ?? action;
+  if (typeof handler === "function" && handler !== getField(jobActions[name], "handler"))
     return action;
-  const mixins = [partOf(schema, "mixins") ?? []].flat();
+  const mixins = [getField(schema, "mixins") ?? []].flat();
   return mixins.map((mixin) => findOwnAction(mixin, name)).find(Boolean);
 }
 

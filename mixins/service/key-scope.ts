@@ -1,7 +1,7 @@
 /** Keeps an idempotency key with the call that it was given to. */
 import type { Middleware } from "moleculer";
 import type { IdempotencyMeta } from "../idempotency.mixin.ts";
-import { middlewareOf } from "../util/process/moleculer.ts";
+import { asMiddleware } from "../util/process/moleculer.ts";
 import type { Call } from "./calls.ts";
 
 /** `ctx.call` merges the `meta` of a finished call into the caller's, whose next call would then have the same key. */
@@ -22,4 +22,4 @@ export const scopeKeys =
 
 /** For a node without `backbone()` whose actions pass keys to `ctx.call`. `backbone()` includes it. */
 export const idempotencyKeys = (): Middleware =>
-  middlewareOf({ name: "IdempotencyKeys", call: scopeKeys });
+  asMiddleware({ name: "IdempotencyKeys", call: scopeKeys });

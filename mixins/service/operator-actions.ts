@@ -15,7 +15,7 @@ import {
   DEAD_LETTERS,
   type DeadLetter,
 } from "../dead-letters/dead-letter.ts";
-import { resolveOne } from "../dead-letters/resolve.ts";
+import { resolveById } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import {
@@ -65,7 +65,7 @@ async function traceEvent(called: ActionCall<{ eventId: string }>): Promise<Even
     { consumer: service, $or: [{ eventId }, { replayedAs: eventId }] },
     { projection: { _id: 1 } },
   );
-  if (found) await resolveOne({ backbone, db, service }, found._id);
+  if (found) await resolveById({ backbone, db, service }, found._id);
   const [outbox, inbox, attempts, deadLetter, audit] = await Promise.all([
     traceRows(db, eventId),
     ownCollection<InboxEntry>(db, INBOX).findOne({ _id: key }),

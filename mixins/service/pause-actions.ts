@@ -9,7 +9,7 @@ import {
   requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed, nullable, Time, text } from "../contracts/schema/fields.ts";
-import { listSilentNodes } from "../health/nodes.ts";
+import { listUnreportingNodes } from "../health/nodes.ts";
 import { readDatabases, readServices } from "../installation/databases.ts";
 import {
   describeTarget,
@@ -159,7 +159,7 @@ async function findUnable(
   );
   const unableNodes = [
     ...older.map(({ node }) => node),
-    ...listSilentNodes(broker, all, service),
+    ...listUnreportingNodes(broker, all, service),
   ];
   // An ordered service stays subscribed while it holds messages.
   const [queue] =

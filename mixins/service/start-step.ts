@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import { isRefusedLogin, isTransient, messageOfError } from "../util/errors/failure.ts";
+import { isAuthFailure, isTransient, messageOfError } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
 /** The pauses between them add up to 16 s, which is longer than an election. */
@@ -33,7 +33,7 @@ export async function startStep(
     try {
       return await step();
     } catch (error) {
-      if (attempt === ATTEMPTS || !isTransient(error) || isRefusedLogin(error))
+      if (attempt === ATTEMPTS || !isTransient(error) || isAuthFailure(error))
         throw error;
       signal?.throwIfAborted();
       broker

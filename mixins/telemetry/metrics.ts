@@ -2,7 +2,7 @@
  * Collects the metrics of a node. A sampler is a function that is called regularly to update gauges. `serveThrough`
  * connects the metrics to an exporter.
  */
-import { inTime } from "../util/time/in-time.ts";
+import { withTimeout } from "../util/time/in-time.ts";
 import { METRICS } from "./library-metrics.ts";
 import type { Labels, MetricDef, MetricName, MetricTable } from "./metric-table.ts";
 
@@ -136,7 +136,7 @@ export class Metrics {
     if (this.#timer && performance.now() - this.#refreshedAt >= SAMPLE_INTERVAL_MS) {
       this.#refreshedAt = performance.now();
       const sampling = this.#runAll(this.#onDemandSamplers);
-      this.#refreshing = inTime(REFRESH_TIMEOUT_MS, sampling, Error).catch(() => {});
+      this.#refreshing = withTimeout(REFRESH_TIMEOUT_MS, sampling, Error).catch(() => {});
     }
     return this.#refreshing;
   }

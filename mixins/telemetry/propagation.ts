@@ -5,8 +5,8 @@
 
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Call } from "../contracts/tools.ts";
-import { refuseLoss } from "../util/values/losses.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { rejectLossyValues } from "../util/values/losses.ts";
+import { getField } from "../util/values/part-of.ts";
 
 /**
  * The part of `@opentelemetry/api` that the library uses. The application passes in its own instance, because that
@@ -48,8 +48,8 @@ export function pickContext(
   keys: readonly string[],
 ): EventMeta["context"] {
   if (!meta || keys.length === 0) return undefined;
-  const pickedMeta = Object.fromEntries(keys.map((key) => [key, partOf(meta, key)]));
-  refuseLoss(pickedMeta, "JSON", "ctx.meta, whose metaKeys travel as JSON,");
+  const pickedMeta = Object.fromEntries(keys.map((key) => [key, getField(meta, key)]));
+  rejectLossyValues(pickedMeta, "JSON", "ctx.meta, whose metaKeys travel as JSON,");
   const json = JSON.stringify(pickedMeta);
   return json === "{}" ? undefined : JSON.parse(json);
 }

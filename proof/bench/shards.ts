@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { ServiceBroker } from "moleculer";
 import { backbone, consumerMixin, type OutboxMethods, outboxMixin } from "#backbone";
-import { serviceOf } from "#backbone/support";
+import { asServiceSchema } from "#backbone/support";
 import { percentile } from "../world/figures.ts";
 import { createVhost, testServers } from "../world/servers.ts";
 import { startShardedMongo } from "../world/sharded-mongo.ts";
@@ -59,7 +59,7 @@ async function openShop(
       },
       middlewares: [backbone({ mongoUrl, amqpUrl, database, relay })],
     });
-    broker.createService(serviceOf(service, schema));
+    broker.createService(asServiceSchema(service, schema));
     cleanups.push(() => broker.stop());
     await broker.start();
     return broker;

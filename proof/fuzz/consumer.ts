@@ -14,7 +14,7 @@ import {
   mainQueueName,
 } from "#backbone/operations";
 import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
-import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
+import { parseIncoming } from "../../mixins/dead-letters/incoming.ts";
 import type { World } from "../world/cluster.ts";
 import { waitFor } from "../world/waits.ts";
 import { type FuzzMessage, randomMessages } from "./messages.ts";
@@ -106,7 +106,7 @@ function toSentMessage(
     fields: {},
     properties: { ...properties, headers },
   } as unknown as amqp.ConsumeMessage;
-  const { id, eventId } = incomingOf(message, service, registry, new Date());
+  const { id, eventId } = parseIncoming(message, service, registry, new Date());
   return { service, deadLetterId: id, eventId };
 }
 

@@ -8,7 +8,7 @@ import type { Registry } from "#backbone/contracts";
 import { decode } from "#backbone/operations";
 import { buildCopy, readDeliveryState } from "../../mixins/amqp/delivery.ts";
 import { readEventMeta } from "../../mixins/amqp/message.ts";
-import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
+import { parseIncoming } from "../../mixins/dead-letters/incoming.ts";
 import { type FuzzMessage, randomMessages } from "./messages.ts";
 
 const REJECTION_CODES = new Set([
@@ -78,7 +78,7 @@ function decodeAndCheck(
     code: outcome,
     message: "",
   });
-  const incoming = incomingOf(message, "lab", registry, new Date(0));
+  const incoming = parseIncoming(message, "lab", registry, new Date(0));
   // Throws if the dead letter can't be serialized, because it could then not be stored.
   JSON.stringify({ ...incoming, content: undefined });
   if (!incoming.id.startsWith("lab:"))

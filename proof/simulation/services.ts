@@ -5,11 +5,11 @@
 import { type DeadLetter, HEADER, mainQueueName } from "#backbone/operations";
 import {
   type ArchiveDecision,
-  archiveDecision,
+  decideArchiving,
 } from "../../mixins/dead-letters/archive.ts";
-import { deadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
-import type { Incoming } from "../../mixins/dead-letters/incoming.ts";
-import { next } from "../../mixins/dead-letters/model.ts";
+import { buildDeadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
+import type { IncomingDeadLetter } from "../../mixins/dead-letters/incoming.ts";
+import { nextStatus } from "../../mixins/dead-letters/model.ts";
 import { createRow, type EventKind } from "./events.ts";
 import type { Parts } from "./parts.ts";
 import type { SimStore } from "./store.ts";
@@ -91,9 +91,9 @@ export class SimServices {
     service: string,
     { eventId, kind, episode, attempts, firstFailedAt, deadLetter }: DeliveredEvent,
   ): ArchiveDecision["kind"] {
-    const id = deadLetter ?? deadLetterId(service, eventId);
+    const id = deadLetter ?? buildDeadLetterId(service, eventId);
     const now = new Date(this.#store.now);
-    const incoming: Incoming = {
+    const incoming: IncomingDeadLetter = {
       id,
       consumer: service,
       eventId,
@@ -108,7 +108,7 @@ export class SimServices {
       properties: {},
     };
     const storedBody = { body: "", bodyEncoding: "utf8" as const, bytes: 0 };
-    const decision = archiveDecision(
+    const decision = decideArchiving(
       this.deadLetters.get(id) ?? null,
       this.isHandled(service, eventId),
       incoming,
@@ -127,7 +127,7 @@ export class SimServices {
     const episode = deadLetter.episode + 1;
     this.deadLetters.set(deadLetter._id, {
       ...deadLetter,
-      status: next(deadLetter.status, "replay"),
+      status: nextStatus(deadLetter.status, "replay"),
       episode,
       version: deadLetter.version + 1,
     });

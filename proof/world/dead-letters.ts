@@ -1,5 +1,8 @@
 import type { DeadLetter } from "#backbone/operations";
-import { deadLetterId, fingerprintOf } from "../../mixins/dead-letters/dead-letter.ts";
+import {
+  buildDeadLetterId,
+  buildFingerprint,
+} from "../../mixins/dead-letters/dead-letter.ts";
 
 const tenant = { buildingId: null };
 
@@ -13,14 +16,14 @@ export function openLetter<E extends { eventId: string; eventType: string }>(
   const body = JSON.stringify(envelope);
   const now = new Date();
   return {
-    _id: deadLetterId(consumer, eventId),
+    _id: buildDeadLetterId(consumer, eventId),
     consumer,
     eventId,
     replayedAs: [],
     eventType,
     code,
     message: "no",
-    fingerprint: fingerprintOf(consumer, code, eventType),
+    fingerprint: buildFingerprint(consumer, code, eventType),
     body,
     bodyEncoding: "utf8",
     bytes: body.length,

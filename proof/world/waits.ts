@@ -1,6 +1,6 @@
 /** Waiting for something to become true, without a promise in time; and promises in time on a busy machine. */
 import { setTimeout as delay } from "node:timers/promises";
-import { inTime } from "#backbone/basics";
+import { withTimeout } from "#backbone/basics";
 
 export const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
 
@@ -69,7 +69,7 @@ export function shared(run: () => Promise<void>): () => Promise<void> {
 
 /** Rejects when `work` takes longer; it goes on all the same. */
 export const within = <T>(ms: number, work: Promise<T>): Promise<T> =>
-  inTime(ms, work, () => new Error(`It was not done after ${ms / 1_000} s.`));
+  withTimeout(ms, work, () => new Error(`It was not done after ${ms / 1_000} s.`));
 
 /**
  * Asks until nothing is allowed any more. A slow machine only asks later, so it can't make the result larger.

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import type { TObject } from "typebox";
-import { catalogue } from "#backbone/contracts";
+import { listCatalogueEvents } from "#backbone/contracts";
 import { deadLetterQueueName, mainQueueName } from "#backbone/operations";
 import type { ActionDef, Contract } from "#shared/contract";
 import { stateDiagram } from "#shared/states";
@@ -123,7 +123,9 @@ function renderStates(contract: Contract): string {
 }
 
 function renderPublishedEvents({ service }: Contract, contracts: Contracts): string {
-  const ownEvents = catalogue(contracts).filter(({ owner }) => owner === service);
+  const ownEvents = listCatalogueEvents(contracts).filter(
+    ({ owner }) => owner === service,
+  );
   if (ownEvents.length === 0) return "";
   const rows = ownEvents.map(({ type, def, consumers }) => [
     inlineCode(type),
@@ -141,7 +143,7 @@ function renderConsumedEvents(
   contracts: Contracts,
 ): string {
   if (consumes.length === 0) return "";
-  const consumedEvents = catalogue(contracts).filter(({ consumers }) =>
+  const consumedEvents = listCatalogueEvents(contracts).filter(({ consumers }) =>
     consumers.includes(service),
   );
   const unpublishedTypes = consumes.filter(

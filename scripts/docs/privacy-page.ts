@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TSchema } from "typebox";
-import { catalogue } from "#backbone/contracts";
+import { listCatalogueEvents } from "#backbone/contracts";
 import type { Contract, Expiring, Processing } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { ROOT } from "../../cli/installation/folders.ts";
@@ -106,7 +106,9 @@ function listPersonalData({
  * an id with an amount or a time relates to a person.
  */
 function listConsumers({ service }: Contract, contracts: readonly Contract[]): string[] {
-  const ownEvents = catalogue(contracts).filter(({ owner }) => owner === service);
+  const ownEvents = listCatalogueEvents(contracts).filter(
+    ({ owner }) => owner === service,
+  );
   const readers = ownEvents.flatMap(({ consumers }) => consumers);
   return [...new Set(readers)].filter((name) => name !== service).sort();
 }

@@ -8,7 +8,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import compression from "compression";
 import type { CallingOptions, Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
-import { activeSpan, serviceOf, startStep, withLogContext } from "#backbone/support";
+import {
+  activeSpan,
+  asServiceSchema,
+  startStep,
+  withLogContext,
+} from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { homeUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
@@ -56,7 +61,7 @@ const CLOSED_ROUTE = {
   pathToRegexpOptions: { sensitive: true },
 };
 
-export default serviceOf("api", {
+export default asServiceSchema("api", {
   mixins: [ApiGateway],
   settings: {
     // With an empty list, moleculer-web would expose every action. Our route is added in created().

@@ -1,6 +1,6 @@
 /** The settings that only notifications reads. */
 import { createECDH } from "node:crypto";
-import { hostPatternOf } from "#backbone/basics";
+import { parseHostPattern } from "#backbone/basics";
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { integer, listOf, pattern, text, url } from "#shared/settings/setting-readers";
 
@@ -82,7 +82,7 @@ const table = {
   },
   PUSH_HOSTS: {
     read: listOf(
-      hostPatternOf,
+      parseHostPattern,
       "host names without https://, such as fcm.googleapis.com or *.push.apple.com",
       "fcm.googleapis.com,jmt17.google.com,*.push.services.mozilla.com,*.push.apple.com,*.notify.windows.com",
     ),

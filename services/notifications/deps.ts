@@ -2,7 +2,7 @@
 
 import type { ServiceBroker } from "moleculer";
 import type { Backbone, Call, PoolOptions } from "#backbone";
-import { type Clock, tableOf } from "#backbone/basics";
+import { buildRecord, type Clock } from "#backbone/basics";
 import { createCall } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
@@ -92,7 +92,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
   const { env, clock, metrics } = backbone;
   const db = backbone.database("notifications");
   const adapters = sendersOf(backbone, db);
-  const senders = tableOf(OUTSIDE, (channel) => counted(adapters[channel], metrics));
+  const senders = buildRecord(OUTSIDE, (channel) => counted(adapters[channel], metrics));
   let loading: Promise<Buffer> | undefined;
   const secret = (): Promise<Buffer> => {
     loading ??= loadSecret(db).catch((error: unknown) => {

@@ -1,6 +1,6 @@
 /** Schemas for notifications and preferences. */
 import Type from "typebox";
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import {
   closed,
   described,
@@ -52,9 +52,9 @@ export const DeliverySchema = Type.Object({
   at: Time,
 });
 
-const Choice = Type.Object(tableOf(CHANNELS, () => Type.Boolean()));
+const Choice = Type.Object(buildRecord(CHANNELS, () => Type.Boolean()));
 const ChoiceParams = Type.Object(
-  tableOf(CHANNELS, () => Type.Optional(Type.Boolean())),
+  buildRecord(CHANNELS, () => Type.Optional(Type.Boolean())),
   closed,
 );
 
@@ -81,7 +81,7 @@ const DigestAt = nullable(
 export const asked = {
   types: Type.Optional(
     Type.Object(
-      tableOf(OPTIONAL_TOPICS, () => Type.Optional(ChoiceParams)),
+      buildRecord(OPTIONAL_TOPICS, () => Type.Optional(ChoiceParams)),
       closed,
     ),
   ),
@@ -102,13 +102,13 @@ const AddressSchema = nullable(
 export const PreferencesSchema = Type.Object({
   version: Type.Integer({ description: "0: nothing was set yet." }),
   types: Type.Object(
-    tableOf(OPTIONAL_TOPICS, () => Choice),
+    buildRecord(OPTIONAL_TOPICS, () => Choice),
     { description: "Messages about the account and emergencies can't be disabled." },
   ),
   quietHours: nullable(Type.Object(quiet)),
   digestAt: DigestAt,
   addresses: Type.Object({
-    ...tableOf(PERSONAL, () => AddressSchema),
+    ...buildRecord(PERSONAL, () => AddressSchema),
     push: Type.Integer({ description: "Devices." }),
   }),
   updatedAt: nullable(Time),

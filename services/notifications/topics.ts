@@ -1,5 +1,5 @@
 /** Topics of notifications with their urgency and default channels. */
-import { namesOf, tableOf } from "#backbone/basics";
+import { buildRecord, typedKeys } from "#backbone/basics";
 import { CHANNELS, type Channel } from "./channels/schemas.ts";
 
 export type ChannelChoice = Readonly<Record<Channel, boolean>>;
@@ -13,7 +13,7 @@ export interface TopicDef {
 }
 
 const told = (...channels: readonly Channel[]): ChannelChoice =>
-  tableOf(CHANNELS, (channel) => channels.includes(channel));
+  buildRecord(CHANNELS, (channel) => channels.includes(channel));
 
 /** The topics of people's preferences. */
 export const TOPICS = {
@@ -34,7 +34,7 @@ export const TOPICS = {
 } as const satisfies Record<string, TopicDef>;
 
 export type Topic = keyof typeof TOPICS;
-export const TOPIC_NAMES = namesOf(TOPICS);
+export const TOPIC_NAMES = typedKeys(TOPICS);
 /** Topics that can be disabled. */
 export type OptionalTopic = {
   [T in Topic]: (typeof TOPICS)[T]["urgency"] extends "critical" ? never : T;

@@ -5,7 +5,7 @@ import {
   ensureBulkIndexes,
   queueDepths,
 } from "#backbone/operations";
-import { mixinOf } from "#backbone/support";
+import { asMixin } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
 import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
@@ -57,7 +57,7 @@ const askQueueDepths = {
   },
 };
 
-const stopTeams = mixinOf({
+const stopTeams = asMixin({
   stopped(this: OpsService) {
     return this.deps.teams.stop();
   },

@@ -1,4 +1,4 @@
 import { relayMixin } from "#backbone";
-import { serviceOf } from "#backbone/support";
+import { asServiceSchema } from "#backbone/support";
 
-export default serviceOf("relay", { mixins: [relayMixin()] });
+export default asServiceSchema("relay", { mixins: [relayMixin()] });

@@ -3,7 +3,7 @@
  * both use these conversions.
  */
 import type { IncomingEvent } from "#backbone";
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import type { Change, Rating, Status } from "./model.ts";
 
@@ -327,7 +327,7 @@ const CHANGES_BY_EVENT = {
 
 /** The types of the events that change the search index. */
 export type IndexedEvent = keyof typeof CHANGES_BY_EVENT;
-export const INDEXED_EVENTS = namesOf(CHANGES_BY_EVENT);
+export const INDEXED_EVENTS = typedKeys(CHANGES_BY_EVENT);
 
 type AnyChangeBuilder = (payload: never, at: Date) => Change | readonly Change[];
 const changeBuilders: Partial<Record<string, AnyChangeBuilder>> = CHANGES_BY_EVENT;

@@ -1,7 +1,7 @@
 /** The firm that runs this installation, as the portal and e-mails show it. */
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { PictureUnreadableError } from "./files/errors.ts";
 import { convertLogo, LOGO_BOX, smallPicture } from "./files/pictures.ts";
 import { type Env, SettingsError } from "./settings/env.ts";
@@ -47,7 +47,7 @@ const readFirm = async (env: Env): Promise<Firm> => ({
 async function loadLogo(path: string): Promise<Logo> {
   const content = await readFile(path).catch((error: unknown) => {
     throw new SettingsError([
-      `FIRM_LOGO must be a file that this user can read: ${path} (${partOf(error, "code")})`,
+      `FIRM_LOGO must be a file that this user can read: ${path} (${getField(error, "code")})`,
     ]);
   });
   const png = await convertLogo(content).catch((error: unknown) => {

@@ -2,7 +2,7 @@
  * The reasons that the system gives for a change of status. Documents and events hold these sentences in the same field as
  * people's own reasons, so a sentence must never change. Readers get its message from the catalogues.
  */
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { type Messages, messages } from "./messages.ts";
 
 export const REASONS = {
@@ -51,7 +51,7 @@ export function translateReason(
   locale: string | undefined,
 ): string | null {
   if (reason === null) return null;
-  for (const key of namesOf(REASONS)) {
+  for (const key of typedKeys(REASONS)) {
     const [start = "", end] = REASONS[key].split("{value}");
     const fits =
       end === undefined

@@ -1,7 +1,7 @@
 /** Events of tickets. */
 
 import Type from "typebox";
-import { namesOf, tableOf } from "#backbone/basics";
+import { buildRecord, typedKeys } from "#backbone/basics";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { EMERGENCIES } from "#shared/danger/kinds";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -31,7 +31,7 @@ export const reportedText = {
 /** The ticket remains, without its reporter; copies of its text are erased. */
 const personal = {
   of: "reporterId",
-  blank: tableOf(namesOf(reportedText), () => ""),
+  blank: buildRecord(typedKeys(reportedText), () => ""),
 } as const;
 
 const isForCaller = Type.Optional(

@@ -4,7 +4,7 @@
  */
 
 import type { Tx } from "#backbone";
-import { namesOf, newId } from "#backbone/basics";
+import { newId, typedKeys } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
 import { declareCollection } from "#shared/mongo/collection";
 import { translateReason } from "#shared/reasons";
@@ -15,7 +15,7 @@ export const history = declareCollection<HistoryDoc>("history");
 /** Replaces the id of an assignee who has deleted the account. */
 const GONE = "former";
 
-const EDITABLE = namesOf({
+const EDITABLE = typedKeys({
   category: true,
   priority: true,
   title: true,

@@ -1,7 +1,7 @@
 /** Files that are read in a worker thread, and written and exported in pieces: no row is lost or doubled at a seam. */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { camt, IBAN } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -14,7 +14,7 @@ const { rest, manager, building } = await setUp(async (defer) => {
     building: `/buildings/${home.buildingId}`,
   };
 });
-const numbers = Array.from({ length: PIECE + 1 }, (_, n) => n);
+const numbers = Array.from({ length: CHUNK_SIZE + 1 }, (_, n) => n);
 
 describe("a list of more than one piece", () => {
   const send = (lines: string[]) =>
@@ -57,9 +57,12 @@ describe("a bank statement of more than one piece", () => {
         await rest.ok(201, manager.post(`${building}/statements?name=a.xml`, file, type))
       ).body;
     };
-    expect(await send(numbers)).toMatchObject({ transfers: PIECE + 1, fresh: PIECE + 1 });
+    expect(await send(numbers)).toMatchObject({
+      transfers: CHUNK_SIZE + 1,
+      fresh: CHUNK_SIZE + 1,
+    });
     expect(await send([-1, ...numbers])).toMatchObject({
-      transfers: PIECE + 2,
+      transfers: CHUNK_SIZE + 2,
       fresh: 1,
     });
   });

@@ -1,8 +1,12 @@
 import { describe, expect, it } from "@jest/globals";
-import { gateOf, paced, type Stage } from "../../mixins/operations/bulk/stage.ts";
+import {
+  applyRateLimit,
+  type CautiousReplay,
+  decideSending,
+} from "../../mixins/operations/bulk/stage.ts";
 
 const NOW = new Date("2026-01-01T12:00:00Z");
-const stage = (fields: Partial<Stage>): Stage => ({
+const stage = (fields: Partial<CautiousReplay>): CautiousReplay => ({
   rate: null,
   canary: null,
   stopAfterFailures: null,
@@ -16,10 +20,10 @@ const became = (open: number, replaying: number, resolved: number) => ({
   resolved,
 });
 const gate = (
-  fields: Partial<Stage>,
+  fields: Partial<CautiousReplay>,
   counts: ReturnType<typeof became>,
   progressAt = NOW,
-) => gateOf(stage(fields), counts, progressAt, NOW);
+) => decideSending(stage(fields), counts, progressAt, NOW);
 
 describe("the gate of a careful replay", () => {
   it("lets the canary go, then nothing until it is handled, then all", () => {
@@ -54,7 +58,7 @@ describe("the gate of a careful replay", () => {
 
   it("gives a second's worth at a time and waits as long as that takes", () => {
     expect(gate({ rate: 7.5 }, became(0, 0, 0))).toEqual({ kind: "go", most: 7 });
-    const { nextAt } = paced(stage({ rate: 0.1 }), 1, NOW);
+    const { nextAt } = applyRateLimit(stage({ rate: 0.1 }), 1, NOW);
     expect(nextAt).toEqual(new Date(NOW.getTime() + 10_000));
     expect(gate({ rate: 0.1, nextAt }, became(0, 0, 0))).toEqual({
       kind: "wait",

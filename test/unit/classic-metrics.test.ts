@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, type Context, ServiceBroker } from "moleculer";
 import type { Registry } from "prom-client";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { Durations } from "#shared/metrics/classic/durations";
 import { gauge, withRate } from "#shared/metrics/classic/family";
@@ -21,7 +21,7 @@ const { metrics, registry, theirs } = await setUp(async (defer) => {
   const metrics = new PrometheusMetrics("near", metricOptionsOf([]));
   const registry = metrics.registry as Registry;
   const traffic = new Traffic();
-  const ours = middlewareOf({
+  const ours = asMiddleware({
     ...traffic.brokerHooks(),
     created: (broker: ServiceBroker) => serveClassicMetrics(broker, metrics, traffic),
   });

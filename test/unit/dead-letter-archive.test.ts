@@ -4,14 +4,14 @@ import Type from "typebox";
 import type { DeadLetter } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
-import { archiveDecision } from "../../mixins/dead-letters/archive.ts";
-import { storedForm } from "../../mixins/dead-letters/body.ts";
+import { decideArchiving } from "../../mixins/dead-letters/archive.ts";
+import { toStoredBody } from "../../mixins/dead-letters/body.ts";
 import {
   brokerCauseHeaders,
-  type Incoming,
-  incomingOf,
+  type IncomingDeadLetter,
+  parseIncoming,
 } from "../../mixins/dead-letters/incoming.ts";
-import { jsonSafe } from "../../mixins/dead-letters/json-safe.ts";
+import { toSafeJson } from "../../mixins/dead-letters/json-safe.ts";
 
 const thing = defineContract({
   service: "things",
@@ -45,7 +45,7 @@ function message(
 const read = (
   content: Buffer | object,
   headers: Record<string, unknown> = {},
-): Incoming => incomingOf(message(content, headers), "lab", registry, now);
+): IncomingDeadLetter => parseIncoming(message(content, headers), "lab", registry, now);
 const failed = {
   "x-attempt": 6,
   "x-error-code": "BROKEN",
@@ -114,7 +114,7 @@ describe("a message on a dead-letter queue", () => {
       const dead = message(body, { "x-death": [{ reason, queue }] });
       const copy = message(body, brokerCauseHeaders(dead, queue));
       for (const one of [dead, copy])
-        expect(incomingOf(one, "lab", registry, now, queue)).toMatchObject({
+        expect(parseIncoming(one, "lab", registry, now, queue)).toMatchObject({
           code: reason,
           message: expect.stringMatching(words),
           attempts,
@@ -147,7 +147,7 @@ describe("a message on a dead-letter queue", () => {
       d: new Date(0),
       e: [undefined, Number.NaN],
     };
-    expect(jsonSafe(nested)).toEqual({
+    expect(toSafeJson(nested)).toEqual({
       a: "eA==",
       bc: "1",
       d: "1970-01-01T00:00:00.000Z",
@@ -155,12 +155,15 @@ describe("a message on a dead-letter queue", () => {
     });
     let deep: object = {};
     for (let i = 0; i < 100; i++) deep = { deep };
-    expect(JSON.stringify(jsonSafe(deep))).toContain("nested too deep");
+    expect(JSON.stringify(toSafeJson(deep))).toContain("nested too deep");
   });
 });
 
-const decide = (existing: DeadLetter | null, incoming: Incoming, done = false) =>
-  archiveDecision(existing, done, incoming, storedForm(incoming.content), now);
+const decide = (
+  existing: DeadLetter | null,
+  incoming: IncomingDeadLetter,
+  done = false,
+) => decideArchiving(existing, done, incoming, toStoredBody(incoming.content), now);
 const stored = (change: Partial<DeadLetter> = {}): DeadLetter => {
   const first = decide(null, read(body, failed));
   if (first.kind !== "insert") throw new Error("expected an insert");

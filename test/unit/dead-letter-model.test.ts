@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { type AppError, checkVersion } from "#backbone/basics";
-import { consumerOf, type DeadLetter } from "#backbone/operations";
+import { type DeadLetter, parseConsumer } from "#backbone/operations";
 import type { DeadLetterStatus } from "../../mixins/dead-letters/dead-letter.ts";
 import {
   DeadLetterStateError,
@@ -10,16 +10,16 @@ import {
 } from "../../mixins/dead-letters/errors.ts";
 import {
   decideReplay,
-  legalVerbs,
-  next,
-  type ReplayCircumstances,
+  listAllowedVerbs,
+  nextStatus,
+  type ReplayConditions,
   type Verb,
 } from "../../mixins/dead-letters/model.ts";
 
 const now = new Date("2026-03-01T12:00:00Z");
 const letter = (status: DeadLetterStatus, firstFailedAt = now) =>
   ({ status, firstFailedAt, version: 3 }) as DeadLetter;
-const fine: ReplayCircumstances = {
+const fine: ReplayConditions = {
   contract: { ok: true, code: null, message: null },
   inboxRetentionDays: 30,
   force: false,
@@ -42,21 +42,21 @@ describe("the states of a dead letter", () => {
   it.each(cases.filter(({ to }) => to !== undefined))(
     "lets $verb turn $status into $to",
     ({ status, verb, to }) => {
-      expect(next(status, verb)).toBe(to);
+      expect(nextStatus(status, verb)).toBe(to);
     },
   );
 
   it.each(cases.filter(({ to }) => to === undefined))(
     "refuses $verb while $status and names what is legal",
     ({ status, verb }) => {
-      expect(() => next(status, verb)).toThrow(DeadLetterStateError);
+      expect(() => nextStatus(status, verb)).toThrow(DeadLetterStateError);
       try {
-        next(status, verb);
+        nextStatus(status, verb);
       } catch (error) {
         const { data, message, status: http } = error as AppError;
         expect(http).toBe(409);
-        expect(data).toEqual({ status, legal: legalVerbs(status) });
-        for (const legal of legalVerbs(status)) expect(message).toContain(legal);
+        expect(data).toEqual({ status, legal: listAllowedVerbs(status) });
+        for (const legal of listAllowedVerbs(status)) expect(message).toContain(legal);
       }
     },
   );
@@ -126,6 +126,6 @@ describe("the id of a dead letter", () => {
     ["search:../x", undefined],
     ["nonsense", undefined],
   ])("%s belongs to %s", (id, consumer) => {
-    expect(consumerOf(id)).toBe(consumer);
+    expect(parseConsumer(id)).toBe(consumer);
   });
 });

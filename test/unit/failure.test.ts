@@ -11,10 +11,10 @@ import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
 import { OutageProber } from "../../mixins/amqp/probing.ts";
 import {
+  affectsAllOperations,
   bookkeeping,
-  concernsAll,
   countsAsAttempt,
-  isRefusedLogin,
+  isAuthFailure,
   isUnauthorized,
 } from "../../mixins/util/errors/failure.ts";
 
@@ -52,7 +52,10 @@ describe("a failure of MongoDB", () => {
     expect(isInfrastructureFailure(new UnavailableError("iam is away"))).toBe(true);
     for (const code of ["EPIPE", "ECONNRESET"]) {
       const ended = Object.assign(new Error(`write ${code}`), { code });
-      expect([isInfrastructureFailure(ended), concernsAll(ended)]).toEqual([true, true]);
+      expect([isInfrastructureFailure(ended), affectsAllOperations(ended)]).toEqual([
+        true,
+        true,
+      ]);
     }
     expect(isInfrastructureFailure(new TypeError("a bug"))).toBe(false);
   });
@@ -102,7 +105,10 @@ it.each([
   (code, errmsg, lacksPrivilege, isRefused) => {
     const error = new MongoServerError({ ok: 0, code, errmsg });
     expect(isUnauthorized(error)).toBe(lacksPrivilege);
-    expect([isRefusedLogin(error), concernsAll(error)]).toEqual([isRefused, isRefused]);
+    expect([isAuthFailure(error), affectsAllOperations(error)]).toEqual([
+      isRefused,
+      isRefused,
+    ]);
     expect(countsAsAttempt(error)).toBe(!isRefused);
   },
 );
@@ -110,15 +116,15 @@ it.each([
 describe("a failure of a batch", () => {
   it("concerns all of it where the server tells of its state; any other answer may be about one of them", () => {
     for (const code of [10_107, 11_600, 14_031, 371, 13])
-      expect(concernsAll(server(code))).toBe(true);
-    expect(concernsAll(new MongoNetworkError("reset"))).toBe(true);
+      expect(affectsAllOperations(server(code))).toBe(true);
+    expect(affectsAllOperations(new MongoNetworkError("reset"))).toBe(true);
     for (const error of [
       server(1),
       server(9_999),
       server(11_000),
       new UnavailableError("iam is away"),
     ])
-      expect(concernsAll(error)).toBe(false);
+      expect(affectsAllOperations(error)).toBe(false);
   });
 });
 

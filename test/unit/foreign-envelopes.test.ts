@@ -1,6 +1,6 @@
 /** Envelopes as other teams write them. */
 import { describe, expect, it } from "@jest/globals";
-import { decode, readable } from "#backbone/operations";
+import { decode, parseEnvelopeFields } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { Id } from "#shared/fields";
@@ -41,7 +41,7 @@ describe("an envelope", () => {
   it("may have a byte order mark and a GUID without version bits, also as a dead letter", () => {
     const content = bytes({}, "\ufeff");
     expect(read(content)).toMatchObject({ eventId: GUID.toLowerCase() });
-    expect(readable(content).eventId).toBe(GUID.toLowerCase());
+    expect(parseEnvelopeFields(content).eventId).toBe(GUID.toLowerCase());
   });
 
   it.each([

@@ -1,19 +1,22 @@
 import { describe, expect, it } from "@jest/globals";
 import {
-  AWAY_LIMIT_MS,
-  AWAY_RETRY_MS,
-  awayNow,
+  addRefusals,
   checkSelection,
   checkStop,
-  nextOf,
-  nextWithoutChunk,
-  withRefusals,
+  decideNextAction,
+  decideWaitOrEnd,
+  MAX_UNAVAILABLE_MS,
+  markUnavailable,
+  UNAVAILABLE_RETRY_MS,
 } from "../../mixins/operations/bulk/model.ts";
-import { chunksOf, type Share } from "../../mixins/operations/bulk/repository.ts";
+import {
+  buildChunks,
+  type ServiceShare,
+} from "../../mixins/operations/bulk/repository.ts";
 
 const now = new Date("2026-12-01T12:00:00.000Z");
 const later = (ms: number) => new Date(now.getTime() + ms);
-const share = (service: string, fields: Partial<Share> = {}): Share => ({
+const share = (service: string, fields: Partial<ServiceShare> = {}): ServiceShare => ({
   service,
   ids: null,
   expected: 1,
@@ -35,11 +38,13 @@ const refused = (id: string, code: string, message: string) => ({
 describe("what comes next in a bulk operation", () => {
   it("is the selection of every service that answers, then its chunks", () => {
     const [lab, annex] = [share("lab", { selecting: true }), share("annex")];
-    expect(nextOf({ status: "selecting", shares: [lab, annex] }, now)).toEqual({
+    expect(decideNextAction({ status: "selecting", shares: [lab, annex] }, now)).toEqual({
       kind: "select",
       share: lab,
     });
-    expect(nextOf({ status: "running", shares: [share("lab"), annex] }, now)).toEqual({
+    expect(
+      decideNextAction({ status: "running", shares: [share("lab"), annex] }, now),
+    ).toEqual({
       kind: "step",
       services: ["lab", "annex"],
       begun: false,
@@ -47,26 +52,34 @@ describe("what comes next in a bulk operation", () => {
   });
 
   it("passes by a service that is away, and asks it again in a moment", () => {
-    const away = awayNow(share("lab", { selecting: true }), "no answer", now);
+    const away = markUnavailable(share("lab", { selecting: true }), "no answer", now);
     const operation = { status: "running" as const, shares: [away, share("annex")] };
-    expect(nextOf(operation, now)).toMatchObject({ kind: "step", services: ["annex"] });
-    expect(nextWithoutChunk(operation, 0, now)).toEqual({
-      kind: "wait",
-      until: later(AWAY_RETRY_MS),
+    expect(decideNextAction(operation, now)).toMatchObject({
+      kind: "step",
+      services: ["annex"],
     });
-    expect(nextOf({ ...operation, shares: [away] }, now)).toEqual({
+    expect(decideWaitOrEnd(operation, 0, now)).toEqual({
       kind: "wait",
-      until: later(AWAY_RETRY_MS),
+      until: later(UNAVAILABLE_RETRY_MS),
     });
-    expect(nextOf(operation, later(AWAY_RETRY_MS))).toMatchObject({ kind: "select" });
+    expect(decideNextAction({ ...operation, shares: [away] }, now)).toEqual({
+      kind: "wait",
+      until: later(UNAVAILABLE_RETRY_MS),
+    });
+    expect(decideNextAction(operation, later(UNAVAILABLE_RETRY_MS))).toMatchObject({
+      kind: "select",
+    });
   });
 
   it("is the end, with the reason, once a service has been away for an hour", () => {
-    const first = awayNow(share("lab"), "no answer", now);
-    const again = awayNow(first, "still none", later(1_000));
+    const first = markUnavailable(share("lab"), "no answer", now);
+    const again = markUnavailable(first, "still none", later(1_000));
     expect(again.away?.since).toEqual(now);
     expect(
-      nextOf({ status: "running", shares: [again] }, later(AWAY_LIMIT_MS + 1)),
+      decideNextAction(
+        { status: "running", shares: [again] },
+        later(MAX_UNAVAILABLE_MS + 1),
+      ),
     ).toEqual({
       kind: "end",
       status: "stopped",
@@ -76,12 +89,12 @@ describe("what comes next in a bulk operation", () => {
 
   it("after a stop is only what has begun", () => {
     const shares = [share("lab", { selecting: true })];
-    expect(nextOf({ status: "stopping", shares }, now)).toEqual({
+    expect(decideNextAction({ status: "stopping", shares }, now)).toEqual({
       kind: "step",
       services: ["lab"],
       begun: true,
     });
-    expect(nextWithoutChunk({ status: "stopping", shares }, 0, now)).toMatchObject({
+    expect(decideWaitOrEnd({ status: "stopping", shares }, 0, now)).toMatchObject({
       kind: "end",
       status: "stopped",
     });
@@ -89,7 +102,7 @@ describe("what comes next in a bulk operation", () => {
 
   it("is the end when nothing is left", () => {
     const operation = { status: "running" as const, shares: [share("lab")] };
-    expect(nextWithoutChunk(operation, 0, now)).toMatchObject({
+    expect(decideWaitOrEnd(operation, 0, now)).toMatchObject({
       kind: "end",
       status: "done",
     });
@@ -98,7 +111,7 @@ describe("what comes next in a bulk operation", () => {
 
 describe("reasons of refusals", () => {
   it("are counted by code, the most frequent first, with a few messages that differ", () => {
-    const some = withRefusals(
+    const some = addRefusals(
       [],
       [refused("lab:1", "A", "one"), refused("lab:2", "B", "two")],
     );
@@ -106,7 +119,7 @@ describe("reasons of refusals", () => {
       refused(`lab:${n}`, "B", n === 3 ? "two" : `message ${n}`),
     );
     expect(
-      withRefusals(some, [
+      addRefusals(some, [
         ...more,
         { id: "lab:8", outcome: "done", code: null, message: null },
       ]),
@@ -125,7 +138,7 @@ describe("reasons of refusals", () => {
   });
 
   it("do not grow without end, and lose no letter", () => {
-    const all = withRefusals(
+    const all = addRefusals(
       [],
       Array.from({ length: 1_000 }, (_, n) => refused(`lab:${n}`, `CODE_${n}`, "no")),
     );
@@ -156,7 +169,7 @@ describe("a selection", () => {
       id: `lab:${n}`,
       episode: 1,
     }));
-    const chunks = chunksOf({ _id: "op", chunks: 7 }, "lab", letters, now);
+    const chunks = buildChunks({ _id: "op", chunks: 7 }, "lab", letters, now);
     expect(chunks.map(({ _id, letters: some }) => [_id, some.length])).toEqual([
       ["op/00000007", 100],
       ["op/00000008", 100],

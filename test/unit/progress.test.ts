@@ -8,12 +8,12 @@ import { listProblems } from "../../mixins/health/outages.ts";
 import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/health/queues.ts";
 import { findRelaySymptoms } from "../../mixins/health/relay.ts";
 import { findReplicaSymptoms } from "../../mixins/health/replicas.ts";
-import { Backlogs, Watch } from "../../mixins/health/watch.ts";
+import { Backlogs, SymptomTracker } from "../../mixins/health/watch.ts";
 
 const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false };
 
 /** Looks at a queue every 10 s for five minutes. @returns each change: `"{seconds} {codes}"` */
-function observe(stateAt, watch = new Watch()) {
+function observe(stateAt, watch = new SymptomTracker()) {
   const backlogs = new Backlogs();
   const changes = [];
   let [last, message] = ["", ""];
@@ -107,7 +107,7 @@ describe("a queue", () => {
   });
 
   it("keeps its problem when another relay takes over", () => {
-    const watch = new Watch([{ code: "no_consumer", subject: "shop.q" }]);
+    const watch = new SymptomTracker([{ code: "no_consumer", subject: "shop.q" }]);
     const { changes } = observe(
       (s) => ({ messages: +(s !== 100), consumers: +(s === 100), fails: s === 0 }),
       watch,
@@ -131,7 +131,7 @@ describe("a queue", () => {
 });
 
 it("the relay is stalled from 15 s after the broker's last answer until its next one", () => {
-  const watch = new Watch();
+  const watch = new SymptomTracker();
   const isStalled = (isEmpty, answers, now) =>
     watch.update(
       findRelaySymptoms({ backlog: { isEmpty, outcomeCount: answers } }, "steady", 5_000),

@@ -1,6 +1,6 @@
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import { keyOf, withLogContext } from "#backbone/support";
+import { toMessageKey, withLogContext } from "#backbone/support";
 import { readableLine } from "#shared/node/log";
 import { CalmLogger } from "#shared/node/logger";
 
@@ -84,7 +84,11 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is the same whatever its numbers, unless it names one thing", () => {
-    expect(keyOf("ai.q: 3 left after 1.5 s")).toBe(keyOf("tickets.q: 12 left after 2 s"));
-    expect(keyOf("mark of 01a231fb-1e93-76f7-a751-2847a6c64058")).toContain("01a231fb");
+    expect(toMessageKey("ai.q: 3 left after 1.5 s")).toBe(
+      toMessageKey("tickets.q: 12 left after 2 s"),
+    );
+    expect(toMessageKey("mark of 01a231fb-1e93-76f7-a751-2847a6c64058")).toContain(
+      "01a231fb",
+    );
   });
 });

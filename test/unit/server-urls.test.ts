@@ -7,11 +7,11 @@ import webPush from "web-push";
 import { withHeartbeat } from "#backbone/operations";
 import {
   AMQP_TLS,
-  amqpUrls,
-  hintOfTls,
+  buildTlsHint,
+  explainTlsError,
+  loadAmqpTlsFiles,
   MONGO_TLS,
-  tlsFault,
-  tlsFilesOf,
+  parseAmqpUrls,
 } from "#backbone/support";
 import type { SettingsError } from "#shared/settings/env";
 import { toConnectOptions } from "../../mixins/amqp/url.ts";
@@ -39,7 +39,9 @@ describe("the hosts of a RabbitMQ cluster", () => {
     ["amqp://u:p@a/v,amqps://q:r@b/w", ["amqp://u:p@a/v", "amqps://q:r@b/w"]],
     ["amqp://u:p@a/v; amqp://u:p@b/v", ["amqp://u:p@a/v", "amqp://u:p@b/v"]],
     ["amqp://u:p,q@a,b/v", ["amqp://u:p,q@a/v", "amqp://u:p,q@b/v"]],
-  ])("%s are tried in this order", (text, urls) => expect(amqpUrls(text)).toEqual(urls));
+  ])("%s are tried in this order", (text, urls) =>
+    expect(parseAmqpUrls(text)).toEqual(urls),
+  );
 
   it("are what amqplib connects to, one after the other", () => {
     expect(toConnectOptions("amqps://u%40x:p%2Fq@[::1]:5673/a%2Fb")).toEqual({
@@ -181,10 +183,10 @@ describe("the files of TLS", () => {
   it("are those that RabbitMQ's own names in the URL name", () => {
     const file = join(mkdtempSync(join(tmpdir(), "tls-")), "ca.pem");
     writeFileSync(file, "PEM");
-    expect(tlsFilesOf(`amqps://a/v?cacertfile=${file}`)).toEqual({
+    expect(loadAmqpTlsFiles(`amqps://a/v?cacertfile=${file}`)).toEqual({
       ca: [Buffer.from("PEM")],
     });
-    expect(tlsFilesOf("amqps://a/v")).toEqual({});
+    expect(loadAmqpTlsFiles("amqps://a/v")).toEqual({});
   });
 });
 
@@ -210,7 +212,7 @@ describe("a fault of TLS", () => {
       /certfile/,
     ],
   ])("%s has its reason and its remedy", (code, reason, remedy) => {
-    const fault = tlsFault(coded(code), "AMQP_URL", AMQP_TLS);
+    const fault = explainTlsError(coded(code), "AMQP_URL", AMQP_TLS);
     expect(fault).toEqual({
       reason: expect.stringMatching(reason),
       remedy: expect.stringMatching(remedy),
@@ -222,20 +224,23 @@ describe("a fault of TLS", () => {
       ["a:27017", { error: new Error("y", { cause: coded("CERT_HAS_EXPIRED") }) }],
     ]);
     const error = Object.assign(new Error("no server"), { reason: { servers } });
-    expect(tlsFault(error, "MONGO_URL", MONGO_TLS)?.reason).toContain("CERT_HAS_EXPIRED");
+    expect(explainTlsError(error, "MONGO_URL", MONGO_TLS)?.reason).toContain(
+      "CERT_HAS_EXPIRED",
+    );
   });
 
   it("is guessed where a server ends connections without a word", () => {
-    const hint = (url: string) => hintOfTls("connection 1 to a closed", url, MONGO_TLS);
+    const hint = (url: string) =>
+      buildTlsHint("connection 1 to a closed", url, MONGO_TLS);
     expect(hint("mongodb://a/")).toMatch(/requires TLS: tls=true$/);
     expect(hint("mongodb://a/?tls=true")).toMatch(
       /client certificate: tlsCertificateKeyFile=/,
     );
-    expect(hintOfTls("connect ECONNREFUSED", "amqp://a", AMQP_TLS)).toBe("");
+    expect(buildTlsHint("connect ECONNREFUSED", "amqp://a", AMQP_TLS)).toBe("");
   });
 
   it("is none where a server is only away", () => {
-    expect(tlsFault(coded("ECONNREFUSED"), "AMQP_URL", AMQP_TLS)).toBeUndefined();
-    expect(tlsFault(undefined, "AMQP_URL", AMQP_TLS)).toBeUndefined();
+    expect(explainTlsError(coded("ECONNREFUSED"), "AMQP_URL", AMQP_TLS)).toBeUndefined();
+    expect(explainTlsError(undefined, "AMQP_URL", AMQP_TLS)).toBeUndefined();
   });
 });

@@ -4,8 +4,8 @@ import Type from "typebox";
 import {
   type AppError,
   type FieldError,
+  getField,
   InvalidInputError,
-  partOf,
 } from "#backbone/basics";
 import { compileCheck, compileValidator, MAX_ERRORS } from "#backbone/contracts";
 import { createRegistry } from "#shared/domain/registry";
@@ -33,16 +33,16 @@ interface List {
 }
 
 function listsOf(schema: unknown, path = "", wrap: List["wrap"] = (one) => one): List[] {
-  const items = partOf(schema, "items");
-  const maxItems = partOf(schema, "maxItems") as number | undefined;
-  const isUnique = partOf(schema, "uniqueItems") === true;
+  const items = getField(schema, "items");
+  const maxItems = getField(schema, "maxItems") as number | undefined;
+  const isUnique = getField(schema, "uniqueItems") === true;
   return [
     ...(items ? [{ path, maxItems, isUnique, wrap }] : []),
     ...(items ? listsOf(items, `${path}/0`, (one) => wrap([one])) : []),
-    ...Object.entries(partOf(schema, "properties") ?? {}).flatMap(([name, field]) =>
+    ...Object.entries(getField(schema, "properties") ?? {}).flatMap(([name, field]) =>
       listsOf(field, `${path}/${name}`, (one) => wrap({ [name]: one })),
     ),
-    ...Object.values(partOf(schema, "anyOf") ?? []).flatMap((one) =>
+    ...Object.values(getField(schema, "anyOf") ?? []).flatMap((one) =>
       listsOf(one, path, wrap),
     ),
   ];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { lineFault, surrogateFault, tidyLine } from "#backbone/basics";
-import { isBlank, textFault } from "../../mixins/util/values/text.ts";
+import { checkSingleLine, checkSurrogates, normalizeLine } from "#backbone/basics";
+import { checkMultiline, isBlank } from "../../mixins/util/values/text.ts";
 
 const INVISIBLE = [
   ["nothing", ""],
@@ -24,7 +24,7 @@ const INVISIBLE = [
 
 it.each(INVISIBLE)("%s is blank", (_, text) => {
   expect(isBlank(text)).toBe(true);
-  expect([lineFault(text), textFault(text)]).toEqual(
+  expect([checkSingleLine(text), checkMultiline(text)]).toEqual(
     Array(2).fill("is blank: it contains no visible characters"),
   );
 });
@@ -46,7 +46,7 @@ it.each([
   ["letters of two halves", "\ud835\udc9c"],
   ["decomposed letters", "Ka\u0308fig"],
 ])("%s is a name and a text", (_, text) =>
-  expect([lineFault(text), textFault(text)]).toEqual([undefined, undefined]),
+  expect([checkSingleLine(text), checkMultiline(text)]).toEqual([undefined, undefined]),
 );
 
 describe("a line", () => {
@@ -70,12 +70,12 @@ describe("a line", () => {
     ["a\ufffeb", "U+FFFE, an invalid character"],
     ["a\u{1ffff}b", "U+1FFFF, an invalid character"],
   ])("%j is refused, and the character named", (text, name) =>
-    expect(lineFault(text)).toBe(`contains ${name}; remove it`),
+    expect(checkSingleLine(text)).toBe(`contains ${name}; remove it`),
   );
 
   it("is kept composed, without blanks around it", () => {
-    expect(tidyLine(" \u00a0Ka\u0308fig\u200b\u3000\ufeff")).toBe("K\u00e4fig");
-    expect([tidyLine("\u260e\ufe0f"), tidyLine("a \n")]).toEqual([
+    expect(normalizeLine(" \u00a0Ka\u0308fig\u200b\u3000\ufeff")).toBe("K\u00e4fig");
+    expect([normalizeLine("\u260e\ufe0f"), normalizeLine("a \n")]).toEqual([
       "\u260e\ufe0f",
       "a \n",
     ]);
@@ -83,13 +83,13 @@ describe("a line", () => {
 
   it("is made of a megabyte of blanks between two letters before anybody notices", () => {
     const long = `a${" ".repeat(1_000_000)}b`;
-    expect(tidyLine(` ${long}\u00a0`)).toBe(long);
+    expect(normalizeLine(` ${long}\u00a0`)).toBe(long);
   });
 });
 
 describe("a text of several lines", () => {
   it("has tabs, line breaks of any system, and separators", () =>
-    expect(textFault("a\tb\r\nc\n\u2028d\u2029e")).toBeUndefined());
+    expect(checkMultiline("a\tb\r\nc\n\u2028d\u2029e")).toBeUndefined());
 
   it.each([
     ["a\u0085b", "contains U+0085 NEXT LINE; remove it"],
@@ -109,16 +109,16 @@ describe("a text of several lines", () => {
       "\u2067a\u202c",
       "contains U+202C POP DIRECTIONAL FORMATTING without an opening character; remove it",
     ],
-  ])("%j is refused", (text, fault) => expect(textFault(text)).toBe(fault));
+  ])("%j is refused", (text, fault) => expect(checkMultiline(text)).toBe(fault));
 
   it("mixes directions by marks, and by what is closed on its line", () =>
     expect(
-      textFault("\u200f\u05d0 (\u2066A\u202ab\u202c\u2069)\u061c\n\u2068c\u2069"),
+      checkMultiline("\u200f\u05d0 (\u2066A\u202ab\u202c\u2069)\u061c\n\u2068c\u2069"),
     ).toBeUndefined());
 });
 
 it("half of a character is named", () => {
-  expect(surrogateFault("a\ud83d")).toMatch(/lone surrogate U\+D83D/);
-  expect(surrogateFault("\udc69\ud83d")).toMatch(/lone surrogate U\+DC69/);
-  expect(surrogateFault("\ud83d\udc69")).toBeUndefined();
+  expect(checkSurrogates("a\ud83d")).toMatch(/lone surrogate U\+D83D/);
+  expect(checkSurrogates("\udc69\ud83d")).toMatch(/lone surrogate U\+DC69/);
+  expect(checkSurrogates("\ud83d\udc69")).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import { threadId } from "node:worker_threads";
 import { describe, expect, it } from "@jest/globals";
-import { inPieces, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import { pack, unpack } from "#shared/workers/packed";
 import { POOL_LIMITS, workerPool } from "#shared/workers/pool";
 import type * as tasks from "../support/heavy-tasks.ts";
@@ -62,7 +62,10 @@ describe("the worker pool", () => {
 });
 
 describe("a long list", () => {
-  const items = Array.from({ length: 2 * PIECE + 1 }, (_, n) => ({ n, at: new Date(n) }));
+  const items = Array.from({ length: 2 * CHUNK_SIZE + 1 }, (_, n) => ({
+    n,
+    at: new Date(n),
+  }));
 
   it("is the same after packing", async () => {
     expect(await unpack(structuredClone(await pack(items)))).toEqual(items);
@@ -70,10 +73,10 @@ describe("a long list", () => {
 
   it("lets others run between its pieces", async () => {
     const steps: unknown[] = [];
-    for await (const piece of inPieces(items)) {
+    for await (const piece of inChunks(items)) {
       steps.push(piece.length);
       setImmediate(() => steps.push("other"));
     }
-    expect(steps).toEqual([PIECE, "other", PIECE, "other", 1]);
+    expect(steps).toEqual([CHUNK_SIZE, "other", CHUNK_SIZE, "other", 1]);
   });
 });

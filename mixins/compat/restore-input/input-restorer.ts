@@ -5,7 +5,7 @@
 import type { Context } from "moleculer";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { createHiddenField } from "../../util/values/hidden-field.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { CallInput } from "./call-input.ts";
 import {
   listRunningTasks,
@@ -63,7 +63,7 @@ export class InputRestorer {
         },
       };
       const calling = runAsTask(callee, () => next(...args));
-      const ctx = partOf(calling, "ctx") as Context | undefined;
+      const ctx = getField(calling, "ctx") as Context | undefined;
       if (ctx) for (const run of callers) run.callees.push(ctx);
       return calling;
     };

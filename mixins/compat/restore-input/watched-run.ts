@@ -2,7 +2,7 @@
 import type { Context } from "moleculer";
 import { InsertedIds } from "../../mongo/inserted-ids.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import {
   type Change,
   isInPlace,
@@ -72,7 +72,7 @@ export class WatchedRun implements Task {
 
   isFromCallee(change: Change): boolean {
     const [part, key = "", deeper] = listPath(change);
-    const isCopied = ({ meta }: Context): boolean => partOf(meta, key) === change.after;
+    const isCopied = ({ meta }: Context): boolean => getField(meta, key) === change.after;
     return (
       part === "meta" && (this.isInCallee || (!deeper && this.callees.some(isCopied)))
     );
@@ -110,7 +110,7 @@ export class WatchedRun implements Task {
   *#takeKeptIds(): Generator<KeptId> {
     for (const { changes, isOwn } of this.possibleChanges.splice(0))
       for (const change of changes) {
-        const id = partOf(change.after, "_id") ?? change.after;
+        const id = getField(change.after, "_id") ?? change.after;
         const document = this.attempt.inserted?.find(id);
         if (document && isInPlace(change))
           yield {

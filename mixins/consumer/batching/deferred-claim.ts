@@ -4,7 +4,7 @@
  * duplicate. Its inbox entry is therefore sent together with its writes, and a duplicate rolls back both.
  */
 import { claim, isAlreadyDone } from "../../idempotency/inbox.ts";
-import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
+import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
 import {
   buildInboxEntry,
   commitDelivery,
@@ -43,7 +43,9 @@ export async function tryDeferredClaim<W extends TransactionItem>(
     return true;
   } catch (error) {
     const isConclusive =
-      isAlreadyDone(error, context.db) || concernsAll(error) || isWriteConflict(error);
+      isAlreadyDone(error, context.db) ||
+      affectsAllOperations(error) ||
+      isWriteConflict(error);
     // A failed batch needs no second run here, because the caller retries its events one by one.
     if (isConclusive || abort.signal.aborted || items.length > 1) throw error;
     // The handler may have failed only because the event is a duplicate. The caller's normal transaction checks for

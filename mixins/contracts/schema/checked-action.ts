@@ -5,7 +5,7 @@
 import type { ActionSchema, Context, Service } from "moleculer";
 import type { Static, TSchema } from "typebox";
 import { UnauthenticatedError } from "../../util/errors/errors.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { compileValidator, invalidInput } from "./schema.ts";
 
 export type Actions = Record<string, ActionSchema>;
@@ -66,7 +66,7 @@ export const buildOperatorMeta = (id: string): object => ({
  * @throws UnauthenticatedError with `errorMessage` if the call names no user
  */
 export function requireOperator(ctx: Context, errorMessage: string): string {
-  const operatorId = partOf(ctx.meta, "$operator");
+  const operatorId = getField(ctx.meta, "$operator");
   if (typeof operatorId === "string") return operatorId;
   const actorId = ctx.broker.backbone.settings.actorOf(ctx);
   if (actorId === undefined) throw new UnauthenticatedError(errorMessage);

@@ -5,7 +5,7 @@
  */
 import Format from "typebox/format";
 import { canonicalIds } from "../../util/values/ids.ts";
-import { textFault } from "../../util/values/text.ts";
+import { checkMultiline } from "../../util/values/text.ts";
 
 export interface TextFormat {
   /**
@@ -56,5 +56,5 @@ defineFormats({
   date: wrapBuiltInFormat("date", "must be a date, such as 2026-01-31"),
   /** Accepts any string, such as a correlation id, and converts the UUIDs in it to lower case. */
   reference: { fault: () => undefined, canonical: canonicalIds },
-  text: { fault: textFault },
+  text: { fault: checkMultiline },
 });

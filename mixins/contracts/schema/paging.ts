@@ -5,7 +5,7 @@
 import Type, { type TSchema } from "typebox";
 import { InvalidInputError } from "../../util/errors/errors.ts";
 import { UUID } from "../../util/values/ids.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 
 export const DEFAULT_LIMIT = 20;
 export const MAX_LIMIT = 100;
@@ -122,7 +122,9 @@ export function toPage<D extends { _id: string }, T>(
   const hasNextPage = rows.length > limit && lastRow !== undefined;
   return {
     items: pageRows.map(toView),
-    nextCursor: hasNextPage ? encodeCursor(String(partOf(lastRow, key)), listName) : null,
+    nextCursor: hasNextPage
+      ? encodeCursor(String(getField(lastRow, key)), listName)
+      : null,
   };
 }
 

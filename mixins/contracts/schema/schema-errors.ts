@@ -2,7 +2,7 @@
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
 import { excerpt } from "../../util/values/excerpt.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { FORMATS } from "./formats.ts";
 
 export interface RawError {
@@ -42,7 +42,7 @@ export function toFieldErrors(
  */
 function dropNullBranchErrors(errors: readonly RawError[]): RawError[] {
   const isNullBranchError = ({ keyword, params }: RawError) =>
-    keyword === "type" && partOf(params, "type") === "null";
+    keyword === "type" && getField(params, "type") === "null";
   const nullablePaths = errors
     .filter(isNullBranchError)
     .map(({ schemaPath }) => schemaPath.replace(/\/anyOf\/\d+$/, ""));
@@ -110,7 +110,7 @@ const formatFault = (format: string | undefined, text: unknown): string =>
  * message.
  */
 const patternFault = (schema: unknown): string =>
-  String(partOf(schema, "errorMessage") ?? GENERIC_MESSAGE);
+  String(getField(schema, "errorMessage") ?? GENERIC_MESSAGE);
 
 /** Reads the value at a JSON pointer. */
 const readPointer = (root: unknown, pointer: string): unknown =>
@@ -118,4 +118,4 @@ const readPointer = (root: unknown, pointer: string): unknown =>
     .split("/")
     .slice(1)
     .map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"))
-    .reduce(partOf, root);
+    .reduce(getField, root);

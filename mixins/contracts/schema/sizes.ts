@@ -4,7 +4,7 @@
  */
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 
 /** Returns an error for the first array or string in the value that is too large, or undefined if there is none. */
 export type SizeCheck = (value: unknown) => FieldError | undefined;
@@ -74,7 +74,7 @@ const prefixPath = (
 function checkField(name: string, check: SizeCheck): SizeCheck {
   if (check === noLimit) return noLimit;
   return (value) => {
-    const error = check(partOf(value, name));
+    const error = check(getField(value, name));
     return error && prefixPath(name, error);
   };
 }
@@ -93,7 +93,7 @@ function checkItems(check: SizeCheck): SizeCheck {
 
 const SMALL_TYPES: readonly unknown[] = ["null", "boolean", "integer", "number"];
 const canBeLarge = (schema: TSchema): boolean =>
-  !SMALL_TYPES.includes(partOf(schema, "type")) &&
+  !SMALL_TYPES.includes(getField(schema, "type")) &&
   !("enum" in schema || "const" in schema);
 
 /** Returns the size check for a union. A value is too large only if it exceeds the limit of every alternative. */

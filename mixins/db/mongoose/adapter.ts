@@ -8,7 +8,7 @@ import type { Document } from "mongodb";
 import { ambientClients } from "../../mongo/scope.ts";
 import { backboneOf } from "../../service/backbone-of-service.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import {
   changeEntities,
   changeEntity,
@@ -45,7 +45,7 @@ export class MongooseOutboxAdapter {
 
   init(_: ServiceBroker, service: Service): void {
     this.service = service as DbService;
-    this.model = partOf(service.schema, "model") as Model;
+    this.model = getField(service.schema, "model") as Model;
     if (!this.model?.db)
       throw new SetupError(
         `${service.name} has the MongooseOutboxAdapter, but no model`,
@@ -56,7 +56,7 @@ export class MongooseOutboxAdapter {
         `The model of ${service.name} would not join its transactions`,
         "add mongooseTransactions(mongoose) to the broker's middlewares",
       );
-    if (partOf(service.settings, "useNativeMongooseVirtuals"))
+    if (getField(service.settings, "useNativeMongooseVirtuals"))
       throw new SetupError(
         `The adapter of ${service.name} does not offer useNativeMongooseVirtuals`,
         "use settings.populates",

@@ -1,7 +1,7 @@
 /** Mongoose brings its own copy of the driver, and each copy refuses or misreads the other's ObjectIds, decimals and so on. */
 import { types } from "node:util";
 import { BSON } from "mongodb";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 
 type Bson = typeof BSON;
 
@@ -19,7 +19,7 @@ const hasMembers = (value: unknown): value is object =>
 
 /** A copy of an argument for our driver. */
 export function importValue(given: unknown, theirs: Bson): unknown {
-  const toBSON = partOf(given, "toBSON");
+  const toBSON = getField(given, "toBSON");
   const value: unknown = typeof toBSON === "function" ? toBSON.call(given) : given;
   if (!hasMembers(value) || value instanceof BSON.BSONValue) return value;
   if ("_bsontype" in value) return convert(value, theirs, BSON);

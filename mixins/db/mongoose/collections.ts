@@ -8,7 +8,7 @@ import type { Run } from "../../mongo/run.ts";
 import { findAmbient } from "../../mongo/scope.ts";
 import { readMembers } from "../../mongo/sharding.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { exportValue, importValue } from "./bson.ts";
 import type { Connection, ModelCollection, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
@@ -20,7 +20,7 @@ export function redirectCollections(
 ): void {
   for (const [method, { length }] of Object.entries(METHODS))
     wrapMethod(Collection.prototype, method, (collection, args, original) => {
-      const run = findAmbient(partOf(args[length - 1], "session"));
+      const run = findAmbient(getField(args[length - 1], "session"));
       return run && takesPart(collection.conn.base)
         ? send(
             run,

@@ -2,7 +2,7 @@
 import { METHODS } from "../../mongo/guard-collection.ts";
 import { findAmbient } from "../../mongo/scope.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import type { Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 
@@ -13,7 +13,7 @@ export function warnOfDriverWrites(
   isTheirs: (client: unknown) => boolean,
 ): void {
   const check = (client: unknown, options: unknown, what: string): void => {
-    if (findAmbient() && !partOf(options, "session") && isTheirs(client))
+    if (findAmbient() && !getField(options, "session") && isTheirs(client))
       warnOnce(
         "BACKBONE_OUTSIDE_TRANSACTION",
         `${what} does not join the transaction, so it survives a rollback and may be repeated; remedy: use a model, or connection.collection(name).`,
@@ -23,7 +23,7 @@ export function warnOfDriverWrites(
     if (WRITE.test(method))
       wrapMethod(mongo.Collection.prototype, method, (collection, args, original) => {
         const what = `A write to connection.db.collection("${collection.collectionName}")`;
-        check(partOf(collection, "client"), args[length - 1], what);
+        check(getField(collection, "client"), args[length - 1], what);
         return original();
       });
   // Early versions of Mongoose 8 lack it.

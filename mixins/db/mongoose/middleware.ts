@@ -3,8 +3,8 @@
 import type { Middleware, ServiceBroker } from "moleculer";
 import { ambientClients } from "../../mongo/scope.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
-import { middlewareOf } from "../../util/process/moleculer.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { asMiddleware } from "../../util/process/moleculer.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { redirectCollections } from "./collections.ts";
 import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
@@ -27,7 +27,9 @@ const isTheirs = (client: unknown): boolean =>
  */
 export function mongooseTransactions(instance: { version: string }): Middleware {
   // Also finds the instance behind `import * as mongoose`.
-  const mongoose = partOf(partOf(instance, "connection"), "base") as Mongoose | undefined;
+  const mongoose = getField(getField(instance, "connection"), "base") as
+    | Mongoose
+    | undefined;
   if (!mongoose || !/^[89]\./.test(mongoose.version))
     throw new SetupError(
       "mongooseTransactions() needs Mongoose 8 or 9",
@@ -43,7 +45,7 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
     restoreDocuments(mongoose);
     warnOfDriverWrites(mongoose, isTheirs);
   }
-  return middlewareOf({
+  return asMiddleware({
     name: "MongooseTransactions",
     created({ backbone }: ServiceBroker) {
       if (!backbone)

@@ -1,7 +1,7 @@
 /** Tells the attempt what a model does around its operations: validation and hooks take time, and saving changes a document. */
 
 import { findAmbient } from "../../mongo/scope.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { rememberSaved } from "./restore-documents.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
@@ -35,6 +35,6 @@ export function trackModels(
   );
   track(Model, ["bulkSave"], itself, (_, [all]) => all as Entity[]);
   track(Model, ["create", "insertMany", "bulkWrite"], itself);
-  track(Query.prototype, ["exec"], (query) => partOf(query, "model"));
-  track(Aggregate.prototype, ["exec"], (aggregate) => partOf(aggregate, "_model"));
+  track(Query.prototype, ["exec"], (query) => getField(query, "model"));
+  track(Aggregate.prototype, ["exec"], (aggregate) => getField(aggregate, "_model"));
 }

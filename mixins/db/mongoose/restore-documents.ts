@@ -6,7 +6,7 @@
 import { findAmbient } from "../../mongo/scope.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { Checkpoint } from "../../util/values/checkpoint.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 
@@ -75,9 +75,9 @@ function findOwner(entity: Entity, depth = 0): Entity {
 }
 
 function openValue(value: object, checkpoint: Checkpoint): unknown[] | undefined {
-  if (partOf(value, "isMongooseArray"))
+  if (getField(value, "isMongooseArray"))
     return openArray(value as TrackedArray, checkpoint);
-  if (!partOf(value, "$isMongooseDocumentPrototype")) return undefined;
+  if (!getField(value, "$isMongooseDocumentPrototype")) return undefined;
   const { _doc, $__ } = value as Insides;
   checkpoint.saveMembers(value);
   checkpoint.saveMembers($__);

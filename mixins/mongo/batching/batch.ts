@@ -5,7 +5,7 @@
  * transactions without a conflict.
  */
 import { isPlainObject } from "../../util/values/checkpoint.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 
 /** The ids of the documents that an operation can touch. undefined: any of its collection. */
 export type Ids = readonly string[] | undefined;
@@ -107,7 +107,7 @@ export class Batch {
 /** Equal ids have equal keys. undefined for other values, such as a Long, which can equal a number. */
 export function toKey(id: unknown): string | undefined {
   if (typeof id === "string") return id;
-  const isSimple = typeof id === "number" || partOf(id, "_bsontype") === "ObjectId";
+  const isSimple = typeof id === "number" || getField(id, "_bsontype") === "ObjectId";
   return isSimple ? String(id) : undefined;
 }
 
@@ -117,11 +117,11 @@ function toKeys(ids: readonly unknown[]): Ids {
 }
 
 export function listMatchedIds(filter: unknown): Ids {
-  const id = partOf(filter, "_id");
-  const among = Object(id) === id && isPlainObject(id as object) && partOf(id, "$in");
+  const id = getField(filter, "_id");
+  const among = Object(id) === id && isPlainObject(id as object) && getField(id, "$in");
   return toKeys(Array.isArray(among) ? among : [id]);
 }
 
 /** Documents without an `_id` are left out, because no other handler can know the id that the driver will give them. */
 export const listInsertedIds = (documents: readonly unknown[]): Ids =>
-  toKeys(documents.map((one) => partOf(one, "_id")).filter((id) => id !== undefined));
+  toKeys(documents.map((one) => getField(one, "_id")).filter((id) => id !== undefined));

@@ -1,7 +1,7 @@
 /** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
 import { TransactionEndedError } from "../../util/errors/errors.ts";
-import { refusePromises } from "../../util/values/promises.ts";
+import { rejectPromises } from "../../util/values/promises.ts";
 import { keepFilters } from "../filters.ts";
 import type { Run } from "../run.ts";
 import { snapshot } from "../snapshot.ts";
@@ -43,7 +43,7 @@ export class Later<T extends Document> {
 
   #add(write: Write): void {
     if (!this.#run) throw new TransactionEndedError();
-    refusePromises(write, `${write.name} on ${this.#collection.collectionName}`);
+    rejectPromises(write, `${write.name} on ${this.#collection.collectionName}`);
     const copy = snapshot(keepFilters(write, this.#collection.collectionName));
     this.#run.add(this.#collection, copy as Write);
   }

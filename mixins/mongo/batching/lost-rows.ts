@@ -5,9 +5,9 @@
  */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { inPieces } from "../../util/time/turns.ts";
+import { inChunks } from "../../util/time/turns.ts";
 import { isId } from "../../util/values/ids.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { toKey } from "./batch.ts";
 import { findViolatedIndex, identify, rejections, type Write } from "./write.ts";
 
@@ -47,7 +47,7 @@ export async function rejectLostRows(
     const [counts] = await collection.aggregate(pipeline, query as object).toArray();
     return page.filter((_, position) => counts?.[position].length === 0);
   };
-  for await (const page of inPieces(keys, KEYS_PER_QUERY)) {
+  for await (const page of inChunks(keys, KEYS_PER_QUERY)) {
     // The first query runs outside the transaction, whose snapshot may lack what the winner of a race has committed.
     const open = await findMissing(page, { readConcern: "local" });
     if (open[0] && (await findMissing(open, { session: await sendWrites() }))[0])
@@ -74,10 +74,11 @@ function listKeys(
   { key, partialFilterExpression: partial }: Document,
 ): Document[] {
   const ownIds = new Set(
-    tried.map(({ write }) => toKey(partOf(partOf(write, "document"), "_id"))),
+    tried.map(({ write }) => toKey(getField(getField(write, "document"), "_id"))),
   );
   const isOwnId = (value: unknown): boolean =>
-    (isId(value) || partOf(value, "_bsontype") === "ObjectId") && ownIds.has(`${value}`);
+    (isId(value) || getField(value, "_bsontype") === "ObjectId") &&
+    ownIds.has(`${value}`);
   const toConditions = (
     { write, hasGeneratedId }: TriedWrite,
     fields: Document,
@@ -108,10 +109,10 @@ const listFields = (filter: Document): string[] =>
 
 /** Returns the values that a write gives a field: one for each element of an array, and null if an insert omits the field. */
 function readValues(write: Write, path: string): unknown[] {
-  const { $set, $setOnInsert }: Document = Object(partOf(write, "update"));
+  const { $set, $setOnInsert }: Document = Object(getField(write, "update"));
   const fields = { ...identify(write), ...$setOnInsert, ...$set };
   let values: unknown[] = [fields];
   for (const name of path in fields ? [path] : path.split("."))
-    values = values.flatMap((parent) => partOf(parent, name) ?? null);
+    values = values.flatMap((parent) => getField(parent, name) ?? null);
   return values.filter((value) => value !== null || write.name === "insertOne");
 }

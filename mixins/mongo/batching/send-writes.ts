@@ -13,7 +13,7 @@ import {
   MongoClientBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { inPieces } from "../../util/time/turns.ts";
+import { inChunks } from "../../util/time/turns.ts";
 import { noteNamespaces } from "../sharding.ts";
 import { throwOwnError, type Write } from "./write.ts";
 
@@ -69,7 +69,7 @@ async function toCollection(
     return void (await insertOne
       .call(collection, first.document, { session })
       .catch((error: unknown) => throwOwnError(error, collection, first)));
-  for await (const some of inPieces(writes)) {
+  for await (const some of inChunks(writes)) {
     const operations = some.map(({ name, ...write }) => ({ [name]: write }));
     await bulkWrite
       .call(collection, operations as AnyBulkWriteOperation[], { session })
@@ -89,7 +89,7 @@ async function together(
   const models = all.flatMap(({ collection: { namespace }, writes }) =>
     writes.map((write) => ({ namespace, ...write })),
   );
-  for await (const some of inPieces(models)) {
+  for await (const some of inChunks(models)) {
     try {
       await client.bulkWrite(some as AnyClientBulkWriteModel<Document>[], { session });
     } catch (error) {

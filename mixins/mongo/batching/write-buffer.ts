@@ -4,7 +4,7 @@
  * again without it.
  */
 import type { Collection, Db, Document } from "mongodb";
-import { concernsAll, isDuplicateKey } from "../../util/errors/failure.ts";
+import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
 import { isOrdinary } from "../catalog.ts";
@@ -37,7 +37,7 @@ const neverDeferring = new WeakSet<Db>();
 
 /** The error is neither a conflict nor an outage, so it depends on what the function has done. */
 export const isOfTheWork = (error: unknown): boolean =>
-  !isTransientTransactionError(error) && !concernsAll(error);
+  !isTransientTransactionError(error) && !affectsAllOperations(error);
 
 export type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
 

@@ -1,35 +1,38 @@
-/** AsyncAPI 3.0 documentation of the events, generated from the contracts: complete, or for one service. */
+/** Generates an AsyncAPI 3.0 document from the contracts. It describes the events of all services, or of one service. */
 
 import { EVENTS_EXCHANGE, HEADER, mainQueueName } from "../../amqp/names.ts";
 import { matches } from "../../consumer/handler.ts";
 import type { Contract, EventDef, Version } from "../../contracts/contract.ts";
-import { namesOf } from "../../util/values/tables.ts";
+import { typedKeys } from "../../util/values/tables.ts";
 import { type JsonObject, plainSchema } from "./json-schema.ts";
-import { namedSchemas, pascalCase, schemaRef } from "./named-schemas.ts";
+import { extractNamedSchemas, pascalCase, schemaRef } from "./named-schemas.ts";
 
 export interface CatalogueEvent {
   type: string;
   owner: string;
   def: EventDef;
-  /** Services whose bindings match it. */
+  /** The services that subscribe to this event type. */
   consumers: string[];
 }
 
-/** All events with their owners and consumers, sorted by name. */
-export function catalogue(contracts: readonly Contract[]): CatalogueEvent[] {
+/**
+ * Returns all event types that the contracts declare, sorted by name, each with its publishing service and its
+ * consumers.
+ */
+export function listCatalogueEvents(contracts: readonly Contract[]): CatalogueEvent[] {
   return contracts
     .flatMap((contract) =>
       Object.entries(contract.events).map(([type, def]) => ({
         type,
         owner: contract.service,
         def,
-        consumers: consumersOf(contracts, type),
+        consumers: findConsumers(contracts, type),
       })),
     )
     .sort((a, b) => a.type.localeCompare(b.type));
 }
 
-const consumersOf = (contracts: readonly Contract[], type: string): string[] =>
+const findConsumers = (contracts: readonly Contract[], type: string): string[] =>
   contracts
     .filter(({ consumes }) => consumes.some((pattern) => matches(pattern, type)))
     .map(({ service }) => service);
@@ -39,16 +42,17 @@ export interface AsyncApiOptions {
   service?: string | undefined;
   title?: string | undefined;
   description?: string | undefined;
-  /** Of the document. Default: `1`. */
+  /** The version of the document. Default: `1`. */
   version?: string;
-  /** Default: `localhost:5672`. */
+  /** RabbitMQ's host and port. Default: `localhost:5672`. */
   host?: string;
-  /** Default: `/`. */
+  /** RabbitMQ's virtual host. Default: `/`. */
   vhost?: string;
-  /** Default: `app.events`. */
+  /** The exchange to which events are published. Default: `app.events`. */
   exchange?: string;
 }
 
+/** Returns an AsyncAPI 3.0 document that describes the events of the given contracts. */
 export function asyncApiOf(
   contracts: readonly Contract[],
   options: AsyncApiOptions = {},
@@ -59,9 +63,9 @@ export function asyncApiOf(
     vhost = "/",
     exchange = EVENTS_EXCHANGE,
   } = options;
-  const concerns = (name: string): boolean => service === undefined || service === name;
-  const events = catalogue(contracts).filter(
-    ({ owner, consumers }) => concerns(owner) || consumers.some(concerns),
+  const isIncluded = (name: string): boolean => service === undefined || service === name;
+  const events = listCatalogueEvents(contracts).filter(
+    ({ owner, consumers }) => isIncluded(owner) || consumers.some(isIncluded),
   );
   return {
     asyncapi: "3.0.0",
@@ -82,22 +86,25 @@ export function asyncApiOf(
     },
     defaultContentType: "application/json",
     channels: Object.fromEntries(
-      events.map((event) => [event.type, channel(event, exchange, vhost)]),
+      events.map((event) => [event.type, buildChannel(event, exchange, vhost)]),
     ),
     operations: Object.fromEntries(
-      events.flatMap((event) => operations(event, contracts, concerns)),
+      events.flatMap((event) => buildOperations(event, contracts, isIncluded)),
     ),
     components: {
-      messages: Object.fromEntries(events.flatMap(messages)),
-      schemas: { EventHeaders: HEADERS, ...Object.fromEntries(events.flatMap(schemas)) },
+      messages: Object.fromEntries(events.flatMap(buildMessages)),
+      schemas: {
+        EventHeaders: HEADERS,
+        ...Object.fromEntries(events.flatMap(buildSchemas)),
+      },
     },
   };
 }
 
-const versionsOf = (def: EventDef): Version[] => namesOf(def.versions);
+const listVersions = (def: EventDef): Version[] => typedKeys(def.versions);
 const messageName = (type: string, version: Version): string => `${type}.${version}`;
 
-function channel(
+function buildChannel(
   { type, def, owner }: CatalogueEvent,
   exchange: string,
   vhost: string,
@@ -106,7 +113,7 @@ function channel(
     address: type,
     description: `Published by ${owner}.`,
     messages: Object.fromEntries(
-      versionsOf(def).map((version) => [
+      listVersions(def).map((version) => [
         version,
         { $ref: `#/components/messages/${messageName(type, version)}` },
       ]),
@@ -127,16 +134,16 @@ function channel(
   };
 }
 
-function operations(
+function buildOperations(
   { type, owner, def, consumers }: CatalogueEvent,
   contracts: readonly Contract[],
-  concerns: (service: string) => boolean,
+  isIncluded: (service: string) => boolean,
 ): [string, JsonObject][] {
   const channelRef = { $ref: `#/channels/${type}` };
   const ref = (version: Version): JsonObject => ({
     $ref: `#/channels/${type}/messages/${version}`,
   });
-  const send: [string, JsonObject] = [
+  const sendOperation: [string, JsonObject] = [
     `${owner}.send.${type}`,
     {
       action: "send",
@@ -153,27 +160,29 @@ function operations(
       },
     },
   ];
-  const receives = consumers.filter(concerns).map((consumer): [string, JsonObject] => {
-    const patterns =
-      contracts
-        .find(({ service }) => service === consumer)
-        ?.consumes.filter((pattern) => matches(pattern, type)) ?? [];
-    const summary = `Received through ${mainQueueName(consumer)} (bound by ${patterns.join(", ")})`;
-    return [
-      `${consumer}.receive.${type}`,
-      {
-        action: "receive",
-        channel: channelRef,
-        messages: versionsOf(def).map(ref),
-        summary,
-      },
-    ];
-  });
-  return concerns(owner) ? [send, ...receives] : receives;
+  const receiveOperations = consumers
+    .filter(isIncluded)
+    .map((consumer): [string, JsonObject] => {
+      const patterns =
+        contracts
+          .find(({ service }) => service === consumer)
+          ?.consumes.filter((pattern) => matches(pattern, type)) ?? [];
+      const summary = `Received through ${mainQueueName(consumer)} (bound by ${patterns.join(", ")})`;
+      return [
+        `${consumer}.receive.${type}`,
+        {
+          action: "receive",
+          channel: channelRef,
+          messages: listVersions(def).map(ref),
+          summary,
+        },
+      ];
+    });
+  return isIncluded(owner) ? [sendOperation, ...receiveOperations] : receiveOperations;
 }
 
-function messages({ type, def }: CatalogueEvent): [string, JsonObject][] {
-  return versionsOf(def).map((version) => [
+function buildMessages({ type, def }: CatalogueEvent): [string, JsonObject][] {
+  return listVersions(def).map((version) => [
     messageName(type, version),
     {
       name: type,
@@ -190,14 +199,17 @@ function messages({ type, def }: CatalogueEvent): [string, JsonObject][] {
 const schemaName = (type: string, version: Version): string =>
   pascalCase(`${type}.${version}`);
 
-const schemas = ({ type, def }: CatalogueEvent): [string, JsonObject][] =>
-  versionsOf(def).flatMap((version) =>
-    namedSchemas(schemaName(type, version), envelopeSchema(type, version, def)),
+const buildSchemas = ({ type, def }: CatalogueEvent): [string, JsonObject][] =>
+  listVersions(def).flatMap((version) =>
+    extractNamedSchemas(schemaName(type, version), envelopeSchema(type, version, def)),
   );
 
-const time: JsonObject = { type: "string", format: "date-time" };
+const TIME_SCHEMA: JsonObject = { type: "string", format: "date-time" };
 
-/** The schema of the envelope with this payload. */
+/**
+ * Returns the JSON Schema of a whole message: the event's id, type, version and timestamp, and the payload of this
+ * version.
+ */
 export function envelopeSchema(
   type: string,
   version: Version,
@@ -210,7 +222,7 @@ export function envelopeSchema(
       eventId: { type: "string", format: "uuid" },
       version: { const: version },
       eventType: { const: type },
-      timestamp: time,
+      timestamp: TIME_SCHEMA,
       payload: plainSchema(def.versions[version]?.schema ?? {}),
     },
   };

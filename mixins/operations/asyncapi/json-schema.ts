@@ -4,6 +4,6 @@ export interface JsonObject {
   [key: string]: Json;
 }
 
-/** A copy without TypeBox's hidden properties. */
+/** Returns a copy of a schema as plain JSON, without the symbol properties that TypeBox adds. */
 export const plainSchema = (schema: object): JsonObject =>
   JSON.parse(JSON.stringify(schema)) as JsonObject;

@@ -1,7 +1,10 @@
-/** Gives every object of a schema a name, because code generators otherwise number their classes. */
+/**
+ * Gives a name to every object type within a schema. Without names, code generators would call their classes
+ * `AnonymousSchema1` and so on.
+ */
 import type { Json, JsonObject } from "./json-schema.ts";
 
-/** `order.status_changed` -> `OrderStatusChanged` */
+/** Converts a name such as `order.status_changed` to `OrderStatusChanged`. */
 export const pascalCase = (text: string): string =>
   text.replace(/(?:^|[^a-zA-Z0-9])([a-zA-Z0-9]?)/g, (_, first: string) =>
     first.toUpperCase(),
@@ -14,30 +17,42 @@ export const schemaRef = (name: string): JsonObject => ({
 const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** @returns the schema and the objects inside it, each named after its path: `OrderCreatedV1Payload` */
-export function namedSchemas(name: string, schema: JsonObject): [string, JsonObject][] {
-  const found: [string, JsonObject][] = [];
-  const visit = (path: string, part: Json): Json => {
-    if (!isObject(part)) return part;
-    const { properties, items, anyOf } = part;
-    if (isObject(items)) return { ...part, items: visit(`${path}Item`, items) };
+/**
+ * Splits a schema into one named schema for each object in it, which refer to each other with `$ref`. A nested object
+ * is named after its path, such as `OrderCreatedV1Payload`.
+ */
+export function extractNamedSchemas(
+  name: string,
+  schema: JsonObject,
+): [string, JsonObject][] {
+  const schemas: [string, JsonObject][] = [];
+  const visit = (path: string, subschema: Json): Json => {
+    if (!isObject(subschema)) return subschema;
+    const { properties, items, anyOf } = subschema;
+    if (isObject(items)) return { ...subschema, items: visit(`${path}Item`, items) };
     if (Array.isArray(anyOf)) {
-      // An object that may be null needs no number.
-      const isOne =
-        anyOf.filter((one) => isObject(one) && one.type !== "null").length < 2;
+      // The variants of a union get a number in their names, unless there is only one variant besides null.
+      const hasSingleVariant =
+        anyOf.filter((variant) => isObject(variant) && variant.type !== "null").length <
+        2;
       return {
-        ...part,
-        anyOf: anyOf.map((one, at) => visit(isOne ? path : `${path}${at + 1}`, one)),
+        ...subschema,
+        anyOf: anyOf.map((variant, index) =>
+          visit(hasSingleVariant ? path : `${path}${index + 1}`, variant),
+        ),
       };
     }
-    if (!isObject(properties)) return part;
-    const fields = Object.entries(properties).map(([field, inner]) => [
+    if (!isObject(properties)) return subschema;
+    const fields = Object.entries(properties).map(([field, fieldSchema]) => [
       field,
-      visit(path + pascalCase(field), inner),
+      visit(path + pascalCase(field), fieldSchema),
     ]);
-    found.push([path, { title: path, ...part, properties: Object.fromEntries(fields) }]);
+    schemas.push([
+      path,
+      { title: path, ...subschema, properties: Object.fromEntries(fields) },
+    ]);
     return schemaRef(path);
   };
   visit(name, schema);
-  return found.reverse();
+  return schemas.reverse();
 }

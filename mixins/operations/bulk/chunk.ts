@@ -1,49 +1,76 @@
-/** Changes the letters of a chunk during a step. Each keeps its position in the selection. */
+/**
+ * Updates the chunks of a bulk operation. A chunk is a document that lists up to 100 of the selected dead letters. When
+ * a chunk is split, the new chunk gets an id that sorts directly after it.
+ */
 
 import { ownCollection } from "../../mongo/own-collection.ts";
 import type { Tx } from "../../outbox/tx.ts";
-import { CHUNKS, type ChunkDoc, type ChunkLetter } from "./repository.ts";
+import { CHUNKS, type ChunkDoc, type ChunkItem } from "./repository.ts";
 
-const chunksIn = (tx: Tx) => ownCollection<ChunkDoc>(tx, CHUNKS);
+const chunkCollection = (tx: Tx) => ownCollection<ChunkDoc>(tx, CHUNKS);
 
-/** Marks the chunk's letters as possibly changed. Letters beyond the current limit become the next chunk. */
-export async function begin(tx: Tx, chunk: ChunkDoc, most: number): Promise<ChunkDoc> {
-  if (chunk.state === "begun") return chunk;
-  const [letters, rest] = [chunk.letters.slice(0, most), chunk.letters.slice(most)];
-  await chunksIn(tx).updateOne({ _id: chunk._id }, { $set: { state: "begun", letters } });
-  if (rest.length > 0)
-    await chunksIn(tx).insertOne({ ...chunk, _id: `${chunk._id}+`, letters: rest });
-  return { ...chunk, letters };
-}
-
-export async function finished(
-  tx: Tx,
-  { _id }: ChunkDoc,
-  letters: ChunkLetter[],
-): Promise<void> {
-  await chunksIn(tx).updateOne({ _id }, { $set: { state: "done", letters } });
-}
-
-/** Removes refused letters; the others keep waiting. @param letters results of a dry run */
-export async function sifted(
+/**
+ * Marks a chunk as `begun`, which means that its dead letters may have been changed. If it has more than `maxCount`
+ * dead letters, the others are moved into a new chunk that comes next.
+ */
+export async function beginChunk(
   tx: Tx,
   chunk: ChunkDoc,
-  letters: ChunkLetter[],
-): Promise<void> {
-  const refused = letters.filter(({ outcome }) => outcome === "refused");
-  if (refused.length === letters.length) return finished(tx, chunk, refused);
-  const waiting = letters
-    .filter(({ outcome }) => outcome !== "refused")
-    .map((letter): ChunkLetter => ({ ...letter, outcome: "waiting" }));
-  await chunksIn(tx).updateOne(
+  maxCount: number,
+): Promise<ChunkDoc> {
+  if (chunk.state === "begun") return chunk;
+  const [deadLetters, overflow] = [
+    chunk.letters.slice(0, maxCount),
+    chunk.letters.slice(maxCount),
+  ];
+  await chunkCollection(tx).updateOne(
     { _id: chunk._id },
-    { $set: { letters: waiting, isSifted: true } },
+    { $set: { state: "begun", letters: deadLetters } },
   );
-  if (refused.length > 0)
-    await chunksIn(tx).insertOne({
+  if (overflow.length > 0)
+    await chunkCollection(tx).insertOne({
+      ...chunk,
+      _id: `${chunk._id}+`,
+      letters: overflow,
+    });
+  return { ...chunk, letters: deadLetters };
+}
+
+export async function finishChunk(
+  tx: Tx,
+  { _id }: ChunkDoc,
+  deadLetters: ChunkItem[],
+): Promise<void> {
+  await chunkCollection(tx).updateOne(
+    { _id },
+    { $set: { state: "done", letters: deadLetters } },
+  );
+}
+
+/**
+ * Moves the dead letters that a dry run has refused into a finished chunk of their own. The others keep waiting.
+ * @param deadLetters the chunk's dead letters, each with its outcome in the dry run
+ */
+export async function splitOffRefused(
+  tx: Tx,
+  chunk: ChunkDoc,
+  deadLetters: ChunkItem[],
+): Promise<void> {
+  const refusedItems = deadLetters.filter(({ outcome }) => outcome === "refused");
+  if (refusedItems.length === deadLetters.length)
+    return finishChunk(tx, chunk, refusedItems);
+  const waitingItems = deadLetters
+    .filter(({ outcome }) => outcome !== "refused")
+    .map((deadLetter): ChunkItem => ({ ...deadLetter, outcome: "waiting" }));
+  await chunkCollection(tx).updateOne(
+    { _id: chunk._id },
+    { $set: { letters: waitingItems, isSifted: true } },
+  );
+  if (refusedItems.length > 0)
+    await chunkCollection(tx).insertOne({
       ...chunk,
       _id: `${chunk._id}!`,
       state: "done",
-      letters: refused,
+      letters: refusedItems,
     });
 }

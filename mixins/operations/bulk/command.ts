@@ -1,13 +1,16 @@
-/** A command on bulk operations, apart from how a service checks and offers it. */
+/**
+ * Defines a command on bulk operations, such as starting or pausing one. A service turns the command into an action,
+ * and adds its own permission checks.
+ */
 import type { Static, TObject, TProperties } from "typebox";
 import type { Store } from "../../outbox/store.ts";
 import type { ClusterLetters } from "../letters.ts";
 
 export interface BulkContext<P = unknown> {
   readonly params: P;
-  /** The services with dead letters, asked in the name of the operator. */
+  /** Calls the services that store dead letters, on behalf of the operator. */
   readonly owners: ClusterLetters;
-  /** That of the service which keeps the operations. */
+  /** The database access of the service that stores the bulk operations. */
   readonly store: Store<string>;
   readonly actorId: string;
   readonly now: Date;

@@ -1,35 +1,38 @@
-/** Rules for bulk operations. */
+/** The rules of bulk operations, which replay, discard or restore many dead letters. All functions here are pure. */
 
-import type { Answer } from "../../dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
 import { BulkStateError, SelectionError } from "./errors.ts";
-import type { BulkDoc, Refusal, Share } from "./repository.ts";
-import type { Careful, Selection, Verb } from "./schemas.ts";
-import type { Stage } from "./stage.ts";
+import type { BulkDoc, Refusal, ServiceShare } from "./repository.ts";
+import type { CautiousOptions, Selection, Verb } from "./schemas.ts";
+import type { CautiousReplay } from "./stage.ts";
 import { BULK_STATES } from "./states.ts";
 
-/** Delay before asking an unavailable service again, in milliseconds. */
-export const AWAY_RETRY_MS = 2_000;
-/** An operation stops if a service is unavailable for this long. Milliseconds. */
-export const AWAY_LIMIT_MS = 3_600_000;
-/** Number of examples per reason. */
-const EXAMPLES = 3;
-/** Number of separate reasons. Further ones are counted together. */
-const REASONS = 50;
-const OTHERS = "OTHERS";
+/** How long a bulk operation waits before it calls an unavailable service again. */
+export const UNAVAILABLE_RETRY_MS = 2_000;
+/** A bulk operation stops if one of its services has been unavailable for this long. */
+export const MAX_UNAVAILABLE_MS = 3_600_000;
+/** The number of example messages that are kept for each reason why dead letters were refused. */
+const MAX_EXAMPLES = 3;
+/** The number of reasons for refusals that are counted separately. Further reasons are counted together as `OTHERS`. */
+const MAX_REASONS = 50;
+const OTHER_REASONS_CODE = "OTHERS";
 
-/** The default status for a verb, if the filter has none. */
-export const statusFor = (verb: Verb): "open" | "discarded" =>
+/** Returns the status of the dead letters that a verb selects if the filter names no status. */
+export const defaultStatus = (verb: Verb): "open" | "discarded" =>
   verb === "restore" ? "discarded" : "open";
 
-/** @throws SelectionError */
+/**
+ * Checks that the parameters select dead letters either by ids or by a filter.
+ * @throws SelectionError if they are missing or contradict each other, or if `until` is in the future
+ */
 export function checkSelection(
   { filter, ids, limit, until }: Selection,
   now: Date,
 ): void {
-  const named = Object.keys(filter ?? {}).filter((field) => field !== "status");
+  const filterFields = Object.keys(filter ?? {}).filter((field) => field !== "status");
   if (ids && filter) throw new SelectionError("Use either ids or a filter, not both.");
-  if (!ids && named.length === 0)
+  if (!ids && filterFields.length === 0)
     throw new SelectionError(
       "Use either ids, or a filter with at least a consumer, an eventType or a fingerprint.",
     );
@@ -42,31 +45,38 @@ export function checkSelection(
     throw new SelectionError("It is in the future.", "/until");
 }
 
-/** @returns undefined if no option is set @throws SelectionError for a dry run, which sends nothing */
-export function stageOf(
-  asked: { [K in keyof Careful]: Careful[K] | undefined },
+/**
+ * Returns the initial state of a cautious replay, or undefined if none of `rate`, `canary` and `stopAfterFailures` is
+ * set.
+ * @throws SelectionError if one of them is set for a dry run, which sends nothing
+ */
+export function createStage(
+  options: { [K in keyof CautiousOptions]: CautiousOptions[K] | undefined },
   dryRun: boolean,
-): Stage | undefined {
-  const { rate = null, canary = null, stopAfterFailures = null } = asked;
-  const isAsked = [rate, canary, stopAfterFailures].some((value) => value !== null);
-  if (isAsked && dryRun)
+): CautiousReplay | undefined {
+  const { rate = null, canary = null, stopAfterFailures = null } = options;
+  const hasOption = [rate, canary, stopAfterFailures].some((value) => value !== null);
+  if (hasOption && dryRun)
     throw new SelectionError(
       "A dry run sends nothing, so rate, canary and stopAfterFailures are not allowed.",
       "/dryRun",
     );
-  return isAsked
+  return hasOption
     ? { rate, canary, stopAfterFailures, forgiven: 0, nextAt: null }
     : undefined;
 }
 
-/** Whether the operation continues. */
-export const isGoing = ({ status }: Pick<BulkDoc, "status">): boolean =>
+/** Returns whether the operation needs further steps, which is the case unless it is paused or has ended. */
+export const isActive = ({ status }: Pick<BulkDoc, "status">): boolean =>
   status !== "paused" && BULK_STATES.steps[status].length > 0;
 
-type Ending = Pick<BulkDoc, "status" | "stoppedBy" | "endedAt">;
+type EndFields = Pick<BulkDoc, "status" | "stoppedBy" | "endedAt">;
 
-/** @throws BulkStateError unless it is running */
-export function checkPause(operation: Ending & Pick<BulkDoc, "pausedBy">): void {
+/**
+ * Checks that the operation can be paused.
+ * @throws BulkStateError unless it is selecting or running
+ */
+export function checkPause(operation: EndFields & Pick<BulkDoc, "pausedBy">): void {
   checkStop(operation);
   if (operation.status === "paused")
     throw new BulkStateError(
@@ -75,29 +85,42 @@ export function checkPause(operation: Ending & Pick<BulkDoc, "pausedBy">): void 
     );
 }
 
-/** @throws BulkStateError unless it is paused */
-export function checkResume({ status, stoppedBy, endedAt }: Ending): void {
+/**
+ * Checks that the operation can be resumed.
+ * @throws BulkStateError unless it is paused
+ */
+export function checkResume({ status, stoppedBy, endedAt }: EndFields): void {
   if (status === "paused") return;
-  const at = endedAt?.toISOString();
+  const endTime = endedAt?.toISOString();
   if (status === "selecting" || status === "running")
     throw new BulkStateError("It is already running.", status);
   if (status === "done")
-    throw new BulkStateError(`It has already ended at ${at}.`, status);
+    throw new BulkStateError(`It has already ended at ${endTime}.`, status);
   const message = `It was stopped by ${stoppedBy} and can't be resumed. Start another operation for the remaining letters.`;
   throw new BulkStateError(message, status);
 }
 
-/** The status in which it continues. */
-export const resumed = ({ shares }: Pick<BulkDoc, "shares">): "selecting" | "running" =>
+/**
+ * Returns the status in which a paused operation continues: `selecting` if the selection of any service is incomplete.
+ */
+export const statusAfterResume = ({
+  shares,
+}: Pick<BulkDoc, "shares">): "selecting" | "running" =>
   shares.some(({ selecting }) => selecting) ? "selecting" : "running";
 
-/** @throws BulkStateError */
-export function checkStop({ status, stoppedBy, endedAt }: Ending): void {
-  const at = endedAt?.toISOString();
+/**
+ * Checks that the operation can be stopped.
+ * @throws BulkStateError if it has ended or is already stopping
+ */
+export function checkStop({ status, stoppedBy, endedAt }: EndFields): void {
+  const endTime = endedAt?.toISOString();
   if (status === "done")
-    throw new BulkStateError(`It has already ended at ${at}.`, status);
+    throw new BulkStateError(`It has already ended at ${endTime}.`, status);
   if (status === "stopped")
-    throw new BulkStateError(`It was already stopped by ${stoppedBy} at ${at}.`, status);
+    throw new BulkStateError(
+      `It was already stopped by ${stoppedBy} at ${endTime}.`,
+      status,
+    );
   if (status === "stopping")
     throw new BulkStateError(
       `It is already being stopped by ${stoppedBy}; the current chunk is completed first.`,
@@ -105,108 +128,133 @@ export function checkStop({ status, stoppedBy, endedAt }: Ending): void {
     );
 }
 
-type Outcomes = Answer<"bulk">["outcomes"];
+type Outcomes = DeadLetterResult<"bulk">["outcomes"];
 
-/** Adds the refusals of a chunk. */
-export function withRefusals(
-  refusals: readonly Refusal[],
-  outcomes: Outcomes,
-): Refusal[] {
-  const all = refusals.map((refusal) => ({
+/**
+ * Returns the operation's refusals, which are grouped by error code, after adding the refused outcomes of one step. The
+ * most frequent code comes first.
+ */
+export function addRefusals(refusals: readonly Refusal[], outcomes: Outcomes): Refusal[] {
+  const groups = refusals.map((refusal) => ({
     ...refusal,
     examples: [...refusal.examples],
   }));
   for (const { id, outcome, code, message } of outcomes) {
     if (outcome !== "refused") continue;
-    const name = code ?? OTHERS;
-    const isKnown = all.length < REASONS || all.some((refusal) => refusal.code === name);
-    const reason = reasonOf(all, isKnown ? name : OTHERS);
+    const name = code ?? OTHER_REASONS_CODE;
+    const hasOwnGroup =
+      groups.length < MAX_REASONS || groups.some((refusal) => refusal.code === name);
+    const reason = findOrAddGroup(groups, hasOwnGroup ? name : OTHER_REASONS_CODE);
     reason.count++;
     const text = message ?? "";
     if (
-      reason.examples.length < EXAMPLES &&
+      reason.examples.length < MAX_EXAMPLES &&
       reason.examples.every((example) => example.message !== text)
     )
       reason.examples.push({ id, message: text });
   }
-  return all.sort((a, b) => b.count - a.count || (a.code < b.code ? -1 : 1));
+  return groups.sort((a, b) => b.count - a.count || (a.code < b.code ? -1 : 1));
 }
 
-function reasonOf(all: Refusal[], code: string): Refusal {
-  const known = all.find((refusal) => refusal.code === code);
-  if (known) return known;
-  const made: Refusal = { code, count: 0, examples: [] };
-  all.push(made);
-  return made;
+function findOrAddGroup(groups: Refusal[], code: string): Refusal {
+  const existing = groups.find((refusal) => refusal.code === code);
+  if (existing) return existing;
+  const group: Refusal = { code, count: 0, examples: [] };
+  groups.push(group);
+  return group;
 }
 
-export const countsOf = (outcomes: Outcomes): { done: number; refused: number } => {
+export const countOutcomes = (outcomes: Outcomes): { done: number; refused: number } => {
   const refused = outcomes.filter(({ outcome }) => outcome === "refused").length;
   return { done: outcomes.length - refused, refused };
 };
 
-/** A service did not answer. */
-export const awayNow = (share: Share, message: string, now: Date): Share => ({
+/**
+ * Records in a service's part of the operation (its share) that the service did not respond, and when to call it again.
+ */
+export const markUnavailable = (
+  share: ServiceShare,
+  message: string,
+  now: Date,
+): ServiceShare => ({
   ...share,
   away: {
     since: share.away?.since ?? now,
     message,
-    askAt: later(now, AWAY_RETRY_MS),
+    askAt: later(now, UNAVAILABLE_RETRY_MS),
   },
 });
 
-const isWorthAsking = ({ away }: Share, now: Date): boolean =>
+const isDueForCall = ({ away }: ServiceShare, now: Date): boolean =>
   away === null || away.askAt <= now;
 
-export type Next =
-  | { kind: "select"; share: Share }
-  /** Ask one of these services. `begun`: only chunks that were already started. */
+export type NextAction =
+  | { kind: "select"; share: ServiceShare }
+  /**
+   * Process a chunk of dead letters of one of these services. While the operation is stopping, only chunks that were
+   * already begun are processed.
+   */
   | { kind: "step"; services: string[]; begun: boolean }
   | { kind: "wait"; until: Date }
   | { kind: "end"; status: "done" | "stopped"; note: string | null };
 
-/** The next action according to the operation; the chunks decide whether a step remains. */
-export function nextOf(operation: Pick<BulkDoc, "status" | "shares">, now: Date): Next {
+/**
+ * Decides what the operation does next: select more dead letters, process a chunk of them, wait for unavailable
+ * services, or end. It doesn't know the chunks, so the caller may find that no chunk is left to process.
+ */
+export function decideNextAction(
+  operation: Pick<BulkDoc, "status" | "shares">,
+  now: Date,
+): NextAction {
   const { status, shares } = operation;
-  const lost = shares.find(
-    ({ away }) => away && now.getTime() - away.since.getTime() > AWAY_LIMIT_MS,
+  const timedOutShare = shares.find(
+    ({ away }) => away && now.getTime() - away.since.getTime() > MAX_UNAVAILABLE_MS,
   );
-  if (lost)
+  if (timedOutShare)
     return {
       kind: "end",
       status: "stopped",
-      note: `${lost.service} has not answered for an hour.`,
+      note: `${timedOutShare.service} has not answered for an hour.`,
     };
-  const worth = shares.filter((share) => isWorthAsking(share, now));
-  const unread = worth.find(({ selecting }) => selecting);
-  if (status !== "stopping" && unread) return { kind: "select", share: unread };
-  if (worth.length > 0)
+  const callableShares = shares.filter((share) => isDueForCall(share, now));
+  const selectingShare = callableShares.find(({ selecting }) => selecting);
+  if (status !== "stopping" && selectingShare)
+    return { kind: "select", share: selectingShare };
+  if (callableShares.length > 0)
     return {
       kind: "step",
-      services: worth.map(({ service }) => service),
+      services: callableShares.map(({ service }) => service),
       begun: status === "stopping",
     };
-  return waitOf(shares, now);
+  return waitForServices(shares, now);
 }
 
-/** The available services have no chunks left. */
-export function nextWithoutChunk(
+/**
+ * Decides whether the operation waits or ends, once the available services have no chunks of dead letters left to
+ * process.
+ * @param remainingChunks the number of chunks that are left for unavailable services
+ */
+export function decideWaitOrEnd(
   { status, shares }: Pick<BulkDoc, "status" | "shares">,
-  left: number,
+  remainingChunks: number,
   now: Date,
-): Next {
-  const unfinished =
-    left > 0 || (status !== "stopping" && shares.some(({ selecting }) => selecting));
-  if (unfinished) return waitOf(shares, now);
+): NextAction {
+  const isUnfinished =
+    remainingChunks > 0 ||
+    (status !== "stopping" && shares.some(({ selecting }) => selecting));
+  if (isUnfinished) return waitForServices(shares, now);
   return { kind: "end", status: status === "stopping" ? "stopped" : "done", note: null };
 }
 
-function waitOf(shares: readonly Share[], now: Date): Next {
-  const times = shares.flatMap(({ away }) => (away ? [away.askAt.getTime()] : []));
+function waitForServices(shares: readonly ServiceShare[], now: Date): NextAction {
+  const retryTimes = shares.flatMap(({ away }) => (away ? [away.askAt.getTime()] : []));
   return {
     kind: "wait",
     until: new Date(
-      Math.max(now.getTime(), Math.min(...times, now.getTime() + AWAY_RETRY_MS)),
+      Math.max(
+        now.getTime(),
+        Math.min(...retryTimes, now.getTime() + UNAVAILABLE_RETRY_MS),
+      ),
     ),
   };
 }

@@ -1,25 +1,28 @@
 /**
- * Continues a bulk operation step by step. Each step is a job whose result is stored with the next step in one
- * transaction.
+ * Advances a bulk operation step by step. Each step is a background job, and one transaction stores the step's result
+ * and schedules the next step.
  */
 
 import type { Settle } from "../../jobs/job.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import type { NewJob } from "../../outbox/job-row.ts";
 import type { Tx } from "../../outbox/tx.ts";
-import { isGoing, type Next } from "./model.ts";
+import { isActive, type NextAction } from "./model.ts";
 import { type BulkDoc, OPERATIONS } from "./repository.ts";
 
 export const BULK_STEP = "bulk-step";
 export interface StepData {
   operationId: string;
   step: number;
-  /** Value when the step was planned. Resuming or stopping starts a new run. Absent: 0. */
+  /**
+   * The operation's `run` number when this step was scheduled (0 if absent). Resuming or stopping a paused operation
+   * increases its number, which invalidates the steps that were scheduled before.
+   */
   run?: number;
 }
-export type End = Settle<string>;
+export type StepResult = Settle<string>;
 
-export const stepOf = (
+export const buildStepJob = (
   operationId: string,
   step: number,
   run = 0,
@@ -31,17 +34,17 @@ export const stepOf = (
   ...(dueAt && { dueAt }),
 });
 
-export const isOfRun = (
+export const isCurrentRun = (
   operation: Pick<BulkDoc, "run">,
   { run = 0 }: StepData,
 ): boolean => (operation.run ?? 0) === run;
 
-type Fields = Partial<BulkDoc>;
+type OperationUpdate = Partial<BulkDoc>;
 
-export async function written(
+export async function updateOperation(
   tx: Tx,
   operation: BulkDoc,
-  change: Fields,
+  change: OperationUpdate,
 ): Promise<BulkDoc> {
   const fields = { ...change, version: operation.version + 1, updatedAt: tx.now };
   await ownCollection<BulkDoc>(tx, OPERATIONS).updateOne(
@@ -51,27 +54,30 @@ export async function written(
   return { ...operation, ...fields };
 }
 
-/** Returns null if a later run has taken over or the operation no longer exists. */
-async function ofStep(tx: Tx, data: StepData): Promise<BulkDoc | null> {
+/**
+ * Loads the operation that a step belongs to. Returns null if the operation doesn't exist, or if the step is outdated
+ * because the operation has a newer `run` number.
+ */
+async function findOperationForStep(tx: Tx, data: StepData): Promise<BulkDoc | null> {
   const operation = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({
     _id: data.operationId,
   });
-  return operation && isOfRun(operation, data) ? operation : null;
+  return operation && isCurrentRun(operation, data) ? operation : null;
 }
 
-export async function ended(
+export async function endOperation(
   tx: Tx,
   data: StepData,
   status: "done" | "stopped",
   note: string | null,
 ): Promise<void> {
-  const operation = await ofStep(tx, data);
-  if (!operation || !isGoing(operation)) return;
-  // A stop after the last step still results in "stopped", as requested.
+  const operation = await findOperationForStep(tx, data);
+  if (!operation || !isActive(operation)) return;
+  // If an operator has asked to stop, the final status is "stopped" even if all the work happens to be done.
   const isStopping = operation.status === "stopping";
   const stoppedBy =
     operation.stoppedBy ?? (status === "stopped" ? (tx.cause.actorId ?? null) : null);
-  await written(tx, operation, {
+  await updateOperation(tx, operation, {
     status: isStopping ? "stopped" : status,
     note,
     stoppedBy,
@@ -79,22 +85,30 @@ export async function ended(
   });
 }
 
-export function endOrWait(data: StepData, next: Next): End {
-  if (next.kind === "end") return (tx) => ended(tx, data, next.status, next.note);
+export function endOrWait(data: StepData, next: NextAction): StepResult {
+  if (next.kind === "end") return (tx) => endOperation(tx, data, next.status, next.note);
   const dueAt = next.kind === "wait" ? next.until : undefined;
-  return (tx) => tx.schedule(stepOf(data.operationId, data.step + 1, data.run, dueAt));
+  return (tx) =>
+    tx.schedule(buildStepJob(data.operationId, data.step + 1, data.run, dueAt));
 }
 
-/** Stores the result of a step and plans the next one, unless a later run has taken over. */
-export const goOn =
+/**
+ * Returns a function that applies `change` to the operation, and schedules the next step unless the operation is paused
+ * or has ended. The function does nothing if the step is outdated because the operation has a newer `run` number.
+ */
+export const saveAndContinue =
   (
     data: StepData,
-    change: (operation: BulkDoc, tx: Tx) => Fields | Promise<Fields>,
-  ): End =>
+    change: (operation: BulkDoc, tx: Tx) => OperationUpdate | Promise<OperationUpdate>,
+  ): StepResult =>
   async (tx) => {
-    const operation = await ofStep(tx, data);
+    const operation = await findOperationForStep(tx, data);
     if (!operation) return;
-    const after = await written(tx, operation, await change(operation, tx));
-    if (isGoing(after))
-      await tx.schedule(stepOf(data.operationId, data.step + 1, data.run));
+    const updatedOperation = await updateOperation(
+      tx,
+      operation,
+      await change(operation, tx),
+    );
+    if (isActive(updatedOperation))
+      await tx.schedule(buildStepJob(data.operationId, data.step + 1, data.run));
   };

@@ -1,9 +1,9 @@
-/** What operators ask about bulk operations. */
+/** The commands that read bulk operations, and the command that counts dead letters before an operation starts. */
 
 import type { Filter } from "mongodb";
 import type { Static } from "typebox";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../contracts/schema/paging.ts";
-import { consumerOf } from "../../dead-letters/dead-letter.ts";
+import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { findPage } from "../../mongo/find-page.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import { groupBy } from "../../util/values/tables.ts";
@@ -13,7 +13,7 @@ import {
   type BulkDoc,
   CHUNKS,
   type ChunkDoc,
-  type ChunkLetter,
+  type ChunkItem,
   findBulk,
   OPERATIONS,
 } from "./repository.ts";
@@ -24,25 +24,28 @@ import {
   CountParams,
   ListBulkParams,
 } from "./schemas.ts";
-import { countMatching, sumOf } from "./tally.ts";
-import { bulkView } from "./views.ts";
+import { countMatching, sumTallies } from "./tally.ts";
+import { toBulkView } from "./views.ts";
 
-const KEY = /^.+#\d{5}$/;
+const CURSOR_PATTERN = /^.+#\d{5}$/;
 
-interface Row extends ChunkLetter {
-  /** `{chunk}#{position}`, which sorts by selection order. */
+interface Row extends ChunkItem {
+  /** `{chunk id}#{position in the chunk}`, so the rows sort in the order in which the dead letters were selected. */
   _id: string;
 }
 
-/** In selection order, with the current status from the owning service. */
+/**
+ * Returns a page of an operation's dead letters, in the order of their selection. Each has its outcome in the
+ * operation, and its current status, which is fetched from the service that stores it.
+ */
 export const listBulkLetters = defineCommand(
   BulkLettersParams,
   async ({ params, store, owners }) => {
     const { id, outcome, cursor, limit = DEFAULT_LIMIT } = params;
     await findBulk(store.db, id);
-    const after = cursor === undefined ? null : decodeCursor(cursor, KEY);
-    const [chunk = ""] = after?.split("#") ?? [];
-    const place = {
+    const after = cursor === undefined ? null : decodeCursor(cursor, CURSOR_PATTERN);
+    const [chunkId = ""] = after?.split("#") ?? [];
+    const rowId = {
       $concat: [
         "$_id",
         "#",
@@ -51,10 +54,12 @@ export const listBulkLetters = defineCommand(
     };
     const rows = await ownCollection<ChunkDoc>(store.db, CHUNKS)
       .aggregate<Row>([
-        { $match: { operationId: id, ...(after !== null && { _id: { $gte: chunk } }) } },
+        {
+          $match: { operationId: id, ...(after !== null && { _id: { $gte: chunkId } }) },
+        },
         { $sort: { _id: 1 } },
         { $unwind: { path: "$letters", includeArrayIndex: "place" } },
-        { $replaceWith: { $mergeObjects: ["$letters", { _id: place }] } },
+        { $replaceWith: { $mergeObjects: ["$letters", { _id: rowId }] } },
         {
           $match: {
             ...(after !== null && { _id: { $gt: after } }),
@@ -64,23 +69,30 @@ export const listBulkLetters = defineCommand(
         { $limit: limit + 1 },
       ])
       .toArray();
-    const shown = groupBy(rows.slice(0, limit), (row) => consumerOf(row.id) ?? "");
-    const { answers } = await gatherFrom([...shown.keys()], (service) =>
+    const rowsByService = groupBy(
+      rows.slice(0, limit),
+      (row) => parseConsumer(row.id) ?? "",
+    );
+    const { answers } = await gatherFrom([...rowsByService.keys()], (service) =>
       owners.ask(service, "statuses", {
-        ids: (shown.get(service) ?? []).map((row) => row.id),
+        ids: (rowsByService.get(service) ?? []).map((row) => row.id),
       }),
     );
     const statuses = new Map(
-      answers.flatMap(({ items }) => items.map((one) => [one.id, one.status])),
+      answers.flatMap(({ items }) => items.map((item) => [item.id, item.status])),
     );
-    return toPage(rows, limit, ({ id: letter, outcome: came, code, message }) => ({
-      id: letter,
-      consumer: consumerOf(letter) ?? "",
-      outcome: came,
-      code,
-      message,
-      status: statuses.get(letter) ?? null,
-    }));
+    return toPage(
+      rows,
+      limit,
+      ({ id: deadLetterId, outcome: rowOutcome, code, message }) => ({
+        id: deadLetterId,
+        consumer: parseConsumer(deadLetterId) ?? "",
+        outcome: rowOutcome,
+        code,
+        message,
+        status: statuses.get(deadLetterId) ?? null,
+      }),
+    );
   },
 );
 
@@ -88,31 +100,42 @@ export const listBulk = defineCommand(
   ListBulkParams,
   ({ params: { verb, status, ...page }, store }) => {
     const filter: Filter<BulkDoc> = { ...(verb && { verb }), ...(status && { status }) };
-    return findPage(ownCollection<BulkDoc>(store.db, OPERATIONS), filter, page, bulkView);
+    return findPage(
+      ownCollection<BulkDoc>(store.db, OPERATIONS),
+      filter,
+      page,
+      toBulkView,
+    );
   },
 );
 
-/** Includes the results of replays, which the owning services know. */
+/**
+ * Returns a bulk operation. Its field `became` counts the changed dead letters by their current status, which shows
+ * whether the replays have succeeded. These counts are fetched from the services that store the dead letters.
+ */
 export const showBulk = defineCommand(
   ById,
   async ({ params: { id }, store, owners }): Promise<Static<typeof BulkDetail>> => {
     const operation = await findBulk(store.db, id);
-    const view = bulkView(operation);
+    const view = toBulkView(operation);
     if (operation.dryRun) return { ...view, became: null };
     const services = operation.shares.map(({ service }) => service);
     const { answers, unavailable } = await gatherFrom(services, (service) =>
       owners.ask(service, "tally", { operationId: id }),
     );
-    const became = sumOf(answers);
+    const statusCounts = sumTallies(answers);
     return {
       ...view,
-      became,
+      became: statusCounts,
       unavailable: [...new Set([...view.unavailable, ...unavailable])],
     };
   },
 );
 
-/** Returns the time of the count, which callers pass to a bulk operation so that it selects the same letters. */
+/**
+ * Counts the dead letters that match a filter. The result includes the time of the count as `until`. A caller passes
+ * that time to the bulk operation, so that dead letters that arrive later are not selected.
+ */
 export const countDeadLetters = defineCommand(
   CountParams,
   async ({ params, now, owners }) => {

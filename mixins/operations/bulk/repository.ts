@@ -1,35 +1,40 @@
 /**
- * Bulk operations have one document each, and their letters are stored in chunks, so that documents and memory do not
- * grow with the selection.
+ * The stored documents of bulk operations. An operation has one document, and the list of its dead letters is stored in
+ * separate documents of up to 100 entries, called chunks. So neither a document nor the memory use grows with the
+ * selection.
  */
 import type { Db } from "mongodb";
-import type { Answer } from "../../dead-letters/action-schemas.ts";
-import { MOST_IN_STEP } from "../../dead-letters/bulk-action-schemas.ts";
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
+import { MAX_STEP_SIZE } from "../../dead-letters/bulk-action-schemas.ts";
 import { makeIndexes } from "../../mongo/make-indexes.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import { BulkNotFoundError } from "./errors.ts";
 import type { Selection, Verb } from "./schemas.ts";
-import type { Stage } from "./stage.ts";
+import type { CautiousReplay } from "./stage.ts";
 import type { BulkStatus } from "./states.ts";
 
 export const OPERATIONS = "bulk_operations";
 export const CHUNKS = "bulk_chunks";
 
-/** Retention period of both. The audit of the letters is kept for good. */
-const KEPT_DAYS = 180;
+/** How long operations and their chunks are kept. The audit log of the dead letters is kept permanently. */
+const RETENTION_DAYS = 180;
 
-/** The part of one service. */
-export interface Share {
+/** The progress of a bulk operation in one of the services whose dead letters it changes. */
+export interface ServiceShare {
   service: string;
-  /** Ids of the letters, if no filter was used. */
+  /** The ids of this service's dead letters if the operator has listed ids, or null if they have given a filter. */
   ids: string[] | null;
   expected: number;
   selected: number;
   done: number;
   refused: number;
-  /** The selection is incomplete; `after` is its position. */
+  /**
+   * Whether more of this service's dead letters remain to be selected. `after` is the cursor from which the selection
+   * continues.
+   */
   selecting: boolean;
   after: string | null;
+  /** Set while the service is unavailable: since when, the last error's message, and when to call it again. */
   away: { since: Date; message: string; askAt: Date } | null;
 }
 
@@ -48,31 +53,34 @@ export interface BulkDoc {
   status: BulkStatus;
   filter: NonNullable<Selection["filter"]> | null;
   limit: number | null;
-  /** Letters that died later are not selected. */
+  /** Dead letters that were archived after this time are not selected. */
   until: Date;
   reason: string | null;
   dryRun: boolean;
   newEventId: boolean;
   force: boolean;
-  /** Options of a cautious replay. */
-  stage?: Stage;
-  /** Fencing number, increased by resuming and stopping, so that earlier steps can't write any more. Absent: 0. */
+  /** The options and the state of a cautious replay, which has a trial, a rate limit or a limit of failures. */
+  stage?: CautiousReplay;
+  /**
+   * A fencing number (0 if absent). Resuming or stopping a paused operation increases it, and steps that were scheduled
+   * with a lower number can't write any more.
+   */
   run?: number;
-  shares: Share[];
-  /** Services that did not answer at the start, so none of their letters are selected. */
+  shares: ServiceShare[];
+  /** The services that did not respond when the operation started. None of their dead letters are selected. */
   unavailable: string[];
   refusals: Refusal[];
-  /** Number of chunks written so far. */
+  /** The number of chunks that the selection has written so far. It is used to number the next chunk. */
   chunks: number;
   startedBy: string;
-  /** Who paused it. Absent: it was never paused. */
+  /** Who has paused the operation. It is null or absent if no pause is in force. */
   pausedBy?: string | null;
   stoppedBy: string | null;
   note: string | null;
   endedAt: Date | null;
 }
 
-export interface ChunkLetter {
+export interface ChunkItem {
   id: string;
   episode: number | null;
   outcome: "waiting" | "done" | "refused";
@@ -81,49 +89,66 @@ export interface ChunkLetter {
 }
 
 export interface ChunkDoc {
-  /** `{operation}/{number}`, which sorts by selection order. */
+  /** `{operation id}/{number}`, so the chunks sort in the order in which their dead letters were selected. */
   _id: string;
   operationId: string;
   service: string;
-  /** `begun`: its letters may have been changed. */
+  /**
+   * A chunk is `begun` from just before its service is called until the outcomes are stored. In that state, its dead
+   * letters may or may not have been changed.
+   */
   state: "waiting" | "begun" | "done";
-  /** For cautious replays: letters that their owner would refuse were removed, so that the canary is really sent. */
+  /**
+   * Set in a cautious replay after a dry run has removed the dead letters that would be refused. This ensures that the
+   * trial (`canary`) uses dead letters that can really be sent.
+   */
   isSifted?: true;
-  letters: ChunkLetter[];
+  letters: ChunkItem[];
   createdAt: Date;
 }
 
 export async function ensureBulkIndexes(db: Db): Promise<void> {
-  const expireAfterSeconds = KEPT_DAYS * 24 * 3600;
-  const life = { key: { createdAt: 1 as const }, expireAfterSeconds };
-  await makeIndexes(ownCollection(db, OPERATIONS), [life]);
+  const expireAfterSeconds = RETENTION_DAYS * 24 * 3600;
+  const ttlIndex = { key: { createdAt: 1 as const }, expireAfterSeconds };
+  await makeIndexes(ownCollection(db, OPERATIONS), [ttlIndex]);
   await makeIndexes(ownCollection(db, CHUNKS), [
     { key: { operationId: 1, state: 1, _id: 1 } },
-    life,
+    ttlIndex,
   ]);
 }
 
-/** Splits a page of the selection into chunks with consecutive numbers. */
-export function chunksOf(
+/**
+ * Splits one page of selected dead letters into chunk documents, which are numbered after the operation's existing
+ * chunks.
+ */
+export function buildChunks(
   { _id, chunks }: Pick<BulkDoc, "_id" | "chunks">,
   service: string,
-  letters: Answer<"select">["letters"],
+  deadLetters: DeadLetterResult<"select">["letters"],
   now: Date,
 ): ChunkDoc[] {
-  const count = Math.ceil(letters.length / MOST_IN_STEP);
-  return Array.from({ length: count }, (_, at) => ({
-    _id: `${_id}/${String(chunks + at).padStart(8, "0")}`,
+  const count = Math.ceil(deadLetters.length / MAX_STEP_SIZE);
+  return Array.from({ length: count }, (_, index) => ({
+    _id: `${_id}/${String(chunks + index).padStart(8, "0")}`,
     operationId: _id,
     service,
     state: "waiting",
-    letters: letters
-      .slice(at * MOST_IN_STEP, (at + 1) * MOST_IN_STEP)
-      .map((letter) => ({ ...letter, outcome: "waiting", code: null, message: null })),
+    letters: deadLetters
+      .slice(index * MAX_STEP_SIZE, (index + 1) * MAX_STEP_SIZE)
+      .map((deadLetter) => ({
+        ...deadLetter,
+        outcome: "waiting",
+        code: null,
+        message: null,
+      })),
     createdAt: now,
   }));
 }
 
-/** @throws BulkNotFoundError */
+/**
+ * Loads a bulk operation.
+ * @throws BulkNotFoundError if there is none with this id
+ */
 export async function findBulk(db: Db, id: string): Promise<BulkDoc> {
   const operation = await ownCollection<BulkDoc>(db, OPERATIONS).findOne({ _id: id });
   if (!operation) throw new BulkNotFoundError(id);

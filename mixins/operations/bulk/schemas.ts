@@ -1,4 +1,4 @@
-/** Schemas for bulk operations. */
+/** The schemas of the parameters and results of bulk operations on dead letters. */
 import Type, { type Static, type TObject } from "typebox";
 import {
   described,
@@ -32,7 +32,7 @@ export const BulkStatus = oneOf(
   "stopped",
   "done",
 );
-const LetterOutcome = oneOf("waiting", "done", "refused");
+const ItemOutcome = oneOf("waiting", "done", "refused");
 
 const selection = {
   filter: Type.Optional(Filter),
@@ -58,7 +58,7 @@ const selection = {
     }),
   ),
 };
-const stage = {
+const cautiousReplayFields = {
   rate: Type.Optional(
     Type.Number({
       minimum: 0.1,
@@ -82,7 +82,11 @@ const stage = {
     }),
   ),
 };
-export const StartReplayParams = { ...selection, ...replayFields, ...stage };
+export const StartReplayParams = {
+  ...selection,
+  ...replayFields,
+  ...cautiousReplayFields,
+};
 export const StartDiscardParams = { ...selection, reason: text(500) };
 export const StartRestoreParams = selection;
 
@@ -138,7 +142,7 @@ export const Became = Type.Object(
   },
 );
 const counts = {
-  /** According to the count before the start. */
+  /** The number of dead letters that were counted when the operation started. */
   expected: count,
   selected: count,
   done: count,
@@ -152,7 +156,7 @@ export const BulkOperation = Type.Object({
   verb: BulkVerb,
   status: BulkStatus,
   filter: nullable(Filter),
-  /** Number of ids, if letters were named instead of filtered. */
+  /** The number of ids if the operator has listed dead letters by id, or null if they have given a filter. */
   named: nullable(Type.Integer()),
   limit: nullable(Type.Integer()),
   until: Time,
@@ -175,10 +179,10 @@ export const BulkOperation = Type.Object({
   ),
   unavailable,
   startedBy: Type.String(),
-  /** Set while the operation is paused. `system:{service}`: it paused automatically. */
+  /** Who has paused the operation, while it is paused. `system:{service}` means that it has paused automatically. */
   pausedBy: nullable(Type.String()),
   stoppedBy: nullable(Type.String()),
-  /** Why it paused or stopped automatically. */
+  /** The reason why the operation has paused or stopped automatically. */
   note: nullable(Type.String()),
   endedAt: nullable(Time),
 });
@@ -203,13 +207,13 @@ export const ListBulkParams = {
 };
 export const BulkLettersParams = {
   id: Id,
-  outcome: Type.Optional(LetterOutcome),
+  outcome: Type.Optional(ItemOutcome),
   ...pagingParams,
 };
 export const BulkLetter = Type.Object({
   id: DeadLetterId,
   consumer: Type.String(),
-  outcome: LetterOutcome,
+  outcome: ItemOutcome,
   code: nullable(Type.String()),
   message: nullable(Type.String()),
   status: nullable(Status),
@@ -218,6 +222,9 @@ export const BulkLetter = Type.Object({
 export type Verb = Static<typeof BulkVerb>;
 export type BulkView = Static<typeof BulkOperation>;
 export type StartedView = Static<typeof StartedReplay>;
-type Start = Static<TObject<typeof StartReplayParams>>;
-export type Careful = Pick<Start, "rate" | "canary" | "stopAfterFailures">;
-export type Selection = Pick<Start, "filter" | "ids" | "limit" | "until" | "dryRun">;
+type StartParams = Static<TObject<typeof StartReplayParams>>;
+export type CautiousOptions = Pick<StartParams, "rate" | "canary" | "stopAfterFailures">;
+export type Selection = Pick<
+  StartParams,
+  "filter" | "ids" | "limit" | "until" | "dryRun"
+>;

@@ -1,79 +1,106 @@
-/** Controls a cautious bulk replay: canary first, limited rate, automatic pause after failures. */
+/**
+ * Controls a cautious bulk replay. It can send a few dead letters first as a trial (`canary`), limit the rate, and
+ * pause automatically after failures.
+ */
 
-import type { Answer } from "../../dead-letters/action-schemas.ts";
-import { MOST_IN_STEP } from "../../dead-letters/bulk-action-schemas.ts";
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
+import { MAX_STEP_SIZE } from "../../dead-letters/bulk-action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
 
-export interface Stage {
-  /** Maximum number of letters per second. */
+export interface CautiousReplay {
+  /** The maximum number of dead letters to replay per second. */
   rate: number | null;
-  /** Number of letters to replay first; the others wait until these are handled. */
+  /** The number of dead letters to replay first, as a trial. The others wait until these have been handled. */
   canary: number | null;
-  /** Pause after this many replayed letters have failed again. */
+  /** The operation pauses when this many replayed dead letters have failed again. */
   stopAfterFailures: number | null;
-  /** Failures before the last resume, which no longer count. */
+  /**
+   * The number of failures at the time when the operation was last resumed. They are subtracted, so that counting
+   * restarts at 0.
+   */
   forgiven: number;
-  /** Earliest time for the next letters, according to the rate. */
+  /** The earliest time at which `rate` allows sending the next dead letters. */
   nextAt: Date | null;
 }
 
-export type Gate =
-  /** @param most number of letters that may be sent now */
+export type SendDecision =
+  /** Up to `maxCount` dead letters may be sent now. */
   | { kind: "go"; most: number }
   | { kind: "wait"; until: Date }
   | { kind: "pause"; note: string };
 
-export const OPEN_GATE: Gate = { kind: "go", most: MOST_IN_STEP };
+export const SEND_FULL_STEP: SendDecision = { kind: "go", most: MAX_STEP_SIZE };
 
-const LOOK_AGAIN_MS = 500;
-/** Failures return after 15 s. This limits how many letters are sent in the meantime. */
-const MOST_UNDER_WAY = 500;
-/** Letters without a result after this time need an operator. Milliseconds. */
-const NO_OUTCOME_MS = 3_600_000;
+const POLL_INTERVAL_MS = 500;
+/**
+ * With `stopAfterFailures`, at most this many replays may be without a result. A replayed event needs about 15 seconds
+ * of retries before it counts as failed, so this limits how many more are sent in that time.
+ */
+const MAX_IN_FLIGHT = 500;
+/** If the operation has waited this long for the results of its replays, it pauses so that an operator investigates. */
+const OUTCOME_TIMEOUT_MS = 3_600_000;
 
-type Became = Pick<Answer<"tally">, "open" | "replaying" | "resolved">;
+type StatusCounts = Pick<DeadLetterResult<"tally">, "open" | "replaying" | "resolved">;
 
-/** @param became results of the letters sent so far @param progressAt last progress of the operation */
-export function gateOf(stage: Stage, became: Became, progressAt: Date, now: Date): Gate {
-  const { canary, stopAfterFailures, nextAt } = stage;
-  const failed = became.open - stage.forgiven;
-  const missing = Math.max(0, (canary ?? 0) - became.resolved);
-  if (missing > 0 && failed > 0)
+/**
+ * Decides whether a cautious replay sends more dead letters now, waits, or pauses.
+ * @param counts the dead letters sent so far, by their current status. `open` means that they have failed again.
+ * @param progressAt when the operation last made progress
+ */
+export function decideSending(
+  replay: CautiousReplay,
+  counts: StatusCounts,
+  progressAt: Date,
+  now: Date,
+): SendDecision {
+  const { canary, stopAfterFailures, nextAt } = replay;
+  const failedCount = counts.open - replay.forgiven;
+  const pendingCanaries = Math.max(0, (canary ?? 0) - counts.resolved);
+  if (pendingCanaries > 0 && failedCount > 0)
     return {
       kind: "pause",
-      note: `${lettersFailed(failed)} before the canary was handled.`,
+      note: `${describeFailures(failedCount)} before the canary was handled.`,
     };
-  if (stopAfterFailures !== null && failed >= stopAfterFailures)
+  if (stopAfterFailures !== null && failedCount >= stopAfterFailures)
     return {
       kind: "pause",
-      note: `${lettersFailed(failed)}. Fix the cause, then resume or stop the operation.`,
+      note: `${describeFailures(failedCount)}. Fix the cause, then resume or stop the operation.`,
     };
   if (nextAt !== null && nextAt > now) return { kind: "wait", until: nextAt };
-  const most = missing > 0 ? missing - became.replaying : roomOf(stage, became);
-  if (most > 0)
-    return { kind: "go", most: Math.min(most, MOST_IN_STEP, portionOf(stage)) };
-  if (now.getTime() - progressAt.getTime() > NO_OUTCOME_MS)
+  const maxCount =
+    pendingCanaries > 0
+      ? pendingCanaries - counts.replaying
+      : freeCapacity(replay, counts);
+  if (maxCount > 0)
+    return { kind: "go", most: Math.min(maxCount, MAX_STEP_SIZE, maxPerStep(replay)) };
+  if (now.getTime() - progressAt.getTime() > OUTCOME_TIMEOUT_MS)
     return {
       kind: "pause",
-      note: `${became.replaying} letters have had no result for an hour. Check whether their service is consuming.`,
+      note: `${counts.replaying} letters have had no result for an hour. Check whether their service is consuming.`,
     };
-  return { kind: "wait", until: later(now, LOOK_AGAIN_MS) };
+  return { kind: "wait", until: later(now, POLL_INTERVAL_MS) };
 }
 
-const lettersFailed = (count: number): string =>
+const describeFailures = (count: number): string =>
   count === 1
     ? "One replayed letter has failed again"
     : `${count} replayed letters have failed again`;
 
-const roomOf = ({ stopAfterFailures }: Stage, { replaying }: Became): number =>
-  stopAfterFailures === null ? MOST_IN_STEP : MOST_UNDER_WAY - replaying;
+const freeCapacity = (
+  { stopAfterFailures }: CautiousReplay,
+  { replaying }: StatusCounts,
+): number => (stopAfterFailures === null ? MAX_STEP_SIZE : MAX_IN_FLIGHT - replaying);
 
-/** The letters of one second. */
-const portionOf = ({ rate }: Stage): number =>
-  rate === null ? MOST_IN_STEP : Math.max(1, Math.floor(rate));
+/** Returns how many dead letters one step may send: as many as `rate` allows in one second, but at least one. */
+const maxPerStep = ({ rate }: CautiousReplay): number =>
+  rate === null ? MAX_STEP_SIZE : Math.max(1, Math.floor(rate));
 
-/** The state after `count` letters were sent. */
-export const paced = (stage: Stage, count: number, now: Date): Stage =>
-  stage.rate === null
-    ? stage
-    : { ...stage, nextAt: later(now, (count / stage.rate) * 1000) };
+/** Returns the state after `count` dead letters were sent, with the time at which `rate` allows sending the next ones. */
+export const applyRateLimit = (
+  replay: CautiousReplay,
+  count: number,
+  now: Date,
+): CautiousReplay =>
+  replay.rate === null
+    ? replay
+    : { ...replay, nextAt: later(now, (count / replay.rate) * 1000) };

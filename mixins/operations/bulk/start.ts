@@ -1,6 +1,9 @@
-/** Starts a bulk operation: counts the selection and stores it with its first step. */
+/**
+ * The commands that start a bulk operation. They count the selected dead letters, store the operation, and schedule its
+ * first step.
+ */
 
-import { consumerOf } from "../../dead-letters/dead-letter.ts";
+import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../../dead-letters/errors.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import { newId } from "../../util/values/ids.ts";
@@ -8,9 +11,9 @@ import { groupBy } from "../../util/values/tables.ts";
 import type { ClusterLetters } from "../letters.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
 import { NothingSelectedError, OwnersUnavailableError } from "./errors.ts";
-import { checkSelection, stageOf, statusFor } from "./model.ts";
-import { stepOf } from "./progress.ts";
-import { type BulkDoc, OPERATIONS, type Share } from "./repository.ts";
+import { checkSelection, createStage, defaultStatus } from "./model.ts";
+import { buildStepJob } from "./progress.ts";
+import { type BulkDoc, OPERATIONS, type ServiceShare } from "./repository.ts";
 import {
   type Selection,
   StartDiscardParams,
@@ -20,13 +23,13 @@ import {
   type Verb,
 } from "./schemas.ts";
 import { countMatching } from "./tally.ts";
-import { bulkView } from "./views.ts";
+import { toBulkView } from "./views.ts";
 
 type Options = Pick<BulkDoc, "reason" | "newEventId" | "force" | "stage">;
 
 export const startReplay = defineCommand(StartReplayParams, (context) => {
   const { newEventId = false, force = false, dryRun = false } = context.params;
-  const stage = stageOf(context.params, dryRun);
+  const stage = createStage(context.params, dryRun);
   const options = { newEventId, force, ...(stage && { stage }) };
   return startBulk("replay", context, options);
 });
@@ -39,7 +42,11 @@ export const startRestore = defineCommand(StartRestoreParams, (context) =>
   startBulk("restore", context, {}),
 );
 
-/** @throws SelectionError, NothingSelectedError, OwnersUnavailableError */
+/**
+ * Stores a new bulk operation, which then runs in the background, and returns its initial state.
+ * @throws SelectionError if the parameters are invalid
+ * @throws NothingSelectedError or OwnersUnavailableError if no matching dead letter is found
+ */
 async function startBulk(
   verb: Verb,
   { params: selection, actorId, now, store, owners }: BulkContext<Selection>,
@@ -49,12 +56,12 @@ async function startBulk(
   const { ids, limit = null } = selection;
   const until = selection.until === undefined ? now : new Date(selection.until);
   const filter = selection.filter
-    ? { ...selection.filter, status: selection.filter.status ?? statusFor(verb) }
+    ? { ...selection.filter, status: selection.filter.status ?? defaultStatus(verb) }
     : null;
   const { shares, unavailable } = ids
-    ? { shares: sharesOfIds(ids, owners.names), unavailable: [] }
-    : await sharesOfFilter(owners, filter ?? {}, until);
-  if (shares.length === 0) throw nothing(filter ?? {}, unavailable);
+    ? { shares: groupIdsIntoShares(ids, owners.names), unavailable: [] }
+    : await loadSharesForFilter(owners, filter ?? {}, until);
+  if (shares.length === 0) throw createNoMatchError(filter ?? {}, unavailable);
   return store.inTransaction(async (tx) => {
     const operation: BulkDoc = {
       _id: newId(),
@@ -71,7 +78,7 @@ async function startBulk(
       newEventId: false,
       force: false,
       ...options,
-      shares: limit === null ? shares : withinLimit(shares, limit),
+      shares: limit === null ? shares : applyLimit(shares, limit),
       unavailable,
       refusals: [],
       chunks: 0,
@@ -81,18 +88,18 @@ async function startBulk(
       endedAt: null,
     };
     await ownCollection<BulkDoc>(tx, OPERATIONS).insertOne(operation);
-    await tx.schedule(stepOf(operation._id, 1));
-    const view = bulkView(operation);
-    const matching = shares.reduce((sum, { expected }) => sum + expected, 0);
+    await tx.schedule(buildStepJob(operation._id, 1));
+    const view = toBulkView(operation);
+    const matchCount = shares.reduce((sum, { expected }) => sum + expected, 0);
     return {
       ...view,
       replayed: view.dryRun ? 0 : view.expected,
-      remaining: matching - view.expected,
+      remaining: matchCount - view.expected,
     };
   });
 }
 
-const nothing = (
+const createNoMatchError = (
   { status, ...filter }: NonNullable<Selection["filter"]>,
   unavailable: string[],
 ): Error =>
@@ -100,7 +107,11 @@ const nothing = (
     ? new NothingSelectedError(String(status), filter)
     : new OwnersUnavailableError(unavailable);
 
-const shareOf = (service: string, expected: number, ids: string[] | null): Share => ({
+const createShare = (
+  service: string,
+  expected: number,
+  ids: string[] | null,
+): ServiceShare => ({
   service,
   ids,
   expected,
@@ -112,30 +123,38 @@ const shareOf = (service: string, expected: number, ids: string[] | null): Share
   away: null,
 });
 
-async function sharesOfFilter(
+async function loadSharesForFilter(
   owners: ClusterLetters,
   filter: NonNullable<Selection["filter"]>,
   until: Date,
-): Promise<{ shares: Share[]; unavailable: string[] }> {
-  const question = { filter, until: until.toISOString() };
-  const { services, unavailable } = await countMatching(owners, question);
-  const shares = services.map(({ service, count }) => shareOf(service, count, null));
+): Promise<{ shares: ServiceShare[]; unavailable: string[] }> {
+  const countParams = { filter, until: until.toISOString() };
+  const { services, unavailable } = await countMatching(owners, countParams);
+  const shares = services.map(({ service, count }) => createShare(service, count, null));
   return { shares, unavailable };
 }
 
-/** @throws DeadLetterNotFoundError for an id without an owner */
-export function sharesOfIds(ids: string[], owners: readonly string[]): Share[] {
-  const stray = ids.find((id) => !owners.includes(consumerOf(id) ?? ""));
-  if (stray) throw new DeadLetterNotFoundError(stray);
-  const byOwner = groupBy(ids, (id) => consumerOf(id) as string);
-  return [...byOwner].map(([service, own]) => shareOf(service, own.length, own));
+/**
+ * Groups the ids of dead letters by the service that they name, and returns each service's part of the operation.
+ * @throws DeadLetterNotFoundError if an id names none of the services in `owners`
+ */
+export function groupIdsIntoShares(
+  ids: string[],
+  owners: readonly string[],
+): ServiceShare[] {
+  const unknownId = ids.find((id) => !owners.includes(parseConsumer(id) ?? ""));
+  if (unknownId) throw new DeadLetterNotFoundError(unknownId);
+  const byOwner = groupBy(ids, (id) => parseConsumer(id) as string);
+  return [...byOwner].map(([service, serviceIds]) =>
+    createShare(service, serviceIds.length, serviceIds),
+  );
 }
 
-function withinLimit(shares: Share[], limit: number): Share[] {
-  let left = limit;
+function applyLimit(shares: ServiceShare[], limit: number): ServiceShare[] {
+  let remaining = limit;
   return shares.map((share) => {
-    const expected = Math.min(share.expected, left);
-    left -= expected;
+    const expected = Math.min(share.expected, remaining);
+    remaining -= expected;
     return { ...share, expected };
   });
 }

@@ -1,6 +1,9 @@
 /**
- * selecting (storing the ids page by page) -> running (chunk by chunk) -> done. Both can be paused, by an operator or
- * automatically after failures, and resumed. stopping -> stopped, after the current chunk.
+ * The statuses of a bulk operation, each with the statuses that can follow. An operation is first `selecting`, while it
+ * stores the ids of its dead letters. It is then `running`, while it changes them, and finally `done`.
+ *
+ * An operator or too many failures can make it `paused` until it is resumed. When an operator stops it, it is
+ * `stopping` until the current step has finished, and then `stopped`.
  */
 export const BULK_STATES = {
   initial: ["selecting"],

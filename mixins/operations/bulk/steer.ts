@@ -3,32 +3,36 @@ import { ownCollection } from "../../mongo/own-collection.ts";
 import { checkVersion } from "../../util/errors/check-version.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
 import { BulkNotFoundError } from "./errors.ts";
-import { checkPause, checkResume, checkStop, resumed } from "./model.ts";
-import { stepOf, written } from "./progress.ts";
+import { checkPause, checkResume, checkStop, statusAfterResume } from "./model.ts";
+import { buildStepJob, updateOperation } from "./progress.ts";
 import { type BulkDoc, findBulk, OPERATIONS } from "./repository.ts";
 import { type BulkView, ById } from "./schemas.ts";
-import { tallyOf } from "./tally.ts";
-import { bulkView } from "./views.ts";
+import { fetchTally } from "./tally.ts";
+import { toBulkView } from "./views.ts";
 
-/** Changes the operation as it is in this transaction, because it may have been stopped in the meantime. */
-function steer(
+/**
+ * Applies the change that `decide` returns to a bulk operation. `decide` gets the operation as read in the same
+ * transaction, because somebody else may have changed it since the request began.
+ */
+function changeOperation(
   { params: { id }, store, ifMatch }: BulkContext<{ id: string }>,
   decide: (operation: BulkDoc) => Partial<BulkDoc>,
 ): Promise<BulkView> {
   return store.inTransaction(async (tx) => {
-    const before = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({ _id: id });
-    if (!before) throw new BulkNotFoundError(id);
-    checkVersion(before, ifMatch);
-    const after = await written(tx, before, decide(before));
-    // A paused operation has no job that would notice the change.
-    if (before.status === "paused") await tx.schedule(stepOf(id, 1, after.run));
-    return bulkView(after);
+    const operation = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({ _id: id });
+    if (!operation) throw new BulkNotFoundError(id);
+    checkVersion(operation, ifMatch);
+    const updatedOperation = await updateOperation(tx, operation, decide(operation));
+    // A paused operation has no scheduled step that would notice the new status, so schedule one.
+    if (operation.status === "paused")
+      await tx.schedule(buildStepJob(id, 1, updatedOperation.run));
+    return toBulkView(updatedOperation);
   });
 }
 
-/** Running work is completed first; the next step then sees the new status. */
+/** Asks a bulk operation to stop. The step that is running still finishes, and the next step ends the operation. */
 export const stopBulk = defineCommand(ById, (context) =>
-  steer(context, (operation) => {
+  changeOperation(context, (operation) => {
     checkStop(operation);
     const run = (operation.run ?? 0) + (operation.status === "paused" ? 1 : 0);
     return { status: "stopping", stoppedBy: context.actorId, pausedBy: null, run };
@@ -36,7 +40,7 @@ export const stopBulk = defineCommand(ById, (context) =>
 );
 
 export const pauseBulk = defineCommand(ById, (context) =>
-  steer(context, (operation) => {
+  changeOperation(context, (operation) => {
     checkPause(operation);
     return { status: "paused", pausedBy: context.actorId, note: null };
   }),
@@ -47,16 +51,16 @@ export const resumeBulk = defineCommand(ById, async (context) => {
     context.store.db,
     context.params.id,
   );
-  const { open } = await tallyOf(context.owners, { operationId }, shares);
-  return steer(context, (operation) => {
+  const { open: failedCount } = await fetchTally(context.owners, { operationId }, shares);
+  return changeOperation(context, (operation) => {
     checkResume(operation);
     const { stage, run = 0 } = operation;
-    const after = {
-      status: resumed(operation),
+    const update = {
+      status: statusAfterResume(operation),
       pausedBy: null,
       note: null,
       run: run + 1,
     };
-    return stage ? { ...after, stage: { ...stage, forgiven: open } } : after;
+    return stage ? { ...update, stage: { ...stage, forgiven: failedCount } } : update;
   });
 });

@@ -1,11 +1,11 @@
 /**
- * A step of a bulk operation. Each step is a job that asks one service and stores the result with the next step, so the
- * operation continues on any node after a crash. If a step is repeated, the owner recognises the letters it has already
- * changed (mixins/dead-letters/bulk.ts).
+ * Runs one step of a bulk operation. Each step is a background job that calls one service, and then stores the result
+ * and schedules the next step in one transaction. So after a crash, any node can continue the operation. Repeating a
+ * step is safe, because the called service skips the dead letters that the operation has already changed.
  */
 
-import type { Answer } from "../../dead-letters/action-schemas.ts";
-import { MOST_SELECTED } from "../../dead-letters/bulk-action-schemas.ts";
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
+import { MAX_SELECTION_PAGE } from "../../dead-letters/bulk-action-schemas.ts";
 import type { JobKind, JobTools } from "../../jobs/job.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import type { Store } from "../../outbox/store.ts";
@@ -17,49 +17,57 @@ import {
 import { backOff } from "../../util/time/back-off.ts";
 import type { Clock } from "../../util/time/clock.ts";
 import type { ClusterLetters } from "../letters.ts";
-import { begin, finished, sifted } from "./chunk.ts";
+import { beginChunk, finishChunk, splitOffRefused } from "./chunk.ts";
 import {
-  awayNow,
-  countsOf,
-  isGoing,
-  type Next,
-  nextOf,
-  nextWithoutChunk,
-  withRefusals,
+  addRefusals,
+  countOutcomes,
+  decideNextAction,
+  decideWaitOrEnd,
+  isActive,
+  markUnavailable,
+  type NextAction,
 } from "./model.ts";
 import {
   BULK_STEP,
-  type End,
-  ended,
+  endOperation,
   endOrWait,
-  goOn,
-  isOfRun,
+  isCurrentRun,
   type StepData,
+  type StepResult,
+  saveAndContinue,
 } from "./progress.ts";
 import {
   type BulkDoc,
+  buildChunks,
   CHUNKS,
   type ChunkDoc,
-  type ChunkLetter,
-  chunksOf,
+  type ChunkItem,
   OPERATIONS,
-  type Share,
+  type ServiceShare,
 } from "./repository.ts";
-import { type Gate, gateOf, OPEN_GATE, paced } from "./stage.ts";
-import { tallyOf } from "./tally.ts";
+import {
+  applyRateLimit,
+  decideSending,
+  SEND_FULL_STEP,
+  type SendDecision,
+} from "./stage.ts";
+import { fetchTally } from "./tally.ts";
 
-/** After this many unexpected failures of a step, the operation stops with the reason. */
+/** If a step fails this many times with an unexpected error, the operation stops, and its `note` names the error. */
 const MAX_FAILURES = 8;
 
-interface Tools {
+interface StepDeps {
   readonly store: Store<string>;
-  /** Asked in the name of who has started the operation, for the audit. */
+  /**
+   * Calls the services that store dead letters. It acts on behalf of the operator who started the operation, so that
+   * the audit log names that operator.
+   */
   readonly owners: ClusterLetters;
   readonly clock: Clock;
 }
 
 export const createBulkJob = <O extends string>(
-  connect: (tools: JobTools<O>, operation: BulkDoc) => Omit<Tools, "store">,
+  createDeps: (jobTools: JobTools<O>, operation: BulkDoc) => Omit<StepDeps, "store">,
 ): JobKind<O, StepData> => ({
   kind: BULK_STEP,
   async run({ data }, jobTools) {
@@ -67,12 +75,12 @@ export const createBulkJob = <O extends string>(
     const operation = await ownCollection<BulkDoc>(store.db, OPERATIONS).findOne({
       _id: data.operationId,
     });
-    if (!operation || !isGoing(operation) || !isOfRun(operation, data))
+    if (!operation || !isActive(operation) || !isCurrentRun(operation, data))
       return async () => {};
-    const tools = { store, ...connect(jobTools, operation) };
-    const next = nextOf(operation, tools.clock());
-    if (next.kind === "select") return selectPage(tools, operation, data, next.share);
-    if (next.kind === "step") return takeStep(tools, operation, data, next);
+    const deps = { store, ...createDeps(jobTools, operation) };
+    const next = decideNextAction(operation, deps.clock());
+    if (next.kind === "select") return selectPage(deps, operation, data, next.share);
+    if (next.kind === "step") return processChunk(deps, operation, data, next);
     return endOrWait(data, next);
   },
   retryAfter: (failures) =>
@@ -80,153 +88,181 @@ export const createBulkJob = <O extends string>(
   keepFailed: false,
   giveUp({ data }, error) {
     const note = `The operation can't continue (${codeOf(error)}: ${messageOfError(error).slice(0, 300)}).`;
-    return (tx) => ended(tx, data, "stopped", note);
+    return (tx) => endOperation(tx, data, "stopped", note);
   },
 });
 
-/** Asks a service. If it is unavailable, it is marked, and the others continue. */
-async function askShare<T>(
+/**
+ * Calls one service, and passes the response to `onResponse`. If the service is unavailable, that is recorded in the
+ * operation instead, and the next steps continue with the other services.
+ */
+async function callService<T>(
   data: StepData,
   service: string,
-  question: () => Promise<T>,
-  then: (answer: T) => End,
-): Promise<End> {
+  call: () => Promise<T>,
+  onResponse: (response: T) => StepResult,
+): Promise<StepResult> {
   try {
-    return then(await question());
+    return onResponse(await call());
   } catch (error) {
     if (!isInfrastructureFailure(error)) throw error;
-    return goOn(data, (operation, tx) => ({
-      shares: withShare(operation, service, (share) =>
-        awayNow(share, messageOfError(error), tx.now),
+    return saveAndContinue(data, (operation, tx) => ({
+      shares: updateShare(operation, service, (share) =>
+        markUnavailable(share, messageOfError(error), tx.now),
       ),
     }));
   }
 }
 
-/** Stores the next page of a service's letters with their current state as chunks. */
+/**
+ * Fetches the next page of a service's selected dead letters, and stores their ids and retry cycles as chunks for later
+ * steps.
+ */
 function selectPage(
-  tools: Tools,
+  deps: StepDeps,
   operation: BulkDoc,
   data: StepData,
-  share: Share,
-): Promise<End> {
+  share: ServiceShare,
+): Promise<StepResult> {
   const { service, ids, after } = share;
-  const { owners } = tools;
+  const { owners } = deps;
   const { filter, until, limit } = operation;
-  const room =
+  const remainingLimit =
     (limit ?? Number.POSITIVE_INFINITY) -
-    operation.shares.reduce((sum, one) => sum + one.selected, 0);
-  const question = async (): Promise<Answer<"select">> => {
+    operation.shares.reduce((sum, otherShare) => sum + otherShare.selected, 0);
+  const fetchPage = async (): Promise<DeadLetterResult<"select">> => {
     if (ids) return { ...(await owners.ask(service, "freeze", { ids })), after: null };
-    if (room <= 0) return { letters: [], after: null };
+    if (remainingLimit <= 0) return { letters: [], after: null };
     const page = {
       filter: filter ?? {},
       until: until.toISOString(),
       after,
-      limit: Math.min(MOST_SELECTED, room),
+      limit: Math.min(MAX_SELECTION_PAGE, remainingLimit),
     };
     return owners.ask(service, "select", page);
   };
-  return askShare(data, service, question, (page) => {
-    const complete = page.after === null || page.letters.length >= room;
-    return goOn(data, async (now, tx) => {
-      const chunks = chunksOf(now, service, page.letters, tx.now);
+  return callService(data, service, fetchPage, (page) => {
+    const isComplete = page.after === null || page.letters.length >= remainingLimit;
+    return saveAndContinue(data, async (current, tx) => {
+      const chunks = buildChunks(current, service, page.letters, tx.now);
       if (chunks.length > 0) await ownCollection<ChunkDoc>(tx, CHUNKS).insertMany(chunks);
-      const shares = withShare(now, service, (one) => ({
-        ...one,
-        selected: one.selected + page.letters.length,
+      const shares = updateShare(current, service, (oldShare) => ({
+        ...oldShare,
+        selected: oldShare.selected + page.letters.length,
         after: page.after,
-        selecting: !complete,
+        selecting: !isComplete,
         away: null,
       }));
       const isSelecting = shares.some(({ selecting, away }) => selecting && !away);
-      const status = now.status === "selecting" && !isSelecting ? "running" : now.status;
-      return { shares, status, chunks: now.chunks + chunks.length };
+      const status =
+        current.status === "selecting" && !isSelecting ? "running" : current.status;
+      return { shares, status, chunks: current.chunks + chunks.length };
     });
   });
 }
 
-async function takeStep(
-  tools: Tools,
+async function processChunk(
+  deps: StepDeps,
   operation: BulkDoc,
   data: StepData,
-  { services, begun }: Extract<Next, { kind: "step" }>,
-): Promise<End> {
+  { services, begun: onlyBegunChunks }: Extract<NextAction, { kind: "step" }>,
+): Promise<StepResult> {
   const { _id: operationId, verb, reason, dryRun, newEventId, force, stage } = operation;
-  const gate = begun ? OPEN_GATE : await gateFor(tools, operation);
-  if (gate.kind === "wait") return endOrWait(data, gate);
-  if (gate.kind === "pause")
-    return goOn(data, (_, tx) => ({
+  const decision = onlyBegunChunks
+    ? SEND_FULL_STEP
+    : await loadSendDecision(deps, operation);
+  if (decision.kind === "wait") return endOrWait(data, decision);
+  if (decision.kind === "pause")
+    return saveAndContinue(data, (_, tx) => ({
       status: "paused",
       pausedBy: tx.cause.actorId ?? null,
-      note: gate.note,
+      note: decision.note,
     }));
-  const chunks = ownCollection<ChunkDoc>(tools.store.db, CHUNKS);
-  const left = {
+  const chunks = ownCollection<ChunkDoc>(deps.store.db, CHUNKS);
+  const unfinishedFilter = {
     operationId,
-    state: { $in: begun ? (["begun"] as const) : (["begun", "waiting"] as const) },
+    state: {
+      $in: onlyBegunChunks ? (["begun"] as const) : (["begun", "waiting"] as const),
+    },
   };
-  const found = await chunks.findOne({ ...left, service: { $in: services } } as never, {
-    sort: { _id: 1 },
-  });
-  if (!found) {
-    const count = await chunks.countDocuments(left as never);
-    return endOrWait(data, nextWithoutChunk(operation, count, tools.clock()));
+  const nextChunk = await chunks.findOne(
+    { ...unfinishedFilter, service: { $in: services } } as never,
+    {
+      sort: { _id: 1 },
+    },
+  );
+  if (!nextChunk) {
+    const count = await chunks.countDocuments(unfinishedFilter as never);
+    return endOrWait(data, decideWaitOrEnd(operation, count, deps.clock()));
   }
-  const mustSift = stage !== undefined && found.state === "waiting" && !found.isSifted;
-  // When stopping, started chunks are still completed and counted.
-  const chunk = mustSift
-    ? found
-    : await tools.store.inTransaction((tx) => begin(tx, found, gate.most));
-  const letters = chunk.letters.map(({ id, episode }) => ({ id, episode }));
+  // A cautious replay (`stage`) first tries each chunk as a dry run, to remove the dead letters that would be refused.
+  const needsDryRun =
+    stage !== undefined && nextChunk.state === "waiting" && !nextChunk.isSifted;
+  // Mark the chunk as begun before calling the service. An operation that is stopped then still completes this chunk,
+  // and counts its outcomes.
+  const chunk = needsDryRun
+    ? nextChunk
+    : await deps.store.inTransaction((tx) => beginChunk(tx, nextChunk, decision.most));
+  const snapshots = chunk.letters.map(({ id, episode }) => ({ id, episode }));
   const options = {
     reason,
-    dryRun: dryRun || mustSift,
+    dryRun: dryRun || needsDryRun,
     ...(verb === "replay" && { newEventId, force }),
   };
-  const question = () =>
-    tools.owners.ask(chunk.service, "bulk", {
+  const sendChunk = () =>
+    deps.owners.ask(chunk.service, "bulk", {
       operationId,
       verb,
-      letters,
+      letters: snapshots,
       ...options,
     });
-  return askShare(data, chunk.service, question, ({ outcomes }) =>
-    goOn(data, async (now, tx) => {
-      const told = chunk.letters.map(
-        (letter, at): ChunkLetter => ({ ...letter, ...outcomes[at] }),
+  return callService(data, chunk.service, sendChunk, ({ outcomes }) =>
+    saveAndContinue(data, async (current, tx) => {
+      const results = chunk.letters.map(
+        (item, index): ChunkItem => ({ ...item, ...outcomes[index] }),
       );
-      await (mustSift ? sifted : finished)(tx, chunk, told);
-      const { done, refused } = countsOf(outcomes);
-      const sent = mustSift ? 0 : done;
-      const shares = withShare(now, chunk.service, (share) => ({
+      await (needsDryRun ? splitOffRefused : finishChunk)(tx, chunk, results);
+      const { done, refused } = countOutcomes(outcomes);
+      const changedCount = needsDryRun ? 0 : done;
+      const shares = updateShare(current, chunk.service, (share) => ({
         ...share,
-        done: share.done + sent,
+        done: share.done + changedCount,
         refused: share.refused + refused,
         away: null,
       }));
-      const refusals = withRefusals(now.refusals, outcomes);
+      const refusals = addRefusals(current.refusals, outcomes);
       return {
         shares,
         refusals,
-        ...(now.stage && { stage: paced(now.stage, sent, tx.now) }),
+        ...(current.stage && {
+          stage: applyRateLimit(current.stage, changedCount, tx.now),
+        }),
       };
     }),
   );
 }
 
-/** @throws UnavailableError if an owner can't report the results; the step is retried */
-async function gateFor(tools: Tools, operation: BulkDoc): Promise<Gate> {
+/**
+ * Decides whether the operation may process more dead letters now. For a cautious replay, it first fetches the results
+ * so far from the services.
+ * @throws if one of the services is unavailable, so that the step is retried
+ */
+async function loadSendDecision(
+  deps: StepDeps,
+  operation: BulkDoc,
+): Promise<SendDecision> {
   const { _id, stage, shares, updatedAt } = operation;
-  if (!stage) return OPEN_GATE;
-  // Counting all resolved letters before each step would make a replay quadratic.
-  const question = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
-  const became = await tallyOf(tools.owners, question, shares);
-  return gateOf(stage, became, updatedAt, tools.clock());
+  if (!stage) return SEND_FULL_STEP;
+  // Count the resolved dead letters only up to the size of the trial (`canary`). Counting all of them before each step
+  // would take quadratic time.
+  const tallyParams = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
+  const counts = await fetchTally(deps.owners, tallyParams, shares);
+  return decideSending(stage, counts, updatedAt, deps.clock());
 }
 
-const withShare = (
+const updateShare = (
   { shares }: BulkDoc,
   service: string,
-  change: (share: Share) => Share,
-): Share[] => shares.map((share) => (share.service === service ? change(share) : share));
+  change: (share: ServiceShare) => ServiceShare,
+): ServiceShare[] =>
+  shares.map((share) => (share.service === service ? change(share) : share));

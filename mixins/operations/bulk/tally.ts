@@ -1,33 +1,45 @@
-/** Asks the owners for numbers: of the letters that match, and of the results of those last changed by an operation. */
+/**
+ * Fetches counts from the services that store dead letters: how many match a filter, and what has become of those that
+ * a bulk operation has changed.
+ */
 
-import type { Answer, DeadLetterParams } from "../../dead-letters/action-schemas.ts";
+import type {
+  DeadLetterParams,
+  DeadLetterResult,
+} from "../../dead-letters/action-schemas.ts";
 import type { ClusterLetters } from "../letters.ts";
-import type { Share } from "./repository.ts";
+import type { ServiceShare } from "./repository.ts";
 
-type Tally = Answer<"tally">;
+type Tally = DeadLetterResult<"tally">;
 
-export const sumOf = (answers: readonly Tally[]): Tally =>
-  answers.reduce(
-    (sum, one) => ({
-      open: sum.open + one.open,
-      replaying: sum.replaying + one.replaying,
-      resolved: sum.resolved + one.resolved,
-      discarded: sum.discarded + one.discarded,
+export const sumTallies = (tallies: readonly Tally[]): Tally =>
+  tallies.reduce(
+    (sum, tally) => ({
+      open: sum.open + tally.open,
+      replaying: sum.replaying + tally.replaying,
+      resolved: sum.resolved + tally.resolved,
+      discarded: sum.discarded + tally.discarded,
     }),
     { open: 0, replaying: 0, resolved: 0, discarded: 0 },
   );
 
-/** @throws UnavailableError if one of them is unavailable */
-export const tallyOf = async (
+/**
+ * Counts the dead letters that a bulk operation has changed by their current status, summed over all its services.
+ * @throws if one of the services is unavailable
+ */
+export const fetchTally = async (
   owners: ClusterLetters,
   params: DeadLetterParams<"tally">,
-  shares: readonly Share[],
+  shares: readonly ServiceShare[],
 ): Promise<Tally> =>
-  sumOf(
+  sumTallies(
     await Promise.all(shares.map(({ service }) => owners.ask(service, "tally", params))),
   );
 
-/** The services that have matching letters, with their number. */
+/**
+ * Returns the services that have dead letters which match the filter, each with its count, and the services that did
+ * not respond.
+ */
 export async function countMatching(
   owners: ClusterLetters,
   params: DeadLetterParams<"count">,

@@ -1,9 +1,9 @@
-/** Converts bulk operations to what operators see. */
+/** Converts a stored bulk operation to the response that operators get. */
 
-import type { BulkDoc, Share } from "./repository.ts";
+import type { BulkDoc, ServiceShare } from "./repository.ts";
 import type { BulkView } from "./schemas.ts";
 
-export function bulkView(doc: BulkDoc): BulkView {
+export function toBulkView(doc: BulkDoc): BulkView {
   const sum = (field: "expected" | "selected" | "done" | "refused") =>
     doc.shares.reduce((total, share) => total + share[field], 0);
   const [selected, done, refused] = [sum("selected"), sum("done"), sum("refused")];
@@ -31,7 +31,7 @@ export function bulkView(doc: BulkDoc): BulkView {
     refused,
     left: selected - done - refused,
     refusals: doc.refusals,
-    services: doc.shares.map(shareView),
+    services: doc.shares.map(toShareView),
     unavailable: doc.unavailable,
     startedBy: doc.startedBy,
     pausedBy: doc.pausedBy ?? null,
@@ -41,7 +41,14 @@ export function bulkView(doc: BulkDoc): BulkView {
   };
 }
 
-const shareView = ({ service, expected, selected, done, refused, away }: Share) => ({
+const toShareView = ({
+  service,
+  expected,
+  selected,
+  done,
+  refused,
+  away,
+}: ServiceShare) => ({
   service,
   expected,
   selected,

@@ -1,7 +1,7 @@
-/** The requests of the console's pages, and the question to the cluster that answers each. */
+/** Maps each HTTP request of the console's pages to the name of the request that `askCluster` carries out for it. */
 import { unescape as decode } from "node:querystring";
 
-/** Fixed paths come before those with a parameter in their place. */
+/** The first match wins, so a fixed path such as `/dead-letters/count` must come before `/dead-letters/:id`. */
 const ENDPOINTS = Object.entries({
   "GET /health": "health",
   "GET /flow": "flow",
@@ -39,18 +39,18 @@ const ENDPOINTS = Object.entries({
   "POST /replays/:id/pause": "pauseBulk",
   "POST /replays/:id/resume": "resumeBulk",
   "POST /replays/:id/stop": "stopBulk",
-}).map(([line, question]) => ({
-  pattern: new RegExp(`^${line.replace(/:(\w+)/g, "(?<$1>[^/]+)")}$`),
-  question,
+}).map(([route, requestName]) => ({
+  pattern: new RegExp(`^${route.replace(/:(\w+)/g, "(?<$1>[^/]+)")}$`),
+  question: requestName,
 }));
 
 export function findEndpoint(
   method: string | undefined,
   path: string,
 ): { question: string; params: object } | undefined {
-  for (const { pattern, question } of ENDPOINTS) {
+  for (const { pattern, question: requestName } of ENDPOINTS) {
     const match = pattern.exec(`${method} ${decode(path)}`);
-    if (match) return { question, params: { ...match.groups } };
+    if (match) return { question: requestName, params: { ...match.groups } };
   }
   return undefined;
 }

@@ -1,4 +1,7 @@
-/** `consoleRoute()`: the console as a route of moleculer-web. The gateway's node needs no backbone. */
+/**
+ * Serves the operators' web console as a route of moleculer-web. The gateway's node doesn't need the `backbone()`
+ * middleware.
+ */
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Context } from "moleculer";
@@ -11,30 +14,34 @@ import {
 import { messageOfError } from "../../util/errors/failure.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { formatId } from "../../util/values/ids.ts";
-import { partOf } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/part-of.ts";
 import { askCluster } from "../ask.ts";
 import { findEndpoint } from "./endpoints.ts";
 import { type ConsoleFile, listConsoleFiles } from "./files.ts";
 
 interface Operator {
-  /** The name in the audit. */
+  /** The operator's name in the audit log. */
   id: string;
+  /** If true, the operator can look at everything, but change nothing. */
   readOnly?: boolean;
 }
-type Verdict = Operator | false | null | undefined;
+type AuthorizeResult = Operator | false | null | undefined;
 
 export interface ConsoleOptions {
-  /** Decides on every request. Nothing refuses it with 401, unless the function has answered it. */
+  /**
+   * Called for every request. Return the operator to allow the request, or nothing to reject it with status 401. The
+   * function may also send a response itself, such as a redirect to a login page.
+   */
   authorize(
     req: IncomingMessage,
     res: ServerResponse,
     ctx: Context,
-  ): Verdict | Promise<Verdict>;
-  /** Default: `/console`. */
+  ): AuthorizeResult | Promise<AuthorizeResult>;
+  /** The path at which the console is served. Default: `/console`. */
   path?: string;
 }
 
-/** As moleculer-web passes it. Its `url` lacks the route's path. */
+/** A request as moleculer-web passes it to a route. Its `url` doesn't include the route's own path. */
 interface Request extends IncomingMessage {
   $ctx: Context;
   originalUrl: string;
@@ -47,21 +54,22 @@ const HEADERS = {
   "Content-Security-Policy":
     "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'",
 };
-const AUTHORIZE =
+const AUTHORIZE_REMEDY =
   "let authorize(req, res, ctx) return { id } for an operator, and nothing for anybody else";
 
 /**
+ * Returns a route for moleculer-web that serves the operators' web console.
  * @example { mixins: [ApiGateway], settings: { routes: [consoleRoute({ authorize })] } }
- * @throws SetupError without `authorize`
+ * @throws SetupError if `authorize` is missing, or another option is invalid
  */
 export function consoleRoute(options: ConsoleOptions) {
   if (typeof options?.authorize !== "function")
     throw new SetupError(
       "consoleRoute() needs the function authorize, because it shows and changes events",
-      AUTHORIZE,
+      AUTHORIZE_REMEDY,
     );
-  const { authorize, path = "/console", ...others } = options;
-  if (Object.keys(others).length > 0 || !/^(\/[\w.-]+)+$/.test(path))
+  const { authorize, path = "/console", ...unknownOptions } = options;
+  if (Object.keys(unknownOptions).length > 0 || !/^(\/[\w.-]+)+$/.test(path))
     throw new SetupError(
       "consoleRoute() has wrong options",
       "give it authorize, and perhaps a path such as /admin/events",
@@ -74,16 +82,17 @@ export function consoleRoute(options: ConsoleOptions) {
     const req = incoming as Request;
     let operator: Operator | undefined;
     try {
-      const verdict = await authorize(req, res, req.$ctx);
+      const authorization = await authorize(req, res, req.$ctx);
       if (res.headersSent) return;
-      operator = toOperator(verdict);
-      if (req.url?.startsWith("/api/")) sendJson(res, 200, await answer(req, operator));
+      operator = toOperator(authorization);
+      if (req.url?.startsWith("/api/"))
+        sendJson(res, 200, await handleApiRequest(req, operator));
       else await sendFile(req, res, files);
     } catch (error) {
       sendError(req, res, error, operator !== undefined);
     }
   };
-  // A corrected payload may have 256 KiB.
+  // The body limit leaves room for an edited payload, which can be as large as 256 KiB.
   return {
     path,
     mappingPolicy: "restrict" as const,
@@ -93,15 +102,18 @@ export function consoleRoute(options: ConsoleOptions) {
   };
 }
 
-function toOperator(verdict: Verdict): Operator {
-  if (!verdict) throw new UnauthenticatedError("The console is for operators.");
-  const id = formatId(verdict.id);
+function toOperator(authorization: AuthorizeResult): Operator {
+  if (!authorization) throw new UnauthenticatedError("The console is for operators.");
+  const id = formatId(authorization.id);
   if (!id)
-    throw new SetupError("The console's authorize() has named no operator", AUTHORIZE);
-  return { id, readOnly: Boolean(verdict.readOnly) };
+    throw new SetupError(
+      "The console's authorize() has named no operator",
+      AUTHORIZE_REMEDY,
+    );
+  return { id, readOnly: Boolean(authorization.readOnly) };
 }
 
-async function answer(
+async function handleApiRequest(
   { url, method, headers, body, $ctx }: Request,
   operator: Operator,
 ): Promise<unknown> {
@@ -124,7 +136,11 @@ async function answer(
   });
 }
 
-/** Browsers send the login also with the requests of other sites. Their forms can't send JSON, and their scripts are marked. */
+/**
+ * Rejects a change by a read-only operator, and prevents cross-site request forgery. A form on another site can't send
+ * the content type `application/json`. A request from another site's script is recognised by the header
+ * `Sec-Fetch-Site`.
+ */
 function checkChange(headers: Request["headers"], { readOnly }: Operator): void {
   if (readOnly) throw new ForbiddenError("You may only read.");
   const { "content-type": type = "", "sec-fetch-site": site = "same-origin" } = headers;
@@ -142,9 +158,11 @@ async function sendFile(
   const [name] = url.slice(1).split("?");
   const file = files.get(name || "index.html");
   if (!file) throw new NotFoundError("This page");
-  const last = originalUrl.split("?")[0]?.split("/").at(-1);
-  // All addresses are relative, so that the console also works behind a proxy that adds a path.
-  if (!name && last) return void res.writeHead(302, { Location: `./${last}/` }).end();
+  const lastSegment = originalUrl.split("?")[0]?.split("/").at(-1);
+  // Redirect `/console` to `/console/`, because the pages use relative addresses. The redirect is relative too, so that
+  // it works behind a proxy that adds a path.
+  if (!name && lastSegment)
+    return void res.writeHead(302, { Location: `./${lastSegment}/` }).end();
   const content = await readFile(file.path);
   res.writeHead(200, { ...HEADERS, "Content-Type": file.type }).end(content);
 }
@@ -154,28 +172,32 @@ function sendJson(res: ServerResponse, status: number, value: unknown): void {
   res.writeHead(status, { ...HEADERS, "Content-Type": "application/json" }).end(json);
 }
 
-/** @param isOperator others do not learn the cause of an internal error */
+/**
+ * Sends an error as JSON.
+ * @param isOperator whether the caller has been authorised. Other callers are not told the cause of an internal error.
+ */
 function sendError(
   { $ctx }: Request,
   res: ServerResponse,
   error: unknown,
   isOperator: boolean,
 ): void {
-  const [code, data] = [partOf(error, "code"), partOf(error, "data")];
-  // Our errors lose their status on the way from another node, and Moleculer's have it as their code.
-  const given = Number(
-    partOf(error, "status") ?? (typeof code === "string" && data ? 400 : code),
+  const [code, data] = [getField(error, "code"), getField(error, "data")];
+  // Find the HTTP status. Our own errors lose their `status` when they come from another node, so an error with a
+  // string code and data counts as 400. Moleculer's errors have the status in `code`.
+  const errorStatus = Number(
+    getField(error, "status") ?? (typeof code === "string" && data ? 400 : code),
   );
-  const status = given >= 400 && given < 600 ? given : 500;
+  const status = errorStatus >= 400 && errorStatus < 600 ? errorStatus : 500;
   const detail = messageOfError(error);
   if (status >= 500) $ctx.broker.getLogger("CONSOLE").warn(detail);
   if (res.headersSent) return void res.end();
-  const isShown = isOperator || status < 500;
+  const showsDetails = isOperator || status < 500;
   sendJson(
     res,
     status,
-    isShown
-      ? { code, detail, errors: partOf(data, "errors") }
+    showsDetails
+      ? { code, detail, errors: getField(data, "errors") }
       : { detail: "authorize() has failed. The log has the cause." },
   );
 }

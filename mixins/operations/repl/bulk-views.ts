@@ -1,7 +1,14 @@
-/** Formats bulk operations. */
+/** Formats bulk operations as text for the REPL. */
 
 import type * as commands from "../bulk/commands.ts";
-import { away, cut, facts, more, table, when } from "./table.ts";
+import {
+  formatFields,
+  formatNextPageHint,
+  formatTable,
+  formatTime,
+  formatUnavailable,
+  truncate,
+} from "./table.ts";
 
 type Result<C extends keyof typeof commands> = Awaited<
   ReturnType<(typeof commands)[C]["run"]>
@@ -11,82 +18,97 @@ export type Bulk = Result<"listBulk">["items"][number];
 export type BulkDetail = Result<"showBulk">;
 export type Verb = Bulk["verb"];
 
-/** What the operation does to the letters. */
-const DOES: Record<Verb, string> = {
+/** The words that say what each kind of bulk operation does to its dead letters. */
+const VERB_LABELS: Record<Verb, string> = {
   replay: "send again",
   discard: "discard",
   restore: "restore",
 };
-const DONE: Record<Verb, string> = {
+const DONE_LABELS: Record<Verb, string> = {
   replay: "sent again",
   discard: "discarded",
   restore: "restored",
 };
 
-export const letters = (count: number): string =>
+export const formatDeadLetterCount = (count: number): string =>
   `${count} dead letter${count === 1 ? "" : "s"}`;
 
-/** @param line the command to confirm */
-export const shownCount = (
+/**
+ * Formats how many dead letters a bulk operation would change, and how to start it.
+ * @param confirmCommand the command that the operator must type to start the operation
+ */
+export const formatCount = (
   verb: Verb,
   { count, services, unavailable }: Count,
-  line: string,
+  confirmCommand: string,
 ): string =>
   count === 0
-    ? `No dead letter matches.${away(unavailable)}`
-    : `This would ${DOES[verb]} ${letters(count)}: ${services.map((one) => `${one.service} ${one.count}`).join(", ")}.` +
-      `${away(unavailable)}\nTo do it:\n${line}`;
+    ? `No dead letter matches.${formatUnavailable(unavailable)}`
+    : `This would ${VERB_LABELS[verb]} ${formatDeadLetterCount(count)}: ${services.map((entry) => `${entry.service} ${entry.count}`).join(", ")}.` +
+      `${formatUnavailable(unavailable)}\nTo do it:\n${confirmCommand}`;
 
-const shownFilter = ({ filter, named }: Bulk): string =>
+const formatFilter = ({ filter, named: idCount }: Bulk): string =>
   filter
     ? Object.entries(filter)
         .map(([name, value]) => `${name} ${value}`)
         .join(", ")
-    : `${letters(named ?? 0)} by id`;
+    : `${formatDeadLetterCount(idCount ?? 0)} by id`;
 
-const progress = ({ verb, dryRun, done, refused, left, selected }: Bulk): string =>
-  `${done} of ${selected} ${dryRun ? "would be " : ""}${DONE[verb]}, ${refused} refused, ${left} left`;
+const formatProgress = ({ verb, dryRun, done, refused, left, selected }: Bulk): string =>
+  `${done} of ${selected} ${dryRun ? "would be " : ""}${DONE_LABELS[verb]}, ${refused} refused, ${left} left`;
 
-export function shownBulk(operation: Bulk | BulkDetail): string {
+export function formatBulk(operation: Bulk | BulkDetail): string {
   const { id, verb, status, note, dryRun, reason, stoppedBy, endedAt } = operation;
-  const became = "became" in operation ? operation.became : null;
-  const waiting = operation.services.flatMap(({ service, away }) =>
-    away ? [`${service} since ${when(away.since)}`] : [],
+  const statusCounts = "became" in operation ? operation.became : null;
+  const unavailableServices = operation.services.flatMap(({ service, away: outage }) =>
+    outage ? [`${service} since ${formatTime(outage.since)}`] : [],
   );
-  const head = facts([
+  const summary = formatFields([
     ["id", id],
-    [verb, `${shownFilter(operation)}${dryRun ? " (dry run)" : ""}`],
+    [verb, `${formatFilter(operation)}${dryRun ? " (dry run)" : ""}`],
     ...(reason ? [["because", reason] as const] : []),
     ["status", note ? `${status}: ${note}` : status],
-    ["so far", progress(operation)],
-    ...(became && verb === "replay" ? [["of these", shownBecame(became)] as const] : []),
-    ...(waiting.length > 0 ? [["waits for", waiting.join(", ")] as const] : []),
-    ["started", `${when(operation.createdAt)} by ${operation.startedBy}`],
+    ["so far", formatProgress(operation)],
+    ...(statusCounts && verb === "replay"
+      ? [["of these", formatStatusCounts(statusCounts)] as const]
+      : []),
+    ...(unavailableServices.length > 0
+      ? [["waits for", unavailableServices.join(", ")] as const]
+      : []),
+    ["started", `${formatTime(operation.createdAt)} by ${operation.startedBy}`],
     ...(endedAt
-      ? [["ended", `${when(endedAt)}${stoppedBy ? ` by ${stoppedBy}` : ""}`] as const]
+      ? [
+          [
+            "ended",
+            `${formatTime(endedAt)}${stoppedBy ? ` by ${stoppedBy}` : ""}`,
+          ] as const,
+        ]
       : []),
   ]);
   return (
-    [head, shownRefusals(operation)].filter(Boolean).join("\n\n") +
-    away(operation.unavailable)
+    [summary, formatRefusals(operation)].filter(Boolean).join("\n\n") +
+    formatUnavailable(operation.unavailable)
   );
 }
 
-const shownBecame = ({
+const formatStatusCounts = ({
   resolved,
   replaying,
   open,
 }: NonNullable<BulkDetail["became"]>): string =>
   `${resolved} handled, ${replaying} in progress, ${open} failed again`;
 
-/** Reasons are shown completely, because operators need them. */
-const shownRefusals = ({ refusals }: Bulk): string =>
+/**
+ * Lists each reason for refusals with its count and one example. The example's message is not shortened, because
+ * operators need all of it.
+ */
+const formatRefusals = ({ refusals }: Bulk): string =>
   refusals.length === 0
     ? ""
-    : `Refused, for example because\n${facts(refusals.map(({ count, code, examples }) => [`${count}  ${code}`, examples[0]?.message]))}`;
+    : `Refused, for example because\n${formatFields(refusals.map(({ count, code, examples }) => [`${count}  ${code}`, examples[0]?.message]))}`;
 
-export const shownBulks = ({ items, nextCursor }: Result<"listBulk">): string =>
-  table(
+export const formatBulkList = ({ items, nextCursor }: Result<"listBulk">): string =>
+  formatTable(
     items,
     [
       { title: "id", value: ({ id }) => id, whole: true },
@@ -102,16 +124,16 @@ export const shownBulks = ({ items, nextCursor }: Result<"listBulk">): string =>
         right: true,
       },
       { title: "refused", value: ({ refused }) => refused, right: true },
-      { title: "of", value: shownFilter },
+      { title: "of", value: formatFilter },
     ],
     "There are no bulk operations.",
-  ) + more(nextCursor);
+  ) + formatNextPageHint(nextCursor);
 
-export const shownBulkLetters = ({
+export const formatBulkOutcomes = ({
   items,
   nextCursor,
 }: Result<"listBulkLetters">): string =>
-  table(
+  formatTable(
     items,
     [
       { title: "id", value: ({ id }) => id, whole: true },
@@ -119,8 +141,8 @@ export const shownBulkLetters = ({
       { title: "is now", value: ({ status }) => status, whole: true },
       {
         title: "why",
-        value: ({ code, message }) => (code ? cut(`${code}: ${message}`, 200) : ""),
+        value: ({ code, message }) => (code ? truncate(`${code}: ${message}`, 200) : ""),
       },
     ],
     "No such letters.",
-  ) + more(nextCursor);
+  ) + formatNextPageHint(nextCursor);

@@ -1,6 +1,7 @@
 /**
- * Bulk `dlq replay|discard|restore`. Without `--confirm` it counts, and prints the command to confirm, including the
- * number and the time of the count. The operation then processes exactly the letters that were counted.
+ * The REPL's `dlq replay`, `dlq discard` and `dlq restore` for all dead letters that match a filter. Without
+ * `--confirm`, the command only counts the dead letters, and prints a second command that starts the operation. That
+ * command contains the count and its time, so that dead letters which arrive later are left out.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { isId } from "../../util/values/ids.ts";
@@ -8,74 +9,91 @@ import {
   type Bulk,
   type BulkDetail,
   type Count,
-  shownBulk,
-  shownBulkLetters,
-  shownBulks,
-  shownCount,
+  formatBulk,
+  formatBulkList,
+  formatBulkOutcomes,
+  formatCount,
   type Verb,
 } from "./bulk-views.ts";
 import {
   type Arguments,
   type Ask,
-  asked,
-  defined,
   integerOption,
-  kebab,
   numberOption,
   type Output,
-  pagingOf,
+  omitUndefined,
+  readPagingOptions,
   stringOption,
+  toKebabCase,
+  toOutput,
   UsageError,
 } from "./command.ts";
 import type { BulkCommands, Many } from "./dlq.ts";
 
-/** Short operations are shown with their result, longer ones with their progress after this time. Milliseconds. */
-const WATCHED_MS = 5_000;
-const LOOK_MS = 200;
-const START: Record<Verb, string> = {
+/**
+ * How long the command waits for the operation to end. If the operation takes longer, the command shows its progress
+ * and returns.
+ */
+const WAIT_FOR_END_MS = 5_000;
+const POLL_INTERVAL_MS = 200;
+const START_ACTIONS: Record<Verb, string> = {
   replay: "startReplay",
   discard: "startDiscard",
   restore: "startRestore",
 };
 
-/** @throws UsageError if nothing is selected */
-async function bulk(
+/**
+ * Counts the matching dead letters, and starts the operation if `--confirm` has the same number. A dry run starts
+ * without confirmation.
+ * @throws UsageError if there is no filter, or if `--confirm` has another number
+ */
+async function countOrStart(
   ask: Ask,
   args: Arguments,
   { verb, filter, options }: Many,
 ): Promise<Output> {
-  const { status, ...named } = filter;
-  if (Object.keys(named).length === 0)
+  const { status, ...criteria } = filter;
+  if (Object.keys(criteria).length === 0)
     throw new UsageError(
       `dlq ${verb} needs an id, or a filter such as --fingerprint, --event-type or --consumer.`,
     );
   const limit = integerOption(args, "limit");
-  const given = defined({ limit, until: stringOption(args, "until") });
+  const bounds = omitUndefined({ limit, until: stringOption(args, "until") });
   if (args.options.dryRun === true)
-    return watched(ask, verb, { filter, ...given, ...options, dryRun: true });
-  const wanted = status ?? (verb === "restore" ? "discarded" : "open");
-  const counted: Count = await ask("countDeadLetters", {
-    ...named,
-    status: wanted,
-    ...defined({ until: given.until }),
+    return startAndWait(ask, verb, { filter, ...bounds, ...options, dryRun: true });
+  const selectedStatus = status ?? (verb === "restore" ? "discarded" : "open");
+  const countResult: Count = await ask("countDeadLetters", {
+    ...criteria,
+    status: selectedStatus,
+    ...omitUndefined({ until: bounds.until }),
   });
-  const count = Math.min(counted.count, limit ?? counted.count);
-  const line = lineOf(args, verb, count, counted.until);
-  const told = shownCount(verb, { ...counted, count }, line);
-  const confirmed = integerOption(args, "confirm");
-  if (confirmed === undefined || count === 0) return { data: counted, text: told };
-  if (confirmed !== count) throw new UsageError(`--confirm says ${confirmed}. ${told}`);
-  return watched(ask, verb, { filter, ...given, ...options, until: counted.until });
+  const count = Math.min(countResult.count, limit ?? countResult.count);
+  const confirmCommand = buildConfirmCommand(args, verb, count, countResult.until);
+  const countText = formatCount(verb, { ...countResult, count }, confirmCommand);
+  const confirmedCount = integerOption(args, "confirm");
+  if (confirmedCount === undefined || count === 0)
+    return { data: countResult, text: countText };
+  if (confirmedCount !== count)
+    throw new UsageError(`--confirm says ${confirmedCount}. ${countText}`);
+  return startAndWait(ask, verb, {
+    filter,
+    ...bounds,
+    ...options,
+    until: countResult.until,
+  });
 }
 
-/** Repeats the command as it must be typed. */
-function lineOf(
+/**
+ * Returns the command that the operator must type to start the operation: the same options, with `--until` and
+ * `--confirm` added.
+ */
+function buildConfirmCommand(
   { options }: Arguments,
   verb: Verb,
   count: number,
   until: string,
 ): string {
-  const kept = [
+  const repeatedOptions = [
     "consumer",
     "eventType",
     "fingerprint",
@@ -88,35 +106,35 @@ function lineOf(
     "canary",
     "stopAfterFailures",
   ];
-  const shown = kept.flatMap((name) => {
+  const flags = repeatedOptions.flatMap((name) => {
     const value = options[name];
-    const long = `--${kebab(name)}`;
+    const flag = `--${toKebabCase(name)}`;
     if (value === undefined || value === false) return [];
-    return value === true ? [long] : [`${long} ${quoted(String(value))}`];
+    return value === true ? [flag] : [`${flag} ${quoteIfNeeded(String(value))}`];
   });
-  return ["dlq", verb, ...shown, `--until ${until}`, `--confirm ${count}`].join(" ");
+  return ["dlq", verb, ...flags, `--until ${until}`, `--confirm ${count}`].join(" ");
 }
 
-const quoted = (value: string): string =>
+const quoteIfNeeded = (value: string): string =>
   /^[\w.:-]+$/.test(value) ? value : value.includes("'") ? `"${value}"` : `'${value}'`;
 
-async function watched(ask: Ask, verb: Verb, params: object): Promise<Output> {
-  const { id }: Bulk = await ask(START[verb], params);
-  const until = performance.now() + WATCHED_MS;
+async function startAndWait(ask: Ask, verb: Verb, params: object): Promise<Output> {
+  const { id }: Bulk = await ask(START_ACTIONS[verb], params);
+  const deadline = performance.now() + WAIT_FOR_END_MS;
   for (;;) {
     const data: BulkDetail = await ask("showBulk", { id });
     if (data.endedAt !== null || data.status === "paused")
-      return { data, text: shownBulk(data) };
-    if (performance.now() > until)
-      return { data, text: `${shownBulk(data)}\n\n${goesOn(id)}` };
-    await delay(LOOK_MS);
+      return { data, text: formatBulk(data) };
+    if (performance.now() > deadline)
+      return { data, text: `${formatBulk(data)}\n\n${describeStillRunning(id)}` };
+    await delay(POLL_INTERVAL_MS);
   }
 }
 
-const goesOn = (id: string): string =>
+const describeStillRunning = (id: string): string =>
   `The operation continues, even if you close this terminal. dlq bulk ${id} shows the progress, dlq stop ${id} stops it.`;
 
-function bulkIdOf({ id, verb }: Arguments): string {
+function readBulkId({ id, verb }: Arguments): string {
   if (isId(id)) return id;
   throw new UsageError(
     `dlq ${String(verb)} needs the id of a bulk operation (a UUID); \`dlq bulk\` shows them.`,
@@ -126,35 +144,40 @@ function bulkIdOf({ id, verb }: Arguments): string {
 const bulkVerbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   bulk: (ask, args) =>
     args.id === undefined
-      ? asked(ask("listBulk", pagingOf(args)), shownBulks)
-      : asked(ask("showBulk", { id: bulkIdOf(args) }), shownBulk),
+      ? toOutput(ask("listBulk", readPagingOptions(args)), formatBulkList)
+      : toOutput(ask("showBulk", { id: readBulkId(args) }), formatBulk),
   letters: (ask, args) => {
-    const outcome = defined({ outcome: stringOption(args, "outcome") });
-    return asked(
-      ask("listBulkLetters", { id: bulkIdOf(args), ...outcome, ...pagingOf(args) }),
-      shownBulkLetters,
+    const outcome = omitUndefined({ outcome: stringOption(args, "outcome") });
+    return toOutput(
+      ask("listBulkLetters", {
+        id: readBulkId(args),
+        ...outcome,
+        ...readPagingOptions(args),
+      }),
+      formatBulkOutcomes,
     );
   },
-  pause: (ask, args) => asked(ask("pauseBulk", { id: bulkIdOf(args) }), shownBulk),
-  resume: (ask, args) => asked(ask("resumeBulk", { id: bulkIdOf(args) }), shownBulk),
-  stop: (ask, args) => asked(ask("stopBulk", { id: bulkIdOf(args) }), shownBulk),
+  pause: (ask, args) => toOutput(ask("pauseBulk", { id: readBulkId(args) }), formatBulk),
+  resume: (ask, args) =>
+    toOutput(ask("resumeBulk", { id: readBulkId(args) }), formatBulk),
+  stop: (ask, args) => toOutput(ask("stopBulk", { id: readBulkId(args) }), formatBulk),
 };
 
-const stageOf = (args: Arguments) =>
-  defined({
+const readCautiousOptions = (args: Arguments) =>
+  omitUndefined({
     rate: numberOption(args, "rate"),
     canary: integerOption(args, "canary"),
     stopAfterFailures: integerOption(args, "stopAfterFailures"),
   });
 
 export const bulkCommands: BulkCommands = {
-  start: (ask, args, many) =>
-    bulk(
+  start: (ask, args, request) =>
+    countOrStart(
       ask,
       args,
-      many.verb === "replay"
-        ? { ...many, options: { ...many.options, ...stageOf(args) } }
-        : many,
+      request.verb === "replay"
+        ? { ...request, options: { ...request.options, ...readCautiousOptions(args) } }
+        : request,
     ),
   verbs: bulkVerbs,
   async ids(ask) {

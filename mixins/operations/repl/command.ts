@@ -1,19 +1,27 @@
-/** The structure of REPL commands, and what they share: options, `--json`, and clear errors. */
+/**
+ * The types of REPL commands, and the code that all commands share: reading options, the option `--json`, and printing
+ * errors.
+ */
 import { userInfo } from "node:os";
 import type { ServiceBroker } from "moleculer";
 
 export interface Arguments {
-  /** Options by their long name in camel case, and positional arguments by name. */
+  /**
+   * The options by their long name in camel case, such as `eventType`. Positional arguments are properties next to
+   * `options`.
+   */
   options: Record<string, unknown>;
   [name: string]: unknown;
 }
 
-/** The words that can follow a command's name. */
+/** What tab completion needs to know about a command. */
 export interface Completable {
   name: string;
-  /** Long options, such as `--status`. */
+  /** The command's long options, such as `--status`. */
   options: readonly string[];
-  /** Words that can follow `before`, the words after the command's name. */
+  /**
+   * Returns the candidates for the next word. `before` has the words that were already typed after the command's name.
+   */
   words?: (
     before: readonly string[],
     ask: Ask,
@@ -26,49 +34,59 @@ export interface ReplCommand {
   description: string;
   options: { option: string; description: string }[];
   completable: Completable;
-  /** @param args `Arguments`, which Moleculer's types describe as a list of strings */
+  /**
+   * Runs the command.
+   * @param args an `Arguments` object. It is declared as `object`, because Moleculer's types describe it as a list of
+   * strings.
+   */
   action(broker: ServiceBroker, args: object): Promise<void>;
 }
 
-/** A command that asks a question and formats the answer. */
+/** The definition of a REPL command, which sends a request to the cluster and formats the response. */
 export interface CommandDef {
   command: string;
   description: string;
-  /** A complete command, shown in the help. */
+  /** A complete example of the command, which is shown in the help. */
   example: string;
   options?: { option: string; description: string }[];
-  /** Words for tab completion. */
+  /** Returns the candidates for tab completion. */
   words?: Completable["words"];
   run(ask: Ask, args: Arguments): Promise<Output>;
 }
 
 export interface Output {
-  /** The unformatted answer for `--json`. */
+  /** The unformatted response, which is printed with `--json`. */
   data: unknown;
   text: string;
 }
 
-/** Calls an action, or asks a question to the whole cluster, whose name has no dot. */
+/**
+ * Sends a request to the cluster. A name with a dot is an action, such as `relay.status`. A name without a dot, such as
+ * `listDeadLetters`, may call several services.
+ */
 export type Ask = (action: string, params?: object, meta?: object) => Promise<never>;
 
-/** A mistake in the command line, shown without further details. */
+/** A mistake in the typed command. The REPL prints its message and an example of the command. */
 export class UsageError extends Error {}
 
-/** The user of the terminal, who appears in the audit log. */
+/** Returns the name under which the audit log records the user of this terminal, such as `operator:ana`. */
 export const operatorId = (): string => `operator:${userInfo().username}`;
 
-/** @throws UsageError with the valid verbs */
-export function verbOf<V>(
+/**
+ * Returns the entry of `verbs` for the verb that was typed, such as `list` in `dlq list`.
+ * @throws UsageError for an unknown verb. Its message lists the valid verbs.
+ */
+export function selectVerb<V>(
   verbs: Readonly<Record<string, V>>,
   command: string,
   { verb }: Arguments,
 ): V {
-  const found = Object.hasOwn(verbs, String(verb)) ? verbs[String(verb)] : undefined;
-  if (!found)
+  const handler = Object.hasOwn(verbs, String(verb)) ? verbs[String(verb)] : undefined;
+  if (!handler)
     throw new UsageError(
       `${command} has no verb ${String(verb)}; it has ${Object.keys(verbs).join(", ")}.`,
     );
-  return found;
+  return handler;
 }
 
 export const stringOption = (
@@ -78,21 +96,23 @@ export const stringOption = (
   const value = options[name];
   if (value === undefined) return undefined;
   if (typeof value === "boolean" || value === "")
-    throw new UsageError(`--${kebab(name)} needs a value.`);
+    throw new UsageError(`--${toKebabCase(name)} needs a value.`);
   return String(value);
 };
 
-const readNumber =
-  (form: RegExp, wanted: string) =>
+const createNumberReader =
+  (pattern: RegExp, expectedForm: string) =>
   (args: Arguments, name: string): number | undefined => {
     const value = stringOption(args, name);
     if (value === undefined) return undefined;
-    if (!form.test(value))
-      throw new UsageError(`--${kebab(name)} must be ${wanted}, not ${value}.`);
+    if (!pattern.test(value))
+      throw new UsageError(
+        `--${toKebabCase(name)} must be ${expectedForm}, not ${value}.`,
+      );
     return Number(value);
   };
-export const integerOption = readNumber(/^\d+$/, "a whole number");
-export const numberOption = readNumber(/^\d+(\.\d+)?$/, "a number");
+export const integerOption = createNumberReader(/^\d+$/, "a whole number");
+export const numberOption = createNumberReader(/^\d+(\.\d+)?$/, "a number");
 
 export const jsonOption = (args: Arguments, name: string): object | undefined => {
   const value = stringOption(args, name);
@@ -101,31 +121,34 @@ export const jsonOption = (args: Arguments, name: string): object | undefined =>
     const parsed: unknown = JSON.parse(value);
     if (typeof parsed === "object" && parsed !== null) return parsed;
   } catch {
-    // Reported below.
+    // Invalid JSON gets the same UsageError below as JSON that is not an object.
   }
   throw new UsageError(
-    `--${kebab(name)} must be a JSON object in single quotes, for example '{"title":"Lift"}'.`,
+    `--${toKebabCase(name)} must be a JSON object in single quotes, for example '{"title":"Lift"}'.`,
   );
 };
 
-export const pagingOf = (args: Arguments) =>
-  defined({ cursor: stringOption(args, "cursor"), limit: integerOption(args, "limit") });
+export const readPagingOptions = (args: Arguments) =>
+  omitUndefined({
+    cursor: stringOption(args, "cursor"),
+    limit: integerOption(args, "limit"),
+  });
 
-export const kebab = (name: string): string =>
+export const toKebabCase = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
-/** Removes undefined fields. */
-export const defined = <T extends object>(fields: T): Partial<T> =>
+/** Returns a copy of an object without the fields whose value is undefined. */
+export const omitUndefined = <T extends object>(fields: T): Partial<T> =>
   Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
   ) as Partial<T>;
 
-export const asked = async <T>(
-  question: Promise<never>,
-  show: (answer: T) => string,
+export const toOutput = async <T>(
+  request: Promise<never>,
+  format: (response: T) => string,
 ): Promise<Output> => {
-  const data: T = await question;
-  return { data, text: show(data) };
+  const data: T = await request;
+  return { data, text: format(data) };
 };
 
 const JSON_OPTION = {
@@ -133,12 +156,12 @@ const JSON_OPTION = {
   description: "Print the answer as JSON",
 };
 
-const toTerminal = (text: string): void => console.log(text);
+const printToTerminal = (text: string): void => console.log(text);
 
-export function commandOf(
+export function createReplCommand(
   def: CommandDef,
-  askOf: (broker: ServiceBroker) => Ask,
-  print: (text: string) => void = toTerminal,
+  createAsk: (broker: ServiceBroker) => Ask,
+  print: (text: string) => void = printToTerminal,
 ): ReplCommand {
   const options = [...(def.options ?? []), JSON_OPTION];
   return {
@@ -150,13 +173,13 @@ export function commandOf(
       options: ["--help", ...options.map(({ option }) => firstWord(option))],
       ...(def.words && { words: def.words }),
     },
-    async action(broker, given) {
-      const args = given as Arguments;
+    async action(broker, rawArgs) {
+      const args = rawArgs as Arguments;
       try {
-        const { data, text } = await def.run(askOf(broker), args);
+        const { data, text } = await def.run(createAsk(broker), args);
         print(args.options.json ? JSON.stringify(data, null, 2) : text);
       } catch (error) {
-        print(explained(error, def));
+        print(formatError(error, def));
       }
     },
   };
@@ -164,16 +187,16 @@ export function commandOf(
 
 const firstWord = (text: string): string => text.split(" ", 1)[0] as string;
 
-interface Known {
+interface ErrorFields {
   code?: unknown;
   name?: string;
   message?: string;
   data?: { errors?: { path?: string; message?: string }[] };
 }
 
-/** Formats an error as one sentence with the invalid fields, without a stack trace. */
-function explained(error: unknown, { example }: Pick<CommandDef, "example">): string {
-  const { code, name, message = String(error), data } = (error ?? {}) as Known;
+/** Formats an error for the terminal: its message, followed by any invalid fields, but without a stack trace. */
+function formatError(error: unknown, { example }: Pick<CommandDef, "example">): string {
+  const { code, name, message = String(error), data } = (error ?? {}) as ErrorFields;
   if (error instanceof UsageError) return `Error: ${message}\nFor example: ${example}`;
   if (name === "ServiceNotFoundError" || name === "ServiceNotAvailableError") {
     return `Error: no service in this cluster answers this (${message}). See \`nodes\` and \`services\`.`;
@@ -181,6 +204,6 @@ function explained(error: unknown, { example }: Pick<CommandDef, "example">): st
   const fields = (data?.errors ?? [])
     .map((field) => `\n  ${field.path || "/"} ${field.message}`)
     .join("");
-  const known = typeof code === "string" ? ` (${code})` : "";
-  return `Error${known}: ${message}${fields}`;
+  const codeSuffix = typeof code === "string" ? ` (${code})` : "";
+  return `Error${codeSuffix}: ${message}${fields}`;
 }

@@ -1,7 +1,7 @@
 import { askCluster } from "../ask.ts";
 import { bulkCommands } from "./bulk.ts";
-import { commandOf, operatorId, type ReplCommand } from "./command.ts";
-import { dlqWith } from "./dlq.ts";
+import { createReplCommand, operatorId, type ReplCommand } from "./command.ts";
+import { createDlqCommand } from "./dlq.ts";
 import { eventTypes, retire } from "./installation.ts";
 import { jobs } from "./jobs.ts";
 import { outbox } from "./outbox.ts";
@@ -10,14 +10,18 @@ import { queues } from "./queues.ts";
 import { relay } from "./relay.ts";
 
 export interface ReplOptions {
-  /** The `meta` of all calls, from which `actorOf` reads who acts. Default: `{ user: { id: "operator:<login>" } }`. */
+  /**
+   * The `ctx.meta` that the commands send with every call. Your `actorOf` function reads the operator's id from it.
+   * Default: `{ user: { id: "operator:<user name on this machine>" } }`.
+   */
   meta?: object;
-  /** Default: `console.log`. */
+  /** Prints the output of a command. Default: `console.log`. */
   print?: (text: string) => void;
 }
 
 /**
- * `outbox`, `queues`, `dlq`, `jobs` and the other commands for operators. The node needs no backbone of its own.
+ * Returns the operators' commands for moleculer-repl, such as `outbox`, `queues`, `dlq` and `jobs`. The REPL's broker
+ * doesn't need the `backbone()` middleware.
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
@@ -25,13 +29,13 @@ export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =
     outbox,
     relay,
     queues,
-    dlqWith(bulkCommands),
+    createDlqCommand(bulkCommands),
     jobs,
     eventTypes,
     retire,
     ...pauseCommands,
   ].map((def) =>
-    commandOf(
+    createReplCommand(
       def,
       (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),
       print,

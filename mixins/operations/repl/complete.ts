@@ -1,10 +1,13 @@
-/** Tab completion for verbs, options, and ids that currently exist in the cluster. */
+/** Tab completion for the REPL. It completes verbs, options, and ids that currently exist in the cluster. */
 import type { Ask, Completable } from "./command.ts";
 
-/** The format of Node's readline: possible completions of the last word, and that word. */
+/**
+ * The result that Node's readline expects from a completer: the possible completions of the last word, and that word
+ * itself.
+ */
 export type Completion = [hits: string[], word: string];
 
-/** @returns undefined unless the line begins with one of our commands */
+/** Returns the completions for a partly typed line, or undefined if the line doesn't begin with one of `commands`. */
 export async function complete(
   line: string,
   commands: readonly Completable[],
@@ -12,11 +15,11 @@ export async function complete(
 ): Promise<Completion | undefined> {
   const [name, ...words] = line.trimStart().split(/\s+/);
   const command =
-    words.length > 0 ? commands.find((known) => known.name === name) : undefined;
+    words.length > 0 ? commands.find((entry) => entry.name === name) : undefined;
   if (!command) return undefined;
   const word = words.at(-1) as string;
-  const known = word.startsWith("-")
+  const candidates = word.startsWith("-")
     ? command.options
     : ((await command.words?.(words.slice(0, -1), ask)) ?? []);
-  return [known.filter((candidate) => candidate.startsWith(word)), word];
+  return [candidates.filter((candidate) => candidate.startsWith(word)), word];
 }

@@ -1,30 +1,41 @@
-/** Formats answers about dead letters. */
-import type { Answer } from "../../dead-letters/action-schemas.ts";
-import { away, type Column, cut, facts, more, table, when } from "./table.ts";
+/** Formats dead letters and their audit log as text for the REPL. */
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
+import {
+  type Column,
+  formatFields,
+  formatNextPageHint,
+  formatTable,
+  formatTime,
+  formatUnavailable,
+  truncate,
+} from "./table.ts";
 
-type Gaps = { unavailable?: string[] };
+type UnavailableServices = { unavailable?: string[] };
 
-export const shownList = ({
+export const formatList = ({
   items,
   nextCursor,
   unavailable,
-}: Answer<"list"> & Gaps): string =>
-  table(
+}: DeadLetterResult<"list"> & UnavailableServices): string =>
+  formatTable(
     items,
     [
       { title: "id", value: (item) => item.id, whole: true },
       { title: "status", value: (item) => item.status },
       { title: "event type", value: (item) => item.eventType },
       { title: "code", value: (item) => item.code },
-      { title: "died at", value: (item) => when(item.deadAt) },
+      { title: "died at", value: (item) => formatTime(item.deadAt) },
     ],
     "No dead letters.",
   ) +
-  more(nextCursor) +
-  away(unavailable);
+  formatNextPageHint(nextCursor) +
+  formatUnavailable(unavailable);
 
-export const shownGroups = ({ items, unavailable }: Answer<"groups"> & Gaps): string =>
-  table(
+export const formatGroups = ({
+  items,
+  unavailable,
+}: DeadLetterResult<"groups"> & UnavailableServices): string =>
+  formatTable(
     items,
     [
       { title: "count", value: (group) => group.count, right: true },
@@ -35,45 +46,57 @@ export const shownGroups = ({ items, unavailable }: Answer<"groups"> & Gaps): st
       },
       {
         title: "last seen",
-        value: (group) => when(group.lastSeen),
+        value: (group) => formatTime(group.lastSeen),
         whole: true,
       },
       { title: "message", value: (group) => group.sample.message },
     ],
     "No open dead letters.",
-  ) + away(unavailable);
+  ) + formatUnavailable(unavailable);
 
-export function shownLetter(letter: Answer<"show">): string {
-  const head = facts([
-    ["id", letter.id],
-    ["status", letter.reason ? `${letter.status} (${letter.reason})` : letter.status],
-    ["event", `${letter.eventType} ${letter.eventId ?? "without a readable id"}`],
-    ["failed", `${letter.code}: ${letter.message}`],
-    ["in the code", letter.place ?? "-"],
-    ["compensated", letter.compensatedAt ? when(letter.compensatedAt) : "no"],
+export function formatDeadLetter(deadLetter: DeadLetterResult<"show">): string {
+  const summary = formatFields([
+    ["id", deadLetter.id],
+    [
+      "status",
+      deadLetter.reason
+        ? `${deadLetter.status} (${deadLetter.reason})`
+        : deadLetter.status,
+    ],
+    ["event", `${deadLetter.eventType} ${deadLetter.eventId ?? "without a readable id"}`],
+    ["failed", `${deadLetter.code}: ${deadLetter.message}`],
+    ["in the code", deadLetter.place ?? "-"],
+    [
+      "compensated",
+      deadLetter.compensatedAt ? formatTime(deadLetter.compensatedAt) : "no",
+    ],
     [
       "attempts",
-      `${letter.attempts}, episode ${letter.episode}, first failed ${when(letter.firstFailedAt)}, died ${when(letter.deadAt)}`,
+      `${deadLetter.attempts}, episode ${deadLetter.episode}, first failed ${formatTime(deadLetter.firstFailedAt)}, died ${formatTime(deadLetter.deadAt)}`,
     ],
     [
       "contract",
-      letter.contract.ok ? "fits" : `${letter.contract.code}: ${letter.contract.message}`,
+      deadLetter.contract.ok
+        ? "fits"
+        : `${deadLetter.contract.code}: ${deadLetter.contract.message}`,
     ],
     [
       "legal",
-      letter.legal.join(", ") ||
-        (letter.status === "replaying" ? "nothing until the result is known" : "nothing"),
+      deadLetter.legal.join(", ") ||
+        (deadLetter.status === "replaying"
+          ? "nothing until the result is known"
+          : "nothing"),
     ],
     [
       "body",
-      `${letter.bytes} bytes${letter.edited ? ", edited" : ""}: ${cut(letter.body, 600)}`,
+      `${deadLetter.bytes} bytes${deadLetter.edited ? ", edited" : ""}: ${truncate(deadLetter.body, 600)}`,
     ],
   ]);
   return [
-    head,
-    shownErrors(letter.errors),
-    table(
-      letter.audit,
+    summary,
+    formatErrors(deadLetter.errors),
+    formatTable(
+      deadLetter.audit,
       auditColumns.filter(({ title }) => title !== "dead letter"),
     ),
   ]
@@ -81,35 +104,37 @@ export function shownLetter(letter: Answer<"show">): string {
     .join("\n\n");
 }
 
-const shownErrors = (errors: Answer<"show">["errors"]): string =>
+const formatErrors = (errors: DeadLetterResult<"show">["errors"]): string =>
   errors.length === 0
     ? ""
-    : table(errors, [
+    : formatTable(errors, [
         { title: "episode", value: (error) => error.episode, right: true },
         { title: "attempt", value: (error) => error.attempt, right: true },
-        { title: "at", value: (error) => when(error.at), whole: true },
+        { title: "at", value: (error) => formatTime(error.at), whole: true },
         { title: "code", value: (error) => error.code },
         { title: "message", value: (error) => error.message },
       ]);
 
-type AuditItem = Answer<"audit">["items"][number];
+type AuditItem = DeadLetterResult<"audit">["items"][number];
 const auditColumns: Column<AuditItem>[] = [
-  { title: "at", value: (entry) => when(entry.at), whole: true },
+  { title: "at", value: (entry) => formatTime(entry.at), whole: true },
   { title: "step", value: (entry) => entry.step, whole: true },
   { title: "by", value: (entry) => entry.actorId },
   { title: "dead letter", value: (entry) => entry.deadLetterId, whole: true },
   { title: "detail", value: (entry) => JSON.stringify(entry.detail) },
 ];
 
-export const shownAudit = ({
+export const formatAudit = ({
   items,
   nextCursor,
   unavailable,
-}: Answer<"audit"> & Gaps): string =>
-  table(items, auditColumns, "No steps.") + more(nextCursor) + away(unavailable);
+}: DeadLetterResult<"audit"> & UnavailableServices): string =>
+  formatTable(items, auditColumns, "No steps.") +
+  formatNextPageHint(nextCursor) +
+  formatUnavailable(unavailable);
 
-export const shownDryRun = (run: Answer<"dryRun">): string =>
-  facts([
+export const formatDryRun = (run: DeadLetterResult<"dryRun">): string =>
+  formatFields([
     [
       "allowed",
       run.allowed ? "yes" : `no, ${run.refusal?.code}: ${run.refusal?.message}`,
@@ -121,12 +146,12 @@ export const shownDryRun = (run: Answer<"dryRun">): string =>
     [
       "inbox",
       run.inbox.done
-        ? `done ${when(run.inbox.handledAt)}`
+        ? `done ${formatTime(run.inbox.handledAt)}`
         : run.inbox.withinRetention
           ? "not done"
           : "not handled, as far as the inbox shows",
     ],
     ["to", `${run.queue}, episode ${run.episode}`],
     ["event", `${run.eventType} ${run.eventId ?? ""}`],
-    ["body", cut(run.body, 600)],
+    ["body", truncate(run.body, 600)],
   ]);

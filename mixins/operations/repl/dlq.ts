@@ -1,89 +1,100 @@
-/** `dlq <verb> [id]`: dead letters. */
-import { consumerOf } from "../../dead-letters/dead-letter.ts";
+/** The REPL command `dlq <verb> [id]`, which lists, shows and changes dead letters. */
+import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import {
   type Arguments,
   type Ask,
-  asked,
   type CommandDef,
-  defined,
   jsonOption,
   type Output,
-  pagingOf,
+  omitUndefined,
+  readPagingOptions,
+  selectVerb,
   stringOption,
+  toOutput,
   UsageError,
-  verbOf,
 } from "./command.ts";
 import {
-  shownAudit,
-  shownDryRun,
-  shownGroups,
-  shownLetter,
-  shownList,
+  formatAudit,
+  formatDeadLetter,
+  formatDryRun,
+  formatGroups,
+  formatList,
 } from "./dlq-views.ts";
 import { editField } from "./edit-field.ts";
 
-type Verb = (ask: Ask, args: Arguments) => Promise<Output>;
+type VerbHandler = (ask: Ask, args: Arguments) => Promise<Output>;
 
-/** A step on all letters that match a filter. */
+/** A request to replay, discard or restore all dead letters that match a filter. */
 export interface Many {
   verb: "replay" | "discard" | "restore";
   filter: Record<string, string | undefined>;
-  /** Options other than the filter. */
+  /** The command's other options, such as `reason` or `force`. */
   options: object;
 }
 
-/** What an application with bulk operations adds to `dlq`. */
+/**
+ * The parts of the command `dlq` that start and control bulk operations. They are optional, because they need a service
+ * that runs such operations.
+ */
 export interface BulkCommands {
-  /** Takes a step that was given no id. */
-  start(ask: Ask, args: Arguments, many: Many): Promise<Output>;
-  verbs: Record<string, Verb>;
-  /** The ids that complete these verbs. */
+  /** Handles `dlq replay`, `dlq discard` and `dlq restore` if the operator has given no id. */
+  start(ask: Ask, args: Arguments, request: Many): Promise<Output>;
+  verbs: Record<string, VerbHandler>;
+  /** Returns the ids of the bulk operations, for tab completion after one of `verbs`. */
   ids(ask: Ask): Promise<string[]>;
   description: string;
   options: NonNullable<CommandDef["options"]>;
 }
 
-const filterOf = (args: Arguments) =>
-  defined({
+const readFilter = (args: Arguments) =>
+  omitUndefined({
     consumer: stringOption(args, "consumer"),
     eventType: stringOption(args, "eventType"),
     fingerprint: stringOption(args, "fingerprint"),
     status: stringOption(args, "status"),
   });
-const replayOptions = ({ options }: Arguments) => ({
+const readReplayOptions = ({ options }: Arguments) => ({
   ...(options.newEventId === true && { newEventId: true }),
   ...(options.force === true && { force: true }),
 });
-function idOf({ id, verb }: Arguments): string {
+function readId({ id, verb }: Arguments): string {
   if (typeof id !== "string" || id === "")
     throw new UsageError(
       `dlq ${String(verb)} needs the id of a dead letter; \`dlq list\` shows them.`,
     );
-  if (consumerOf(id) === undefined)
+  if (parseConsumer(id) === undefined)
     throw new UsageError(
       `${id} is not the id of a dead letter: it looks like consumer:eventId.`,
     );
   return id;
 }
 
-function step(
+function changeOneOrMany(
   ask: Ask,
   args: Arguments,
   { verb, options }: Omit<Many, "filter">,
   bulk?: BulkCommands,
 ): Promise<Output> {
   if (bulk && args.id === undefined)
-    return bulk.start(ask, args, { verb, filter: filterOf(args), options });
-  return asked(ask(`${verb}DeadLetter`, { id: idOf(args), ...options }), shownLetter);
+    return bulk.start(ask, args, { verb, filter: readFilter(args), options });
+  return toOutput(
+    ask(`${verb}DeadLetter`, { id: readId(args), ...options }),
+    formatDeadLetter,
+  );
 }
 
-const verbsWith = (bulk?: BulkCommands): Record<string, Verb> => ({
+const createVerbs = (bulk?: BulkCommands): Record<string, VerbHandler> => ({
   list: (ask, args) =>
-    asked(ask("listDeadLetters", { ...filterOf(args), ...pagingOf(args) }), shownList),
-  groups: (ask, args) => asked(ask("groupDeadLetters", filterOf(args)), shownGroups),
-  show: (ask, args) => asked(ask("showDeadLetter", { id: idOf(args) }), shownLetter),
+    toOutput(
+      ask("listDeadLetters", { ...readFilter(args), ...readPagingOptions(args) }),
+      formatList,
+    ),
+  groups: (ask, args) =>
+    toOutput(ask("groupDeadLetters", readFilter(args)), formatGroups),
+  show: (ask, args) =>
+    toOutput(ask("showDeadLetter", { id: readId(args) }), formatDeadLetter),
   edit: (ask, args) => {
-    const change = defined({
+    const change = omitUndefined({
       payload: jsonOption(args, "payload"),
       body: jsonOption(args, "body"),
     });
@@ -92,44 +103,53 @@ const verbsWith = (bulk?: BulkCommands): Record<string, Verb> => ({
       throw new UsageError(
         "dlq edit needs --payload (or --body, if the body has no readable envelope), or else --field with --value.",
       );
-    if (isOneField) return editField(ask, idOf(args), args);
-    return asked(ask("editDeadLetter", { id: idOf(args), ...change }), shownLetter);
+    if (isOneField) return editField(ask, readId(args), args);
+    return toOutput(
+      ask("editDeadLetter", { id: readId(args), ...change }),
+      formatDeadLetter,
+    );
   },
   "dry-run": (ask, args) =>
-    asked(
+    toOutput(
       ask("replayDeadLetter", {
-        id: idOf(args),
+        id: readId(args),
         dryRun: true,
-        ...replayOptions(args),
+        ...readReplayOptions(args),
       }),
-      shownDryRun,
+      formatDryRun,
     ),
   replay: (ask, args) =>
-    step(ask, args, { verb: "replay", options: replayOptions(args) }, bulk),
+    changeOneOrMany(
+      ask,
+      args,
+      { verb: "replay", options: readReplayOptions(args) },
+      bulk,
+    ),
   discard: (ask, args) => {
     const reason = stringOption(args, "reason");
     if (reason === undefined) throw new UsageError('dlq discard needs --reason "why".');
-    return step(ask, args, { verb: "discard", options: { reason } }, bulk);
+    return changeOneOrMany(ask, args, { verb: "discard", options: { reason } }, bulk);
   },
-  restore: (ask, args) => step(ask, args, { verb: "restore", options: {} }, bulk),
+  restore: (ask, args) =>
+    changeOneOrMany(ask, args, { verb: "restore", options: {} }, bulk),
   audit: (ask, args) => {
-    const which =
+    const filter =
       args.id === undefined
-        ? defined({ consumer: stringOption(args, "consumer") })
-        : { deadLetterId: idOf(args) };
-    return asked(ask("audit", { ...which, ...pagingOf(args) }), shownAudit);
+        ? omitUndefined({ consumer: stringOption(args, "consumer") })
+        : { deadLetterId: readId(args) };
+    return toOutput(ask("audit", { ...filter, ...readPagingOptions(args) }), formatAudit);
   },
   ...bulk?.verbs,
 });
 
-const WITHOUT_ID = ["list", "groups"];
+const VERBS_WITHOUT_ID = ["list", "groups"];
 
-async function idsAfter(
-  [verb = "", ...more]: readonly string[],
+async function completeIds(
+  [verb = "", ...laterWords]: readonly string[],
   ask: Ask,
   bulk?: BulkCommands,
 ): Promise<string[]> {
-  if (more.length > 0 || WITHOUT_ID.includes(verb)) return [];
+  if (laterWords.length > 0 || VERBS_WITHOUT_ID.includes(verb)) return [];
   if (bulk && Object.hasOwn(bulk.verbs, verb)) return bulk.ids(ask);
   const { items }: { items: { id: string }[] } = await ask("listDeadLetters", {
     limit: 100,
@@ -137,9 +157,9 @@ async function idsAfter(
   return items.map(({ id }) => id);
 }
 
-export const dlqWith = (bulk?: BulkCommands): CommandDef => ({
+export const createDlqCommand = (bulk?: BulkCommands): CommandDef => ({
   command: "dlq <verb> [id]",
-  description: `Dead letters. Verbs: ${Object.keys(verbsWith(bulk)).join(", ")}.${bulk ? ` ${bulk.description}` : ""}`,
+  description: `Dead letters. Verbs: ${Object.keys(createVerbs(bulk)).join(", ")}.${bulk ? ` ${bulk.description}` : ""}`,
   example: "dlq list --consumer search --status open",
   options: [
     { option: "--consumer <service>", description: "Only of this consumer" },
@@ -175,8 +195,8 @@ export const dlqWith = (bulk?: BulkCommands): CommandDef => ({
     },
   ],
   words: (before, ask) =>
-    before.length === 0 ? Object.keys(verbsWith(bulk)) : idsAfter(before, ask, bulk),
+    before.length === 0 ? Object.keys(createVerbs(bulk)) : completeIds(before, ask, bulk),
   async run(ask, args) {
-    return verbOf(verbsWith(bulk), "dlq", args)(ask, args);
+    return selectVerb(createVerbs(bulk), "dlq", args)(ask, args);
   },
 });

@@ -1,6 +1,6 @@
-/** `dlq edit <id> --field`: changes one field of a dead letter's payload. */
-import type { Answer } from "../../dead-letters/action-schemas.ts";
-import { partOf } from "../../util/values/part-of.ts";
+/** Implements `dlq edit <id> --field`, which changes one field of a dead letter's payload. */
+import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
+import { getField } from "../../util/values/part-of.ts";
 import {
   type Arguments,
   type Ask,
@@ -8,14 +8,17 @@ import {
   stringOption,
   UsageError,
 } from "./command.ts";
-import { shownLetter } from "./dlq-views.ts";
+import { formatDeadLetter } from "./dlq-views.ts";
 
-/** Text stays text, also if it looks like a number. */
-function readValue(args: Arguments, field: string, old: unknown): unknown {
+/**
+ * Returns the field's new value. `--value` always gives a string, even if it looks like a number, and `--json-value`
+ * gives any JSON value.
+ */
+function readValue(args: Arguments, field: string, oldValue: unknown): unknown {
   const [text, json] = [stringOption(args, "value"), stringOption(args, "jsonValue")];
   if ((text === undefined) === (json === undefined))
     throw new UsageError("--field needs either --value or --json-value.");
-  if (json === undefined && typeof (old ?? "") !== "string")
+  if (json === undefined && typeof (oldValue ?? "") !== "string")
     throw new UsageError(`${field} is no text, so it needs --json-value.`);
   try {
     return text ?? JSON.parse(String(json));
@@ -26,23 +29,27 @@ function readValue(args: Arguments, field: string, old: unknown): unknown {
 
 export async function editField(ask: Ask, id: string, args: Arguments): Promise<Output> {
   const field = String(stringOption(args, "field"));
-  const { payload, version }: Answer<"show"> = await ask("showDeadLetter", { id });
+  const { payload, version }: DeadLetterResult<"show"> = await ask("showDeadLetter", {
+    id,
+  });
   const path = field.split(".");
   const name = String(path.pop());
   const parent = path.reduce<unknown>(
-    (outer, key) => (Object.hasOwn(Object(outer), key) ? partOf(outer, key) : undefined),
+    (object, key) =>
+      Object.hasOwn(Object(object), key) ? getField(object, key) : undefined,
     payload,
   );
-  const isPlace = !Array.isArray(parent) || Object.keys(parent).includes(name);
-  if (!parent || typeof parent !== "object" || !isPlace || !name)
+  const isValidKey = !Array.isArray(parent) || Object.keys(parent).includes(name);
+  if (!parent || typeof parent !== "object" || !isValidKey || !name)
     throw new UsageError(
       `The payload has no place for ${field}; see \`dlq show ${id}\`.`,
     );
-  const old = Object.hasOwn(parent, name) ? partOf(parent, name) : undefined;
-  const value = readValue(args, field, old);
+  const oldValue = Object.hasOwn(parent, name) ? getField(parent, name) : undefined;
+  const value = readValue(args, field, oldValue);
   Object.defineProperty(parent, name, { value, enumerable: true });
-  // The version protects what somebody else has changed since the read.
+  // Send the version that was read, so that the edit is rejected if somebody else has changed the dead letter in the
+  // meantime.
   const data = await ask("editDeadLetter", { id, payload }, { ifMatch: version });
-  const change = `${field} was ${JSON.stringify(old) ?? "missing"}, and is ${JSON.stringify(value)} now.`;
-  return { data, text: `${change}\n\n${shownLetter(data)}` };
+  const change = `${field} was ${JSON.stringify(oldValue) ?? "missing"}, and is ${JSON.stringify(value)} now.`;
+  return { data, text: `${change}\n\n${formatDeadLetter(data)}` };
 }

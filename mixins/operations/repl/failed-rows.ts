@@ -1,20 +1,20 @@
-/** `outbox failed | retry | discard`: events that can't be published. */
+/** The REPL commands `outbox failed`, `outbox retry` and `outbox discard`, for events that can't be published. */
 import type { FailedRow } from "../../outbox/action-schemas.ts";
 import {
   type Arguments,
   type Ask,
-  asked,
-  defined,
   integerOption,
   type Output,
+  omitUndefined,
   stringOption,
+  toOutput,
   UsageError,
 } from "./command.ts";
-import { away, table, when } from "./table.ts";
+import { formatTable, formatTime, formatUnavailable } from "./table.ts";
 
-async function failed(ask: Ask, args: Arguments): Promise<Output> {
+async function listFailedRows(ask: Ask, args: Arguments): Promise<Output> {
   const state = args.options.discarded === true ? "discarded" : undefined;
-  const params = defined({
+  const params = omitUndefined({
     service: stringOption(args, "service"),
     limit: integerOption(args, "limit"),
     state,
@@ -23,28 +23,30 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
     "listFailedRows",
     params,
   );
-  const text = table(
+  const text = formatTable(
     data.items,
     [
       { title: "id", value: (row) => row.id, whole: true },
       { title: "service", value: (row) => row.service, whole: true },
       { title: "event", value: (row) => row.eventType },
-      { title: "failed", value: (row) => when(row.failedAt) },
+      { title: "failed", value: (row) => formatTime(row.failedAt) },
       { title: "why", value: (row) => row.discarded?.reason ?? row.failure ?? "" },
     ],
     state ? "There are no discarded events." : "All events can be published.",
   );
-  return { data, text: text + away(data.unavailable) };
+  return { data, text: text + formatUnavailable(data.unavailable) };
 }
 
-/** `retry` and `discard`, for failed rows and for failed jobs. */
-export function createSteps<T extends { service: string }>(
+/**
+ * Creates the verbs `retry` and `discard` of a command. `outbox` uses them for failed rows, and `jobs` for failed jobs.
+ */
+export function createRetryAndDiscard<T extends { service: string }>(
   command: string,
   noun: "Row" | "Job",
-  describe: (one: T) => string,
-  retried: string,
+  describe: (item: T) => string,
+  retriedText: string,
 ) {
-  const read = (args: Arguments, verb: string): { id: string; service: string } => {
+  const readTarget = (args: Arguments, verb: string): { id: string; service: string } => {
     const service = stringOption(args, "service");
     if (typeof args.id !== "string" || service === undefined)
       throw new UsageError(
@@ -52,16 +54,25 @@ export function createSteps<T extends { service: string }>(
       );
     return { id: args.id, service };
   };
-  const tell = (result: string) => (one: T) =>
-    `${describe(one)} of ${one.service} ${result}.`;
+  const createFormatter = (result: string) => (item: T) =>
+    `${describe(item)} of ${item.service} ${result}.`;
   return {
     retry: async (ask: Ask, args: Arguments): Promise<Output> =>
-      asked(ask(`retryFailed${noun}`, read(args, "retry")), tell(retried)),
+      toOutput(
+        ask(`retryFailed${noun}`, readTarget(args, "retry")),
+        createFormatter(retriedText),
+      ),
     async discard(ask: Ask, args: Arguments): Promise<Output> {
-      const params = { ...read(args, "discard"), reason: stringOption(args, "reason") };
+      const params = {
+        ...readTarget(args, "discard"),
+        reason: stringOption(args, "reason"),
+      };
       if (params.reason === undefined)
         throw new UsageError(`${command} discard needs --reason "why".`);
-      return asked(ask(`discardFailed${noun}`, params), tell("was discarded"));
+      return toOutput(
+        ask(`discardFailed${noun}`, params),
+        createFormatter("was discarded"),
+      );
     },
   };
 }
@@ -69,6 +80,6 @@ export function createSteps<T extends { service: string }>(
 const describeRow = ({ eventType, id }: FailedRow): string => `${eventType} ${id}`;
 
 export const failedRowVerbs = {
-  failed,
-  ...createSteps("outbox", "Row", describeRow, "will be sent again"),
+  failed: listFailedRows,
+  ...createRetryAndDiscard("outbox", "Row", describeRow, "will be sent again"),
 };

@@ -1,8 +1,11 @@
-/** `event-types` and `retire`: what the installation's record has, and how a service leaves it. */
+/**
+ * The REPL commands `event-types`, which lists the event types with their publishers and consumers, and `retire`, which
+ * removes a service or a schedule permanently.
+ */
 import { matches } from "../../consumer/handler.ts";
 import type { Flow } from "../../health/flow.ts";
-import { asked, type CommandDef, defined } from "./command.ts";
-import { table } from "./table.ts";
+import { type CommandDef, omitUndefined, toOutput } from "./command.ts";
+import { formatTable } from "./table.ts";
 
 export const eventTypes: CommandDef = {
   command: "event-types [pattern]",
@@ -11,13 +14,17 @@ export const eventTypes: CommandDef = {
   async run(ask, { pattern = "#" }) {
     const { events }: Flow = await ask("flow");
     const items = events.filter(({ eventType }) => matches(String(pattern), eventType));
-    const text = table(
+    const text = formatTable(
       items,
       [
-        { title: "event type", value: (one) => one.eventType, whole: true },
-        { title: "a minute", value: (one) => Math.ceil(one.perMinute), right: true },
-        { title: "from", value: (one) => one.publishers.join(" ") || "-", whole: true },
-        { title: "to", value: (one) => one.consumers.join(" ") || "-", whole: true },
+        { title: "event type", value: (event) => event.eventType, whole: true },
+        { title: "a minute", value: (event) => Math.ceil(event.perMinute), right: true },
+        {
+          title: "from",
+          value: (event) => event.publishers.join(" ") || "-",
+          whole: true,
+        },
+        { title: "to", value: (event) => event.consumers.join(" ") || "-", whole: true },
       ],
       `No event type matches ${pattern}. In a pattern, * is one word and # any number.`,
     );
@@ -31,8 +38,8 @@ export const retire: CommandDef = {
     "Takes a service that is gone for good out of the installation's record, or only one of its schedules.",
   example: "retire mail",
   run: (ask, { service, kind }) =>
-    asked(
-      ask("retire", defined({ service, kind })),
+    toOutput(
+      ask("retire", omitUndefined({ service, kind })),
       ({ retired }: { retired: boolean }) => {
         if (kind)
           return `${service} has no schedule ${kind}${retired ? " any more" : ""}.`;

@@ -1,59 +1,62 @@
-/** `jobs`: background jobs and timers by kind, and those that were given up. */
+/**
+ * The REPL command `jobs`. It counts the background jobs of each type, runs a schedule, and handles permanently failed
+ * jobs.
+ */
 import type { FailedJob } from "../../jobs/action-schemas.ts";
 import type { ClusterJobs } from "../jobs.ts";
 import {
   type Arguments,
   type Ask,
-  asked,
   type CommandDef,
-  defined,
   integerOption,
   type Output,
+  omitUndefined,
+  selectVerb,
   stringOption,
+  toOutput,
   UsageError,
-  verbOf,
 } from "./command.ts";
-import { createSteps } from "./failed-rows.ts";
-import { away, table, when } from "./table.ts";
+import { createRetryAndDiscard } from "./failed-rows.ts";
+import { formatTable, formatTime, formatUnavailable } from "./table.ts";
 
-async function state(ask: Ask): Promise<Output> {
+async function showJobs(ask: Ask): Promise<Output> {
   const data: Awaited<ReturnType<ClusterJobs["states"]>> = await ask("jobs");
-  const text = table(data.items, [
+  const text = formatTable(data.items, [
     { title: "service", value: ({ service }) => service, whole: true },
     { title: "kind", value: ({ kind }) => kind },
-    { title: "later", value: ({ later }) => later, right: true },
-    { title: "due", value: ({ due }) => due, right: true },
+    { title: "later", value: ({ later: laterCount }) => laterCount, right: true },
+    { title: "due", value: ({ due: dueCount }) => dueCount, right: true },
     { title: "running", value: ({ running }) => running, right: true },
     { title: "failing", value: ({ failing }) => failing, right: true },
     { title: "given up", value: ({ failed }) => failed, right: true },
-    { title: "next", value: (one) => when(one.nextAt ?? one.schedule?.nextAt) },
+    { title: "next", value: (row) => formatTime(row.nextAt ?? row.schedule?.nextAt) },
     { title: "last error", value: ({ lastError }) => lastError?.code },
   ]);
   const rows = data.items.flatMap(({ service, kind, schedule }) =>
     schedule ? { service, kind, ...schedule } : [],
   );
-  const schedules = table(rows, [
-    { title: "schedule", value: (one) => `${one.service} ${one.kind}`, whole: true },
-    { title: "repeats", value: (one) => `${one.cron} ${one.timeZone}`, whole: true },
-    { title: "next run", value: (one) => when(one.nextAt), whole: true },
-    { title: "last run", value: (one) => when(one.lastRun?.endedAt), whole: true },
-    { title: "result", value: (one) => one.lastRun?.result, whole: true },
+  const schedules = formatTable(rows, [
+    { title: "schedule", value: (row) => `${row.service} ${row.kind}`, whole: true },
+    { title: "repeats", value: (row) => `${row.cron} ${row.timeZone}`, whole: true },
+    { title: "next run", value: (row) => formatTime(row.nextAt), whole: true },
+    { title: "last run", value: (row) => formatTime(row.lastRun?.endedAt), whole: true },
+    { title: "result", value: (row) => row.lastRun?.result, whole: true },
   ]);
-  const all = rows.length > 0 ? `${text}\n\n${schedules}` : text;
-  return { data, text: all + away(data.unavailable) };
+  const output = rows.length > 0 ? `${text}\n\n${schedules}` : text;
+  return { data, text: output + formatUnavailable(data.unavailable) };
 }
 
-function run(ask: Ask, args: Arguments): Promise<Output> {
+function runSchedule(ask: Ask, args: Arguments): Promise<Output> {
   const [service, kind] = [stringOption(args, "service"), stringOption(args, "kind")];
   if (!service || !kind) throw new UsageError("jobs run needs --service and --kind.");
-  return asked(
+  return toOutput(
     ask("runSchedule", { service, kind }),
     () => `${kind} of ${service} runs now.`,
   );
 }
 
-async function failed(ask: Ask, args: Arguments): Promise<Output> {
-  const params = defined({
+async function listFailedJobs(ask: Ask, args: Arguments): Promise<Output> {
+  const params = omitUndefined({
     service: stringOption(args, "service"),
     kind: stringOption(args, "kind"),
     status: stringOption(args, "status"),
@@ -63,25 +66,29 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
     "listFailedJobs",
     params,
   );
-  const text = table(
+  const text = formatTable(
     data.items,
     [
       { title: "id", value: ({ id }) => id, whole: true },
       { title: "service", value: ({ service }) => service, whole: true },
       { title: "job", value: ({ kind, key }) => `${kind}/${key}` },
-      { title: "failed", value: ({ failedAt }) => when(failedAt) },
+      { title: "failed", value: ({ failedAt }) => formatTime(failedAt) },
       { title: "why", value: ({ error }) => `${error.code}: ${error.message}` },
       { title: "in the code", value: ({ error }) => error.place, whole: true },
       { title: "closed by", value: ({ closedBy }) => closedBy },
     ],
     "There are no such jobs.",
   );
-  return { data, text: text + away(data.unavailable) };
+  return { data, text: text + formatUnavailable(data.unavailable) };
 }
 
 const describeJob = ({ kind, key }: FailedJob): string => `${kind}/${key}`;
 
-const verbs = { failed, run, ...createSteps("jobs", "Job", describeJob, "runs again") };
+const verbs = {
+  failed: listFailedJobs,
+  run: runSchedule,
+  ...createRetryAndDiscard("jobs", "Job", describeJob, "runs again"),
+};
 
 export const jobs: CommandDef = {
   command: "jobs [verb] [id]",
@@ -107,7 +114,7 @@ export const jobs: CommandDef = {
   ],
   words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),
   async run(ask, args) {
-    if (args.verb === undefined) return state(ask);
-    return verbOf(verbs, "jobs", args)(ask, args);
+    if (args.verb === undefined) return showJobs(ask);
+    return selectVerb(verbs, "jobs", args)(ask, args);
   },
 };

@@ -1,39 +1,42 @@
-/** `outbox`: unpublished events of each service, and publishing events again. */
+/** The REPL command `outbox`. It shows each service's unpublished events, and publishes the events of a period again. */
 import type { ClusterOutboxes } from "../outboxes.ts";
 import {
   type Arguments,
   type Ask,
   type CommandDef,
   type Output,
+  selectVerb,
   stringOption,
   UsageError,
-  verbOf,
 } from "./command.ts";
 import { failedRowVerbs } from "./failed-rows.ts";
-import { away, table, when } from "./table.ts";
+import { formatTable, formatTime, formatUnavailable } from "./table.ts";
 
 type Result<M extends "states" | "republish"> = Awaited<ReturnType<ClusterOutboxes[M]>>;
 
-async function state(ask: Ask): Promise<Output> {
+async function showOutboxes(ask: Ask): Promise<Output> {
   const data: Result<"states"> = await ask("relays");
-  const text = table(data.items, [
+  const text = formatTable(data.items, [
     { title: "service", value: (row) => row.service, whole: true },
     { title: "pending", value: (row) => row.pending, right: true },
     { title: "unroutable", value: (row) => row.unroutable, right: true },
     { title: "failed", value: (row) => row.failed, right: true },
-    { title: "oldest pending", value: (row) => when(row.oldestPendingAt) },
-    { title: "last published", value: (row) => when(row.lastPublishedAt) },
+    { title: "oldest pending", value: (row) => formatTime(row.oldestPendingAt) },
+    { title: "last published", value: (row) => formatTime(row.lastPublishedAt) },
   ]);
-  return { data, text: text + away(data.unavailable) };
+  return { data, text: text + formatUnavailable(data.unavailable) };
 }
 
-/** Repeats the request until no events remain, because each service sends a limited number at a time. */
+/**
+ * Publishes the events of a period again. It repeats the request until none remain, because each service handles a
+ * limited number of events per request.
+ */
 async function republish(ask: Ask, args: Arguments): Promise<Output> {
   const now = Date.now();
-  const from = momentOption(args, "from", now);
+  const from = readTimeOption(args, "from", now);
   if (from === undefined)
     throw new UsageError("outbox republish needs --from, a time or how long ago.");
-  const to = momentOption(args, "to", now);
+  const to = readTimeOption(args, "to", now);
   const service = stringOption(args, "service");
   const eventType = stringOption(args, "eventType");
   const dryRun = args.options.dryRun === true;
@@ -44,19 +47,24 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
     ...(service && { service }),
     ...(eventType && { eventType }),
   };
-  const first: Result<"republish"> = await ask("republish", params);
-  const sent = new Map(first.items.map((one) => [one.service, one.republished]));
-  for (let last = first; last.remaining > 0; ) {
-    last = await ask("republish", { ...params, to: first.to });
-    for (const one of last.items)
-      sent.set(one.service, (sent.get(one.service) ?? 0) + one.republished);
-    if (last.items.every(({ republished }) => republished === 0)) break;
+  const firstResult: Result<"republish"> = await ask("republish", params);
+  const sentByService = new Map(
+    firstResult.items.map((item) => [item.service, item.republished]),
+  );
+  for (let latestResult = firstResult; latestResult.remaining > 0; ) {
+    latestResult = await ask("republish", { ...params, to: firstResult.to });
+    for (const item of latestResult.items)
+      sentByService.set(
+        item.service,
+        (sentByService.get(item.service) ?? 0) + item.republished,
+      );
+    if (latestResult.items.every(({ republished }) => republished === 0)) break;
   }
-  const items = first.items.map((one) => ({
-    ...one,
-    republished: sent.get(one.service) ?? 0,
+  const items = firstResult.items.map((item) => ({
+    ...item,
+    republished: sentByService.get(item.service) ?? 0,
   }));
-  const text = table(
+  const text = formatTable(
     items.filter(({ found }) => found > 0),
     [
       { title: "service", value: (row) => row.service, whole: true },
@@ -65,19 +73,26 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
     ],
     "No events were published in this period.",
   );
-  return { data: { ...first, items, from }, text: text + away(first.unavailable) };
+  return {
+    data: { ...firstResult, items, from },
+    text: text + formatUnavailable(firstResult.unavailable),
+  };
 }
 
-const AGO = /^(\d+)([mhd])$/;
+const RELATIVE_TIME = /^(\d+)([mhd])$/;
 const UNIT_MS = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000 } as const;
 
-/** Parses `2026-11-27T10:00:00Z`, or `90m`, `2h`, `3d` ago. @returns ISO 8601 */
-function momentOption(args: Arguments, name: string, now: number): string | undefined {
+/**
+ * Reads an option that is either a time, such as `2026-11-27T10:00:00Z`, or a duration before now, such as `90m`, `2h`
+ * or `3d`.
+ * @returns the time in ISO 8601, or undefined if the option is not given
+ */
+function readTimeOption(args: Arguments, name: string, now: number): string | undefined {
   const value = stringOption(args, name);
   if (value === undefined) return undefined;
-  const ago = AGO.exec(value);
-  const time = ago
-    ? now - Number(ago[1]) * UNIT_MS[ago[2] as keyof typeof UNIT_MS]
+  const relative = RELATIVE_TIME.exec(value);
+  const time = relative
+    ? now - Number(relative[1]) * UNIT_MS[relative[2] as keyof typeof UNIT_MS]
     : Date.parse(value);
   if (Number.isNaN(time))
     throw new UsageError(
@@ -120,7 +135,7 @@ export const outbox: CommandDef = {
   ],
   words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),
   async run(ask, args) {
-    if (args.verb === undefined) return state(ask);
-    return verbOf(verbs, "outbox", args)(ask, args);
+    if (args.verb === undefined) return showOutboxes(ask);
+    return selectVerb(verbs, "outbox", args)(ask, args);
   },
 };

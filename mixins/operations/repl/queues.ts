@@ -1,9 +1,9 @@
-/** `queues`: depth and consumers of every queue. */
+/** The REPL command `queues`, which shows the number of messages and consumers of each queue. */
 import { isParkedQueue, needsConsumer } from "../../amqp/names.ts";
 import type { QueueDepth as Queue } from "../../amqp/queue-depths.ts";
 import type { Arguments, CommandDef } from "./command.ts";
 import type { Pause } from "./pauses.ts";
-import { table } from "./table.ts";
+import { formatTable } from "./table.ts";
 
 export const queues: CommandDef = {
   command: "queues [service]",
@@ -14,29 +14,35 @@ export const queues: CommandDef = {
   words: async (before, ask) => {
     if (before.length > 0) return [];
     const { items }: { items: Queue[] } = await ask("queues");
-    return [...new Set(items.map(({ name }) => serviceIn(name)))];
+    return [...new Set(items.map(({ name }) => parseServiceName(name)))];
   },
   async run(ask, args) {
     const data: { items: Queue[] } = await ask("queues");
-    const items = data.items.filter((queue) => wanted(queue, args));
+    const items = data.items.filter((queue) => matchesArguments(queue, args));
     const { items: pauses }: { items: Pause[] } = await ask("pauses").catch(() => ({
       items: [],
     }));
     const isPaused = ({ name }: Queue): boolean =>
       name.endsWith(".q") &&
-      pauses.some((one) => !one.kind && one.service === serviceIn(name));
-    const text = table(items, [
+      pauses.some((pause) => !pause.kind && pause.service === parseServiceName(name));
+    const text = formatTable(items, [
       { title: "queue", value: (queue) => queue.name, whole: true },
       { title: "messages", value: (queue) => queue.messages, right: true },
       { title: "consumers", value: (queue) => queue.consumers, right: true },
-      { title: "remark", value: (queue) => (isPaused(queue) ? "paused" : remark(queue)) },
+      {
+        title: "remark",
+        value: (queue) => (isPaused(queue) ? "paused" : describeQueue(queue)),
+      },
     ]);
     return { data: { items }, text };
   },
 };
 
-/** The name may begin with a prefix. */
-const serviceIn = (queue: string): string => {
+/**
+ * Returns the service that a queue belongs to. That is the word before `q`, `dlq` or `retry`, because the queue's name
+ * may have a prefix, as in `shop.shipping.dlq`.
+ */
+const parseServiceName = (queue: string): string => {
   const words = queue.split(".");
   return (
     words[words.findLastIndex((word) => ["q", "dlq", "retry"].includes(word)) - 1] ??
@@ -44,11 +50,11 @@ const serviceIn = (queue: string): string => {
   );
 };
 
-const wanted = (queue: Queue, { service, options }: Arguments): boolean =>
-  (service === undefined || serviceIn(queue.name) === String(service)) &&
+const matchesArguments = (queue: Queue, { service, options }: Arguments): boolean =>
+  (service === undefined || parseServiceName(queue.name) === String(service)) &&
   (!options.busy || (queue.messages ?? 0) > 0);
 
-function remark({ name, messages, consumers }: Queue): string {
+function describeQueue({ name, messages, consumers }: Queue): string {
   if (messages === null) return "does not exist";
   if (isParkedQueue(name))
     return messages > 0 ? "dead letters that could not be archived" : "";

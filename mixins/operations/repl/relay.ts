@@ -1,6 +1,6 @@
-/** `relay`: the active relay and its state. */
+/** The REPL command `relay`, which shows the relay's state and counters. */
 import type { CommandDef } from "./command.ts";
-import { facts } from "./table.ts";
+import { formatFields } from "./table.ts";
 
 export const relay: CommandDef = {
   command: "relay",
@@ -8,18 +8,21 @@ export const relay: CommandDef = {
   example: "relay --json",
   async run(ask) {
     const data: Record<string, unknown> = await ask("relay.status");
-    return { data, text: facts(flat(data)) };
+    return { data, text: formatFields(flatten(data)) };
   },
 };
 
-/** Nested counters become `tenure.published` and so on. */
-const flat = (value: object, prefix = ""): [string, unknown][] =>
-  Object.entries(value).flatMap(([name, inner]: [string, unknown]) =>
-    typeof inner === "object" &&
-    inner !== null &&
-    !Array.isArray(inner) &&
-    !(inner instanceof Date) &&
-    Object.keys(inner).length > 0
-      ? flat(inner, `${prefix}${name}.`)
-      : [[`${prefix}${name}`, inner] as [string, unknown]],
+/**
+ * Lists the fields of an object as pairs of name and value. A nested field gets a dotted name, such as
+ * `tenure.published`.
+ */
+const flatten = (value: object, prefix = ""): [string, unknown][] =>
+  Object.entries(value).flatMap(([name, fieldValue]: [string, unknown]) =>
+    typeof fieldValue === "object" &&
+    fieldValue !== null &&
+    !Array.isArray(fieldValue) &&
+    !(fieldValue instanceof Date) &&
+    Object.keys(fieldValue).length > 0
+      ? flatten(fieldValue, `${prefix}${name}.`)
+      : [[`${prefix}${name}`, fieldValue] as [string, unknown]],
   );

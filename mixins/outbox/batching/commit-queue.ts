@@ -1,8 +1,8 @@
 /** Commits the work of several callers in as few transactions as possible, so that none of them fails because of another. */
 import type { MongoClient } from "mongodb";
 import { endOrphans } from "../../mongo/orphans.ts";
-import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
-import { detach } from "../../util/process/async-context.ts";
+import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
+import { runDetached } from "../../util/process/async-context.ts";
 import type { BackgroundSlots } from "../../util/process/background-slots.ts";
 
 export interface SharingRules<T, R> {
@@ -56,7 +56,7 @@ export class CommitQueue<T extends object, R> {
     if (!oldest) return this.#running.length === 0 ? this.#rules.onEmpty?.() : undefined;
     const waitMs = this.#rules.waitMs(this.#waiting, this.#running);
     const leftMs = oldest.since + waitMs - performance.now();
-    if (leftMs <= 0) void detach(() => this.#start());
+    if (leftMs <= 0) void runDetached(() => this.#start());
     else if (Number.isFinite(leftMs))
       this.#timer = setTimeout(() => this.#startIfDue(), leftMs);
   }
@@ -109,7 +109,7 @@ function planAfter<M extends Caller<never>>(
   hasTime: boolean,
 ): Parts<M> {
   // A commit whose outcome is unknown concerns all, and must not be sent again.
-  if (part.length > 1 && !concernsAll(error)) {
+  if (part.length > 1 && !affectsAllOperations(error)) {
     const half = Math.ceil(part.length / 2);
     return [part.slice(0, half), part.slice(half), ...later];
   }

@@ -1,6 +1,10 @@
 import { VersionMismatchError } from "./errors.ts";
 
-/** Checks that the caller has seen the stored version. @throws VersionMismatchError */
+/**
+ * Checks that the caller has seen the current version of a document, for optimistic concurrency. Nothing is checked if
+ * `expected` is undefined.
+ * @throws VersionMismatchError if the document has another version
+ */
 export function checkVersion(
   { version }: { version: number },
   expected: number | undefined,

@@ -1,8 +1,10 @@
 /**
- * MongoDB error codes caused by the document or command itself: repeating the work gives the same error, whatever the
- * state of the server. Names and numbers are those of MongoDB's `src/mongo/base/error_codes.yml`; the last group are
- * assertions without a name. Codes that the server's state can cause too are not included (1 InternalError, 8
- * UnknownError, 20 IllegalOperation, 26 NamespaceNotFound, 96 OperationFailed).
+ * The MongoDB error codes that are caused by the document or the command itself, so that a retry would fail in the same
+ * way. The names and numbers are from MongoDB's `src/mongo/base/error_codes.yml`, except for the last group, which has
+ * no official names.
+ *
+ * Codes that the server's state can also cause are left out: 1 InternalError, 8 UnknownError, 20 IllegalOperation, 26
+ * NamespaceNotFound and 96 OperationFailed.
  */
 const CODES = {
   // Invalid values.
@@ -31,7 +33,7 @@ const CODES = {
   BSONObjectTooLarge: 10334,
   DuplicateKey: 11000,
   KeyTooLong: 17280,
-  // Paths that do not match the document.
+  // Field paths that are invalid, or that don't fit the document's structure.
   CannotMutateObject: 10,
   EmptyArrayOperation: 21,
   PathNotViable: 28,
@@ -53,13 +55,12 @@ const CODES = {
   IDLDuplicateField: 40413,
   IDLFailedToParse: 40414,
   IDLUnknownField: 40415,
-  // Limits for a single operation exceeded.
+  // A single operation or transaction exceeds a limit of memory or size.
   ExceededMemoryLimit: 146,
   TransactionTooLarge: 257,
   QueryExceededMemoryLimitNoDiskUseAllowed: 292,
   TransactionTooLargeForCache: 388,
-  // Assertions: document too large after an update or upsert, unknown expression or stage, conflicting paths, invalid
-  // pattern or coordinates.
+  // MongoDB's internal assertions, which have only a number. The names here are our own.
   UpdatedDocumentTooLarge: 17419,
   UpsertedDocumentTooLarge: 17420,
   UnknownExpression: 31325,

@@ -1,10 +1,13 @@
 /**
- * Errors are declared with a fixed code, an HTTP status, a message and optional data. Code must check the status and
- * code, never the message. Final errors are returned to the caller or create dead letters; infrastructure errors make
- * an event wait. They are declared in files named errors.ts, from which docs/developers/errors.md is generated.
+ * The general errors, and the functions that declare further errors. Each error has a fixed code, an HTTP status, a
+ * message and optional data. Code must recognise an error by its status or code, never by its message.
+ *
+ * Most errors are final: they are returned to the caller, or make an event a dead letter. An error that means an outage
+ * makes the event wait instead. Declare errors in files named errors.ts, because docs/developers/errors.md is generated
+ * from those files.
  */
 export interface FieldError {
-  /** JSON pointer into the input, such as `/title`. */
+  /** The JSON pointer of the invalid field within the input, such as `/title`. */
   path: string;
   message: string;
 }
@@ -12,15 +15,15 @@ export interface FieldError {
 export interface ErrorData {
   [key: string]: unknown;
   errors?: FieldError[];
-  /** Seconds until the same request may succeed, returned as `Retry-After`. */
+  /** The number of seconds after which the same request may succeed. It is sent in the header `Retry-After`. */
   retryAfter?: number;
 }
 
-/** No error names more fields or rows, however many faults the input has. */
-const MAX_NAMED = 100;
+/** The maximum number of invalid fields that one error lists. Further fields are left out. */
+const MAX_FIELD_ERRORS = 100;
 
 /**
- * Base class of all errors that a caller may see. `status` is the HTTP status, `code` a constant such as
+ * The base class of all errors that a caller may see. `status` is the HTTP status, and `code` is a constant such as
  * `ORDER_NOT_FOUND`.
  */
 export abstract class AppError extends Error {
@@ -30,28 +33,35 @@ export abstract class AppError extends Error {
   constructor(message: string, data: ErrorData = {}) {
     super(message);
     this.name = this.constructor.name;
-    this.data = data.errors ? { ...data, errors: data.errors.slice(0, MAX_NAMED) } : data;
+    this.data = data.errors
+      ? { ...data, errors: data.errors.slice(0, MAX_FIELD_ERRORS) }
+      : data;
   }
 }
 
-/** A declared error. Within a process, check it with `instanceof`; everywhere else by its `code`. */
+/**
+ * The class of a declared error. Within one process, recognise the error with `instanceof`. If it may come from another
+ * node, compare its `code`.
+ */
 export interface ErrorClass<A extends unknown[]> {
   readonly code: string;
   readonly status: number;
-  readonly sentence: string | ((...about: A) => string);
-  new (...about: A): Pick<AppError, keyof AppError>;
+  /** The error's message, or a function that builds the message from the constructor's arguments. */
+  readonly sentence: string | ((...args: A) => string);
+  new (...args: A): Pick<AppError, keyof AppError>;
 }
 
 /**
- * Declares errors of one status. Message and data are fixed, or functions of the error's arguments.
- * @example const QuotaReachedError = conflict("QUOTA_REACHED", (quota: number) => `All ${quota} bookings are used.`);
+ * Returns a function that declares error classes with the given HTTP status. An error's message and data are either
+ * fixed, or computed from the arguments of its constructor.
+ * @example const QuotaReachedError = conflict("QUOTA_REACHED", (quota: number) => `All ${quota} orders are used.`);
  */
 export const errorsOf =
   (status: number) =>
   <A extends unknown[] = []>(
     code: string,
-    sentence: string | ((...about: A) => string),
-    data: ErrorData | ((...about: A) => ErrorData) = {},
+    sentence: string | ((...args: A) => string),
+    data: ErrorData | ((...args: A) => ErrorData) = {},
   ): ErrorClass<A> =>
     class extends AppError {
       static readonly code = code;
@@ -59,64 +69,80 @@ export const errorsOf =
       static readonly sentence = sentence;
       readonly code: string = code;
       readonly status: number = status;
-      constructor(...about: A) {
+      constructor(...args: A) {
         super(
-          typeof sentence === "string" ? sentence : sentence(...about),
-          typeof data === "function" ? data(...about) : data,
+          typeof sentence === "string" ? sentence : sentence(...args),
+          typeof data === "function" ? data(...args) : data,
         );
-        this.name = nameOf(code);
+        this.name = toClassName(code);
       }
     };
 
-/** `SLOT_TAKEN` -> SlotTakenError */
-const nameOf = (code: string): string =>
+/** Converts a code such as `SLOT_TAKEN` to the name `SlotTakenError`. */
+const toClassName = (code: string): string =>
   `${code.toLowerCase().replace(/(?:^|_)([a-z\d])/g, (_, first: string) => first.toUpperCase())}Error`;
 
-/** An internal failure that no caller sees. Its code is stored as the reason. */
+/**
+ * Declares the class of an internal error, which has a code but no HTTP status. Callers never see it, but its code is
+ * stored as the reason why a handler or job failed.
+ */
 export const failure = (code: string) =>
   class extends Error {
     static readonly code = code;
     readonly code = code;
   };
 
-/** Error data for a single invalid field. */
+/** Returns the error data for one invalid field, which `path` names as a JSON pointer. */
 export const at = (path: string, message: string): ErrorData => ({
   errors: [{ path, message }],
 });
 
-/** 401: the caller has no valid credentials. */
+/** Declares an error with status 401: the caller has no valid credentials. */
 export const unauthenticated = errorsOf(401);
-/** 403: the caller is not allowed to do this. */
+/** Declares an error with status 403: the caller is not allowed to do this. */
 export const forbidden = errorsOf(403);
-/** 404: it does not exist, or the caller may not know that it does. */
+/** Declares an error with status 404: the resource does not exist, or the caller may not know that it exists. */
 export const notFound = errorsOf(404);
-/** 409: the current state does not allow the command. */
+/** Declares an error with status 409: the resource's current state does not allow the request. */
 export const conflict = errorsOf(409);
-/** 413: a size limit is exceeded. */
+/** Declares an error with status 413: the request exceeds a size limit. */
 export const tooLarge = errorsOf(413);
-/** 422: the input breaks a rule of the schema or domain; `data.errors` names the fields. */
+/**
+ * Declares an error with status 422: the input breaks its schema or a business rule. `data.errors` lists the invalid
+ * fields.
+ */
 export const invalid = errorsOf(422);
-/** 429: a rate limit is exceeded. */
+/** Declares an error with status 429: the caller has exceeded a rate limit. */
 export const rateLimited = errorsOf(429);
-/** 503: something that is needed is unavailable; the same request may succeed later. */
+/**
+ * Declares an error with status 503: a needed server or service is unavailable, so the same request may succeed later.
+ */
 export const unavailable = errorsOf(503);
 
-// For general errors whose message is written where they are thrown.
-const told = (message: string, _data?: ErrorData): string => message;
-const given = (_message: string, data: ErrorData = {}): ErrorData => data;
+// The general errors below take their message and their data as the constructor's arguments. These two functions pass
+// them on.
+const passMessage = (message: string, _data?: ErrorData): string => message;
+const passData = (_message: string, data: ErrorData = {}): ErrorData => data;
 
-export const UnauthenticatedError = unauthenticated("UNAUTHENTICATED", told, given);
-export const ForbiddenError = forbidden("FORBIDDEN", told, given);
+export const UnauthenticatedError = unauthenticated(
+  "UNAUTHENTICATED",
+  passMessage,
+  passData,
+);
+export const ForbiddenError = forbidden("FORBIDDEN", passMessage, passData);
 export const NotFoundError = notFound(
   "NOT_FOUND",
   (what: string) => `${what} was not found.`,
 );
-export const ConflictError = conflict("CONFLICT", told, given);
-export const InvalidInputError = invalid("INVALID_INPUT", told, given);
-export const RateLimitedError = rateLimited("RATE_LIMITED", told, given);
-/** From a handler, it makes the event wait without counting an attempt. */
-export const UnavailableError = unavailable("UNAVAILABLE", told, given);
-/** `If-Match` names another version than the stored one. */
+export const ConflictError = conflict("CONFLICT", passMessage, passData);
+export const InvalidInputError = invalid("INVALID_INPUT", passMessage, passData);
+export const RateLimitedError = rateLimited("RATE_LIMITED", passMessage, passData);
+/**
+ * Something that is needed is temporarily unavailable. If an event handler throws this error, the event waits and uses
+ * up no attempt.
+ */
+export const UnavailableError = unavailable("UNAVAILABLE", passMessage, passData);
+/** The version in the header `If-Match` differs from the resource's stored version. */
 export const VersionMismatchError = errorsOf(412)(
   "VERSION_MISMATCH",
   (expected: number, actual: number) =>
@@ -125,29 +151,32 @@ export const VersionMismatchError = errorsOf(412)(
 /** An action that requires a file was called without one. */
 export const MalformedUploadError = invalid("UPLOAD_MISSING", "The body must be a file.");
 
-/** The commit was sent, and nobody has said what became of it. */
+/** The commit was sent to MongoDB, but was not confirmed. The transaction may or may not have been saved. */
 export const CommitUnknownError = unavailable(
   "COMMIT_UNKNOWN",
   "The change may or may not have been saved. Repeat the request only with the idempotency key that it had, or check first whether it took effect.",
   { tellReason: true },
 );
-/** Work on `tx` has outlived the transaction's function. */
+/** `tx` was used after the transaction's function had ended, usually because a promise was not awaited. */
 export const TransactionEndedError = errorsOf(500)(
   "TRANSACTION_ENDED",
   "tx was used outside of its transaction, whose function had ended; remedy: await all work that uses tx, with for…of or Promise.all instead of forEach.",
 );
-/** Every attempt has met a conflict, after an action that it called had committed. */
+/**
+ * A transaction keeps conflicting with its own side effect: in every attempt it calls an action that commits
+ * separately, and then gets a write conflict.
+ */
 export const SelfConflictError = errorsOf(500)(
   "TRANSACTION_SELF_CONFLICT",
   "A transaction keeps conflicting, and calls an action that commits by itself in every attempt; remedy: do that action's work through tx, in a method, or after the transaction.",
 );
-/** Branches of one transaction have held the same lock at the same time. */
+/** Two parallel branches of one transaction, for example in `Promise.all`, hold the same lock at the same time. */
 export const LockSharedError = errorsOf(500)(
   "TRANSACTION_LOCK_SHARED",
   (key: string) =>
     `Branches of one transaction hold the lock ${key} at the same time, so it can't keep them apart; remedy: run them one after the other, with for…of instead of Promise.all.`,
 );
-/** A handler has passed its time limit. */
+/** An event handler has exceeded its time limit. */
 export const HandlerTimeoutError = failure("HANDLER_TIMEOUT");
-/** A job has passed its time limit. */
+/** A job has exceeded its time limit. */
 export const JobTimeoutError = failure("JOB_TIMEOUT");

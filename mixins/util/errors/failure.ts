@@ -1,4 +1,7 @@
-/** Classifies errors by their origin, class and code, never by their message, except for Atlas's catch-all code. */
+/**
+ * Classifies errors, for example as outages or as mistakes in the data. It uses an error's origin, class and code. It
+ * reads the message only for one code of MongoDB Atlas, which has many meanings.
+ */
 import { Errors } from "moleculer";
 import {
   MongoAPIError,
@@ -11,46 +14,58 @@ import {
   MongoServerError,
   MongoTopologyClosedError,
 } from "mongodb";
-import { partOf } from "../values/part-of.ts";
+import { getField } from "../values/part-of.ts";
 import { DATA_ERRORS } from "./data-errors.ts";
 import { CommitUnknownError } from "./errors.ts";
-import { isFromProgram, rethrowFromBackbone } from "./origin.ts";
+import { isFromApplication, rethrowFromBackbone } from "./origin.ts";
 
 const WRITE_CONFLICT = 112;
 const UNAUTHORIZED = 13;
 const AUTHENTICATION_FAILED = 18;
-/** The shared tiers of Atlas use this code for all of their own errors, so only the message tells them apart. */
+/**
+ * The shared tiers of MongoDB Atlas use this code for all of their own errors, so only the message tells those errors
+ * apart.
+ */
 const ATLAS_ERROR = 8000;
 const DUPLICATE_KEY = 11000;
-/** Node's own errors. mongodb 7 does not wrap them if a connection ends before a command was written. */
-const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
+/**
+ * Node's codes for a closed socket. Version 7 of the MongoDB driver throws such errors unwrapped if a connection ends
+ * before a command was written.
+ */
+const SOCKET_CLOSED_CODES: readonly unknown[] = ["EPIPE", "ECONNRESET"];
 
-/** Other transactions kept changing the same documents until the deadline. */
+/**
+ * Returns whether the error is MongoDB's write conflict, which means that another transaction has changed the same
+ * document.
+ */
 export const isWriteConflict = (error: unknown): boolean =>
   error instanceof MongoServerError && error.code === WRITE_CONFLICT;
 
-const isAtlasError = (error: unknown, words: string): boolean =>
-  partOf(error, "code") === ATLAS_ERROR && messageOfError(error).includes(words);
+const isAtlasError = (error: unknown, messagePart: string): boolean =>
+  getField(error, "code") === ATLAS_ERROR && messageOfError(error).includes(messagePart);
 
-/** The user lacks a permission. */
+/** Returns whether MongoDB has rejected an operation because the database user lacks a permission. */
 export const isUnauthorized = (error: unknown): boolean =>
-  partOf(error, "code") === UNAUTHORIZED ||
-  ["not allowed to do action", "not authorized on", "CMD_NOT_ALLOWED"].some((words) =>
-    isAtlasError(error, words),
+  getField(error, "code") === UNAUTHORIZED ||
+  ["not allowed to do action", "not authorized on", "CMD_NOT_ALLOWED"].some(
+    (messagePart) => isAtlasError(error, messagePart),
   );
 
-/** The password is wrong, or the user lacks a permission: waiting does not help. */
-export const isRefusedLogin = (error: unknown): error is MongoServerError =>
+/** Returns whether MongoDB has rejected the password, or the database user lacks a permission. Waiting fixes neither. */
+export const isAuthFailure = (error: unknown): error is MongoServerError =>
   error instanceof MongoServerError &&
   (error.code === AUTHENTICATION_FAILED ||
     isAtlasError(error, "bad auth") ||
     isUnauthorized(error));
 
-/** A unique index already contains the value. */
+/** Returns whether a write has failed because a unique index already contains the value. */
 export const isDuplicateKey = (error: unknown): error is MongoServerError =>
   error instanceof MongoServerError && error.code === DUPLICATE_KEY;
 
-/** For unordered bulk writes: everything else was written. */
+/**
+ * Returns whether duplicate keys are the only errors of a bulk write. If the write was unordered, all its other
+ * documents have then been written.
+ */
 export const isAllDuplicateKeys = (error: unknown): boolean =>
   error instanceof MongoBulkWriteError &&
   isDuplicateKey(error) &&
@@ -58,15 +73,18 @@ export const isAllDuplicateKeys = (error: unknown): boolean =>
   [error.writeErrors].flat().every(({ code }) => code === DUPLICATE_KEY);
 
 /**
- * Only errors caused by the operation itself are listed. Everything else (blocked writes, missing permissions, full
- * disk, unknown codes) depends on the server's state, so the same operation may succeed later.
+ * Returns whether an error means that MongoDB is unavailable, so that the same operation may succeed later. A server
+ * error counts as such unless it is a write conflict, or its code is known to be caused by the operation itself. So a
+ * full disk, a missing permission and any unknown code count as unavailable.
  */
 function isMongoUnavailable(error: MongoError): boolean {
   if (isWriteConflict(error)) return false;
   if (hasRetryLabel(error)) return true;
-  if (error instanceof MongoServerError) return !codesOf(error).every(isOfTheData);
+  if (error instanceof MongoServerError)
+    return !listErrorCodes(error).every(isDataErrorCode);
   return (
-    !(error instanceof MongoAPIError) || CLOSED.some((closed) => error instanceof closed)
+    !(error instanceof MongoAPIError) ||
+    CLIENT_CLOSED_ERRORS.some((errorClass) => error instanceof errorClass)
   );
 }
 
@@ -75,8 +93,11 @@ const hasRetryLabel = (error: MongoError): boolean =>
   error.hasErrorLabel("RetryableWriteError") ||
   error.hasErrorLabel("SystemOverloadedError");
 
-/** Misuse errors of the driver that are caused by the state of the client. All others are bugs in our code. */
-const CLOSED = [
+/**
+ * The driver's API errors that only mean that the client or its session is closed. All other API errors are bugs in the
+ * calling code.
+ */
+const CLIENT_CLOSED_ERRORS = [
   MongoClientClosedError,
   MongoExpiredSessionError,
   MongoNotConnectedError,
@@ -84,98 +105,125 @@ const CLOSED = [
   MongoTopologyClosedError,
 ];
 
-const isOfTheData = (code: unknown): boolean => DATA_ERRORS.has(code);
+const isDataErrorCode = (code: unknown): boolean => DATA_ERRORS.has(code);
 
-/** A bulk write has one code per refused write, and none if it did not reach the server. */
-function codesOf(error: MongoServerError): unknown[] {
+/**
+ * Returns all codes of an error. A bulk write has a code for each rejected write, and its code is undefined if it did
+ * not reach the server.
+ */
+function listErrorCodes(error: MongoServerError): unknown[] {
   if (!(error instanceof MongoBulkWriteError)) return [error.code];
-  const concern = error.result?.getWriteConcernError?.();
+  const writeConcernError = error.result?.getWriteConcernError?.();
   return [
     error.code,
     ...[error.writeErrors ?? []].flat().map(({ code }) => code),
-    ...(concern ? [concern.code] : []),
+    ...(writeConcernError ? [writeConcernError.code] : []),
   ];
 }
 
 /**
- * Reading or writing our own bookkeeping (inbox, attempts, archive) has failed. This is never the event's fault,
- * whatever the code, so the consumer waits.
+ * The library could not read or write its own records, such as the inbox, the attempts or the dead letters. That is
+ * never the event's fault, so the consumer treats it as an outage and waits, whatever the error's code.
  */
 export class BookkeepingError extends Error {
   readonly code: string;
-  constructor(what: string, cause: unknown) {
-    super(`${what} failed: ${messageOfError(cause)}`, { cause });
+  constructor(operation: string, cause: unknown) {
+    super(`${operation} failed: ${messageOfError(cause)}`, { cause });
     this.name = "BookkeepingError";
     this.code = codeOf(cause);
   }
 }
 
-/** Conflicts with other transactions pass unchanged, because the caller handles them. */
-export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T> {
+/**
+ * Awaits a read or write of the library's own records, and wraps its error in a BookkeepingError. Outages, write
+ * conflicts and duplicate keys are not wrapped, because the caller handles those itself.
+ */
+export async function bookkeeping<T>(operation: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    const isPlain = isTransient(error) || isDuplicateKey(error);
-    return rethrowFromBackbone(isPlain ? error : new BookkeepingError(what, error));
+    const isPassedOn = isTransient(error) || isDuplicateKey(error);
+    return rethrowFromBackbone(
+      isPassedOn ? error : new BookkeepingError(operation, error),
+    );
   }
 }
 
 /**
- * True if something that is needed is unavailable, such as MongoDB or another service. The same work may succeed later:
- * jobs wait, and requests are answered with 503.
+ * Returns whether the error means that MongoDB or a called service is unavailable. The same work may succeed later, so
+ * a job then waits, and a request gets the status 503.
  */
 export function isInfrastructureFailure(error: unknown): boolean {
-  if (isFromProgram(error)) return false;
+  if (isFromApplication(error)) return false;
   if (error instanceof MongoError) return isMongoUnavailable(error);
   return (
     error instanceof BookkeepingError ||
     isServiceUnavailable(error) ||
-    isServerOutOfReach(error)
+    isServerUnreachable(error)
   );
 }
 
-/** Moleculer's codes for a service that is unknown, overloaded, disconnected, stopping or silent. */
-const NOT_SERVED: readonly unknown[] = [404, 429, 502, 503, 504];
+/**
+ * The codes with which Moleculer reports that a called service is unknown, overloaded, disconnected, stopping or not
+ * responding.
+ */
+const UNAVAILABLE_CODES: readonly unknown[] = [404, 429, 502, 503, 504];
 
-/** A called service has not served the call. Moleculer calls an error 500 retryable too, but that is the service's answer. */
+/**
+ * Returns whether a call has failed because the called service is unavailable. Moleculer also marks errors with code
+ * 500 as retryable, but those come from a service that did respond, so they don't count.
+ */
 export const isServiceUnavailable = (error: unknown): boolean =>
-  !isFromProgram(error) &&
+  !isFromApplication(error) &&
   (error instanceof Errors.MoleculerRetryableError
-    ? NOT_SERVED.includes(error.code)
-    : // A call is skipped if the caller's time has ended before it.
+    ? UNAVAILABLE_CODES.includes(error.code)
+    : // Moleculer skips a call if the caller's own time limit has already passed.
       error instanceof Errors.RequestSkippedError ||
-      partOf(error, "code") === "UNAVAILABLE");
+      getField(error, "code") === "UNAVAILABLE");
 
-/** There was no response: the server or the network is down. */
-export const isServerOutOfReach = (error: unknown): boolean =>
-  !isFromProgram(error) &&
+/** Returns whether an operation has failed without any response, because the server or the network is down. */
+export const isServerUnreachable = (error: unknown): boolean =>
+  !isFromApplication(error) &&
   (error instanceof MongoError
     ? !(error instanceof MongoServerError) && isMongoUnavailable(error)
     : error instanceof CommitUnknownError ||
-      SOCKET_ENDED.includes(partOf(error, "code")));
+      SOCKET_CLOSED_CODES.includes(getField(error, "code")));
 
-/** States of the server: no primary, stepping or shutting down, full disk, blocked writes. */
-const OF_THE_SERVER = new Set<unknown>([
+/**
+ * MongoDB's error codes for a state of the whole server: it is unreachable, is not the primary, is stepping down or
+ * shutting down, has a full disk, or blocks writes.
+ */
+const SERVER_STATE_CODES = new Set<unknown>([
   6, 7, 64, 89, 91, 189, 371, 9001, 10107, 11600, 11602, 13435, 13436, 14031,
 ]);
 
-/** Any other operation would fail in the same way. Other errors may concern only one of several operations. */
-export const concernsAll = (error: unknown): boolean =>
-  isServerOutOfReach(error) ||
+/**
+ * Returns whether the error would make any other operation fail too, as an unreachable server does. If it returns
+ * false, the error may be caused by just one operation of a batch.
+ */
+export const affectsAllOperations = (error: unknown): boolean =>
+  isServerUnreachable(error) ||
   (error instanceof MongoServerError &&
-    (OF_THE_SERVER.has(error.code) || isRefusedLogin(error)) &&
-    !isFromProgram(error));
-
-/** An outage or a conflict. The work itself is not to blame and can be repeated. */
-export const isTransient = (error: unknown): boolean =>
-  isInfrastructureFailure(error) || (isWriteConflict(error) && !isFromProgram(error));
-
-/** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. Before 8.3, these have no label. */
-const OVERLOADED: readonly unknown[] = [24, 202, 262, 365, 462];
+    (SERVER_STATE_CODES.has(error.code) || isAuthFailure(error)) &&
+    !isFromApplication(error));
 
 /**
- * Whether a handler's error counts as an attempt. MongoDB has thousands of codes for refusing a document, so an unknown one
- * counts. If it is the server's state after all, recording the attempt fails too, and nothing is counted.
+ * Returns whether the error is an outage or a write conflict. The failed work is then not at fault, and can be
+ * repeated.
+ */
+export const isTransient = (error: unknown): boolean =>
+  isInfrastructureFailure(error) || (isWriteConflict(error) && !isFromApplication(error));
+
+/**
+ * MongoDB's error codes for overload: it has timed out waiting for a lock or a connection, is short of cache, or limits
+ * the rate. They are listed because MongoDB before 8.3 doesn't give them the label `SystemOverloadedError`.
+ */
+const OVERLOAD_CODES: readonly unknown[] = [24, 202, 262, 365, 462];
+
+/**
+ * Returns whether a handler's error uses up one of the event's attempts. Outages and write conflicts don't. An unknown
+ * MongoDB code does, because MongoDB has thousands of codes for rejecting a document. If such a code is an outage after
+ * all, recording the attempt fails too, so no attempt is lost.
  */
 export function countsAsAttempt(error: unknown): boolean {
   if (!isTransient(error)) return true;
@@ -185,20 +233,26 @@ export function countsAsAttempt(error: unknown): boolean {
     !(
       isWriteConflict(error) ||
       hasRetryLabel(error) ||
-      concernsAll(error) ||
-      OVERLOADED.includes(error.code)
+      affectsAllOperations(error) ||
+      OVERLOAD_CODES.includes(error.code)
     )
   );
 }
 
-/** A stable word for logs, headers and dead letters: the error's code, or its class name. */
+/**
+ * Returns a stable identifier of an error for logs, headers and dead letters: its code if that is a string, and
+ * otherwise its name.
+ */
 export function codeOf(error: unknown): string {
-  const [code, name] = [partOf(error, "code"), partOf(error, "name")];
+  const [code, name] = [getField(error, "code"), getField(error, "name")];
   if (typeof code === "string" && code !== "") return code;
   return typeof name === "string" && name !== "" ? name : "UNKNOWN";
 }
 
-/** A program can throw anything, also an object that has no text. */
+/**
+ * Returns the message of any thrown value. It returns an empty string for an object that can't be converted to a
+ * string.
+ */
 export function messageOfError(error: unknown): string {
   try {
     return String(error instanceof Error ? error.message : error);

@@ -1,23 +1,31 @@
 /**
- * Where an error arose. A reset socket or a code 503 is an outage only if it comes from the backbone's own client or from a
- * call. What a program's own code throws is its failure, whatever the code.
+ * Records whether an error came from the library (`backbone`) or from the application's own code (`program`). A closed
+ * socket or a code 503 counts as an outage only if it comes from the library's MongoDB client or from a call to a
+ * service. If the application's own code throws the same error, it is an ordinary failure.
  */
 import { AppError } from "./errors.ts";
 
 const origins = new WeakMap<object, "backbone" | "program">();
 
-/** The first note stays, because an error passes the program's code on its way up. */
-function note(error: unknown, origin: "backbone" | "program"): never {
+/**
+ * Records the error's origin, and throws the error. An origin that is already recorded is kept, because an error from
+ * the library also passes through the application's code on its way up.
+ */
+function markAndThrow(error: unknown, origin: "backbone" | "program"): never {
   if (typeof error === "object" && error !== null && !origins.has(error))
     origins.set(error, origin);
   throw error;
 }
 
-export const rethrowFromBackbone = (error: unknown): never => note(error, "backbone");
+export const rethrowFromBackbone = (error: unknown): never =>
+  markAndThrow(error, "backbone");
 
-/** A declared error, such as UnavailableError, says itself what it means. */
-export const rethrowFromProgram = (error: unknown): never =>
-  note(error, error instanceof AppError ? "backbone" : "program");
+/**
+ * Rethrows an error that the application's code has thrown, and records that origin. A declared error (an AppError) is
+ * recorded as the library's instead, so that an UnavailableError still counts as an outage.
+ */
+export const rethrowFromApplication = (error: unknown): never =>
+  markAndThrow(error, error instanceof AppError ? "backbone" : "program");
 
-export const isFromProgram = (error: unknown): boolean =>
+export const isFromApplication = (error: unknown): boolean =>
   origins.get(error as object) === "program";

@@ -1,17 +1,17 @@
-/** What is logged and stored of a failed handler or job. */
+/** Extracts the details that are logged and stored about the error of a handler or a job. */
 import { codeOf, messageOfError } from "./failure.ts";
 import { findSourceLocation } from "./source-location.ts";
 
-const MAX_MESSAGE = 500;
+const MAX_TEXT_LENGTH = 500;
 
 export interface ErrorReport {
   code: string;
   message: string;
-  /** File, line and column in the program. */
+  /** The file, line and column of the application's code that threw the error. */
   place?: string;
 }
 
-/** A failure that was stored, maybe by another process. */
+/** An error that is recreated from a stored report, which another process may have written. */
 export class RecordedError extends Error {
   readonly code: string;
   readonly place: string | undefined;
@@ -22,17 +22,20 @@ export class RecordedError extends Error {
   }
 }
 
-export function reportError(error: unknown): ErrorReport {
+export function toErrorReport(error: unknown): ErrorReport {
   const place = error instanceof RecordedError ? error.place : findSourceLocation(error);
   return {
-    code: codeOf(error).slice(0, MAX_MESSAGE),
-    message: messageOfError(error).slice(0, MAX_MESSAGE),
+    code: codeOf(error).slice(0, MAX_TEXT_LENGTH),
+    message: messageOfError(error).slice(0, MAX_TEXT_LENGTH),
     ...(place && { place }),
   };
 }
 
-/** For logs, and so without the message, which may quote personal data. */
+/**
+ * Describes an error for the log by its code and source location. The message is left out, because it may quote
+ * personal data.
+ */
 export function describeError(error: unknown): string {
-  const { code, place } = reportError(error);
+  const { code, place } = toErrorReport(error);
   return place ? `${code} at ${place}` : code;
 }

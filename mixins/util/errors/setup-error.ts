@@ -1,4 +1,7 @@
-/** A mistake in how the backbone or a service is set up. It ends the start. */
+/**
+ * A mistake in the configuration of the library or of a service, which usually prevents the node from starting. The
+ * message says how to fix it.
+ */
 export class SetupError extends Error {
   constructor(reason: string, remedy: string) {
     super(`${reason}. Remedy: ${remedy}.`);

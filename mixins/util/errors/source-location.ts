@@ -1,26 +1,32 @@
-/** Where in the program's code an error arose. Unlike its message, that is never personal data. */
-import { partOf } from "../values/part-of.ts";
+/**
+ * Finds the line of the application's code that has thrown an error. Unlike the error's message, this location contains
+ * no personal data, so it can be logged.
+ */
+import { getField } from "../values/part-of.ts";
 import { messageOfError } from "./failure.ts";
 
-const FRAME = "    at ";
-const PACKAGED = "/@residents/backbone/";
-/** The stack of their errors may not reach the program at all. */
-const PEERS = /\/node_modules\/(mongodb|bson|mongoose|amqplib|moleculer)\//;
+const FRAME_PREFIX = "    at ";
+const PACKAGE_PATH = "/@residents/backbone/";
+/**
+ * Stack frames in these packages are skipped. The stack of their errors may contain no application code at all, and
+ * must then give no location.
+ */
+const PEER_DEPENDENCIES = /\/node_modules\/(mongodb|bson|mongoose|amqplib|moleculer)\//;
 const MAX_LENGTH = 300;
 
 function listLocations(error: unknown): string[] {
-  const stack = partOf(error, "stack");
+  const stack = getField(error, "stack");
   if (typeof stack !== "string") return [];
   const message = messageOfError(error);
   const end = stack.includes(message) ? stack.indexOf(message) + message.length : 0;
   return stack
     .slice(end)
     .split("\n")
-    .filter((line) => line.startsWith(FRAME))
+    .filter((line) => line.startsWith(FRAME_PREFIX))
     .map((line) =>
       line.endsWith(")")
         ? line.slice(line.indexOf("(") + 1, -1)
-        : line.slice(FRAME.length).replace(/^async /, ""),
+        : line.slice(FRAME_PREFIX.length).replace(/^async /, ""),
     )
     .map((location) => location.replace(/^file:\/\//, "").replaceAll("\\", "/"))
     .filter(
@@ -29,20 +35,24 @@ function listLocations(error: unknown): string[] {
     );
 }
 
-const [HERE = ""] = listLocations(new Error());
-const LIBRARY = HERE.includes("/util/errors/")
-  ? HERE.slice(0, HERE.lastIndexOf("util/errors/"))
-  : PACKAGED;
+const [OWN_LOCATION = ""] = listLocations(new Error());
+const LIBRARY_PATH = OWN_LOCATION.includes("/util/errors/")
+  ? OWN_LOCATION.slice(0, OWN_LOCATION.lastIndexOf("util/errors/"))
+  : PACKAGE_PATH;
 
 const countPackages = (location: string): number =>
   location.split("/node_modules/").length;
 
-/** @returns file, line and column, such as `orders.service.js:12:7`, if the stack reaches beyond the library */
+/**
+ * Returns the file, line and column of the first stack frame in the application, such as `orders.service.js:12:7`.
+ * Returns undefined if the stack has no such frame.
+ */
 export function findSourceLocation(error: unknown): string | undefined {
   const locations = listLocations(error).filter(
-    (location) => !location.includes(LIBRARY) && !PEERS.test(location),
+    (location) => !location.includes(LIBRARY_PATH) && !PEER_DEPENDENCIES.test(location),
   );
-  // The program may be an installed package itself. Its dependencies lie deeper then.
+  // Use the frames with the fewest `node_modules` in their path. The application may itself be installed in
+  // `node_modules`, and its dependencies are then nested deeper.
   const depth = Math.min(...locations.map(countPackages));
   return locations
     .find((location) => countPackages(location) === depth)

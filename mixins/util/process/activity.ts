@@ -1,52 +1,70 @@
-/** What a node does in the background, counted so that `settled()` can tell when it is idle. */
+/** Tracks the background work of a node, so that the test helper `settled()` can tell when the node is idle. */
 import { Traffic } from "./traffic.ts";
 
-/** A running consumer, job runner, archiver of dead letters or timer of delayed events. */
+/**
+ * Something that works in the background: a consumer, a job runner, an archiver of dead letters, or the timer for
+ * delayed events.
+ */
 export interface Worker {
-  /** What it is working on in this process, as a sentence; undefined: nothing. */
+  /** Describes what the worker is doing in this process right now, or returns undefined if it is idle. */
   busy(): string | undefined;
-  /** Asks its server for work that it has not begun, and begins it. @returns the same kind of sentence */
+  /**
+   * Asks MongoDB or RabbitMQ for work that the worker has not begun yet, and begins it if it can.
+   * @returns a description of that work, or undefined if there is none
+   */
   waiting(): Promise<string | undefined>;
-  /** Begins work that only waits for a larger batch. */
+  /** Immediately begins any work that is only waiting for its batch to fill. */
   hurry?(): void;
-  /** An operator may have paused or resumed it. */
+  /** Called when an operator may have paused or resumed this worker, so that it checks the current pauses. */
   followPauses?(): void;
   report?(): WorkerReport;
 }
 
-/** What a worker tells the other nodes with every heartbeat. */
+/** The state that a worker adds to its node's heartbeat in MongoDB, from which the health check reads it. */
 export type WorkerReport = ConsumerReport | RunnerReport;
 
 export interface ConsumerReport {
   consumer: string;
-  /** How long it has had its oldest unacknowledged message. RabbitMQ does not tell. */
+  /** How long the consumer has held its oldest unacknowledged message. RabbitMQ can't provide this figure. */
   holdsForMs: number;
-  /** How many messages it has. Absent before 1.4.0. */
+  /** The number of unacknowledged messages that the consumer holds. Nodes before release 1.4.0 don't report it. */
   held?: number;
-  /** Attempts that have ended since the start, in any way. */
+  /** The number of attempts that have ended since the consumer started, whether they succeeded or failed. */
   results: number;
-  /** A handler runs within its time limit, or an event waits for its retry or for a larger batch. */
+  /**
+   * Whether there is a normal reason for holding messages: a handler is running within its time limit, or an event is
+   * waiting for its retry or for its batch to fill.
+   */
   isWithinLimits: boolean;
-  /** Its database takes no writes. */
+  /** Whether the consumer has paused itself because its database accepts no writes. */
   isPaused: boolean;
-  /** It keeps postponing events, last for an error with this code. */
+  /**
+   * Set while the consumer keeps postponing events because of an outage. It has the code of the latest error, and how
+   * long this has lasted.
+   */
   postponed?: { code: string; forMs: number } | undefined;
 }
 
 export interface RunnerReport {
   database: string;
-  /** As they are stored. */
+  /** The job types that the runner runs, under the names that are stored in the jobs. */
   kinds: string[];
   lanes: string[];
-  /** By stored kind: the jobs that have ended since the start, and when the last did. Absent before 1.4.0, as is the next field. */
+  /**
+   * For each job type, the number of jobs that have ended since the runner started, and when the last one ended. Nodes
+   * before release 1.4.0 don't report it.
+   */
   ended?: { kind: string; count: number; at: Date }[];
-  /** The stored kinds with `perSecond`, and the lanes of such pools. */
+  /** The job types and the lanes that have a rate limit (`perSecond`). Nodes before release 1.4.0 don't report them. */
   limited?: { kinds: string[]; lanes: string[] };
-  /** Those of them that a `throttle` holds back. Absent before 1.5.0, as is the next field. */
+  /**
+   * The rate-limited job types and lanes that are currently waiting because a job has called `throttle`. Nodes before
+   * release 1.5.0 don't report them.
+   */
   throttled?: { kinds: string[]; lanes: string[] };
-  /** The stored kinds with `repeat`. */
+  /** The job types that have a schedule (`repeat`). Nodes before release 1.5.0 don't report them. */
   schedules?: string[];
-  /** The code of the error with which its last claim has failed. */
+  /** The error's code if the runner's last attempt to claim due jobs has failed. */
   fault?: string | undefined;
 }
 
@@ -55,27 +73,36 @@ interface Row {
   eventType: string;
 }
 
-/** Hears of the outbox rows that this node commits, and of those whose result its relay has stored. */
+/**
+ * Is notified when this node commits an outbox row, and when this node's relay has stored the result of publishing a
+ * row.
+ */
 export interface RowWatcher {
   committed(database: string, row: Row): void;
   finished(database: string, id: string): void;
 }
 
 export interface RetryCount {
-  /** Messages that this node has sent to a retry queue, less those that came back. */
+  /** The number of messages that this node has sent to a retry queue, minus those that have come back. */
   waiting: number;
-  /** Retries that arrived while it waited for none. */
+  /**
+   * The number of retried messages that arrived while this node expected none, for example because another node sent
+   * them.
+   */
   fromElsewhere: number;
 }
 
 export class Activity {
   readonly workers = new Set<Worker>();
   readonly traffic = new Traffic();
-  /** Outbox rows committed, messages received and jobs begun, since the start. */
+  /**
+   * The number of outbox rows committed, messages received and jobs begun so far. If it doesn't change, no new work has
+   * started.
+   */
   steps = 0;
-  /** By service. */
+  /** The counts of messages in retry queues, by service. */
   readonly retries = new Map<string, RetryCount>();
-  /** Set by `settled()`. */
+  /** The listener for this node's outbox rows. The test helper `settled()` sets it. */
   rows: RowWatcher | undefined;
 
   committed(database: string, row: Row): void {
@@ -83,7 +110,10 @@ export class Activity {
     this.rows?.committed(database, row);
   }
 
-  /** @param change 1: one is being sent to a retry queue; -1: one came back, or was not taken */
+  /**
+   * Updates the number of a service's messages that are in retry queues.
+   * @param change 1 if a message is being sent to a retry queue, and -1 if one has come back or could not be sent
+   */
   countRetry(service: string, change: 1 | -1): void {
     const count = this.retries.get(service) ?? { waiting: 0, fromElsewhere: 0 };
     this.retries.set(service, count);

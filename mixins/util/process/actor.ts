@@ -1,37 +1,40 @@
-/** Who calls, as the usual gateways and tokens put it into `ctx.meta`. */
+/** Finds the id of the calling user (the actor) in `ctx.meta`, in the fields where common gateways and tokens put it. */
 import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import { canonicalJson } from "../values/canonical.ts";
 import { formatId } from "../values/ids.ts";
-import { partOf } from "../values/part-of.ts";
+import { getField } from "../values/part-of.ts";
 
-/** The actor of calls without a user. */
-export const SYSTEM = "system";
+/** The actor id of calls that have no user. */
+export const SYSTEM_ACTOR = "system";
 
-/** Begins the actor of a user whose id was not found. */
-export const FINGERPRINT = "unidentified:";
+/** The prefix of the actor id for a user whose own id was not found in `ctx.meta`. */
+export const FINGERPRINT_PREFIX = "unidentified:";
 
-const BESIDE_USER = ["userId", "userID", "user_id"];
-const IN_USER = ["id", "_id", ...BESIDE_USER, "sub", "uid", "uuid"];
+const META_ID_FIELDS = ["userId", "userID", "user_id"];
+const USER_ID_FIELDS = ["id", "_id", ...META_ID_FIELDS, "sub", "uid", "uuid"];
 
 function findUserId(meta: object): string | undefined {
-  const user = partOf(meta, "user");
+  const user = getField(meta, "user");
   return [
     typeof user === "object" ? undefined : user,
-    ...IN_USER.map((field) => partOf(user, field)),
-    ...BESIDE_USER.map((field) => partOf(meta, field)),
+    ...USER_ID_FIELDS.map((field) => getField(user, field)),
+    ...META_ID_FIELDS.map((field) => getField(meta, field)),
   ]
     .map(formatId)
     .find((id) => id !== undefined);
 }
 
-/** Stands for a user whose id was not found. It differs between users, but also changes with a user's other fields. */
+/**
+ * Returns a hash of `ctx.meta.user`, as a substitute for a user id that was not found. The hash differs between users,
+ * but it also changes when any of the user's fields changes.
+ */
 export function fingerprintUser({ meta }: Context): string | undefined {
-  const user = partOf(meta, "user");
+  const user = getField(meta, "user");
   if (!user) return undefined;
   const fields = canonicalJson(JSON.parse(JSON.stringify(user)));
-  return `${FINGERPRINT}${createHash("sha256").update(fields).digest("hex").slice(0, 32)}`;
+  return `${FINGERPRINT_PREFIX}${createHash("sha256").update(fields).digest("hex").slice(0, 32)}`;
 }
 
 export const defaultActor = (ctx: Context): string =>
-  findUserId(ctx.meta) ?? fingerprintUser(ctx) ?? SYSTEM;
+  findUserId(ctx.meta) ?? fingerprintUser(ctx) ?? SYSTEM_ACTOR;

@@ -1,58 +1,72 @@
 /**
- * Limits the number of simultaneous background transactions on a node, so that requests always find a free CPU core. A
- * waiting transaction collects more work, which costs little extra (measured). There is one instance per process.
+ * Limits how many background transactions run at the same time, so that a CPU core stays free for requests. A
+ * transaction that has to wait for a slot collects more work in the meantime, and measurements show that a larger batch
+ * costs little more. Each process has one instance.
  */
 import { availableParallelism } from "node:os";
 
-/** Maximum wait in milliseconds, in case another service hangs. */
-export const MOST_MS = 200;
+/** The longest wait for a slot. After it the work starts anyway, because the service that holds a slot may be hanging. */
+export const MAX_SLOT_WAIT_MS = 200;
 
-type Again = (overdue: boolean) => void;
+type Waiter = (hasTimedOut: boolean) => void;
 
 export class BackgroundSlots {
-  readonly #atATime: number;
-  readonly #mostMs: number;
+  readonly #slotCount: number;
+  readonly #maxWaitMs: number;
   #running = 0;
-  readonly #waiting = new Map<Again, NodeJS.Timeout>();
+  readonly #waiters = new Map<Waiter, NodeJS.Timeout>();
 
-  /** @param atATime default: one core is left for requests */
-  constructor(atATime = Math.max(1, availableParallelism() - 1), mostMs = MOST_MS) {
-    this.#atATime = atATime;
-    this.#mostMs = mostMs;
+  /** @param slotCount by default one less than the number of CPU cores, which leaves a core for requests */
+  constructor(
+    slotCount = Math.max(1, availableParallelism() - 1),
+    maxWaitMs = MAX_SLOT_WAIT_MS,
+  ) {
+    this.#slotCount = slotCount;
+    this.#maxWaitMs = maxWaitMs;
   }
 
+  /** Whether all slots are in use. */
   get taken(): boolean {
-    return this.#running >= this.#atATime;
+    return this.#running >= this.#slotCount;
   }
 
-  /** Starts immediately, even if all slots are taken. @returns a function that must be called once at the end */
+  /**
+   * Takes a slot immediately, even if all slots are in use.
+   * @returns a function that releases the slot, which must be called exactly once
+   */
   begin(): () => void {
     this.#running++;
     return () => {
       this.#running--;
-      for (const again of [...this.#waiting.keys()]) {
+      for (const waiter of [...this.#waiters.keys()]) {
         if (this.taken) return;
-        this.#call(again, false);
+        this.#wake(waiter, false);
       }
     };
   }
 
-  /** Calls `again` once when a slot is free, in order of arrival, or after `mostMs`. */
-  wait(again: Again): void {
-    if (this.#waiting.has(again)) return;
-    const timer = setTimeout(() => this.#call(again, true), this.#mostMs);
-    this.#waiting.set(again, timer);
+  /**
+   * Calls `waiter` once, as soon as a slot is free or the maximum wait has passed. Waiters are called in the order of
+   * their arrival.
+   */
+  wait(waiter: Waiter): void {
+    if (this.#waiters.has(waiter)) return;
+    const timer = setTimeout(() => this.#wake(waiter, true), this.#maxWaitMs);
+    this.#waiters.set(waiter, timer);
   }
 
-  /** Waits for a slot and takes it. @returns a function that ends it */
+  /**
+   * Waits for a slot and takes it.
+   * @returns a function that releases the slot
+   */
   take(): Promise<() => void> {
     if (!this.taken) return Promise.resolve(this.begin());
     return new Promise((resolve) => this.wait(() => resolve(this.begin())));
   }
 
-  #call(again: Again, overdue: boolean): void {
-    clearTimeout(this.#waiting.get(again));
-    this.#waiting.delete(again);
-    again(overdue);
+  #wake(waiter: Waiter, hasTimedOut: boolean): void {
+    clearTimeout(this.#waiters.get(waiter));
+    this.#waiters.delete(waiter);
+    waiter(hasTimedOut);
   }
 }

@@ -1,48 +1,52 @@
 /**
- * Named points at which the fault tests kill this process, between two steps whose order matters.
- * `CRASH_AT=relay.after-confirm` enables one, `CRASH_AT=relay.after-confirm:3` at the third pass. Disabled, a point
- * costs one comparison. Production refuses the setting.
+ * Named points in the code at which the fault tests can kill this process. Each lies between two steps whose order
+ * matters. `CRASH_AT=relay.after-confirm` kills the process when it first reaches that point, and
+ * `CRASH_AT=relay.after-confirm:3` the third time. A disabled point costs only one comparison, and the setting is
+ * rejected in production.
  */
 export const CRASH_POINTS = [
-  /** The row was read, but not sent. */
+  /** The relay has read an outbox row, but has not sent it to RabbitMQ. */
   "relay.before-publish",
-  /** The broker has confirmed, but the row is not marked. */
+  /** RabbitMQ has confirmed an event, but the relay has not marked its outbox row as published. */
   "relay.after-confirm",
-  /** A batch of marks is complete, but not written. */
+  /** The relay has collected a batch of rows to mark as published, but has not written that to MongoDB. */
   "relay.before-mark",
-  /** The marks are written, but the token is not saved. */
+  /** The relay has marked the rows as published, but has not saved the change stream's resume token. */
   "relay.after-mark",
-  /** The action has written everything, but its transaction is open. */
+  /** An action has made all its writes, but has not committed its transaction. */
   "service.in-transaction",
-  /** Committed, but the caller has no response. */
+  /** An action has committed its transaction, but has not responded to its caller. */
   "service.after-commit",
-  /** The handler has run, but its transaction is open. */
+  /** An event handler has run, but its transaction is not committed. */
   "consumer.mid-handler",
-  /** Committed, but not acked. */
+  /** A handler's transaction is committed, but the message is not acknowledged. */
   "consumer.before-ack",
-  /** The retry copy is confirmed, but the original is not acked. */
+  /** RabbitMQ has confirmed the message's copy in the retry queue, but the original is not acknowledged. */
   "consumer.after-retry-confirm",
-  /** The dead letter is confirmed, but the original is not acked. */
+  /** RabbitMQ has confirmed the message's copy in the dead-letter queue, but the original is not acknowledged. */
   "consumer.after-dead-letter-confirm",
-  /** Archived, but the copy in the dead-letter queue is not acked. */
+  /** A dead letter is stored in MongoDB, but its message in the dead-letter queue is not acknowledged. */
   "archiver.before-ack",
 ] as const;
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
 let armed: { point: string; passages: number } | undefined;
 
-/** @param spec `point` or `point:pass`; empty disables it */
+/**
+ * Enables one crash point, or disables crashing if `spec` is empty.
+ * @param spec the point's name, optionally with the number of the hit that crashes, as in `relay.after-confirm:3`
+ */
 export function armCrashPoint(spec: string): void {
-  const [point = "", passage = "1"] = spec.split(":");
-  armed = point === "" ? undefined : { point, passages: Number(passage) };
+  const [point = "", hitCount = "1"] = spec.split(":");
+  armed = point === "" ? undefined : { point, passages: Number(hitCount) };
 }
 
 export const isCrashSpec = (spec: string): boolean => {
-  const [point, passage = "1", ...rest] = spec.split(":");
+  const [point, hitCount = "1", ...rest] = spec.split(":");
   return (
     rest.length === 0 &&
-    CRASH_POINTS.some((known) => known === point) &&
-    /^[1-9]\d{0,5}$/.test(passage)
+    CRASH_POINTS.some((name) => name === point) &&
+    /^[1-9]\d{0,5}$/.test(hitCount)
   );
 };
 

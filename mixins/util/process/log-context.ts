@@ -1,27 +1,30 @@
-/** The ids of the request, event or job that is running, for a logger to add to its lines. */
+/** Keeps the ids of the request, event or job that is currently running, so that a logger can add them to each line. */
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** The current work. `requestId` is also the correlation id of every event it causes. */
+/** The ids of the current work. `requestId` is also the correlation id of every event that this work causes. */
 export interface LogContext {
   requestId?: string | undefined;
   eventId?: string;
   jobId?: string;
-  /** W3C Trace Context, to find log lines by their trace. */
+  /** The W3C `traceparent` of the current work, so that log lines can be found by their trace. */
   traceparent?: string | undefined;
 }
 
 const storage = new AsyncLocalStorage<LogContext>();
 
-/** All log lines written during `work` contain `context`, in addition to the existing one. */
+/**
+ * Runs `work` with the given ids as its log context. If the current context already has these ids, it is kept, and
+ * otherwise it is replaced.
+ */
 export const withLogContext = <R>(context: LogContext, work: () => R): R =>
-  isCarried(context, storage.getStore()) ? work() : storage.run(context, work);
+  isAlreadyActive(context, storage.getStore()) ? work() : storage.run(context, work);
 
-const isCarried = (
+const isAlreadyActive = (
   { requestId, eventId, jobId }: LogContext,
-  known: LogContext | undefined,
+  activeContext: LogContext | undefined,
 ): boolean =>
-  known?.requestId === requestId &&
-  known?.eventId === (eventId ?? known?.eventId) &&
-  known?.jobId === (jobId ?? known?.jobId);
+  activeContext?.requestId === requestId &&
+  activeContext?.eventId === (eventId ?? activeContext?.eventId) &&
+  activeContext?.jobId === (jobId ?? activeContext?.jobId);
 
-export const contextOf = (): LogContext | undefined => storage.getStore();
+export const getLogContext = (): LogContext | undefined => storage.getStore();

@@ -1,17 +1,23 @@
 /**
- * Adapts our types to Moleculer's declarations, which do not support additional fields of a service (`this`) or JSON
- * Schema in `params`.
+ * Casts our objects to Moleculer's types. The casts are needed because Moleculer's declarations allow neither
+ * additional fields on a service (`this`) nor JSON Schema in `params`.
  */
 import type { ActionSchema, Middleware, ServiceSchema } from "moleculer";
 
-export const mixinOf = (schema: object): Partial<ServiceSchema> => schema;
-export const middlewareOf = (schema: object): Middleware => schema;
-export const paramsOf = (schema: object): NonNullable<ActionSchema["params"]> => ({
+export const asMixin = (schema: object): Partial<ServiceSchema> => schema;
+export const asMiddleware = (schema: object): Middleware => schema;
+export const asActionParams = (schema: object): NonNullable<ActionSchema["params"]> => ({
   ...schema,
 });
-export const serviceOf = (name: string, schema: object): ServiceSchema => ({
+export const asServiceSchema = (name: string, schema: object): ServiceSchema => ({
   name,
   ...schema,
 });
-/** Adds fields to the type of a Moleculer class that its declaration omits. */
-export const classOf = <Base>(known: object) => known as new (options: object) => Base;
+/**
+ * Casts a Moleculer class to one whose instances have the type `Base`, which can include fields that Moleculer's
+ * declaration omits.
+ */
+export const asClass = <Base>(moleculerClass: object) =>
+  moleculerClass as new (
+    options: object,
+  ) => Base;

@@ -1,77 +1,88 @@
-/** Reports a repeated problem once, then once a minute with the number of repetitions. */
+/**
+ * Keeps a repeated problem from flooding the log. Its message is written the first time, and then once a minute with
+ * the number of repetitions.
+ */
 import { UUID } from "../values/ids.ts";
 
-/** Writes the message. `more`: number of repetitions since the last time. */
-export type Say = (more: number) => void;
+/** Writes a log message. `repeatCount` is how often the message has occurred since it was last written. */
+export type WriteMessage = (repeatCount: number) => void;
 
-interface Open {
+interface TrackedMessage {
   more: number;
-  /** The latest message. */
-  say: Say;
+  /** Writes the latest occurrence of the message. */
+  say: WriteMessage;
 }
 
-const EVERY_MS = 60_000;
-/** Maximum number of different messages tracked. Further ones are always reported. */
-const MOST = 1_000;
+const REPORT_INTERVAL_MS = 60_000;
+/** The maximum number of different messages that are tracked. Any further message is written every time it occurs. */
+const MAX_TRACKED_MESSAGES = 1_000;
 
 export class Repeats {
   readonly #everyMs: number;
-  readonly #open = new Map<string, Open>();
+  readonly #tracked = new Map<string, TrackedMessage>();
 
-  constructor(everyMs = EVERY_MS) {
+  constructor(everyMs = REPORT_INTERVAL_MS) {
     this.#everyMs = everyMs;
   }
 
-  /** @param key equal for messages that mean the same */
-  say(key: string, say: Say): void {
-    const open = this.#open.get(key);
-    if (open) {
-      open.more++;
-      open.say = say;
+  /**
+   * Writes a message now, or only counts it if a message with the same key was written within the last minute.
+   * @param key the same for all messages that mean the same
+   */
+  say(key: string, write: WriteMessage): void {
+    const entry = this.#tracked.get(key);
+    if (entry) {
+      entry.more++;
+      entry.say = write;
       return;
     }
-    say(0);
-    if (this.#open.size < MOST) this.#watch(key, { more: 0, say });
+    write(0);
+    if (this.#tracked.size < MAX_TRACKED_MESSAGES)
+      this.#track(key, { more: 0, say: write });
   }
 
-  #watch(key: string, open: Open): void {
-    this.#open.set(key, open);
+  #track(key: string, entry: TrackedMessage): void {
+    this.#tracked.set(key, entry);
     setTimeout(() => {
-      this.#open.delete(key);
-      if (open.more === 0) return;
-      open.say(open.more);
-      this.#watch(key, { more: 0, say: open.say });
+      this.#tracked.delete(key);
+      if (entry.more === 0) return;
+      entry.say(entry.more);
+      this.#track(key, { more: 0, say: entry.say });
     }, this.#everyMs).unref();
   }
 }
 
-/** For callers that know whether a problem is new: reports the first occurrence, and repetitions once a minute. */
+/** Limits a repeated log message to once a minute, for callers that know themselves whether a problem is new. */
 export class LogThrottle {
-  #toldAt = Number.NEGATIVE_INFINITY;
+  #lastLoggedAt = Number.NEGATIVE_INFINITY;
 
-  /** Whether to report it now. @param isFirst first of a series */
+  /**
+   * Returns whether the message should be logged now.
+   * @param isFirst true if the problem has just begun, in which case it is always logged
+   */
   isDue(isFirst: boolean): boolean {
     const now = performance.now();
-    if (!isFirst && now - this.#toldAt < EVERY_MS) return false;
-    this.#toldAt = now;
+    if (!isFirst && now - this.#lastLoggedAt < REPORT_INTERVAL_MS) return false;
+    this.#lastLoggedAt = now;
     return true;
   }
 }
 
-/** Appended to a message that was suppressed in between. */
-export const timesMore = (more: number): string =>
-  more === 0 ? "" : ` (${more} more times since the last message)`;
+/** Returns the suffix that says how often a log message was suppressed, or an empty string if it was not. */
+export const formatRepeatCount = (repeatCount: number): string =>
+  repeatCount === 0 ? "" : ` (${repeatCount} more times since the last message)`;
 
-const NAMES_ONE = new RegExp(UUID, "i");
-/** The service at the beginning of a message: `shipping: `, `shipping.q: `. */
-const SPEAKER = /^[a-z]+(\.[\w.]+)?: /;
+const CONTAINS_ID = new RegExp(UUID, "i");
+/** Matches the name of a service or queue at the beginning of a log message, such as `shipping: ` or `shipping.q: `. */
+const SERVICE_PREFIX = /^[a-z]+(\.[\w.]+)?: /;
 
 /**
- * Messages are equal if they differ only in the service or in numbers, for example if twelve services miss the same
- * server. Ids of events and jobs keep them apart.
+ * Returns the key by which repeated log messages are recognised. It ignores the service's name and all numbers, so
+ * twelve services that report the same outage count as one message. A message with a UUID is kept whole, because it
+ * concerns one particular event or job.
  */
-export function keyOf(text: string): string {
-  return NAMES_ONE.test(text)
+export function toMessageKey(text: string): string {
+  return CONTAINS_ID.test(text)
     ? text
-    : text.replace(SPEAKER, "").replace(/\d+(\.\d+)?/g, "#");
+    : text.replace(SERVICE_PREFIX, "").replace(/\d+(\.\d+)?/g, "#");
 }

@@ -1,41 +1,54 @@
-/** Counts what the services of a node publish and handle. Its heartbeat tells the others the rates of the last minute. */
+/**
+ * Counts the events that a node's services publish and handle. The node writes the rates of the last minute into its
+ * heartbeat, from which other nodes read them.
+ */
 import { MINUTE_MS } from "../time/clock.ts";
 
-/** Without contracts, event types are not limited, but a heartbeat is. Further types count without their name. */
-const MOST_KEYS = 1_000;
+/**
+ * Limits the number of counters, so that the heartbeat stays small even if an application without contracts has many
+ * event types. Further types are counted together, without their names.
+ */
+const MAX_COUNTERS = 1_000;
 
-/** `handlingMs` adds up, for each handled event, the time that its transaction took. */
+/**
+ * What a counter measures. The first three are numbers of events. `handlingMs` is the sum of the transaction times of
+ * the handled events.
+ */
 export type Figure = "published" | "handled" | "failed" | "handlingMs";
 
 export interface Rate {
   service: string;
   figure: Figure;
-  /** Only of `published`. */
+  /** The event type if `figure` is `published`, and otherwise an empty string. */
   eventType: string;
   perMinute: number;
 }
 
 export class Traffic {
   readonly #totals = new Map<string, Omit<Rate, "perMinute"> & { total: number }>();
-  /** The totals at earlier heartbeats. The first is the latest that is a minute old. Monotonic milliseconds. */
-  readonly #earlier = [{ at: performance.now(), totals: [] as number[] }];
+  /**
+   * The totals at earlier heartbeats, with times from `performance.now()`. The first entry is the newest one that is at
+   * least a minute old, and the rates are measured from it.
+   */
+  readonly #snapshots = [{ at: performance.now(), totals: [] as number[] }];
 
-  add(service: string, figure: Figure, by = 1, eventType = ""): void {
+  add(service: string, figure: Figure, amount = 1, eventType = ""): void {
     const key = `${service} ${figure} ${eventType}`;
-    const known = this.#totals.get(key);
-    if (known) known.total += by;
-    else if (eventType && this.#totals.size >= MOST_KEYS) this.add(service, figure, by);
-    else this.#totals.set(key, { service, figure, eventType, total: by });
+    const counter = this.#totals.get(key);
+    if (counter) counter.total += amount;
+    else if (eventType && this.#totals.size >= MAX_COUNTERS)
+      this.add(service, figure, amount);
+    else this.#totals.set(key, { service, figure, eventType, total: amount });
   }
 
   measure(now = performance.now()): Rate[] {
-    const all = [...this.#totals.values()];
-    this.#earlier.push({ at: now, totals: all.map(({ total }) => total) });
-    while (now - (this.#earlier[1]?.at ?? now) >= MINUTE_MS) this.#earlier.shift();
-    const { at = now, totals = [] } = this.#earlier[0] ?? {};
+    const counters = [...this.#totals.values()];
+    this.#snapshots.push({ at: now, totals: counters.map(({ total }) => total) });
+    while (now - (this.#snapshots[1]?.at ?? now) >= MINUTE_MS) this.#snapshots.shift();
+    const { at = now, totals = [] } = this.#snapshots[0] ?? {};
     const minutes = Math.max(1, (now - at) / MINUTE_MS);
-    return all.map(({ total, ...counted }, index) => ({
-      ...counted,
+    return counters.map(({ total, ...labels }, index) => ({
+      ...labels,
       perMinute: (total - (totals[index] ?? 0)) / minutes,
     }));
   }

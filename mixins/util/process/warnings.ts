@@ -1,24 +1,30 @@
-/** For slips that can't be refused, because a correct program may look the same. */
+/**
+ * Emits process warnings about probable mistakes in an application. They are not errors, because a correct application
+ * could do the same.
+ */
 
-/** Messages can contain what callers send, so the memory of them has a limit. */
+/**
+ * The maximum number of different warnings. Each message is remembered so that it is emitted only once, and messages
+ * can contain callers' input, so the set needs a limit.
+ */
 const MAX_WARNINGS = 100;
-const warned = new Set<string>();
+const emittedWarnings = new Set<string>();
 
 export function warnOnce(code: `BACKBONE_${string}`, message: string): void {
-  if (warned.has(message) || warned.size >= MAX_WARNINGS) return;
-  warned.add(message);
+  if (emittedWarnings.has(message) || emittedWarnings.size >= MAX_WARNINGS) return;
+  emittedWarnings.add(message);
   process.emitWarning(message, { code });
 }
 
 export function warnOfUnknownOptions(
-  about: string,
+  subject: string,
   options: object,
-  known: readonly string[],
+  knownOptions: readonly string[],
 ): void {
   for (const name of Object.keys(options))
-    if (!known.includes(name))
+    if (!knownOptions.includes(name))
       warnOnce(
         "BACKBONE_UNKNOWN_OPTION",
-        `${about} has ${name}, which is no option and has no effect; there are ${known.join(", ")}.`,
+        `${subject} has ${name}, which is no option and has no effect; there are ${knownOptions.join(", ")}.`,
       );
 }

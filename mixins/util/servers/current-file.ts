@@ -1,31 +1,34 @@
-/** Reads certificates and keys again when their files change. New connections use the new content. */
+/** Reads TLS certificates and keys again when their files change, so that new connections use the new content. */
 import { readFileSync, watchFile } from "node:fs";
 
-const LOOK_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 /**
- * Node accepts a list instead of a certificate and reads it for each connection. So the list object stays the same, and
- * its content is replaced.
+ * The content of each watched file, in an array with one element. Node's TLS options accept such an array, and read it
+ * for each new connection. So replacing the element updates the options of every client that has the array.
  */
 const files = new Map<string, Buffer[]>();
 
-/** @throws Error with the file system's code if the first read fails */
-export function currentFile(path: string): Buffer[] {
-  const known = files.get(path);
-  if (known) return known;
+/**
+ * Returns an array whose only element is the file's content. The element is replaced whenever the file changes.
+ * @throws the file system's error if the first read fails
+ */
+export function readWatchedFile(path: string): Buffer[] {
+  const cached = files.get(path);
+  if (cached) return cached;
   const content = [readFileSync(path)];
   files.set(path, content);
-  watchFile(path, { interval: LOOK_MS, persistent: false }, readAll);
+  watchFile(path, { interval: POLL_INTERVAL_MS, persistent: false }, reloadAll);
   return content;
 }
 
-/** A certificate belongs to its key, so a change of one file reloads all. */
-function readAll(): void {
+/** Reads all watched files again. A change to one file reloads all, because a certificate and its key must match. */
+function reloadAll(): void {
   for (const [path, content] of files) {
     try {
       content[0] = readFileSync(path);
     } catch {
-      // The file is being replaced, which triggers another change.
+      // Keep the old content. The file is probably being replaced, and that change triggers another reload.
     }
   }
 }

@@ -1,46 +1,54 @@
-/** Server URLs in the settings, with several hosts and TLS files. Error messages never contain the URL. */
+/**
+ * Parses and validates the URLs of RabbitMQ and MongoDB, which can name several hosts and TLS files. The error messages
+ * don't quote the URL, because it contains a password.
+ */
 import { MongoClient } from "mongodb";
 import { messageOfError } from "../errors/failure.ts";
-import { partOf } from "../values/part-of.ts";
-import { namesOf } from "../values/tables.ts";
-import { currentFile } from "./current-file.ts";
+import { getField } from "../values/part-of.ts";
+import { typedKeys } from "../values/tables.ts";
+import { readWatchedFile } from "./current-file.ts";
 import { isDecodable } from "./web-address.ts";
 
-/** Options for Node's `tls.connect`. They are updated when the files change. */
+/** The contents of TLS files, as options for Node's `tls.connect`. The arrays are updated when the files change. */
 export interface TlsFiles {
   ca?: Buffer[];
   cert?: Buffer[];
   key?: Buffer[];
 }
 
-const NEXT_URL = /[,;]\s*(?=amqps?:\/\/)/;
-const PARTS = /^(amqps?:\/\/)([^/?#]*)(.*)$/;
-/** RabbitMQ's parameter names (rabbitmq.com/docs/uri-query-parameters). */
-const FILES = { ca: "cacertfile", cert: "certfile", key: "keyfile" } as const;
-/** MongoDB's parameter names. A client's certificate and key are in one file. */
-const MONGO_FILES = {
+const URL_SEPARATOR = /[,;]\s*(?=amqps?:\/\/)/;
+const URL_PARTS = /^(amqps?:\/\/)([^/?#]*)(.*)$/;
+/** The query parameter of an AMQP URL for each of Node's TLS options (see rabbitmq.com/docs/uri-query-parameters). */
+const AMQP_FILE_PARAMS = { ca: "cacertfile", cert: "certfile", key: "keyfile" } as const;
+/**
+ * The parameters of a MongoDB URL that name TLS files, each with the TLS options of Node that it sets. The client's
+ * certificate and key share one file.
+ */
+const MONGO_FILE_PARAMS = {
   tlsCAFile: ["ca"],
   tlsCertificateKeyFile: ["cert", "key"],
   tlsCRLFile: ["crl"],
 } as const;
 
 /**
- * Returns one URL per host, in the order in which they are tried. Accepts MongoDB's notation,
- * `amqp://user:password@a,b:5673/vhost`, and complete URLs separated by commas.
- * @throws Error whose message completes "must be ..."
+ * Returns one URL for each RabbitMQ host, in the order in which the hosts are tried. It accepts several hosts in one
+ * URL, as in `amqp://user:password@a,b:5673/vhost`, or several complete URLs separated by commas.
+ * @throws Error if a URL is invalid. Its message continues the sentence "The setting must be …".
  */
-export function amqpUrls(text: string): string[] {
-  return text.split(NEXT_URL).flatMap((one) => {
-    const [, scheme, authority = "", rest = ""] = PARTS.exec(one.trim()) ?? [];
+export function parseAmqpUrls(text: string): string[] {
+  return text.split(URL_SEPARATOR).flatMap((url) => {
+    const [, scheme, authority = "", rest = ""] = URL_PARTS.exec(url.trim()) ?? [];
     if (!scheme) throw new Error("a URL that begins with amqp:// or amqps://");
-    const hostsAt = authority.lastIndexOf("@") + 1;
-    const login = authority.slice(0, hostsAt);
-    const hosts = authority.slice(hostsAt).split(",");
-    return hosts.map((host) => checked(`${scheme}${login}${host.trim()}${rest}`));
+    const hostsStart = authority.lastIndexOf("@") + 1;
+    const credentials = authority.slice(0, hostsStart);
+    const hosts = authority.slice(hostsStart).split(",");
+    return hosts.map((host) =>
+      validateUrl(`${scheme}${credentials}${host.trim()}${rest}`),
+    );
   });
 }
 
-function checked(url: string): string {
+function validateUrl(url: string): string {
   const { hostname, username, password, pathname } = URL.parse(url) ?? {};
   if (!hostname || !isDecodable(`${username}${password}${pathname}`))
     throw new Error(
@@ -49,30 +57,38 @@ function checked(url: string): string {
   return url;
 }
 
-/** @throws Error whose message completes "must be ..." */
-export function tlsFilesOf(url: string): TlsFiles {
+/**
+ * Reads the TLS files that an AMQP URL names in its query parameters.
+ * @throws Error if a file can't be read. Its message continues the sentence "The setting must be …".
+ */
+export function loadAmqpTlsFiles(url: string): TlsFiles {
   const { searchParams } = new URL(url);
   const files: TlsFiles = {};
-  for (const option of namesOf(FILES)) {
-    const name = FILES[option];
+  for (const option of typedKeys(AMQP_FILE_PARAMS)) {
+    const name = AMQP_FILE_PARAMS[option];
     const path = searchParams.get(name);
-    if (path !== null) files[option] = read(path, name);
+    if (path !== null) files[option] = readTlsFile(path, name);
   }
   return files;
 }
 
-function read(path: string, name: string): Buffer[] {
+function readTlsFile(path: string, name: string): Buffer[] {
   try {
-    return currentFile(path);
+    return readWatchedFile(path);
   } catch (error) {
-    throw new Error(`a URL whose ${name} is a readable file (${partOf(error, "code")})`);
+    throw new Error(
+      `a URL whose ${name} is a readable file (${getField(error, "code")})`,
+    );
   }
 }
 
-/** @returns the problem, as the end of "must be ...", or undefined */
-export function amqpFault(text: string): string | undefined {
+/**
+ * Checks AMQP URLs and their TLS files. Returns undefined if they are valid, and otherwise a text that continues the
+ * sentence "The setting must be …".
+ */
+export function checkAmqpUrl(text: string): string | undefined {
   try {
-    for (const url of amqpUrls(text)) tlsFilesOf(url);
+    for (const url of parseAmqpUrls(text)) loadAmqpTlsFiles(url);
     return undefined;
   } catch (error) {
     return messageOfError(error);
@@ -80,28 +96,32 @@ export function amqpFault(text: string): string | undefined {
 }
 
 /**
- * The driver itself would read the files only once.
- * @throws like `tlsFilesOf`
+ * Reads the TLS files that a MongoDB URL names, and keeps their contents up to date. The driver itself would read them
+ * only once.
+ * @throws if the URL is invalid, or a file can't be read
  */
-export function mongoFilesOf(url: string): TlsFiles & { crl?: Buffer[] } {
+export function loadMongoTlsFiles(url: string): TlsFiles & { crl?: Buffer[] } {
   const { options } = new MongoClient(url);
-  const found = namesOf(MONGO_FILES).flatMap((name) => {
+  const entries = typedKeys(MONGO_FILE_PARAMS).flatMap((name) => {
     const path = options[name];
     if (path === undefined) return [];
-    const content = read(path, name);
-    return MONGO_FILES[name].map((option) => [option, content]);
+    const content = readTlsFile(path, name);
+    return MONGO_FILE_PARAMS[name].map((option) => [option, content]);
   });
-  return Object.fromEntries(found);
+  return Object.fromEntries(entries);
 }
 
-/** Parses the URL with the driver, without connecting. @returns like `amqpFault` */
-export function mongoFault(url: string): string | undefined {
+/**
+ * Checks a MongoDB URL and its TLS files, without connecting. Returns undefined if they are valid, and otherwise a text
+ * that continues the sentence "The setting must be …".
+ */
+export function checkMongoUrl(url: string): string | undefined {
   try {
-    mongoFilesOf(url);
+    loadMongoTlsFiles(url);
     return undefined;
   } catch (error) {
     const message = messageOfError(error);
-    return partOf(error, "name") === "Error"
+    return getField(error, "name") === "Error"
       ? message
       : `a MongoDB connection string (${message})`;
   }
@@ -109,14 +129,17 @@ export function mongoFault(url: string): string | undefined {
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[?::1\]?)$/i;
 
-/** Whether the URL connects to another machine without TLS. Expects a valid URL. */
-export const plainAmqp = (text: string): boolean =>
-  amqpUrls(text)
+/** Returns whether any of the AMQP URLs connects to another machine without TLS. The URLs must be valid. */
+export const isRemotePlainAmqp = (text: string): boolean =>
+  parseAmqpUrls(text)
     .map((url) => new URL(url))
     .some(({ protocol, hostname }) => protocol === "amqp:" && !LOOPBACK.test(hostname));
 
-/** Like `plainAmqp`. Hosts found through a DNS record count as other machines. */
-export function plainMongo(url: string): boolean {
+/**
+ * Returns whether a MongoDB URL connects to another machine without TLS. Hosts that come from a DNS record
+ * (`mongodb+srv`) count as other machines.
+ */
+export function isRemotePlainMongo(url: string): boolean {
   const { tls, srvHost, hosts } = new MongoClient(url).options;
   if (tls) return false;
   return (

@@ -1,33 +1,34 @@
-/** Explains TLS errors, which a retry can't solve. */
-import { partOf } from "../values/part-of.ts";
+/** Turns TLS errors into a reason and a remedy for the operator, because retrying the connection can't fix them. */
+import { getField } from "../values/part-of.ts";
 
 export interface TlsFault {
   reason: string;
   remedy: string;
 }
 
-/** Parameter names for the TLS files in this kind of URL. */
-interface Names {
-  /** The parameter that enables TLS. */
+/** How TLS is configured in one kind of URL (AMQP or MongoDB). The remedies quote these texts. */
+interface TlsSyntax {
+  /** The part of a URL that turns TLS on. */
   on: string;
   ca: string;
+  /** The parameters that name the client's own certificate and key. */
   own: string;
   port: string;
 }
-export const AMQP_TLS: Names = {
+export const AMQP_TLS: TlsSyntax = {
   on: "amqps://",
   ca: "?cacertfile=/path/to/ca.pem",
   own: "?certfile=...&keyfile=...",
   port: "amqp:// or the broker's TLS port (5671)",
 };
-export const MONGO_TLS: Names = {
+export const MONGO_TLS: TlsSyntax = {
   on: "tls=true",
   ca: "tlsCAFile=/path/to/ca.pem",
   own: "tlsCertificateKeyFile=/path/to/both.pem",
   port: "a server with TLS, or remove tls=true",
 };
 
-const UNKNOWN_AUTHORITY = [
+const UNKNOWN_AUTHORITY_CODES = [
   "SELF_SIGNED_CERT_IN_CHAIN",
   "DEPTH_ZERO_SELF_SIGNED_CERT",
   "UNABLE_TO_GET_ISSUER_CERT",
@@ -36,80 +37,97 @@ const UNKNOWN_AUTHORITY = [
   "CERT_UNTRUSTED",
   "INVALID_CA",
 ];
-const TIME = ["CERT_HAS_EXPIRED", "CERT_NOT_YET_VALID"];
-const NAME = ["ERR_TLS_CERT_ALTNAME_INVALID", "HOSTNAME_MISMATCH"];
-const NO_TLS = [
+const VALIDITY_CODES = ["CERT_HAS_EXPIRED", "CERT_NOT_YET_VALID"];
+const HOST_NAME_CODES = ["ERR_TLS_CERT_ALTNAME_INVALID", "HOSTNAME_MISMATCH"];
+const NO_TLS_CODES = [
   "ERR_SSL_WRONG_VERSION_NUMBER",
   "ERR_SSL_PACKET_LENGTH_TOO_LONG",
   "EPROTO",
 ];
 
-/** @param setting its name @returns undefined if it is not a TLS error */
-export function tlsFault(
+/**
+ * Returns the reason and the remedy for a TLS error, or undefined for any other error.
+ * @param setting the name of the setting that has the server's URL
+ */
+export function explainTlsError(
   error: unknown,
   setting: string,
-  names: Names,
+  syntax: TlsSyntax,
 ): TlsFault | undefined {
-  const code = codesOf(error).find(isOfTls);
+  const code = collectErrorCodes(error).find(isTlsCode);
   if (code === undefined) return undefined;
-  const told = (reason: string, remedy: string): TlsFault => ({
+  const buildFault = (reason: string, remedy: string): TlsFault => ({
     reason: `${reason} (${code})`,
     remedy,
   });
-  if (UNKNOWN_AUTHORITY.includes(code))
-    return told(
+  if (UNKNOWN_AUTHORITY_CODES.includes(code))
+    return buildFault(
       `The certificate of the server at ${setting} was issued by an unknown authority`,
-      `store the authority's certificate in a file, and name it with ${names.ca} in ${setting} or with NODE_EXTRA_CA_CERTS`,
+      `store the authority's certificate in a file, and name it with ${syntax.ca} in ${setting} or with NODE_EXTRA_CA_CERTS`,
     );
-  if (TIME.includes(code))
-    return told(
+  if (VALIDITY_CODES.includes(code))
+    return buildFault(
       `The certificate of the server at ${setting} is expired or not valid yet`,
       "renew it, or correct the clock of this machine",
     );
-  if (NAME.includes(code))
-    return told(
+  if (HOST_NAME_CODES.includes(code))
+    return buildFault(
       `The certificate of the server at ${setting} does not contain the host name`,
       `use a host name from the certificate in ${setting}, or issue a certificate for this name`,
     );
-  if (NO_TLS.includes(code))
-    return told(
+  if (NO_TLS_CODES.includes(code))
+    return buildFault(
       `The server at ${setting} does not use TLS on this port`,
-      `use ${names.port}`,
+      `use ${syntax.port}`,
     );
-  return told(
+  return buildFault(
     `The TLS connection to the server at ${setting} failed; it may require a client certificate, or not accept ours`,
-    `check the server's log; ${names.own} in ${setting} names the client certificate and its key`,
+    `check the server's log; ${syntax.own} in ${setting} names the client certificate and its key`,
   );
 }
 
-const isOfTls = (code: string): boolean =>
-  [...UNKNOWN_AUTHORITY, ...TIME, ...NAME, ...NO_TLS].includes(code) ||
-  /^ERR_(TLS|SSL|OSSL)_|^CERT_|_CERT_/.test(code);
+const isTlsCode = (code: string): boolean =>
+  [
+    ...UNKNOWN_AUTHORITY_CODES,
+    ...VALIDITY_CODES,
+    ...HOST_NAME_CODES,
+    ...NO_TLS_CODES,
+  ].includes(code) || /^ERR_(TLS|SSL|OSSL)_|^CERT_|_CERT_/.test(code);
 
 /**
- * Servers that require TLS or a client certificate may close other connections without an error, like a server that is
- * still starting. This returns a hint for the log.
+ * Returns a hint to append to the log message about a closed connection, or an empty string for other messages. A
+ * server that requires TLS or a client certificate may simply close the connection, which looks the same as a server
+ * that is still starting.
  */
-export function hintOfTls(message: string, url: string, { on, own }: Names): string {
+export function buildTlsHint(
+  message: string,
+  url: string,
+  { on: enableTls, own: clientCertificate }: TlsSyntax,
+): string {
   if (!/ECONNRESET|socket closed|connection .* closed/i.test(message)) return "";
-  return url.includes(on)
-    ? `; if it requires a client certificate: ${own}`
-    : `; if it requires TLS: ${on}`;
+  return url.includes(enableTls)
+    ? `; if it requires a client certificate: ${clientCertificate}`
+    : `; if it requires TLS: ${enableTls}`;
 }
 
-const DEEPEST = 6;
+const MAX_CAUSE_DEPTH = 6;
 
-/** Codes of the error and its causes. MongoDB's driver hides them in its server descriptions. */
-function codesOf(error: unknown, depth = 0): string[] {
-  if (typeof error !== "object" || error === null || depth > DEEPEST) return [];
-  const code = partOf(error, "code");
-  const servers = partOf(partOf(error, "reason"), "servers");
-  const hidden = servers instanceof Map ? [...servers.values()] : [];
-  const own = typeof code === "string" ? [code] : [];
+/**
+ * Returns the codes of an error and of its nested causes. It also searches the server descriptions, in which MongoDB's
+ * driver keeps the errors of failed connections.
+ */
+function collectErrorCodes(error: unknown, depth = 0): string[] {
+  if (typeof error !== "object" || error === null || depth > MAX_CAUSE_DEPTH) return [];
+  const code = getField(error, "code");
+  const servers = getField(getField(error, "reason"), "servers");
+  const serverDescriptions = servers instanceof Map ? [...servers.values()] : [];
+  const ownCodes = typeof code === "string" ? [code] : [];
   return [
-    ...own,
-    ...[partOf(error, "cause"), partOf(error, "error"), ...hidden].flatMap((one) =>
-      codesOf(one, depth + 1),
-    ),
+    ...ownCodes,
+    ...[
+      getField(error, "cause"),
+      getField(error, "error"),
+      ...serverDescriptions,
+    ].flatMap((nested) => collectErrorCodes(nested, depth + 1)),
   ];
 }

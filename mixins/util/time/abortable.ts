@@ -1,4 +1,7 @@
-/** @throws the signal's reason as soon as it is aborted. The work continues, but its result is ignored */
+/**
+ * Waits for `work`, but rejects with the signal's reason as soon as the signal is aborted. The work itself continues,
+ * and its result is then ignored.
+ */
 export function abortable<T>(work: Promise<T>, signal?: AbortSignal): Promise<T> {
   if (!signal) return work;
   return new Promise((resolve, reject) => {

@@ -1,13 +1,17 @@
 import { deferred } from "../values/deferred.ts";
 
-/** @throws the error made by `late` if the work takes longer than `ms`. The work continues, but its result is ignored */
-export async function inTime<T>(
+/**
+ * Waits for `work`, but for at most `ms` milliseconds. After a time-out, the work itself continues, and its result is
+ * ignored.
+ * @throws the error that `createError` returns, if the time runs out
+ */
+export async function withTimeout<T>(
   ms: number,
   work: Promise<T>,
-  late: () => Error,
+  createError: () => Error,
 ): Promise<T> {
   const { promise, reject } = deferred<never>();
-  const timer = setTimeout(() => reject(late()), ms);
+  const timer = setTimeout(() => reject(createError()), ms);
   try {
     return await Promise.race([work, promise]);
   } finally {

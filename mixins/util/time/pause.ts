@@ -1,21 +1,24 @@
-/** A wait that can be ended early. `wake` ends all current waits, but no later ones. */
+/** A sleep that can be interrupted. `wake()` ends all waits that are in progress, and has no effect on later waits. */
 export class Pause {
-  readonly #ends = new Set<() => void>();
+  readonly #waiters = new Set<() => void>();
 
-  /** Resolves after `ms` or at `wake`. Without `ms`, only at `wake`. */
+  /**
+   * Resolves after `ms` milliseconds, or earlier if `wake()` is called. Without `ms`, it waits until `wake()` is
+   * called.
+   */
   wait(ms?: number): Promise<void> {
     return new Promise((resolve) => {
-      const timer = ms === undefined ? undefined : setTimeout(() => end(), ms);
-      const end = (): void => {
+      const timer = ms === undefined ? undefined : setTimeout(() => finishWait(), ms);
+      const finishWait = (): void => {
         clearTimeout(timer);
-        this.#ends.delete(end);
+        this.#waiters.delete(finishWait);
         resolve();
       };
-      this.#ends.add(end);
+      this.#waiters.add(finishWait);
     });
   }
 
   wake(): void {
-    for (const end of this.#ends) end();
+    for (const finishWait of this.#waiters) finishWait();
   }
 }

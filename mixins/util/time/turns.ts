@@ -1,21 +1,27 @@
-/** Long lists are worked on in pieces, so that other requests get their turn on the event loop in between. */
+/** Splits long lists into chunks, so that the event loop can serve other requests between two chunks. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 
-/** Converting, writing or reading this many documents takes about 10 ms. */
-export const PIECE = 500;
+/** The default number of items in a chunk. Converting, writing or reading this many documents takes about 10 ms. */
+export const CHUNK_SIZE = 500;
 
-/** A short list is one piece, and does not wait. */
-export async function* inPieces<T>(
+/**
+ * Yields the items in chunks, and lets the event loop run before each chunk except the first. So a short list causes no
+ * delay.
+ */
+export async function* inChunks<T>(
   items: readonly T[],
-  size = PIECE,
+  size = CHUNK_SIZE,
 ): AsyncGenerator<T[]> {
-  for (let at = 0; at < items.length; at += size) {
-    if (at > 0) await nextTurn();
-    yield items.slice(at, at + size);
+  for (let start = 0; start < items.length; start += size) {
+    if (start > 0) await nextTurn();
+    yield items.slice(start, start + size);
   }
 }
 
-/** The same for a cursor, which gives others their turn itself. */
+/**
+ * Yields the items of a cursor or other async iterable in arrays of `size`. It adds no pauses, because a cursor already
+ * frees the event loop whenever it fetches a batch.
+ */
 export async function* inPages<T>(
   items: AsyncIterable<T>,
   size: number,

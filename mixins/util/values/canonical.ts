@@ -1,15 +1,18 @@
-/** JSON with sorted keys, so that equal values give equal texts. `skip` omits keys at every level. */
+/**
+ * Serialises a value as JSON with sorted keys, so that equal values give equal strings. Keys for which `skip` returns
+ * true are omitted at every level.
+ */
 export function canonicalJson(
   value: unknown,
   skip: (key: string) => boolean = () => false,
 ): string {
-  const walk = (one: unknown): string => {
-    if (Array.isArray(one)) return `[${one.map(walk).join(",")}]`;
-    if (typeof one !== "object" || one === null) return JSON.stringify(one) ?? "null";
-    const entries = Object.entries(one)
+  const serialize = (node: unknown): string => {
+    if (Array.isArray(node)) return `[${node.map(serialize).join(",")}]`;
+    if (typeof node !== "object" || node === null) return JSON.stringify(node) ?? "null";
+    const entries = Object.entries(node)
       .filter(([key, item]) => item !== undefined && !skip(key))
       .sort(([a], [b]) => (a < b ? -1 : 1));
-    return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${walk(item)}`).join(",")}}`;
+    return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${serialize(item)}`).join(",")}}`;
   };
-  return walk(value);
+  return serialize(value);
 }

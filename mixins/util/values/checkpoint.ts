@@ -1,53 +1,64 @@
-/** Puts objects back, in place, as they were. Code that holds a part of them then sees the old content too. */
+/**
+ * Saves the content of objects, and restores it later in place. Because the same objects are changed back, code that
+ * holds a reference to a nested object also sees the old content again.
+ */
 import { isDate, isMap, isSet } from "node:util/types";
 
 type Members = Record<string, unknown>;
 
-/** Also for objects of another realm, whose `Object.prototype` is not ours. */
+/**
+ * Returns whether an object is a plain object. It also recognises plain objects from another realm, such as a `vm`
+ * context, which has its own `Object.prototype`.
+ */
 export function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** Saves what it must of an instance of its own classes. @returns the parts to save whole; undefined for other values */
-type Open = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
+/**
+ * A hook that saves instances of classes which Checkpoint doesn't know. It returns the nested values that must be saved
+ * too, or undefined if it doesn't handle this value.
+ */
+type SaveInstance = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
 
 export class Checkpoint {
-  readonly #steps: (() => void)[] = [];
+  readonly #restoreSteps: (() => void)[] = [];
 
-  /** Saves plain objects, arrays, dates, maps and sets at any depth. */
-  constructor(root: unknown, open?: Open) {
+  /** Saves `root`, with all plain objects, arrays, dates, maps and sets that it contains at any depth. */
+  constructor(root: unknown, saveInstance?: SaveInstance) {
     const seen = new Set([root]);
     for (const value of seen)
       if (typeof value === "object" && value !== null)
-        for (const part of open?.(value, this) ?? this.#save(value))
+        for (const part of saveInstance?.(value, this) ?? this.#save(value))
           if (typeof part === "object") seen.add(part);
   }
 
   restore(): void {
-    for (const step of this.#steps) step();
+    for (const step of this.#restoreSteps) step();
   }
 
   onRestore(step: () => void): void {
-    this.#steps.push(step);
+    this.#restoreSteps.push(step);
   }
 
-  /** Saves the members of an object or an array, but not their content. */
+  /**
+   * Saves the properties of an object or array, but not the content of nested objects. Returns the properties' values.
+   */
   saveMembers(target: object): unknown[] {
-    const live = target as Members;
+    const current = target as Members;
     const saved: Members = { ...target };
     const length = Array.isArray(target) ? target.length : undefined;
-    return this.#keep(Object.values(saved), () => {
-      for (const key of Object.keys(live))
-        if (!Object.hasOwn(saved, key)) delete live[key];
+    return this.#register(Object.values(saved), () => {
+      for (const key of Object.keys(current))
+        if (!Object.hasOwn(saved, key)) delete current[key];
       for (const [key, member] of Object.entries(saved))
-        if (!Object.hasOwn(live, key) || !Object.is(live[key], member))
-          Reflect.set(live, key, member);
-      if (length !== undefined) Reflect.set(live, "length", length);
+        if (!Object.hasOwn(current, key) || !Object.is(current[key], member))
+          Reflect.set(current, key, member);
+      if (length !== undefined) Reflect.set(current, "length", length);
     });
   }
 
-  #keep(values: unknown[], restore: () => void): unknown[] {
+  #register(values: unknown[], restore: () => void): unknown[] {
     this.onRestore(restore);
     return values;
   }
@@ -56,20 +67,20 @@ export class Checkpoint {
     if (Array.isArray(value) || isPlainObject(value)) return this.saveMembers(value);
     if (isDate(value)) {
       const time = value.getTime();
-      return this.#keep([time], () => value.setTime(time));
+      return this.#register([time], () => value.setTime(time));
     }
     if (isSet(value)) {
       const items = [...value];
-      return this.#keep(items, () => {
+      return this.#register(items, () => {
         value.clear();
         for (const item of items) value.add(item);
       });
     }
     if (!isMap(value)) return [];
-    // The methods of a subclass may do more.
+    // Use the methods of Map itself, because a subclass may override them with side effects.
     const { clear, entries, set } = Map.prototype;
     const pairs = [...entries.call(value)];
-    return this.#keep(pairs.flat(), () => {
+    return this.#register(pairs.flat(), () => {
       clear.call(value);
       for (const [key, item] of pairs) set.call(value, key, item);
     });

@@ -4,11 +4,14 @@ export interface Deferred<T> {
   readonly reject: (reason?: unknown) => void;
 }
 
-/** `Promise.withResolvers`, which Node 20 lacks. */
+/**
+ * Returns a promise with its `resolve` and `reject` functions. It replaces `Promise.withResolvers`, which Node 20
+ * lacks.
+ */
 export function deferred<T>(): Deferred<T> {
-  let ends: Omit<Deferred<T>, "promise"> = { resolve() {}, reject() {} };
+  let resolvers: Omit<Deferred<T>, "promise"> = { resolve() {}, reject() {} };
   const promise = new Promise<T>((resolve, reject) => {
-    ends = { resolve, reject };
+    resolvers = { resolve, reject };
   });
-  return { promise, ...ends };
+  return { promise, ...resolvers };
 }

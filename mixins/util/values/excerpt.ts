@@ -1,31 +1,41 @@
-/** Shortens texts without splitting what readers see as one character, such as flags, accents or family emoji. */
+/**
+ * Shortens strings without splitting what a reader sees as one character (a grapheme), such as a flag, an accented
+ * letter or a family emoji.
+ */
 
-/** Made at its first use, which loads its rules. */
-let graphemes: Intl.Segmenter | undefined;
-
-/** Longer sequences, in UTF-16 units, are not real characters and may be split between code points. */
-const LONGEST_CHARACTER = 64;
+/** The segmenter is created on first use, because creating it loads Unicode's rules. */
+let segmenter: Intl.Segmenter | undefined;
 
 /**
- * Shortens a text to `maxLength` UTF-16 units including `more`. SMS, push services and our schemas count in the same
- * way.
+ * The longest grapheme that is kept together, in UTF-16 units. A longer one is no real character, and may be split
+ * between its code points.
  */
-export function excerpt(text: string, maxLength: number, more = "…"): string {
+const MAX_GRAPHEME_LENGTH = 64;
+
+/**
+ * Shortens a string to at most `maxLength` UTF-16 units, including the ellipsis. That is the unit in which SMS, push
+ * services and our schemas count lengths.
+ */
+export function excerpt(text: string, maxLength: number, ellipsis = "…"): string {
   if (text.length <= maxLength) return text;
-  const beginning = text.slice(0, characterStart(text, maxLength - more.length));
-  return (more === "" ? beginning : beginning.trimEnd()) + more;
+  const beginning = text.slice(0, characterStart(text, maxLength - ellipsis.length));
+  return (ellipsis === "" ? beginning : beginning.trimEnd()) + ellipsis;
 }
 
-/** The last position up to `at`, in UTF-16 units, that does not split a character. */
-export function characterStart(text: string, at: number): number {
-  if (at <= 0) return 0;
-  if (at >= text.length) return text.length;
-  graphemes ??= new Intl.Segmenter("en", { granularity: "grapheme" });
+/**
+ * Returns the highest index up to `position` at which the string can be cut without splitting a character. Both are in
+ * UTF-16 units.
+ */
+export function characterStart(text: string, position: number): number {
+  if (position <= 0) return 0;
+  if (position >= text.length) return text.length;
+  segmenter ??= new Intl.Segmenter("en", { granularity: "grapheme" });
   const start =
-    graphemes.segment(text.slice(0, at + LONGEST_CHARACTER)).containing(at)?.index ?? at;
-  if (at - start < LONGEST_CHARACTER) return start;
-  return /[\udc00-\udfff]/.test(text.charAt(at)) &&
-    /[\ud800-\udbff]/.test(text.charAt(at - 1))
-    ? at - 1
-    : at;
+    segmenter.segment(text.slice(0, position + MAX_GRAPHEME_LENGTH)).containing(position)
+      ?.index ?? position;
+  if (position - start < MAX_GRAPHEME_LENGTH) return start;
+  return /[\udc00-\udfff]/.test(text.charAt(position)) &&
+    /[\ud800-\udbff]/.test(text.charAt(position - 1))
+    ? position - 1
+    : position;
 }

@@ -1,22 +1,26 @@
 /**
- * A WeakMap for keys that live as briefly as a call. V8's quick collections keep every value of a WeakMap, and with it a key
- * that the value refers to. A private field of the key is just as invisible, and is collected with it.
+ * A replacement for a WeakMap whose keys are short-lived, such as the context of one call. V8's minor garbage
+ * collections keep all values of a WeakMap alive, and so also any key that its value refers to. This stores the value
+ * in a private field of the key instead, which is just as invisible, but is collected together with the key.
  */
 export interface HiddenField<K extends object, V> {
   get(key: unknown): V | undefined;
   set(key: K, value: V): void;
 }
 
-/** A subclass adds its private fields to whatever this constructor returns. */
-class Given {
+/**
+ * A base class whose constructor returns the given object. JavaScript then adds a subclass's private fields to that
+ * object, instead of to a new instance.
+ */
+class ReturnsArgument {
   constructor(object: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: see above
+    // biome-ignore lint/correctness/noConstructorReturn: the subclass must add its private field to this object
     return object;
   }
 }
 
 export function createHiddenField<K extends object, V>(): HiddenField<K, V> {
-  return class Holder extends Given {
+  return class Holder extends ReturnsArgument {
     #value: V | undefined;
 
     static get(key: unknown): V | undefined {

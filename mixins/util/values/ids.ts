@@ -1,31 +1,43 @@
 import { v7 } from "uuid";
 
-/** Creates a UUIDv7, which sorts by time of creation. Used for every `_id` and `eventId`. */
+/**
+ * Creates a UUIDv7, which sorts by its time of creation. The library uses it for event ids and for the ids of
+ * documents.
+ */
 export const newId = (): string => v7();
 
-/** Regular expression for a UUID in canonical form. */
+/** The source of a regular expression that matches a UUID in lower case. */
 export const UUID = "[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}";
-const ANY_CASE = new RegExp(UUID, "gi");
-const WHOLE = new RegExp(`^${UUID}$`, "i");
-
-/** Version and variant are not checked, because the GUIDs of .NET and SQL Server need not have them. */
-export const isId = (value: unknown): value is string =>
-  typeof value === "string" && WHOLE.test(value);
+const UUID_ANYWHERE = new RegExp(UUID, "gi");
+const WHOLE_UUID = new RegExp(`^${UUID}$`, "i");
 
 /**
- * UUIDs are not case-sensitive (RFC 9562, 4), but we compare them as texts. This converts them to lower case, also
- * within a longer text such as `community:{eventId}`.
+ * Returns whether the value has the form of a UUID, in either case. The version and variant digits are not checked,
+ * because GUIDs from .NET and SQL Server may have any values there.
+ */
+export const isId = (value: unknown): value is string =>
+  typeof value === "string" && WHOLE_UUID.test(value);
+
+/**
+ * Converts all UUIDs in a string to lower case, also within a longer id such as `shipping:{eventId}`. UUIDs are not
+ * case-sensitive (RFC 9562, section 4), but we compare them as strings.
  */
 export const canonicalIds = (text: string): string =>
-  text.replace(ANY_CASE, (id) => id.toLowerCase());
+  text.replace(UUID_ANYWHERE, (id) => id.toLowerCase());
 
-/** The lowest UUIDv7 of that time. Everything created later has a higher id. */
-export function firstIdAt(at: Date): string {
-  const hex = Math.max(0, at.getTime()).toString(16).padStart(12, "0");
+/**
+ * Returns the lowest possible UUIDv7 of the given time. Every id that is created later is higher, so a range of ids can
+ * select by time.
+ */
+export function firstIdAt(time: Date): string {
+  const hex = Math.max(0, time.getTime()).toString(16).padStart(12, "0");
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`;
 }
 
-/** An application's id as a text. It may be a number, bytes, or an object with a text of its own, such as an ObjectId. */
+/**
+ * Converts an application's id to a string. The id may be a string, a number, a Buffer, or an object with its own
+ * `toString`, such as an ObjectId. Returns undefined for anything else.
+ */
 export function formatId(id: unknown): string | undefined {
   if (typeof id === "string") return id || undefined;
   if (typeof id === "number" || typeof id === "bigint") return String(id);
@@ -35,7 +47,7 @@ export function formatId(id: unknown): string | undefined {
     const text = String(id);
     return text === "[object Object]" ? undefined : text;
   } catch {
-    // JSON can have a field named toString.
+    // `String(id)` throws if the object has a field named `toString` that is no function, which JSON input can have.
     return undefined;
   }
 }

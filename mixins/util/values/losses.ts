@@ -1,20 +1,26 @@
-/** Refuses values whose content JSON or BSON would drop without a word, and warns of those that arrive changed but usable. */
+/**
+ * Rejects values whose content JSON or BSON would silently drop, such as a Set, which becomes `{}`. Values that JSON
+ * turns into null, such as NaN, only cause a warning.
+ */
 import { types } from "node:util";
 import { warnOnce } from "../process/warnings.ts";
 import { isPlainObject } from "./checkpoint.ts";
 
-/** Whatever is deeper may be circular, and is refused when it is serialised. */
+/** The check stops at this depth. A deeper value is probably circular, which the serialiser rejects later. */
 const MAX_DEPTH = 100;
 
 type Format = "JSON" | "BSON";
-/** How to recognise it, what it is, and the remedy. */
-type Loss = readonly [(value: object) => boolean, string, string];
+/**
+ * A rule for one kind of value that would lose its content: a function that recognises the value, its description, and
+ * the remedy.
+ */
+type LossRule = readonly [(value: object) => boolean, string, string];
 
 const hasNoFields = (value: object): boolean => Object.keys(value).length === 0;
 const isInvalidDate = (value: unknown): boolean =>
   types.isDate(value) && Number.isNaN(value.getTime());
 
-const IN_BOTH: readonly Loss[] = [
+const COMMON_RULES: readonly LossRule[] = [
   [types.isPromise, "a promise", "await it"],
   [(value) => types.isSet(value) && value.size > 0, "a Set", "give [...set]"],
   [
@@ -29,10 +35,10 @@ const IN_BOTH: readonly Loss[] = [
     "give an array",
   ],
 ];
-const LOSSES: Record<Format, readonly Loss[]> = {
+const LOSS_RULES: Record<Format, readonly LossRule[]> = {
   BSON: [
-    ...IN_BOTH,
-    // It would become 1 January 1970.
+    ...COMMON_RULES,
+    // BSON would store an invalid Date as 1 January 1970.
     [isInvalidDate, "an invalid Date", "check what it was made of"],
     [
       (value) =>
@@ -41,14 +47,15 @@ const LOSSES: Record<Format, readonly Loss[]> = {
       "give Object.fromEntries(map)",
     ],
     [
-      // Such as a URL. BSON takes an object's own fields, and ignores its toJSON.
+      // An example is a URL object. BSON stores only an object's own fields and ignores `toJSON`, so it would store
+      // `{}`.
       (value) => "toJSON" in value && !types.isDate(value) && hasNoFields(value),
       "an object without fields of its own",
       "give its toJSON()",
     ],
   ],
   JSON: [
-    ...IN_BOTH,
+    ...COMMON_RULES,
     [
       (value) => types.isMap(value) && value.size > 0,
       "a Map",
@@ -65,39 +72,46 @@ const LOSSES: Record<Format, readonly Loss[]> = {
   ],
 };
 
-/** Such an object says itself what travels of it. */
-const convertsItself = (value: object, format: Format): boolean =>
+/**
+ * Returns whether an object defines its own serialised form, through `toJSON` or `toBSON`, or because it is a BSON type
+ * or binary data.
+ */
+const hasOwnSerialization = (value: object, format: Format): boolean =>
   typeof Reflect.get(value, `to${format}`) === "function" ||
   "_bsontype" in value ||
   ArrayBuffer.isView(value);
 
-function findLoss(value: object, format: Format): Loss | undefined {
+function findLossRule(value: object, format: Format): LossRule | undefined {
   if (Array.isArray(value) || isPlainObject(value)) return undefined;
-  if (convertsItself(value, format) && !types.isDate(value)) return undefined;
-  return LOSSES[format].find(([isIt]) => isIt(value));
+  if (hasOwnSerialization(value, format) && !types.isDate(value)) return undefined;
+  return LOSS_RULES[format].find(([matches]) => matches(value));
 }
 
 const becomesNull = (value: unknown): boolean =>
   typeof value === "number" ? !Number.isFinite(value) : isInvalidDate(value);
 
-/** @throws TypeError that names the field */
-export function refuseLoss(root: unknown, format: Format, about: string): void {
+/**
+ * Checks that serialising `root` in the given format loses nothing.
+ * @param subject what `root` is, for the beginning of the error's message
+ * @throws TypeError that names the field whose content would be lost
+ */
+export function rejectLossyValues(root: unknown, format: Format, subject: string): void {
   const visit = (value: unknown, key: string, depth: number): boolean => {
     if (format === "JSON" && becomesNull(value))
       warnOnce(
         "BACKBONE_VALUE_CHANGED",
-        `${about} has ${value}, which arrives as null; remedy: give a valid value, or null.`,
+        `${subject} has ${value}, which arrives as null; remedy: give a valid value, or null.`,
       );
     if (typeof value === "bigint" && format === "JSON" && !("toJSON" in Object(value)))
       throw new TypeError(
-        `${about} has a bigint as ${key}; remedy: give a number or a text.`,
+        `${subject} has a bigint as ${key}; remedy: give a number or a text.`,
       );
     if (typeof value !== "object" || value === null) return true;
-    const loss = findLoss(value, format);
-    if (loss)
-      throw new TypeError(`${about} has ${loss[1]} as ${key}; remedy: ${loss[2]}.`);
+    const rule = findLossRule(value, format);
+    if (rule)
+      throw new TypeError(`${subject} has ${rule[1]} as ${key}; remedy: ${rule[2]}.`);
     return (
-      convertsItself(value, format) ||
+      hasOwnSerialization(value, format) ||
       (depth < MAX_DEPTH &&
         Object.keys(value).every((name) =>
           visit(Reflect.get(value, name), name, depth + 1),

@@ -1,3 +1,6 @@
-/** Reads a field of an unknown value. undefined if it does not exist. */
-export const partOf = (value: unknown, name: string): unknown =>
+/**
+ * Returns a field of a value whose type is unknown. Returns undefined if the value is not an object, or has no such
+ * field.
+ */
+export const getField = (value: unknown, name: string): unknown =>
   typeof value === "object" && value !== null ? Reflect.get(value, name) : undefined;

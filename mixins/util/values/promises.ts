@@ -1,14 +1,20 @@
 import { isPromise } from "node:util/types";
 
-/** MongoDB's limit. Whatever is deeper may be circular, and is refused when it is serialised. */
+/**
+ * The check stops at this depth, which is MongoDB's limit for nesting. A deeper value is probably circular, which the
+ * serialiser rejects later.
+ */
 const MAX_DEPTH = 100;
 
-/** JSON and BSON write a promise as an empty object. @throws TypeError */
-export function refusePromises(value: unknown, about: string): void {
+/**
+ * Checks that a value contains no promise, because JSON and BSON would write a promise as an empty object.
+ * @throws TypeError that names the field with the promise
+ */
+export function rejectPromises(value: unknown, subject: string): void {
   const visit = (part: unknown, key: string, depth: number): boolean => {
     if (typeof part !== "object" || part === null) return true;
     if (isPromise(part))
-      throw new TypeError(`${about} has a promise as ${key}; remedy: await it.`);
+      throw new TypeError(`${subject} has a promise as ${key}; remedy: await it.`);
     if ("toJSON" in part || "toBSON" in part || ArrayBuffer.isView(part)) return true;
     return (
       depth < MAX_DEPTH &&

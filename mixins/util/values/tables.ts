@@ -1,17 +1,19 @@
-/** `Object.keys` and `Object.fromEntries` with precise types. */
+/** Returns an object's keys like `Object.keys`, but with their precise type. */
 
-export const namesOf = <T extends object>(table: T) =>
-  Object.keys(table) as (keyof T & string)[];
+export const typedKeys = <T extends object>(record: T) =>
+  Object.keys(record) as (keyof T & string)[];
 
-/** Creates a table with a value for each name. */
-export const tableOf = <N extends string, V>(names: readonly N[], make: (name: N) => V) =>
-  Object.fromEntries(names.map((name) => [name, make(name)])) as Record<N, V>;
+/** Returns an object that has each of the names as a key, with the value that `createValue` returns for it. */
+export const buildRecord = <N extends string, V>(
+  names: readonly N[],
+  createValue: (name: N) => V,
+) => Object.fromEntries(names.map((name) => [name, createValue(name)])) as Record<N, V>;
 
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
+/** Groups items by a key. It replaces `Map.groupBy`, which Node 20 lacks. */
+export function groupBy<T, K>(items: Iterable<T>, toKey: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {
-    const key = keyOf(item);
+    const key = toKey(item);
     const group = groups.get(key);
     if (group) group.push(item);
     else groups.set(key, [item]);

@@ -1,21 +1,28 @@
 /**
- * Rules for all texts written by people: not blank, single-line, no control characters. The functions return the rest
- * of a sentence that begins with the field's name, or undefined if the text is valid.
+ * Validates text that people have typed, for example that it is not blank and has no control characters. Each check
+ * returns undefined if the text is valid. Otherwise it returns the problem in words that can follow the field's name,
+ * such as "is blank: …".
  */
 
-/** Visible characters: everything except spaces, zero-width characters, and marks without a letter. */
-const SEEN =
+/** Matches a visible character: anything except white space, control and zero-width characters, and combining marks. */
+const VISIBLE_CHARACTER =
   /[^\p{White_Space}\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Cs}\p{M}\u2800\u{1d159}]/u;
-/** All line breaks, including rare ones. */
+/** Matches any line break, including rare ones such as the Unicode line separator. */
 const LINE_BREAK = /[\n\v\f\r\u0085\u2028\u2029]/u;
 const CONTROL = /\p{Cc}/u;
-/** Control characters except tab and line breaks, for texts of several lines. */
-const CONTROL_IN_LINES = /(?![\t\n\r])\p{Cc}/u;
+/**
+ * Matches the control characters that a text of several lines may not contain: all except tab, line feed and carriage
+ * return.
+ */
+const CONTROL_IN_MULTILINE = /(?![\t\n\r])\p{Cc}/u;
 const NONCHARACTER = /\p{Noncharacter_Code_Point}/u;
-/** Characters that change the writing direction. A name or file extension could be displayed as another one. */
+/**
+ * Matches the characters that change the writing direction. They can make a name or a file extension look like a
+ * different one.
+ */
 const BIDI = /\p{Bidi_Control}/u;
 
-const NAMES: Readonly<Record<number, string>> = {
+const CHARACTER_NAMES: Readonly<Record<number, string>> = {
   0: "NULL",
   9: "CHARACTER TABULATION",
   10: "LINE FEED",
@@ -39,100 +46,109 @@ const NAMES: Readonly<Record<number, string>> = {
   8297: "POP DIRECTIONAL ISOLATE",
 };
 
-/** `U+202E RIGHT-TO-LEFT OVERRIDE`, or for characters without a name `U+0007, a control character`. */
-function characterName(character: string): string {
+/**
+ * Describes a character for an error message, such as `U+202E RIGHT-TO-LEFT OVERRIDE` or `U+0007, a control character`.
+ */
+function describeCharacter(character: string): string {
   const code = character.codePointAt(0) ?? 0;
   const number = `U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
-  const name = NAMES[code];
+  const name = CHARACTER_NAMES[code];
   if (name) return `${number} ${name}`;
   if (CONTROL.test(character)) return `${number}, a control character`;
   return NONCHARACTER.test(character) ? `${number}, an invalid character` : number;
 }
 
-const holds = (character: string): string =>
-  `contains ${characterName(character)}; remove it`;
-const holdsFirst = (text: string, pattern: RegExp): string | undefined => {
-  const [found] = pattern.exec(text) ?? [];
-  return found === undefined ? undefined : holds(found);
+const describeForbidden = (character: string): string =>
+  `contains ${describeCharacter(character)}; remove it`;
+const checkForbidden = (text: string, pattern: RegExp): string | undefined => {
+  const [character] = pattern.exec(text) ?? [];
+  return character === undefined ? undefined : describeForbidden(character);
 };
 
-export const isBlank = (text: string): boolean => !SEEN.test(text);
-export const blankFault = (text: string): string | undefined =>
+export const isBlank = (text: string): boolean => !VISIBLE_CHARACTER.test(text);
+export const checkNotBlank = (text: string): string | undefined =>
   isBlank(text) ? "is blank: it contains no visible characters" : undefined;
 
-/** A lone surrogate, which MongoDB would replace by another character. */
-export function surrogateFault(text: string): string | undefined {
+/**
+ * Checks that the text has no lone surrogate (half of a UTF-16 pair), because it would be stored in MongoDB as a
+ * different character.
+ */
+export function checkSurrogates(text: string): string | undefined {
   if (text.isWellFormed()) return undefined;
-  const [half = ""] = /\p{Cs}/u.exec(text) ?? [];
-  return `contains half a character (the lone surrogate ${characterName(half)}); remove or complete it`;
+  const [surrogate = ""] = /\p{Cs}/u.exec(text) ?? [];
+  return `contains half a character (the lone surrogate ${describeCharacter(surrogate)}); remove or complete it`;
 }
 
-/** For names, titles and file names. */
-export const lineFault = (text: string): string | undefined =>
-  surrogateFault(text) ??
-  holdsFirst(text, LINE_BREAK) ??
-  holdsFirst(text, CONTROL) ??
-  holdsFirst(text, BIDI) ??
-  holdsFirst(text, NONCHARACTER) ??
-  blankFault(text);
+/** Checks a text that must be a single visible line, such as a name, a title or a file name. */
+export const checkSingleLine = (text: string): string | undefined =>
+  checkSurrogates(text) ??
+  checkForbidden(text, LINE_BREAK) ??
+  checkForbidden(text, CONTROL) ??
+  checkForbidden(text, BIDI) ??
+  checkForbidden(text, NONCHARACTER) ??
+  checkNotBlank(text);
 
-/** For longer texts. */
-export const textFault = (text: string): string | undefined =>
-  surrogateFault(text) ??
-  holdsFirst(text, CONTROL_IN_LINES) ??
-  holdsFirst(text, NONCHARACTER) ??
-  bidiFault(text) ??
-  blankFault(text);
+/** Checks a text that may have several lines, such as a comment or a description. */
+export const checkMultiline = (text: string): string | undefined =>
+  checkSurrogates(text) ??
+  checkForbidden(text, CONTROL_IN_MULTILINE) ??
+  checkForbidden(text, NONCHARACTER) ??
+  checkBidi(text) ??
+  checkNotBlank(text);
 
-const OPENS = /[\u202a\u202b\u2066-\u2068]/u;
-const OVERRIDE = /[\u202d\u202e]/u;
-const closerOf = (opener: string): string => (opener < "\u2066" ? "\u202c" : "\u2069");
+const BIDI_OPENER = /[\u202a\u202b\u2066-\u2068]/u;
+const BIDI_OVERRIDE = /[\u202d\u202e]/u;
+const findCloser = (opener: string): string => (opener < "\u2066" ? "\u202c" : "\u2069");
 
 /**
- * Marks (U+200E, U+200F, U+061C), embeddings and isolates are needed to mix Arabic and Hebrew with other scripts. They
- * are allowed, but must be closed on their line. Otherwise they would also reverse text that we add, such as a quote in
- * a notification. Overrides reverse the spelling of words, which no language needs.
+ * Checks the characters that control the writing direction. Marks (U+200E, U+200F, U+061C), embeddings and isolates are
+ * allowed, because Arabic and Hebrew need them next to other scripts. An embedding or isolate must be closed on the
+ * same line, or it would also reverse any text that is shown after it. Overrides are rejected, because they reverse the
+ * letters of words, which no language needs.
  */
-function bidiFault(text: string): string | undefined {
+function checkBidi(text: string): string | undefined {
   if (!BIDI.test(text)) return undefined;
   return (
-    holdsFirst(text, OVERRIDE) ??
+    checkForbidden(text, BIDI_OVERRIDE) ??
     text
       .split(LINE_BREAK)
-      .map(pairingFault)
+      .map(checkBidiPairs)
       .find((fault) => fault !== undefined)
   );
 }
 
-function pairingFault(line: string): string | undefined {
-  const open: string[] = [];
+function checkBidiPairs(line: string): string | undefined {
+  const openers: string[] = [];
   for (const character of line) {
-    if (OPENS.test(character)) open.push(character);
+    if (BIDI_OPENER.test(character)) openers.push(character);
     if (character !== "\u202c" && character !== "\u2069") continue;
-    const opener = open.pop();
-    if (opener === undefined || closerOf(opener) !== character)
-      return `contains ${characterName(character)} without an opening character; remove it`;
+    const opener = openers.pop();
+    if (opener === undefined || findCloser(opener) !== character)
+      return `contains ${describeCharacter(character)} without an opening character; remove it`;
   }
-  const [left] = open;
-  return left === undefined
+  const [unclosed] = openers;
+  return unclosed === undefined
     ? undefined
-    : `contains ${characterName(left)}, which is not closed on its line; close or remove it`;
+    : `contains ${describeCharacter(unclosed)}, which is not closed on its line; close or remove it`;
 }
 
 /**
- * Trims characters of a class (regular expression syntax) at both ends in linear time. Without the lookbehind, a long
- * run of spaces within the text would take quadratic time.
+ * Returns a function that removes the given characters from both ends of a string. The lookbehind keeps it linear:
+ * without that, a long run of spaces inside the string would take quadratic time.
+ * @param characters the content of a regular expression's character class, such as `\s.`
  */
-export function trimmer(characters: string): (text: string) => string {
-  const around = new RegExp(
+export function createTrimmer(characters: string): (text: string) => string {
+  const pattern = new RegExp(
     `^[${characters}]+|(?<![${characters}])[${characters}]+$`,
     "gu",
   );
-  return (text) => text.replace(around, "");
+  return (text) => text.replace(pattern, "");
 }
 
-const withoutBlanksAround = trimmer("\\p{Zs}\\u200b\\u2060\\ufeff");
+const trimBlanks = createTrimmer("\\p{Zs}\\u200b\\u2060\\ufeff");
 
-/** The stored form of a single line: NFC, trimmed. */
-export const tidyLine = (text: string): string =>
-  withoutBlanksAround(text.normalize("NFC"));
+/**
+ * Returns a single line in the form in which it is stored: in Unicode's normal form NFC, and without blanks at its
+ * ends.
+ */
+export const normalizeLine = (text: string): string => trimBlanks(text.normalize("NFC"));

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { management } from "../../world/servers.ts";
 
 export const COST_UNITS = {
@@ -130,5 +130,5 @@ const sum = (values: readonly number[]): number =>
 
 const mapCost = (cost: Cost, change: (value: number, name: keyof Cost) => number): Cost =>
   Object.fromEntries(
-    namesOf(cost).map((name) => [name, change(cost[name], name)]),
+    typedKeys(cost).map((name) => [name, change(cost[name], name)]),
   ) as Cost;

@@ -11,7 +11,7 @@ import {
 } from "../../../mixins/dead-letters/dead-letter.ts";
 import { findBulk } from "../../../mixins/operations/bulk/repository.ts";
 import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
-import { bulkView } from "../../../mixins/operations/bulk/views.ts";
+import { toBulkView } from "../../../mixins/operations/bulk/views.ts";
 import { createAsk } from "../../../repl/command.ts";
 import { openLetter } from "../../world/dead-letters.ts";
 import { memoryOf } from "../../world/deployed.ts";
@@ -113,7 +113,7 @@ async function startReplay(lab: Lab) {
   return async (predicate: (replay: BulkView) => boolean): Promise<BulkView> => {
     const replay = await waitFor(
       async () => {
-        const state = bulkView(await findBulk(lab.database("ops"), id));
+        const state = toBulkView(await findBulk(lab.database("ops"), id));
         return predicate(state) || state.note || state.refused > 0 ? state : undefined;
       },
       { deadlineMs: WAIT_TIMEOUT_MS, message: `the replay: ${predicate}`, everyMs: 500 },

@@ -3,7 +3,7 @@
  * immediately. The language model and the external AI provider are slow, so they run in background jobs.
  */
 import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
-import { namesOf, tableOf } from "#backbone/basics";
+import { buildRecord, typedKeys } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import { SOON } from "#shared/flow/lingering";
 import { ANALYSE, judge } from "../analyse.ts";
@@ -142,7 +142,7 @@ const onText: BatchHandler<TextEvent, "ai"> = {
 };
 
 export const onContent = {
-  ...tableOf(namesOf(ANALYSIS_BY_EVENT), () => onText),
+  ...buildRecord(typedKeys(ANALYSIS_BY_EVENT), () => onText),
   "ticket.updated": async ({ payload, timestamp }, tx, tools) => {
     const data = fromTicket(payload, timestamp);
     if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);

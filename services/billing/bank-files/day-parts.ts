@@ -3,7 +3,7 @@
  * with the balance at which another begins, the two don't overlap, so identical entries in them are separate payments.
  */
 import type { Tx } from "#backbone";
-import { inPieces, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import type { BankDay } from "./chain.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
@@ -75,7 +75,7 @@ export async function findAdjoiningKeys(
     if ($in.length === 0) continue;
     const adjoiningTransfers = transfers(tx).find(
       { buildingId, day, $or: [{ statementId: { $in } }, { alsoIn: { $in } }] },
-      { projection: { key: 1 }, batchSize: PIECE },
+      { projection: { key: 1 }, batchSize: CHUNK_SIZE },
     );
     for await (const { key } of adjoiningTransfers) keys.add(key);
   }
@@ -94,7 +94,7 @@ export async function renumberKeys(
   const offsets = new Map<string, number>();
   const newKeys = new Map<string, string>();
   const renumbered: TransferDoc[] = [];
-  for await (const chunk of inPieces(fileTransfers))
+  for await (const chunk of inChunks(fileTransfers))
     for (const transfer of chunk) {
       const [fingerprint = "", count] = transfer.key.split("/");
       let next = Number(count) + (offsets.get(fingerprint) ?? 0);

@@ -3,7 +3,7 @@
  * differently, a report shortens a text, or a statement has the sum of a batch while a notification lists its payments.
  * The functions are pure.
  */
-import { inPieces } from "#backbone/basics";
+import { inChunks } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
 import type { Booking, MessageType } from "./parsed-statement.ts";
 
@@ -105,7 +105,7 @@ async function groupPayments(
   groupBy: "booking" | "payment",
 ): Promise<PaymentGroup[]> {
   const groups = new Map<string, PaymentGroup>();
-  for await (const chunk of inPieces(payments))
+  for await (const chunk of inChunks(payments))
     for (const payment of chunk) {
       const booking = groupBy === "booking" ? payment.booking : undefined;
       const id = booking?.id ?? payment.key;
@@ -126,7 +126,7 @@ async function indexGroups(
   getBucketKey: (group: PaymentGroup) => string | null,
 ): Promise<Map<string, PaymentGroup[]>> {
   const buckets = new Map<string, PaymentGroup[]>();
-  for await (const chunk of inPieces(groups))
+  for await (const chunk of inChunks(groups))
     for (const group of chunk) {
       const bucketKey = getBucketKey(group);
       if (bucketKey === null) continue;
@@ -156,7 +156,7 @@ async function pairGroups(
     return matchKey === null ? null : `${group.amountKey} ${matchKey}`;
   };
   const buckets = await indexGroups(knownGroups.toReversed(), getBucketKey);
-  for await (const chunk of inPieces(newGroups))
+  for await (const chunk of inChunks(newGroups))
     for (const group of chunk) {
       const candidates = buckets.get(getBucketKey(group) ?? "") ?? [];
       const duplicate = candidates

@@ -1,7 +1,7 @@
 /** Separates the new transfers of a bank file from the transfers that were already imported from earlier files. */
 
 import type { Tx } from "#backbone";
-import { inPieces, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import { findCompleteDays } from "./complete-days.ts";
 import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
 import {
@@ -35,7 +35,7 @@ async function findStoredKeys(
   fileTransfers: readonly TransferDoc[],
 ): Promise<Set<string>> {
   const storedKeys = new Set<string>();
-  for await (const chunk of inPieces(fileTransfers)) {
+  for await (const chunk of inChunks(fileTransfers)) {
     const found = await transfers(tx)
       .find(
         { buildingId, key: { $in: chunk.map(({ key }) => key) } },
@@ -60,7 +60,7 @@ async function loadSameDayTransfers(
   const storedTransfers: TransferDoc[] = [];
   const cursor = transfers(tx).find(
     { buildingId, day: { $in: [...new Set(newTransfers.map(({ day }) => day))] } },
-    { sort: { _id: 1 }, batchSize: PIECE },
+    { sort: { _id: 1 }, batchSize: CHUNK_SIZE },
   );
   for await (const transfer of cursor)
     if (!excludedKeys.has(transfer.key)) storedTransfers.push(transfer);

@@ -4,7 +4,7 @@
  * once.
  */
 import type { Tx } from "#backbone";
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { findSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { findSameTypeDuplicates } from "./duplicates.ts";
@@ -67,7 +67,7 @@ const loadSimilarTransfers = (
         day: { $in: [...new Set(examples.map(({ day }) => day))] },
         amount: { $in: [...new Set(examples.map(({ amount }) => amount))] },
       },
-      { batchSize: PIECE },
+      { batchSize: CHUNK_SIZE },
     )
     .toArray();
 

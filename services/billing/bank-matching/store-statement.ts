@@ -1,6 +1,6 @@
 /** Stores an imported bank statement with its new transfers, and schedules the job that matches and books them. */
 import type { Tx } from "#backbone";
-import { inPieces } from "#backbone/basics";
+import { inChunks } from "#backbone/basics";
 import type { TableReport } from "#shared/tables/schemas";
 import type { Difference } from "../bank-files/chain.ts";
 import { unlinkFalseOverlaps } from "../bank-files/day-parts.ts";
@@ -68,7 +68,7 @@ export async function storeStatement(
   if (existingStatement) await statements(tx).deleteOne({ _id: statementId });
   await statements(tx).insertOne(statement);
   const neighbours = await loadNeighbours(tx, await findSettings(tx, buildingId));
-  for await (const chunk of inPieces(
+  for await (const chunk of inChunks(
     await linkSharedCopies(tx, neighbours, newTransfers),
   ))
     await transfers(tx).insertMany(
@@ -78,7 +78,7 @@ export async function storeStatement(
     alsoIn: knownKeys,
     rereadIn: misreadKeys,
   }))
-    for await (const keys of inPieces(transferKeys))
+    for await (const keys of inChunks(transferKeys))
       await transfers(tx).updateMany(
         { buildingId, key: { $in: keys } },
         { $addToSet: { [field]: statementId } },

@@ -1,6 +1,6 @@
 /** One PDF of the invoices that reach their payers neither by a login nor by e-mail. */
 import { Readable } from "node:stream";
-import { NotFoundError, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, NotFoundError } from "#backbone/basics";
 import type { ActionContext } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { pack } from "#shared/workers/packed";
@@ -42,7 +42,7 @@ export async function printRuns(
       found: await invoices(db)
         .find({ runId: id, status: { $ne: "void" }, payerId: null })
         .sort({ _id: 1 })
-        .batchSize(PIECE)
+        .batchSize(CHUNK_SIZE)
         .toArray(),
     }));
     const addressOf = await addressBook({ db, call }, buildingId, found);

@@ -1,6 +1,6 @@
 /** Compares the opening balances in a spreadsheet with the stored opening balances, and books the differences. */
 import type { Tx } from "#backbone";
-import { inPieces, newId } from "#backbone/basics";
+import { inChunks, newId } from "#backbone/basics";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
@@ -127,5 +127,5 @@ export async function bookOpenings(
     entries.push(entryOfManual(item, account, "booked"));
   }
   await closeBook(tx, book);
-  for await (const chunk of inPieces(entries)) await postEntries(tx, chunk);
+  for await (const chunk of inChunks(entries)) await postEntries(tx, chunk);
 }

@@ -1,7 +1,7 @@
 /** Reads a spreadsheet of charges, and finds the unit and the payer of each charge. This code runs in a worker thread. */
 
 import { createHash } from "node:crypto";
-import { type FieldError, tidyLine } from "#backbone/basics";
+import { type FieldError, normalizeLine } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
 import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
 import type { Row } from "#shared/tables/read-table";
@@ -143,7 +143,7 @@ function findRowFaults(
 }
 
 /** Converts a cell's text, which may contain line breaks, into a single line. */
-const joinLines = (text: string): string => tidyLine(text.replace(/\s+/g, " "));
+const joinLines = (text: string): string => normalizeLine(text.replace(/\s+/g, " "));
 
 function buildChargeRow(
   { line, values }: Row<typeof CHARGE_COLUMNS>,

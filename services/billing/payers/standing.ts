@@ -1,7 +1,7 @@
 /** Sums what accounts owe and have as credit. */
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { viewOf } from "#shared/view";
 import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -188,7 +188,7 @@ async function loadPosted(
       : await postings(db)
           .aggregate<{ _id: Record<keyof typeof _id, string>; amount: number }>(
             [{ $match }, { $group: { _id, amount: { $sum: "$amount" } } }],
-            { ...options, batchSize: PIECE },
+            { ...options, batchSize: CHUNK_SIZE },
           )
           .toArray();
   const byLedger = Map.groupBy(sums, ({ _id }) => `${_id.buildingId} ${_id.account}`);
@@ -199,7 +199,7 @@ async function loadPosted(
       : await postings(db)
           .find<Posted>(
             { $or: others.map(postingsOf) },
-            { ...options, projection, batchSize: PIECE },
+            { ...options, projection, batchSize: CHUNK_SIZE },
           )
           .toArray();
   return (account) =>

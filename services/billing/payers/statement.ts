@@ -2,7 +2,7 @@
 
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { dayIn } from "../basics/days.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -46,7 +46,7 @@ async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
       { "subject.id": { $in: subjectIds } },
       { projection: { kind: 1, number: 1, subject: 1, period: 1, lines: { $slice: 1 } } },
     )
-    .batchSize(PIECE)
+    .batchSize(CHUNK_SIZE)
     .toArray();
   const byId = new Map(found.map((one) => [one._id, one]));
   const bySubject = new Map(
@@ -77,7 +77,7 @@ export async function statementOf(
   let opening = 0;
   for await (const posting of postings(db)
     .find({ ...own, currency })
-    .batchSize(PIECE)) {
+    .batchSize(CHUNK_SIZE)) {
     const day = posting.day ?? dayIn(posting.at, settings.house.timeZone);
     if (from && day < from) opening += posting.amount;
     else if (!to || day <= to) within.push({ ...posting, day });

@@ -6,7 +6,7 @@
 
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { inPieces, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import { transfers } from "../bank-files/repository.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -123,7 +123,7 @@ async function* findPaidDocumentsInChunks(
     (posting) => RECEIPT_CAUSE.test(posting.cause) || isPrepayment(posting),
   );
   const entries = new Map(payments.map((posting) => [posting.entryId, posting]));
-  for await (const chunk of inPieces([...entries.values()]))
+  for await (const chunk of inChunks([...entries.values()]))
     yield await findPaidDocuments(readContext, chunk);
 }
 
@@ -139,7 +139,10 @@ export async function freezePaidDocuments(
         amount: { $gt: 0 },
         $or: [{ cause: RECEIPT_CAUSE }, { "subject.type": { $in: PREPAID_SUBJECTS } }],
       },
-      { projection: { entryId: 1, cause: 1, subject: 1, document: 1 }, batchSize: PIECE },
+      {
+        projection: { entryId: 1, cause: 1, subject: 1, document: 1 },
+        batchSize: CHUNK_SIZE,
+      },
     )
     .toArray();
   for await (const documents of findPaidDocumentsInChunks(tx, periodPostings))

@@ -8,7 +8,7 @@ import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
-import { amqpUrls, createCall } from "#backbone/support";
+import { createCall, parseAmqpUrls } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { isReady } from "#shared/node/readiness";
 import type { Env } from "#shared/settings/env";
@@ -172,7 +172,7 @@ const swagger = (type: string, name: string): Page =>
 
 /** The complete document, or with `?service=` the part for one service. */
 function asyncApiPage({ contracts }: Registry, amqpUrl: string): Page {
-  const [first = ""] = amqpUrls(amqpUrl);
+  const [first = ""] = parseAmqpUrls(amqpUrl);
   const vhost = decodeURIComponent(new URL(first).pathname.slice(1)) || "/";
   const made = new Map<string, string>();
   return (req, res) => {

@@ -1,13 +1,17 @@
 /** An HTML page with all events, rendered on the server. Only its search needs a script. */
 
-import { namesOf } from "#backbone/basics";
-import { type CatalogueEvent, catalogue, envelopeSchema } from "#backbone/contracts";
+import { typedKeys } from "#backbone/basics";
+import {
+  type CatalogueEvent,
+  envelopeSchema,
+  listCatalogueEvents,
+} from "#backbone/contracts";
 import type { Contract, Version } from "#shared/contract";
 import { escapeHtml } from "#shared/text/html";
 import { exampleOf } from "./example.ts";
 
 export function eventsPage(contracts: readonly Contract[]): string {
-  const events = catalogue(contracts);
+  const events = listCatalogueEvents(contracts);
   const owners = [...new Set(events.map(({ owner }) => owner))].sort();
   return `<!doctype html>
 <html lang="en">
@@ -50,7 +54,7 @@ ${events
 
 function entry(event: CatalogueEvent): string {
   const { type, owner, consumers, def } = event;
-  const versions = namesOf(def.versions).reverse();
+  const versions = typedKeys(def.versions).reverse();
   return `<details class="event" id="${escapeHtml(type)}">
 <summary><code>${escapeHtml(type)}</code> ${def.current}</summary>
 <p>Published by ${escapeHtml(owner)}. Consumed by ${listed(consumers)}.</p>

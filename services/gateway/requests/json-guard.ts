@@ -3,10 +3,10 @@
  * change) and excessive depth.
  */
 import {
+  checkSurrogates,
   excerpt,
   type FieldError,
   InvalidInputError,
-  surrogateFault,
 } from "#backbone/basics";
 import { MAX_ERRORS } from "#backbone/contracts";
 
@@ -19,7 +19,7 @@ export function keyFault(key: string): string | undefined {
   if (key.startsWith("$")) return "must not start with $";
   if (key.includes(".")) return "must not contain a dot";
   if (key.includes("\0")) return "must not contain a NUL character";
-  return surrogateFault(key);
+  return checkSurrogates(key);
 }
 
 interface Place {
@@ -45,7 +45,7 @@ const isObject = (value: unknown): value is object =>
 
 /** The problem with the value itself, not with those in it. */
 function valueFault({ value, depth }: Place): string | undefined {
-  if (typeof value === "string") return surrogateFault(value);
+  if (typeof value === "string") return checkSurrogates(value);
   return isObject(value) && depth > MAX_DEPTH
     ? `is nested more than ${MAX_DEPTH} levels deep`
     : undefined;

@@ -1,5 +1,5 @@
 import type { BatchHandler } from "#backbone";
-import { newId, tableOf } from "#backbone/basics";
+import { buildRecord, newId } from "#backbone/basics";
 import { findPersonId } from "#backbone/contracts";
 import { UNHURRIED } from "#shared/flow/lingering";
 import { newDeliveryJob } from "../deliver.ts";
@@ -49,4 +49,4 @@ const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
   },
 };
 
-export const onEvent = tableOf(WEBHOOK_EVENTS, () => createDeliveries);
+export const onEvent = buildRecord(WEBHOOK_EVENTS, () => createDeliveries);

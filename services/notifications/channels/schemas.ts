@@ -1,5 +1,5 @@
 /** The notification channels. docs/contributors/recipes.md has the recipe for a new one. */
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 
 /** Where each channel's addresses are stored: in a field of the person, or with the subscribed devices. */
 const ADDRESSES = {
@@ -23,7 +23,7 @@ export type PersonalChannel = {
   [C in Channel]: (typeof ADDRESSES)[C] extends null | "devices" ? never : C;
 }[Channel];
 
-export const CHANNELS = namesOf(ADDRESSES);
+export const CHANNELS = typedKeys(ADDRESSES);
 export const OUTSIDE = CHANNELS.filter(
   (channel): channel is OutsideChannel => channel !== "in_app",
 );

@@ -2,7 +2,7 @@
 
 import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
-import { inTime } from "#backbone/basics";
+import { withTimeout } from "#backbone/basics";
 import { codeOf, messageOfError, traced } from "#backbone/support";
 import type { Address, Message, Receipt } from "../channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
@@ -105,7 +105,7 @@ async function targetsOf(
 
 /** @throws ChannelUnavailableError after `ms`; a later result is ignored */
 export async function within(ms: number, sending: Promise<unknown>): Promise<void> {
-  await inTime(
+  await withTimeout(
     ms,
     sending,
     () => new ChannelUnavailableError("The provider did not respond in time."),

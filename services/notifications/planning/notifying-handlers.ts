@@ -1,6 +1,6 @@
 /** Handlers that only say who is to be notified. The notifications of several events are then written together. */
 import type { BatchHandler, IncomingEvent, NewJob, Tx } from "#backbone";
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import type { EventName } from "#shared/contract";
 import { type AddressedNotice, type Announcement, notifyAll } from "./notify.ts";
 
@@ -28,5 +28,5 @@ export function notifying<K extends EventName>(
       await notifyAll(announcements);
     },
   };
-  return tableOf(Object.keys(rules) as K[], () => handler);
+  return buildRecord(Object.keys(rules) as K[], () => handler);
 }

@@ -1,5 +1,5 @@
 /** Decides on which channels and when people are notified. */
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { type Channel, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import { addressOf, type PersonDoc } from "../directory/people.ts";
 import {
@@ -74,7 +74,7 @@ function outside(
 /** Lanes of each external channel. The weight is the share of the provider's rate. */
 export const LANE_WEIGHTS = { urgent: 8, emergency: 4, normal: 4, bulk: 1 } as const;
 export type Lane = keyof typeof LANE_WEIGHTS;
-export const LANES = namesOf(LANE_WEIGHTS);
+export const LANES = typedKeys(LANE_WEIGHTS);
 
 /** Individual notifications have priority over those for everybody. */
 export function laneOf(template: Template, toMany: boolean): Lane {

@@ -1,5 +1,5 @@
 /** People's notification preferences. */
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import type { Channel } from "../channels/schemas.ts";
 import {
   type ChannelChoice,
@@ -48,7 +48,7 @@ export function wants(
 
 /** All choices including the defaults. */
 export const choicesOf = (preferences: PreferencesDoc | undefined) =>
-  tableOf(
+  buildRecord(
     OPTIONAL_TOPICS,
     (topic): ChannelChoice => ({
       ...TOPICS[topic].defaults,

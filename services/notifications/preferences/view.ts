@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import { PERSONAL } from "../channels/schemas.ts";
 import { addressState, type PersonDoc } from "../directory/people.ts";
 import { people, subscriptionsOf } from "../repository.ts";
@@ -28,7 +28,7 @@ export const viewPreferences = (
   quietHours: doc?.quietHours ?? null,
   digestAt: doc ? doc.digestAt : DEFAULT_DIGEST_AT,
   addresses: {
-    ...tableOf(PERSONAL, (channel) => addressState(person, channel)),
+    ...buildRecord(PERSONAL, (channel) => addressState(person, channel)),
     push: devices,
   },
   updatedAt: doc?.updatedAt.toISOString() ?? null,

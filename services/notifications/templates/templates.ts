@@ -1,6 +1,6 @@
 /** All templates with their topics, channels and variables. */
 
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import type { Money } from "#shared/money";
 import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
@@ -259,7 +259,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
 
 export const isEmergency = (template: Template): boolean =>
   TEMPLATES[template].topic === "emergencies";
-export const TEMPLATE_NAMES = namesOf(TEMPLATES);
+export const TEMPLATE_NAMES = typedKeys(TEMPLATES);
 
 export interface Catalogue {
   readonly write: <T extends Template>(

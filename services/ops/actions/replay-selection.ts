@@ -1,5 +1,5 @@
 import type { DeadLetterParams } from "#backbone/operations";
-import { checkSelection, gatherFrom, sharesOfIds } from "#backbone/operations";
+import { checkSelection, gatherFrom, groupIdsIntoShares } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import type { Answer } from "#shared/operations/dead-letters";
@@ -18,7 +18,10 @@ export const replaySelection = implement(
     const { filter, ids, limit = 100, ...options } = params;
     checkSelection({ ...(filter && { filter }), ...(ids && { ids }) }, now);
     const named = new Map(
-      sharesOfIds(ids ?? [], ownersIn(asking)).map((share) => [share.service, share.ids]),
+      groupIdsIntoShares(ids ?? [], ownersIn(asking)).map((share) => [
+        share.service,
+        share.ids,
+      ]),
     );
     const replayAt = async (service: string) => {
       const chosen: Chosen = filter

@@ -2,7 +2,7 @@
 import type { ActionSchema } from "moleculer";
 import Type from "typebox";
 import type { Backbone } from "#backbone";
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { closed, createRegistry, type Registry } from "#backbone/contracts";
 import { type DeadLetterAction, DeadLetterOperations } from "#backbone/operations";
 import { type Actions, checkedAction, requireOperator } from "#backbone/support";
@@ -39,5 +39,5 @@ const answerTo = (name: DeadLetterAction): ActionSchema =>
 
 /** `ops.teamLetters.<verb>` do for a team what `{service}.deadLetters.<verb>` do for a service. */
 export const teamLetterActions: Actions = Object.fromEntries(
-  namesOf(questions).map((name) => [`teamLetters.${name}`, answerTo(name)]),
+  typedKeys(questions).map((name) => [`teamLetters.${name}`, answerTo(name)]),
 );

@@ -13,7 +13,7 @@ import {
   INBOX,
   type InboxEntry,
   inboxKey,
-  readable,
+  parseEnvelopeFields,
   Subscription,
 } from "#backbone/operations";
 import { erasePerson, messageOfError } from "#backbone/support";
@@ -69,7 +69,7 @@ async function noteHandled(
 ): Promise<void> {
   // Only the team itself can write to its exchange.
   const [consumer = ""] = fields.exchange.split(".");
-  const { eventId } = readable(content);
+  const { eventId } = parseEnvelopeFields(content);
   if (eventId === undefined) return;
   const db = database("ops");
   const letter = await db

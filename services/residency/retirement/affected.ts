@@ -4,7 +4,7 @@
  */
 
 import type { Call, Tx } from "#backbone";
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { RetirementUnconfirmedError } from "../errors.ts";
 import { publishContactListUpdated } from "../events.ts";
 import { codes, contacts, residencies } from "../repository.ts";
@@ -66,7 +66,7 @@ export const isConfirmed = <K extends string>(
   affected: Readonly<Record<K, number>>,
   confirmed: Partial<Record<K, number>> = {},
 ): boolean =>
-  namesOf(affected).every((kind) => affected[kind] === (confirmed[kind] ?? 0));
+  typedKeys(affected).every((kind) => affected[kind] === (confirmed[kind] ?? 0));
 
 /**
  * Checks that the caller has confirmed the current counts.

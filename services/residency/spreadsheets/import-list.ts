@@ -4,7 +4,7 @@
  */
 
 import type { Call, Store, Tx } from "#backbone";
-import { inPieces, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import type { Actor } from "#shared/actor";
 import { isInstalled } from "#shared/installation/optional-services";
@@ -118,7 +118,7 @@ async function loadPackedBuilding(
   accounts: Awaited<ReturnType<typeof loadAccounts>>,
 ): Promise<PackedBuilding> {
   const loadAll = async <D>(name: string, filter: object = { buildingId }) =>
-    (await tx.collection(name).find(filter, { batchSize: PIECE }).toArray()) as D[];
+    (await tx.collection(name).find(filter, { batchSize: CHUNK_SIZE }).toArray()) as D[];
   const joined = await loadAll<ResidencyDoc>(
     RESIDENCIES,
     buildResidentsFilter(buildingId),
@@ -146,15 +146,15 @@ async function applyPlan(
 ): Promise<void> {
   const { replaced } = plan;
   const units = await writeChanges(tx, UNITS, plan.units);
-  for await (const ids of inPieces(replaced))
+  for await (const ids of inChunks(replaced))
     await contacts(tx).deleteMany({ _id: { $in: ids } });
   const people = await writeChanges(tx, CONTACTS, plan.people, { vouchedBy: actorId });
-  for await (const batch of inPieces(units.added))
+  for await (const batch of inChunks(units.added))
     for (const unit of batch) publishUnitEvent(tx, "unit.created", unit, actorId);
-  for await (const batch of inPieces(units.changed))
+  for await (const batch of inChunks(units.changed))
     for (const unit of batch)
       publishUnitUpdated(tx, unit, actorId, ["floor", "share", "staircase"]);
-  for await (const batch of inPieces(plan.areas))
+  for await (const batch of inChunks(plan.areas))
     tx.publish("unit_areas.imported", { buildingId, units: [...batch], from });
   for (const { residencyId, changes } of plan.stays) {
     const old = await residencies(tx).findOne({ _id: residencyId });
@@ -180,9 +180,9 @@ async function writeChanges<D extends { _id: string }>(
 ): Promise<{ added: D[]; changed: D[] }> {
   const collection = tx.collection<D>(name);
   const [added, changed] = [await unpack(changes.added), await unpack(changes.changed)];
-  for await (const batch of inPieces(added))
+  for await (const batch of inChunks(added))
     await collection.insertMany(batch.map((doc) => ({ ...doc, ...newDocFields })));
-  for await (const batch of inPieces(changed))
+  for await (const batch of inChunks(changed))
     await collection.bulkWrite(
       batch.map((doc) => ({
         replaceOne: { filter: { _id: doc._id } as never, replacement: doc as never },

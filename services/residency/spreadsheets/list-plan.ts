@@ -3,7 +3,7 @@
  * carries out. A row is imported completely or not at all, and an import never removes a unit or a person.
  */
 
-import { type FieldError, tidyLine } from "#backbone/basics";
+import { type FieldError, normalizeLine } from "#backbone/basics";
 import type { ReadPhone } from "#shared/formats/phone";
 import type { Read } from "#shared/tables/columns";
 import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
@@ -325,7 +325,7 @@ class UnitPlanner {
 
   /** Returns the existing or new unit that the row names, or an error if the name is invalid, unknown or ambiguous. */
   #resolveUnit(row: ImportRow): UnitDoc | Finding {
-    const name = tidyLine(getCellText(row, "unit"));
+    const name = normalizeLine(getCellText(row, "unit"));
     const match = this.#byName.find(name);
     if ("_id" in match) return this.#tracker.get(match._id) ?? match;
     if (!this.#options.addsUnits || !this.#byName.isNameAvailable(name)) return match;

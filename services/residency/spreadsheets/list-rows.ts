@@ -1,6 +1,6 @@
 /** Parses the person in one row of an imported list. Every error names its column. */
 
-import { type FieldError, namesOf, tidyLine } from "#backbone/basics";
+import { type FieldError, normalizeLine, typedKeys } from "#backbone/basics";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { ReadPhone } from "#shared/formats/phone";
 import type { Read } from "#shared/tables/columns";
@@ -56,7 +56,7 @@ const RELATION_WORDS: Readonly<Record<Relation, string>> = {
     "family, family member, spouse, child, familie, angehörige, angehöriger, ehepartner, kind, сім'я, родина, член сім'ї",
 };
 const RELATION_BY_WORD = new Map(
-  namesOf(RELATION_WORDS).flatMap((relation) =>
+  typedKeys(RELATION_WORDS).flatMap((relation) =>
     RELATION_WORDS[relation]
       .split(", ")
       .map((word) => [nameKey(word), relation] as const),
@@ -78,7 +78,7 @@ function readEmail(text: string): Read<string> {
 const MAX_NAME_LENGTH = 80;
 
 export function readLine(text: string, max: number): Read<string> {
-  const value = tidyLine(text);
+  const value = normalizeLine(text);
   const fault =
     value.length > max
       ? finding("TEXT_TOO_LONG", `has more than ${max} characters`, {

@@ -3,7 +3,7 @@
  * spreadsheet's lines into rows for the import.
  */
 
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
@@ -250,7 +250,7 @@ function toImportRows(
   const { firstName, lastName, ownerName, tenantName, name, ...rest } = values;
   const { ownerEmail, ownerPhone, tenantEmail, tenantPhone, ...row } = rest;
   const faults: ImportRow["faults"] = {};
-  for (const column of namesOf(cellFaults))
+  for (const column of typedKeys(cellFaults))
     faults[(/(Name|Email|Phone)$/.exec(column)?.[0].toLowerCase() ?? column) as Column] =
       cellFaults[column] as Finding;
   const people = mergeRoleColumns(row, [

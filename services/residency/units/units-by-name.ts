@@ -1,6 +1,6 @@
 /** An in-memory index that finds a building's units by name, whatever case and spacing people use. */
 
-import { tidyLine } from "#backbone/basics";
+import { normalizeLine } from "#backbone/basics";
 import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
@@ -47,7 +47,7 @@ export class UnitsByName {
   find(name: string): UnitDoc | Finding {
     const key = unitKey(name);
     const sameKeyUnits = this.#byKey.get(key) ?? [];
-    const tidyName = tidyLine(name);
+    const tidyName = normalizeLine(name);
     const exactMatches =
       sameKeyUnits.length > 1
         ? sameKeyUnits.filter((unit) => unit.name === tidyName)

@@ -1,5 +1,5 @@
 import type { BatchHandler } from "#backbone";
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import { SOON } from "#shared/flow/lingering";
 import { INDEXED_EVENTS, type IndexedEvent, toChanges } from "../event-changes.ts";
 import { saveChanges } from "../repository.ts";
@@ -18,4 +18,4 @@ const updateIndex: BatchHandler<IndexedEvent, "search"> = {
  * The handlers for all events that change the search index, such as `post.created`. They all use the same batch
  * handler.
  */
-export const onDocument = tableOf(INDEXED_EVENTS, () => updateIndex);
+export const onDocument = buildRecord(INDEXED_EVENTS, () => updateIndex);

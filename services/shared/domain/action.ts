@@ -7,10 +7,10 @@ import { MongoError } from "mongodb";
 import type { EventMeta } from "#backbone";
 import { UnauthenticatedError, UnavailableError } from "#backbone/basics";
 import {
+  asActionParams,
   commandKey,
   createCall,
   isTransient,
-  paramsOf,
   runOnce,
   toolsOf,
   withLogContext,
@@ -70,7 +70,7 @@ export function actionSchema(
     return answer;
   };
   return {
-    params: paramsOf(def.params),
+    params: asActionParams(def.params),
     handler(this: Service, ctx: Context<unknown, CallMeta>) {
       return timeAction(this.broker.backbone.metrics, `${service}.${name}`, async () => {
         if (!isLetIn(ctx.params, `${service}.${name}`))

@@ -3,7 +3,7 @@
  * preserved, so code must check `status` and `code`.
  */
 import { Errors } from "moleculer";
-import { AppError, type ErrorData, partOf } from "#backbone/basics";
+import { AppError, type ErrorData, getField } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
 
 /** The serialised form: a Moleculer error's fields, and our status. */
@@ -11,7 +11,7 @@ type PlainError = ReturnType<Errors.Regenerator["extractPlainError"]>;
 
 /** True for an AppError from any node or copy of the module. */
 export function isAppError(error: unknown): error is AppError {
-  const [status, code] = [partOf(error, "status"), partOf(error, "code")];
+  const [status, code] = [getField(error, "status"), getField(error, "code")];
   return (
     typeof status === "number" &&
     status >= 400 &&

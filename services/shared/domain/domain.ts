@@ -10,8 +10,8 @@ import {
   jobsMixin,
   outboxMixin,
 } from "#backbone";
-import { partOf } from "#backbone/basics";
-import { Migrations, serviceOf, startStep, toolsOf } from "#backbone/support";
+import { getField } from "#backbone/basics";
+import { asServiceSchema, Migrations, startStep, toolsOf } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { readsMixin } from "#shared/mongo/reads";
 import { actionSchema } from "./action.ts";
@@ -58,7 +58,7 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   const taken = Object.keys(schemas).find((name) => Object.hasOwn(operatorActions, name));
   if (taken)
     throw new Error(`${service}.${taken} has the name of one of the backbone's actions.`);
-  return serviceOf(service, {
+  return asServiceSchema(service, {
     metadata: { migrations: migrations.length },
     mixins: [
       ...(contract.consumes.length > 0 ? [consumerMixin()] : []),
@@ -95,6 +95,6 @@ export function fewestMigrations(broker: ServiceBroker, service: string): number
   });
   const counts = running
     .filter(({ name }) => name === service)
-    .map(({ metadata }) => Number(partOf(metadata, "migrations") ?? 0));
+    .map(({ metadata }) => Number(getField(metadata, "migrations") ?? 0));
   return Math.min(...counts);
 }

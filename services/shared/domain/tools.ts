@@ -1,6 +1,6 @@
 /** Creates the service's declared `deps`. */
 import type { Service, ServiceSchema } from "moleculer";
-import { mixinOf } from "#backbone/support";
+import { asMixin } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import type { Optional } from "./parts.ts";
 
@@ -14,7 +14,7 @@ export const depsMixin = <S extends string>({
   close,
   broadcasts = {},
 }: Optional<S>): Partial<ServiceSchema> =>
-  mixinOf({
+  asMixin({
     created(this: WithDeps<S>) {
       if (deps) this.deps = deps(this.broker);
     },

@@ -6,7 +6,7 @@ import { type Context, type Middleware, Validators } from "moleculer";
 import type { TSchema } from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { compileCheck, compileValidator, invalidInput } from "#backbone/contracts";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 import { isLetIn } from "#shared/access/let-in";
 import { withoutStoredFormats } from "./or-stored.ts";
 
@@ -79,7 +79,7 @@ export class TypeBoxValidator extends Validators.Base {
         return handler(ctx);
       };
     };
-    return middlewareOf({ name: "Validator", localAction: wrap, localEvent: wrap });
+    return asMiddleware({ name: "Validator", localAction: wrap, localEvent: wrap });
   }
 }
 

@@ -1,6 +1,6 @@
 /** E-mail addresses in the form in which they are stored and compared. */
 import { domainToASCII } from "node:url";
-import { trimmer } from "#backbone/basics";
+import { createTrimmer } from "#backbone/basics";
 
 export const MAX_EMAIL = 254;
 /** Maximum length before the @ in octets (RFC 5321, 4.5.3.1.1). */
@@ -19,7 +19,7 @@ const LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const TOP_LEVEL = /^([a-z]{2,63}|xn--[a-z0-9-]{2,59})$/;
 
 /** Removes spaces and invisible characters from a copied address. */
-const withoutEdges = trimmer("\\s\\p{Cf}");
+const withoutEdges = createTrimmer("\\s\\p{Cf}");
 
 /** Converts to lower case, NFKC and an ASCII domain: `Ann＠MÜNCHEN.de` -> `ann@xn--mnchen-3ya.de`. */
 export function canonicalEmail(text: string): string {

@@ -1,6 +1,6 @@
 /** The text formats that the application adds to those of the backbone. */
 
-import { blankFault, lineFault, tidyLine } from "#backbone/basics";
+import { checkNotBlank, checkSingleLine, normalizeLine } from "#backbone/basics";
 import { defineFormats } from "#backbone/contracts";
 import { countryFault } from "./country.ts";
 import { currencyFault } from "./currency.ts";
@@ -13,22 +13,23 @@ const BASE64 = /^[\w+/-]+={0,2}$/;
 const FILE_SEPARATOR = /[/\\]/;
 
 defineFormats({
-  line: { fault: lineFault, canonical: tidyLine },
+  line: { fault: checkSingleLine, canonical: normalizeLine },
   /** Lines without empty ones. */
   "postal-address": {
-    fault: (text) => lineFault(text.replace(/\r?\n/g, " ")),
-    canonical: (text) => text.split(/\r?\n/).map(tidyLine).filter(Boolean).join("\n"),
+    fault: (text) => checkSingleLine(text.replace(/\r?\n/g, " ")),
+    canonical: (text) =>
+      text.split(/\r?\n/).map(normalizeLine).filter(Boolean).join("\n"),
   },
   /** Search text. */
-  query: { fault: blankFault },
+  query: { fault: checkNotBlank },
   "file-name": {
     fault: (name) =>
-      lineFault(name) ??
+      checkSingleLine(name) ??
       (FILE_SEPARATOR.test(name) ? "must be a file name without / and \\" : undefined) ??
       (/^\.{1,2}$/.test(name)
         ? "must be the name of a file, not of a folder"
         : undefined),
-    canonical: tidyLine,
+    canonical: normalizeLine,
   },
   email: { fault: emailFault, canonical: canonicalEmail },
   "time-zone": { fault: timeZoneFault, canonical: canonicalTimeZone },

@@ -2,7 +2,7 @@
 import type { Middleware, Service, ServiceBroker } from "moleculer";
 import { SetupError } from "#backbone";
 import { hasEverStarted, removeIfUnused } from "#backbone/operations";
-import { messageOfError, middlewareOf } from "#backbone/support";
+import { asMiddleware, messageOfError } from "#backbone/support";
 import { SettingsError } from "#shared/settings/env";
 import { ServiceNotInstalledError } from "./errors.ts";
 
@@ -10,7 +10,7 @@ type Call = (action: string, ...rest: unknown[]) => Promise<unknown>;
 
 export function omittedServicesMiddleware(omitted: readonly string[]): Middleware {
   let again: NodeJS.Timeout | undefined;
-  return middlewareOf({
+  return asMiddleware({
     name: "OmittedServices",
     created({ backbone }: ServiceBroker) {
       backbone.startChecks.push(async () => {

@@ -1,6 +1,6 @@
 /** An installation may begin without some services, and add them later. */
 
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { ServiceNotInstalledError } from "./errors.ts";
 
@@ -21,4 +21,4 @@ export function requireBilling(registry: Registry, what: string): void {
 }
 
 export const isNotInstalled = (error: unknown): boolean =>
-  partOf(error, "code") === ServiceNotInstalledError.code;
+  getField(error, "code") === ServiceNotInstalledError.code;

@@ -5,10 +5,10 @@
 import type { ActionSchema, Context, Service, ServiceSchema } from "moleculer";
 import DbService from "moleculer-db";
 import type { Collection, Document } from "mongodb";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import type { Page, PageRequest } from "#backbone/contracts";
 import { OutboxAdapter } from "#backbone/db";
-import { mixinOf } from "#backbone/support";
+import { asMixin } from "#backbone/support";
 import { byId } from "./by-id.ts";
 import { type FindPageOptions, findPage } from "./find-page.ts";
 
@@ -46,7 +46,7 @@ const own = (name: "get" | "find") => ({
 });
 
 export const readsMixin = (collection: string): Partial<ServiceSchema> =>
-  mixinOf({
+  asMixin({
     mixins: [db],
     actions: { ...own("get"), ...own("find") },
     adapter: new BatchingAdapter(),
@@ -74,12 +74,12 @@ export function readsOf(service: Service, { requestID }: Context): Reads {
   return {
     byId: <D>(id: string) =>
       call<D | null>("get", { id }).catch((error: unknown) => {
-        if (partOf(error, "name") === "EntityNotFoundError") return null;
+        if (getField(error, "name") === "EntityNotFoundError") return null;
         throw error;
       }),
     page: (filter, request, view, options) => {
-      const namespace = partOf(
-        partOf(partOf(service, "adapter"), "collection"),
+      const namespace = getField(
+        getField(getField(service, "adapter"), "collection"),
         "namespace",
       );
       const collection = { find, namespace } as never as Collection<never>;

@@ -3,7 +3,7 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { armCrashPoint, middlewareOf, orderedFault } from "#backbone/support";
+import { armCrashPoint, asMiddleware, orderedFault } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { omittedServicesMiddleware } from "#shared/installation/middleware";
 import { listOmitted } from "#shared/installation/optional-services";
@@ -49,7 +49,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
   let minutes: MinuteKeeper | undefined;
   armCrashPoint(env.CRASH_AT);
   // First, so that the page answers while the servers are awaited.
-  const serving = middlewareOf({
+  const serving = asMiddleware({
     name: "MetricsPage",
     ...traffic?.brokerHooks(),
     created(broker: ServiceBroker) {
@@ -75,7 +75,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       await page?.stop();
     },
   });
-  const application = middlewareOf({
+  const application = asMiddleware({
     name: "Application",
     created({ backbone }: ServiceBroker) {
       backbone.env = env;

@@ -2,7 +2,7 @@
  * Log output: JSON in production, readable lines in development. Every line contains the ids of the current request,
  * event or job. Secrets are removed: values whose name is in REDACTED, tokens, and passwords in URLs.
  */
-import { contextOf } from "#backbone/support";
+import { getLogContext } from "#backbone/support";
 
 /** Names (in lower case, without - and _) whose values are never logged, at any depth of an object. */
 const REDACTED: ReadonlySet<string> = new Set([
@@ -82,7 +82,7 @@ export const jsonLine = (
   args: readonly unknown[],
   bindings: Bindings,
 ): string[] => {
-  const { traceparent, ...ids } = contextOf() ?? {};
+  const { traceparent, ...ids } = getLogContext() ?? {};
   // OpenTelemetry's field name for JSON logs.
   const trace = traceparent && { trace_id: traceparent.split("-")[1] };
   return [
@@ -103,7 +103,7 @@ export const readableLine = (
   args: readonly unknown[],
   { mod }: Bindings,
 ): string[] => {
-  const { requestId, eventId, jobId } = contextOf() ?? {};
+  const { requestId, eventId, jobId } = getLogContext() ?? {};
   const ids = [
     ...(requestId ? [`request ${requestId}`] : []),
     ...(eventId ? [`event ${eventId}`] : []),

@@ -1,6 +1,12 @@
 /** Moleculer's console logger. Repeated warnings and errors are logged once, then once a minute with their number. */
 import { Loggers } from "moleculer";
-import { classOf, contextOf, keyOf, Repeats, timesMore } from "#backbone/support";
+import {
+  asClass,
+  formatRepeatCount,
+  getLogContext,
+  Repeats,
+  toMessageKey,
+} from "#backbone/support";
 import { textOf } from "./log.ts";
 
 type Handler = (level: string, args: unknown[]) => void;
@@ -9,7 +15,7 @@ interface Base {
   getLogHandler(bindings: unknown): Handler | null;
 }
 
-const ConsoleLogger = classOf<Base>(Loggers.Console);
+const ConsoleLogger = asClass<Base>(Loggers.Console);
 
 /** At these levels, every line is logged. */
 const EVERYTHING: readonly unknown[] = ["debug", "trace"];
@@ -23,10 +29,10 @@ export class CalmLogger extends ConsoleLogger {
     return (level, args) => {
       if (level !== "warn" && level !== "error") return handle(level, args);
       // Within a request, event or job, the ids are part of what is compared.
-      const { traceparent: _, ...ids } = contextOf() ?? {};
+      const { traceparent: _, ...ids } = getLogContext() ?? {};
       const about = JSON.stringify(ids);
-      this.#repeats.say(`${level} ${about} ${keyOf(textOf(args))}`, (more) =>
-        handle(level, more === 0 ? args : [`${textOf(args)}${timesMore(more)}`]),
+      this.#repeats.say(`${level} ${about} ${toMessageKey(textOf(args))}`, (more) =>
+        handle(level, more === 0 ? args : [`${textOf(args)}${formatRepeatCount(more)}`]),
       );
     };
   }

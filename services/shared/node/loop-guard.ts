@@ -8,7 +8,7 @@
  */
 import { Worker } from "node:worker_threads";
 import type { Middleware } from "moleculer";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 
 /** Number of checks within the limit. */
 const LOOKS = 10;
@@ -31,7 +31,7 @@ const WATCHER = `
 export function loopGuardMiddleware({ limitMs }: { limitMs: number }): Middleware {
   let worker: Worker | undefined;
   let timer: NodeJS.Timeout | undefined;
-  return middlewareOf({
+  return asMiddleware({
     name: "LoopGuard",
     async started() {
       if (limitMs <= 0) return;

@@ -1,11 +1,11 @@
 /** What the transporter must notice when RabbitMQ's cluster splits, and when it joins again. */
 import { type ChannelModel, connect } from "amqplib";
-import { inTime, partOf } from "#backbone/basics";
+import { getField, withTimeout } from "#backbone/basics";
 import {
   destroyConnection,
+  loadAmqpTlsFiles,
   probeMajority,
   repeatWhileOpen,
-  tlsFilesOf,
   withTemporaryChannel,
 } from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
@@ -28,11 +28,11 @@ export async function findBetterMember(
   const hasMajority = async (url: string): Promise<boolean> => {
     let model: ChannelModel | undefined;
     try {
-      const options = { ...tlsFilesOf(urls[0] ?? url), ...parseLogin(url) };
+      const options = { ...loadAmqpTlsFiles(urls[0] ?? url), ...parseLogin(url) };
       model = await connect(url, { timeout: ANSWER_MS, ...options });
       model.on("error", () => {});
-      await inTime(ANSWER_MS, probeMajority(model, exchange), Error);
-      await inTime(ANSWER_MS, model.close(), Error);
+      await withTimeout(ANSWER_MS, probeMajority(model, exchange), Error);
+      await withTimeout(ANSWER_MS, model.close(), Error);
       return true;
     } catch (error) {
       if (model) destroyConnection(model, error as Error);
@@ -59,7 +59,7 @@ export function watchQueues(
     withTemporaryChannel(model, async (channel) => {
       for (const queue of queues) await channel.checkQueue(queue);
     }).catch((error: unknown) => {
-      if (partOf(error, "code") === NOT_FOUND) onMissing();
+      if (getField(error, "code") === NOT_FOUND) onMissing();
     }),
   );
 }

@@ -5,8 +5,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
-import { partOf } from "#backbone/basics";
-import { middlewareOf } from "#backbone/support";
+import { getField } from "#backbone/basics";
+import { asMiddleware } from "#backbone/support";
 
 /** Moleculer needs up to two heartbeat timeouts to give up a silent node. */
 const JOIN_MS = 30_000;
@@ -30,7 +30,7 @@ export const isReady = (broker: ServiceBroker): boolean => ready.has(broker);
 
 export function readinessMiddleware({ joinMs = JOIN_MS } = {}): Middleware {
   let running: AbortController | undefined;
-  return middlewareOf({
+  return asMiddleware({
     name: "Readiness",
     created(broker: ServiceBroker) {
       // No hook runs before Moleculer refuses calls.
@@ -62,8 +62,8 @@ function callAnother(ctx: Context, error: unknown): Promise<unknown> {
   const { broker, nodeID, action, options } = ctx;
   const isRefused =
     error instanceof Errors.ServiceNotAvailableError &&
-    partOf(error.data, "nodeID") === nodeID &&
-    partOf(error.data, "action") === action?.name;
+    getField(error.data, "nodeID") === nodeID &&
+    getField(error.data, "action") === action?.name;
   if (!isRefused || !nodeID || !action?.name || options.nodeID || options.stream)
     throw error;
   broker.registry.unregisterServicesByNode(nodeID);

@@ -2,12 +2,12 @@
 import { flushCompileCache } from "node:module";
 import { setFlagsFromString } from "node:v8";
 import type { Middleware } from "moleculer";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 
 const HEAP_GROWTH = "--heap-growing-percent";
 
 export const runtimeMiddleware = (): Middleware =>
-  middlewareOf({
+  asMiddleware({
     name: "Runtime",
     async starting() {
       // Node would write it only at a clean exit. The first time takes a second, so it comes before any request.

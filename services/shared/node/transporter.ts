@@ -11,11 +11,11 @@ import type { Logger } from "#backbone";
 import { closeChannel, withHeartbeat } from "#backbone/operations";
 import {
   AMQP_TLS,
-  amqpUrls,
-  classOf,
+  asClass,
   destroyConnection,
-  tlsFault,
-  tlsFilesOf,
+  explainTlsError,
+  loadAmqpTlsFiles,
+  parseAmqpUrls,
 } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { parseLogin } from "./amqp-login.ts";
@@ -46,7 +46,7 @@ interface Base {
   send(topic: string, data: Buffer, meta: Meta): Promise<void>;
 }
 
-const AmqpTransporter = classOf<Base>(Transporters.AMQP);
+const AmqpTransporter = asClass<Base>(Transporters.AMQP);
 
 /** RabbitMQ needs up to three heartbeats of 4 s to notice that a connection is dead. */
 const TAKEN_MS = 30_000;
@@ -59,7 +59,7 @@ const TAKEN_CODES = new Set<unknown>([405, 406]);
 
 export const createTransporter = (env: Env): RequestsOnce =>
   new RequestsOnce({
-    url: amqpUrls(env.TRANSPORTER_URL).map(withHeartbeat),
+    url: parseAmqpUrls(env.TRANSPORTER_URL).map(withHeartbeat),
     // The default of 1 gave 2 calls/s instead of 6,800 (measured).
     prefetch: 1_000,
     socketOptions: {
@@ -82,7 +82,10 @@ export class RequestsOnce extends AmqpTransporter {
     super({
       ...options,
       // The hosts of a cluster are tried in turn with the same TLS files.
-      socketOptions: { ...options.socketOptions, ...tlsFilesOf(options.url[0] ?? "") },
+      socketOptions: {
+        ...options.socketOptions,
+        ...loadAmqpTlsFiles(options.url[0] ?? ""),
+      },
     });
   }
 
@@ -153,7 +156,7 @@ export class RequestsOnce extends AmqpTransporter {
       } catch (error) {
         const fault =
           this.connectionCount === 0
-            ? tlsFault(error, "TRANSPORTER_URL", AMQP_TLS)
+            ? explainTlsError(error, "TRANSPORTER_URL", AMQP_TLS)
             : undefined;
         if (fault) this.broker.fatal(`${fault.reason}; remedy: ${fault.remedy}.`);
         // Moleculer leaves it open, and its consumers would lock out the next one.

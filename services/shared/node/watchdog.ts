@@ -9,7 +9,7 @@
 import { type ChannelModel, connect } from "amqplib";
 import type { Middleware, ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
-import { middlewareOf, tlsFilesOf } from "#backbone/support";
+import { asMiddleware, loadAmqpTlsFiles } from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
 
 export interface WatchdogOptions {
@@ -50,7 +50,7 @@ export function watchdogMiddleware({
   exit = process.exit,
 }: WatchdogOptions): Middleware {
   let watchdog: Watchdog | undefined;
-  return middlewareOf({
+  return asMiddleware({
     name: "Watchdog",
     created(broker: ServiceBroker) {
       if (limitMs > 0 && broker.transit)
@@ -180,7 +180,7 @@ async function isReachable(url: string): Promise<boolean> {
   try {
     const connection = await connect(url, {
       timeout: REACH_MS,
-      ...tlsFilesOf(url),
+      ...loadAmqpTlsFiles(url),
       ...parseLogin(url),
     });
     connection.on("error", () => {});

@@ -1,8 +1,8 @@
 /** The backbone's actions on dead letters, with the building that each letter names. */
 import Type, { type Static } from "typebox";
 import {
-  Detail as AnyDetail,
-  Item as AnyItem,
+  DeadLetterDetail as AnyDetail,
+  DeadLetterItem as AnyItem,
   deadLetterSchemas as ofBackbone,
   page,
 } from "#backbone/operations";

@@ -1,5 +1,10 @@
 /** Reads and validates the shared settings of settings.ts and those of the domains, once. */
-import { CRASH_POINTS, isCrashSpec, plainAmqp, plainMongo } from "#backbone/support";
+import {
+  CRASH_POINTS,
+  isCrashSpec,
+  isRemotePlainAmqp,
+  isRemotePlainMongo,
+} from "#backbone/support";
 import { fromFiles, type Source } from "./setting-files.ts";
 import { SETTINGS, type Setting } from "./settings.ts";
 
@@ -161,11 +166,11 @@ function unsafeInProduction(env: Env, source: Source): string[] {
 function unencrypted(env: Env, source: Source): string[] {
   if (env.ALLOW_PLAIN_CONNECTIONS) return [];
   const plain = {
-    MONGO_URL: plainMongo(env.MONGO_URL) && "tls=true",
-    AMQP_URL: plainAmqp(env.AMQP_URL) && "amqps://",
+    MONGO_URL: isRemotePlainMongo(env.MONGO_URL) && "tls=true",
+    AMQP_URL: isRemotePlainAmqp(env.AMQP_URL) && "amqps://",
     TRANSPORTER_URL:
       Boolean(source.TRANSPORTER_URL?.trim()) &&
-      plainAmqp(env.TRANSPORTER_URL) &&
+      isRemotePlainAmqp(env.TRANSPORTER_URL) &&
       "amqps://",
   };
   return Object.entries(plain).flatMap(([name, remedy]) =>

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { isAbsolute } from "node:path";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 
 export type Source = Readonly<Record<string, string | undefined>>;
 
@@ -50,7 +50,7 @@ function read(path: string, setting: string, faults: string[]): string | undefin
   try {
     return readFileSync(path, "utf8").trim();
   } catch (error) {
-    const code = partOf(error, "code");
+    const code = getField(error, "code");
     faults.push(`${setting} must be a readable file: ${path} (${code})`);
     return undefined;
   }

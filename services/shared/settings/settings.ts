@@ -4,8 +4,8 @@
  */
 import { hostname } from "node:os";
 import { isAbsolute } from "node:path";
-import { originOf } from "#backbone/basics";
-import { amqpFault, mongoFault } from "#backbone/support";
+import { parseOrigin } from "#backbone/basics";
+import { checkAmqpUrl, checkMongoUrl } from "#backbone/support";
 import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
 import {
   checked,
@@ -105,7 +105,7 @@ export const SETTINGS = {
     example: "residents",
   },
   MONGO_URL: {
-    read: server("mongodb://127.0.0.1:27017/?replicaSet=rs0", mongoFault),
+    read: server("mongodb://127.0.0.1:27017/?replicaSet=rs0", checkMongoUrl),
     begins: true,
     help: [
       "MongoDB replica set, 6.0 or later (in production 7.0.32 or 8.0.21). Not set: a private server is started.",
@@ -114,7 +114,7 @@ export const SETTINGS = {
     example: "mongodb://user:password@host1,host2,host3/?replicaSet=rs0&authSource=admin",
   },
   AMQP_URL: {
-    read: server(DEFAULT_AMQP_URL, amqpFault),
+    read: server(DEFAULT_AMQP_URL, checkAmqpUrl),
     help: [
       "RabbitMQ with the vhost for events. Not set: a private server is started.",
       "For a cluster, list its hosts, separated by commas. Encode special characters in the user name and password as %xx.",
@@ -124,7 +124,7 @@ export const SETTINGS = {
   },
   TRANSPORTER_URL: {
     // The default is AMQP_URL (env.ts).
-    read: server(DEFAULT_AMQP_URL, amqpFault),
+    read: server(DEFAULT_AMQP_URL, checkAmqpUrl),
     help: [
       "RabbitMQ with the vhost for Moleculer's transporter. Whoever can write there can call any action. Same format as AMQP_URL.",
       "Default: AMQP_URL.",
@@ -266,7 +266,7 @@ export const SETTINGS = {
     help: "Trust X-Forwarded-For. Enable it only behind your own proxy.",
   },
   CORS_ORIGINS: {
-    read: listOf(originOf, "origins such as https://app.example.com"),
+    read: listOf(parseOrigin, "origins such as https://app.example.com"),
     help: "Origins from which browsers may call the API, separated by commas. Empty: none.",
   },
   BODY_LIMIT: {

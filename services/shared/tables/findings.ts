@@ -1,5 +1,5 @@
 /** What an import says about a cell, a line or a file: an English sentence, and a code for programs and translations. */
-import { lineFault } from "#backbone/basics";
+import { checkSingleLine } from "#backbone/basics";
 import type { FindingCode } from "./finding-codes.ts";
 import type { LeftOut } from "./schemas.ts";
 
@@ -34,6 +34,6 @@ export function explainRemovedUnit(
 
 /** @returns undefined for one line of visible text */
 export function findTextFault(text: string): Finding | undefined {
-  const message = lineFault(text);
+  const message = checkSingleLine(text);
   return message ? finding("TEXT_INVALID", message) : undefined;
 }

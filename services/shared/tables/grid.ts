@@ -1,6 +1,6 @@
 /** The cells of a file, before anything is known about their meaning. */
 
-import { type AppError, InvalidInputError, trimmer } from "#backbone/basics";
+import { type AppError, createTrimmer, InvalidInputError } from "#backbone/basics";
 import type { Finding } from "./findings.ts";
 
 export interface Cell {
@@ -23,7 +23,7 @@ export interface Line {
 }
 
 /** Removes spaces and invisible characters from copied text. */
-export const withoutEdges = trimmer("\\s\\p{Cf}");
+export const withoutEdges = createTrimmer("\\s\\p{Cf}");
 
 export const filledOf = ({ cells }: Line): Cell[] =>
   cells.filter((cell) => cell !== undefined);

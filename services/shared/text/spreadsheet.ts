@@ -1,7 +1,7 @@
 /** Tables that spreadsheet programs open directly. */
 import { type Options, stringify } from "csv-stringify/sync";
 import Type from "typebox";
-import { inPieces } from "#backbone/basics";
+import { inChunks } from "#backbone/basics";
 import { decimal } from "#shared/money";
 
 /** Parameters of a route that returns a table, and their sources. */
@@ -76,7 +76,7 @@ export async function longSheetOf<T>(
 ): Promise<string> {
   const options = optionsOf(columns, acceptLanguage);
   let sheet = sheetOf([], columns, acceptLanguage);
-  for await (const some of inPieces(items, ROWS_AT_ONCE))
+  for await (const some of inChunks(items, ROWS_AT_ONCE))
     sheet += stringify(some.map(rowOf), options);
   return sheet;
 }

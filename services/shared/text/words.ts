@@ -1,5 +1,5 @@
 /** Splits text into words, in the same way for indexing, queries and highlighting. */
-import { excerpt, trimmer } from "#backbone/basics";
+import { createTrimmer, excerpt } from "#backbone/basics";
 import { APOSTROPHES, fold, isPlain } from "./fold.ts";
 
 /** Increase this when the same text gives other words than before. Indexes with older rules are then rebuilt. */
@@ -130,7 +130,7 @@ interface Piece {
   spellings: string[];
 }
 
-const withoutMarksAround = trimmer("'.");
+const withoutMarksAround = createTrimmer("'.");
 
 /** A single character can contain several words: ½. */
 function piecesOf(raw: string): Piece[] {

@@ -3,7 +3,7 @@
  * and creates a span for each action. Used only if OTEL_EXPORTER_OTLP_ENDPOINT is set.
  */
 import type { Context, Middleware, ServiceBroker } from "moleculer";
-import { activeSpan, inSpan, middlewareOf, type Tracer } from "#backbone/support";
+import { activeSpan, asMiddleware, inSpan, type Tracer } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 
 interface Traced {
@@ -19,7 +19,7 @@ export const tracingMiddlewares = (env: Env): Middleware[] =>
 function tracingMiddleware(env: Env): Middleware {
   let tracer: Tracer | undefined;
   let endRequests = (): void => {};
-  return middlewareOf({
+  return asMiddleware({
     name: "Tracing",
     async starting(broker: ServiceBroker) {
       const [{ openTelemetry }, { traceRequests }] = await Promise.all([

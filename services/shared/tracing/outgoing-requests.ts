@@ -4,13 +4,13 @@
  * status, but not the path, which may contain a secret. The trace id is not sent along.
  */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { activeSpan, type Span } from "#backbone/support";
 
 const serverOf = (request: unknown): string => {
-  const origin = partOf(request, "origin");
+  const origin = getField(request, "origin");
   const host =
-    origin === undefined ? partOf(request, "host") : new URL(String(origin)).hostname;
+    origin === undefined ? getField(request, "host") : new URL(String(origin)).hostname;
   return String(host);
 };
 
@@ -28,10 +28,10 @@ const CHANNELS = [
 export function traceRequests(): () => void {
   const spans = new WeakMap<object, Span>();
   const begun = (message: unknown): void => {
-    const request = partOf(message, "request");
+    const request = getField(message, "request");
     const span = activeSpan();
     if (!span || typeof request !== "object" || request === null) return;
-    const method = String(partOf(request, "method"));
+    const method = String(getField(request, "method"));
     const server = serverOf(request);
     const attributes = { "http.request.method": method, "server.address": server };
     spans.set(
@@ -40,15 +40,15 @@ export function traceRequests(): () => void {
     );
   };
   const ended = (message: unknown): void => {
-    const request = Object(partOf(message, "request"));
+    const request = Object(getField(message, "request"));
     const span = spans.get(request);
     if (!span) return;
     spans.delete(request);
-    const status = partOf(partOf(message, "response"), "statusCode");
+    const status = getField(getField(message, "response"), "statusCode");
     if (typeof status === "number") span.set({ "http.response.status_code": status });
     const isRefused = typeof status === "number" && status >= 400;
     if (isRefused) span.failed({ code: String(status) });
-    else if (status === undefined) span.failed(partOf(message, "error"));
+    else if (status === undefined) span.failed(getField(message, "error"));
     span.end();
   };
   const listeners = CHANNELS.flatMap(([start, ...ends]) => [

@@ -1,7 +1,7 @@
 /** Threads for work that would hold the event loop. They start at the first task, and end when they are idle. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Piscina } from "piscina";
-import { partOf } from "#backbone/basics";
+import { getField } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
 import { RemoteAppError } from "#shared/domain/app-error-regenerator";
 import { requirePackage } from "#shared/flow/lazy";
@@ -99,7 +99,7 @@ async function runLimited(
   try {
     return await thread.run(task, { signal: end.signal });
   } catch (error) {
-    if (partOf(error, "code") === "ERR_WORKER_OUT_OF_MEMORY") throw tooLarge();
+    if (getField(error, "code") === "ERR_WORKER_OUT_OF_MEMORY") throw tooLarge();
     throw end.signal.reason ?? error;
   } finally {
     clearInterval(timer);

@@ -1,5 +1,5 @@
 import type { BatchHandler, HandlersOf } from "#backbone";
-import { tableOf } from "#backbone/basics";
+import { buildRecord } from "#backbone/basics";
 import { buildSecondErasureJob } from "#backbone/support";
 import { CHANGES } from "../contract.ts";
 import { entryOf, type Streamed } from "../model.ts";
@@ -20,7 +20,7 @@ const add: BatchHandler<Streamed, "stream"> = {
 };
 
 export const onChange = {
-  ...tableOf(CHANGES, () => add),
+  ...buildRecord(CHANGES, () => add),
   "notification.sent": { ...add, when: ({ channel }) => channel === "in_app" },
   "resident.verified": add,
   "resident.unverified": add,

@@ -1,7 +1,7 @@
 /** One index per sort order, for a single building and for all. Each contains every field that can be filtered. */
 import type { Db, IndexDescription } from "mongodb";
 import type { Logger } from "#backbone";
-import { namesOf } from "#backbone/basics";
+import { typedKeys } from "#backbone/basics";
 import { upgradeDocuments } from "#backbone/support";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
@@ -56,18 +56,18 @@ export const REPORTER_INDEX = "reporterId_1__id_-1";
 export const CONTRACTOR_INDEX = "contractor";
 
 export const deskIndexes: IndexDescription[] = [
-  ...namesOf(ORDERS).flatMap((order) =>
+  ...typedKeys(ORDERS).flatMap((order) =>
     [true, false].map((isOfBuilding) => ({
       key: keyOf(order, isOfBuilding),
       name: deskIndex(order, isOfBuilding),
     })),
   ),
-  ...namesOf(ORDERS).map((order) => ({
+  ...typedKeys(ORDERS).map((order) => ({
     key: keyOf(order, true),
     name: unfinishedIndex(order),
     partialFilterExpression: { status: { $in: UNFINISHED } },
   })),
-  ...namesOf(ORDERS).map((order) => ({
+  ...typedKeys(ORDERS).map((order) => ({
     key: { awaitsReply: 1, ...keyOf(order, false), buildingId: 1 },
     name: awaitingIndex(order),
     partialFilterExpression: { awaitsReply: true },

@@ -1,7 +1,7 @@
 /** Reads a page of tickets in any order from the index, starting after the previous page. */
 
 import type { Db, Filter } from "mongodb";
-import { InvalidInputError, PIECE, UUID } from "#backbone/basics";
+import { CHUNK_SIZE, InvalidInputError, UUID } from "#backbone/basics";
 import { DEFAULT_LIMIT, type Page, type PageRequest } from "#backbone/contracts";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
@@ -169,7 +169,7 @@ async function read(
     const where = whereOf(scope, [...filter, ...said.filter, part], order);
     rows.push(
       ...(await tickets(db)
-        .find(where, { ...options, limit: most - rows.length, batchSize: PIECE })
+        .find(where, { ...options, limit: most - rows.length, batchSize: CHUNK_SIZE })
         .toArray()),
     );
   }

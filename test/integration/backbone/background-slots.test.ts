@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import { mock } from "node:test";
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import { MOST_MS } from "../../../mixins/util/process/background-slots.ts";
+import { MAX_SLOT_WAIT_MS } from "../../../mixins/util/process/background-slots.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
@@ -67,7 +67,7 @@ describe("slots of a node's consumers", () => {
     const since = performance.now();
     await create(1);
     await handled(1);
-    expect((handledAt.get(1) as number) - since).toBeGreaterThan(MOST_MS - 10);
+    expect((handledAt.get(1) as number) - since).toBeGreaterThan(MAX_SLOT_WAIT_MS - 10);
     for (const end of ends) end();
   });
 

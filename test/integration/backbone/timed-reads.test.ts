@@ -4,7 +4,7 @@ import { MongoClient } from "mongodb";
 import { MAX_TIME_MS } from "../../../mixins/mongo/client.ts";
 import { withTimedReads } from "../../../mixins/mongo/timed-reads.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { isServerOutOfReach } from "../../../mixins/util/errors/failure.ts";
+import { isServerUnreachable } from "../../../mixins/util/errors/failure.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 
@@ -58,5 +58,5 @@ it("a deadline also ends while the server is silent", async () => {
   await client.close();
   await proxy.close();
   expect(error.message).toBe("MongoDB has not answered within 50 ms");
-  expect(isServerOutOfReach(error)).toBe(true);
+  expect(isServerUnreachable(error)).toBe(true);
 });

@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support";
-import { RENEW_AFTER } from "../../../mixins/dead-letters/archiver.ts";
+import { MOVE_AFTER_DELIVERIES } from "../../../mixins/dead-letters/archiver.ts";
 import { wasErased } from "../../../mixins/outbox/erased-people.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { management } from "../../../proof/world/servers.ts";
@@ -126,9 +126,11 @@ describe("on a broker that drops what it has delivered too often", () => {
     const channel = await lab.broker.backbone.consuming.createChannel();
     let returned = 0;
     await channel.consume("lab.dlq", (message) => {
-      if (message && returned++ < RENEW_AFTER) channel.nack(message);
+      if (message && returned++ < MOVE_AFTER_DELIVERIES) channel.nack(message);
     });
-    await waitFor(() => returned > RENEW_AFTER, { message: "its deliveries in vain" });
+    await waitFor(() => returned > MOVE_AFTER_DELIVERIES, {
+      message: "its deliveries in vain",
+    });
     // Closing the channel returns the unacknowledged message too.
     await channel.close();
     const { renewed = 0 } = lab.archiver.counts;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
 
@@ -14,7 +14,7 @@ describe("an owner that is away", () => {
   it.each(["listDeadLetters", "groupDeadLetters", "audit", "relays"])(
     "is named by %s, which tells the others' share",
     async (action) => {
-      const answer = await lab.ask<Answer<"list"> & { unavailable: string[] }>(
+      const answer = await lab.ask<DeadLetterResult<"list"> & { unavailable: string[] }>(
         `ops.${action}`,
       );
       expect(answer.unavailable).toEqual(

@@ -1,7 +1,7 @@
 /** Bulk operations: one verb over all that a filter matches, frozen at the start, carried on by jobs. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import {
   type BulkDoc,
   CHUNKS,
@@ -161,7 +161,10 @@ describe("a bulk replay", () => {
       verb: "replay",
       letters: [{ id, episode: 1 }],
     };
-    const { outcomes } = await lab.ask<Answer<"bulk">>("lab.deadLetters.bulk", step);
+    const { outcomes } = await lab.ask<DeadLetterResult<"bulk">>(
+      "lab.deadLetters.bulk",
+      step,
+    );
     expect(outcomes).toMatchObject([
       { id, outcome: "refused", code: "DEAD_LETTER_SENT_MEANWHILE" },
     ]);
@@ -178,7 +181,9 @@ describe("a bulk replay", () => {
       letters: letters.map(({ id }) => ({ id, episode: 1 })),
     };
     const runs = await Promise.all(
-      [1, 2, 3].map(() => lab.ask<Answer<"bulk">>("lab.deadLetters.bulk", step)),
+      [1, 2, 3].map(() =>
+        lab.ask<DeadLetterResult<"bulk">>("lab.deadLetters.bulk", step),
+      ),
     );
     for (const { outcomes } of runs)
       expect(outcomes.every(({ outcome }) => outcome === "done")).toBe(true);

@@ -16,11 +16,11 @@ import {
 } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { Env } from "#shared/settings/env";
-import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import {
   type AuditEntry,
+  buildDeadLetterId,
   DEAD_LETTER_AUDIT,
-  deadLetterId,
 } from "../../../mixins/dead-letters/dead-letter.ts";
 import {
   createWorld,
@@ -190,7 +190,7 @@ export async function startLab(
         type: body.eventType,
         headers,
       });
-      const id = deadLetterId("lab", body.eventId);
+      const id = buildDeadLetterId("lab", body.eventId);
       await letter(id);
       return { id, eventId: body.eventId };
     },
@@ -206,4 +206,4 @@ export async function startLab(
   };
 }
 
-export type Shown = Answer<"show">;
+export type Shown = DeadLetterResult<"show">;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
 
@@ -18,7 +18,7 @@ describe("lists", () => {
     const seen: string[] = [];
     let cursor: string | null = null;
     do {
-      const page: Answer<"list"> = await lab.ask("ops.listDeadLetters", {
+      const page: DeadLetterResult<"list"> = await lab.ask("ops.listDeadLetters", {
         ...filter,
         ...(cursor && { cursor }),
       });
@@ -38,12 +38,15 @@ describe("lists", () => {
       status: "open",
       fingerprint: "lab|FILTERED|thing.made",
     };
-    const { items } = await lab.ask<Answer<"list">>("ops.listDeadLetters", filters);
+    const { items } = await lab.ask<DeadLetterResult<"list">>(
+      "ops.listDeadLetters",
+      filters,
+    );
     expect(items.map((item) => item.id)).toEqual([id]);
     expect(JSON.stringify(items)).not.toContain("private");
     expect(
       (
-        await lab.ask<Answer<"list">>("ops.listDeadLetters", {
+        await lab.ask<DeadLetterResult<"list">>("ops.listDeadLetters", {
           ...filters,
           eventType: "thing.other",
         })
@@ -64,12 +67,12 @@ describe("lists", () => {
     const { id } = await lab.dead();
     await lab.ask("ops.discardDeadLetter", { id, reason: "audit me" }, "zoe");
     await lab.ask("ops.restoreDeadLetter", { id }, "zoe");
-    const first = await lab.ask<Answer<"audit">>("ops.audit", {
+    const first = await lab.ask<DeadLetterResult<"audit">>("ops.audit", {
       actorId: "zoe",
       limit: 1,
     });
     expect(first.items.map(({ step }) => step)).toEqual(["restored"]);
-    const second = await lab.ask<Answer<"audit">>("ops.audit", {
+    const second = await lab.ask<DeadLetterResult<"audit">>("ops.audit", {
       actorId: "zoe",
       limit: 1,
       cursor: first.nextCursor,
@@ -78,7 +81,7 @@ describe("lists", () => {
       ["discarded", { reason: "audit me" }],
     ]);
     expect(
-      (await lab.ask<Answer<"audit">>("ops.audit", { deadLetterId: id })).items,
+      (await lab.ask<DeadLetterResult<"audit">>("ops.audit", { deadLetterId: id })).items,
     ).toHaveLength(3);
   });
 });

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
+import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { envelope, startLab } from "./lab.ts";
@@ -219,7 +219,7 @@ describe("replay", () => {
   it("as a dry run tells what would happen and changes nothing", async () => {
     const { id, eventId } = await lab.dead();
     const before = await lab.letter(id);
-    const run = await lab.ask<Answer<"dryRun">>("ops.replayDeadLetter", {
+    const run = await lab.ask<DeadLetterResult<"dryRun">>("ops.replayDeadLetter", {
       id,
       dryRun: true,
     });
@@ -235,7 +235,7 @@ describe("replay", () => {
     expect(await lab.letter(id)).toEqual(before);
     await replay(lab, id);
     await resolved(lab, id);
-    const after = await lab.ask<Answer<"dryRun">>("ops.replayDeadLetter", {
+    const after = await lab.ask<DeadLetterResult<"dryRun">>("ops.replayDeadLetter", {
       id,
       dryRun: true,
     });

@@ -6,7 +6,7 @@ import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { replCommands } from "#backbone/repl";
 import { archiveBatch } from "../../../mixins/dead-letters/archive-batch.ts";
-import { LetterClosed, refuseClosed } from "../../../mixins/dead-letters/closed.ts";
+import { LetterClosed, rejectIfClosed } from "../../../mixins/dead-letters/closed.ts";
 import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
 import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
@@ -214,7 +214,7 @@ it("a discard holds at once on a node that had found no letters just before", as
   const otherNodes = ground.client.db(db.databaseName);
   const eventId = newId();
   const receiveCopy = () =>
-    refuseClosed(otherNodes, "orders", [{ eventId, episode: 1, isCompensated: false }]);
+    rejectIfClosed(otherNodes, "orders", [{ eventId, episode: 1, isCompensated: false }]);
   await receiveCopy();
   const message = { content: Buffer.from(JSON.stringify({ eventId })), properties: {} };
   await archiveBatch({ backbone, db, service: "orders" }, [message]);

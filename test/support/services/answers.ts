@@ -1,7 +1,7 @@
 /** Stands in for the other services. Calls and answers are checked against their contracts, so that neither can drift. */
 import type { Middleware } from "moleculer";
 import { compileCheck } from "#backbone/contracts";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 import type {
   ActionDef,
   ActionName,
@@ -42,7 +42,7 @@ export function answerCalls(
     );
     if (errors.length > 0) refuse(`${what} breaks its contract: ${errors.join("; ")}.`);
   };
-  return middlewareOf({
+  return asMiddleware({
     name: "Answers",
     call:
       (next: Call): Call =>

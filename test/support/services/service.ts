@@ -7,7 +7,7 @@ import type {
 } from "moleculer";
 import { type Db, type Filter, MongoClient } from "mongodb";
 import type { Envelope } from "#backbone";
-import { matches, middlewareOf } from "#backbone/support";
+import { asMiddleware, matches } from "#backbone/support";
 import type { Isolated } from "#backbone/testing";
 import type { Actor } from "#shared/actor";
 import type {
@@ -89,7 +89,7 @@ export const setUpService = (
       }),
       ...options.env,
     };
-    const settings = middlewareOf({
+    const settings = asMiddleware({
       name: "Settings",
       created({ backbone }: ServiceBroker) {
         backbone.env = env;

@@ -1,7 +1,7 @@
 /** The secrets that deploy/kubernetes/secrets.mjs makes have to fit the manifests and the settings. */
 
 import { describe, expect, it } from "@jest/globals";
-import { amqpUrls } from "#backbone/support";
+import { parseAmqpUrls } from "#backbone/support";
 import {
   all,
   makeSecrets,
@@ -42,8 +42,8 @@ describe("the secrets of secrets.mjs", () => {
         .split(",")
         .map((host) => host.replace(/:\d+$/, "")),
       ...[
-        ...amqpUrls(AMQP_URL),
-        ...amqpUrls(TRANSPORTER_URL),
+        ...parseAmqpUrls(AMQP_URL),
+        ...parseAmqpUrls(TRANSPORTER_URL),
         RABBITMQ_ROOT_URL,
         secretOf("residents-keda").host ?? "",
       ].map((url) => new URL(url).hostname),

@@ -1,4 +1,7 @@
-/** Names of bulk operations in the console, and how to start one: count, confirm the number, then show the progress. */
+/**
+ * Starts a bulk operation from the console: it counts the matching dead letters, asks the operator to confirm, and then
+ * opens the operation's page. It also has the labels of the operations.
+ */
 import { api, command, queryOf } from "./client.js";
 import { count } from "./ui.js";
 
@@ -15,17 +18,23 @@ export const VERBS = {
   },
 };
 
-/** The console always replays cautiously. REST and the REPL offer other settings. */
-const CAREFUL = { canary: 1, stopAfterFailures: 10 };
-const CAREFULLY = `\n\nOne is replayed first, the others after it was handled. The operation pauses after ${CAREFUL.stopAfterFailures} failures.`;
+/**
+ * The console replays one dead letter first as a trial, and pauses after 10 failures. For other settings, operators use
+ * the API or the REPL.
+ */
+const CAUTIOUS_OPTIONS = { canary: 1, stopAfterFailures: 10 };
+const CAUTIOUS_NOTICE = `\n\nOne is replayed first, the others after it was handled. The operation pauses after ${CAUTIOUS_OPTIONS.stopAfterFailures} failures.`;
 
-/** Field names as shown in the list. @type {Record<string, string>} */
-const FIELDS = { eventType: "event", fingerprint: "cause" };
+/**
+ * The labels of the filter's fields, as in the list of dead letters.
+ * @type {Record<string, string>}
+ */
+const FIELD_LABELS = { eventType: "event", fingerprint: "cause" };
 
 /** @param {Record<string, unknown> | null} filter */
 export const filterWords = (filter) =>
   Object.entries(filter ?? {})
-    .map(([name, value]) => `${FIELDS[name] ?? name} ${value}`)
+    .map(([name, value]) => `${FIELD_LABELS[name] ?? name} ${value}`)
     .join(", ");
 
 /**
@@ -35,28 +44,35 @@ export const filterWords = (filter) =>
  */
 export async function begin(verb, filter, { dryRun = false } = {}) {
   const { path, title, status } = VERBS[verb];
-  const wanted = { ...filter, status };
-  const counted = await api("GET", `/dead-letters/count${queryOf(wanted)}`);
-  if (counted.count === 0) throw new Error(`No matching dead letter is ${status}.`);
-  const body = { filter: wanted, until: counted.until, ...(dryRun && { dryRun }) };
-  if (dryRun) return started(path, body);
-  const stage = verb === "replay" && counted.count > 1 ? CAREFUL : {};
-  const question = `${title} ${count(counted.count, "dead letter")} (${perService(counted)})?${"canary" in stage ? CAREFULLY : ""}`;
+  const fullFilter = { ...filter, status };
+  const countResult = await api("GET", `/dead-letters/count${queryOf(fullFilter)}`);
+  if (countResult.count === 0) throw new Error(`No matching dead letter is ${status}.`);
+  const body = {
+    filter: fullFilter,
+    until: countResult.until,
+    ...(dryRun && { dryRun }),
+  };
+  if (dryRun) return startAndShow(path, body);
+  const cautiousOptions =
+    verb === "replay" && countResult.count > 1 ? CAUTIOUS_OPTIONS : {};
+  const question = `${title} ${count(countResult.count, "dead letter")} (${describeCounts(countResult)})?${"canary" in cautiousOptions ? CAUTIOUS_NOTICE : ""}`;
   if (verb !== "discard")
-    return confirm(question) ? started(path, { ...body, ...stage }) : undefined;
+    return confirm(question)
+      ? startAndShow(path, { ...body, ...cautiousOptions })
+      : undefined;
   const reason = prompt(`${question} Why?`);
-  return reason ? started(path, { ...body, reason }) : undefined;
+  return reason ? startAndShow(path, { ...body, reason }) : undefined;
 }
 
-/** @param {{ services: { service: string, count: number }[], unavailable: string[] }} counted */
-const perService = ({ services, unavailable }) =>
+/** @param {{ services: { service: string, count: number }[], unavailable: string[] }} countResult */
+const describeCounts = ({ services, unavailable }) =>
   [
-    ...services.map((one) => `${one.service} ${one.count}`),
+    ...services.map((entry) => `${entry.service} ${entry.count}`),
     ...unavailable.map((service) => `no answer from ${service}`),
   ].join(", ");
 
 /** @param {string} path @param {object} body */
-async function started(path, body) {
+async function startAndShow(path, body) {
   const { id } = await command(path, body);
   location.hash = `/bulk/${id}`;
 }

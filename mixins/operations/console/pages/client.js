@@ -1,4 +1,7 @@
-/** How the pages reach their server. An application with its own API and login replaces the members of `host`. */
+/**
+ * Sends the requests of the console's pages to the server. An application that has its own API and login replaces the
+ * members of `host`.
+ */
 import { connection } from "./connection.js";
 
 export class ApiError extends Error {
@@ -22,7 +25,8 @@ export class ApiError extends Error {
  * @returns {Promise<any>}
  */
 async function send(method, path, body, headers) {
-  // Without the login that the page's address may contain, which fetch refuses.
+  // Build the URL from the origin and the path, because the page's address may contain a user name and password, which
+  // fetch rejects.
   const response = await connection.fetch(
     `${location.origin}${location.pathname}api${path}`,
     {
@@ -39,13 +43,20 @@ export const host = {
   api: send,
   /** @type {(path: string, body: object, headers?: Record<string, string>) => Promise<any>} */
   command: (path, body, headers) => send("POST", path, body, headers),
-  /** Buttons are hidden from people who may not use them. The server also refuses the request. @type {() => boolean} */
+  /**
+   * Returns whether the user may change anything. It only decides which buttons are shown, because the server checks
+   * each request itself.
+   * @type {() => boolean}
+   */
   mayChange: () => false,
   /** @type {(ids: string[]) => Promise<{ items: { id: string, name: string }[] }>} */
   findNames: async () => ({ items: [] }),
   /** @type {(eventId: string) => string | undefined} */
   linkEvent: () => undefined,
-  /** The fields of a dead letter that name its tenant, by their titles. @type {Record<string, string>} */
+  /**
+   * The tenant fields to show for a dead letter, as a map from a label to the field's name.
+   * @type {Record<string, string>}
+   */
   tenantFields: {},
 };
 
@@ -55,11 +66,14 @@ export const api = (...request) => host.api(...request);
 export const command = (...request) => host.command(...request);
 export const mayChange = () => host.mayChange();
 
-/** `{ a: "1", b: "" }` -> `?a=1`. @param {Record<string, string | undefined | null>} fields */
+/**
+ * Builds a query string without the empty fields. For example, `{ a: "1", b: "" }` gives `?a=1`.
+ * @param {Record<string, string | undefined | null>} fields
+ */
 export function queryOf(fields) {
-  const given = Object.entries(fields).filter(
+  const presentFields = Object.entries(fields).filter(
     /** @returns {entry is [string, string]} */ (entry) =>
       entry[1] !== undefined && entry[1] !== null && entry[1] !== "",
   );
-  return given.length === 0 ? "" : `?${new URLSearchParams(given)}`;
+  return presentFields.length === 0 ? "" : `?${new URLSearchParams(presentFields)}`;
 }

@@ -1,43 +1,47 @@
-/** Tracks whether the server responds, based on all requests. */
+/** Tracks whether the server is reachable, judging by whether the console's requests get a response. */
 
 /**
- * Time of the first of a series of failed requests in milliseconds. undefined: the server responds. @type {number |
- * undefined}
+ * When the connection was lost, in milliseconds since 1970. It is undefined while the server responds.
+ * @type {number | undefined}
  */
 let lostAt;
 /** @type {Set<() => void>} */
-const hearers = new Set();
+const listeners = new Set();
 
-/** The server did not respond, so the page shows old data. */
+/** Thrown when a request gets no response from the server. */
 export class ConnectionError extends Error {
   constructor() {
     super("The server does not answer.");
   }
 }
 
-/** @param {number | undefined} at */
-function become(at) {
-  const hasChanged = (at === undefined) !== (lostAt === undefined);
-  lostAt = at;
-  if (hasChanged) for (const hear of hearers) hear();
+/** @param {number | undefined} time */
+function setLostAt(time) {
+  const hasChanged = (time === undefined) !== (lostAt === undefined);
+  lostAt = time;
+  if (hasChanged) for (const listener of listeners) listener();
 }
 
 export const connection = {
   get lostAt() {
     return lostAt;
   },
-  /** @param {() => void} hear called when the connection is lost or restored */
-  onChange(hear) {
-    hearers.add(hear);
+  /** @param {() => void} listener called when the connection is lost or restored */
+  onChange(listener) {
+    listeners.add(listener);
   },
   lose() {
-    become(lostAt ?? Date.now());
+    setLostAt(lostAt ?? Date.now());
   },
-  /** `fetch` that records whether the server responded. @param {string} url @param {RequestInit} [options] */
+  /**
+   * Works like `fetch`, and also records whether the server responded.
+   * @param {string} url
+   * @param {RequestInit} [options]
+   */
   async fetch(url, options) {
     try {
       const response = await fetch(url, options);
-      become(undefined);
+      setLostAt(undefined);
       return response;
     } catch {
       if (!options?.signal?.aborted) connection.lose();

@@ -1,46 +1,58 @@
-/** `<id-ref .of=${...}>` shows an id in short form with the name of its object. Copying gives the complete id. */
+/**
+ * Defines the element `<id-ref>`, which shows a shortened id with a button that copies the whole id. For a person or a
+ * tenant, it also shows the name.
+ */
 import { host } from "./client.js";
 import { html, nothing, render } from "./lit-html.js";
 
-/** Ids alone or within longer ones: `search:0198…`, `review/0198…/1`, `search:sha256-0198…`. */
-const LONG = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|sha256-[0-9a-f]{64}/;
+/** Matches a UUID or a SHA-256 id, also inside a longer id such as `search:0198…` or `review/0198…/1`. */
+const ID_PATTERN = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|sha256-[0-9a-f]{64}/;
 /** @param {string} text */
-export const isId = (text) => LONG.test(text);
-/** Ids begin with their time of creation and differ at the end. */
-const SHOWN = 8;
+export const isId = (text) => ID_PATTERN.test(text);
+/**
+ * How many characters of an id's end are shown. The beginning is less useful, because it encodes the time of creation.
+ */
+const VISIBLE_ID_LENGTH = 8;
 
-/** Names by id. undefined: requested or unknown. @type {Map<string, string | undefined>} */
+/**
+ * The names that were loaded, by id. The value is undefined if the server knows no name for the id.
+ * @type {Map<string, string | undefined>}
+ */
 const names = new Map();
-/** Callbacks of elements that wait for a name. @type {Map<string, Set<() => void>>} */
-const waiting = new Map();
+/**
+ * The callbacks of the elements that are waiting for a name, by id.
+ * @type {Map<string, Set<() => void>>}
+ */
+const pendingCallbacks = new Map();
 
-/** Requests all names of a page at once. */
-async function askNames() {
-  const ids = [...waiting.keys()].slice(0, 100);
-  const told = new Map(ids.map((id) => [id, waiting.get(id)]));
-  for (const id of ids) waiting.delete(id);
+/** Loads the names that elements are waiting for, up to 100 in one request, and then redraws those elements. */
+async function loadNames() {
+  const ids = [...pendingCallbacks.keys()].slice(0, 100);
+  const callbacksById = new Map(ids.map((id) => [id, pendingCallbacks.get(id)]));
+  for (const id of ids) pendingCallbacks.delete(id);
   try {
     const { items } = await host.findNames(ids);
     for (const id of ids) names.set(id, undefined);
     for (const { id, name } of items) names.set(id, name);
   } catch {
-    // The id remains visible, and the next page requests the name again.
+    // The error is ignored: the element still shows the id, and requests the name again when the page is next drawn.
   }
-  for (const tell of told.values()) for (const one of tell ?? []) one();
-  if (waiting.size > 0) void askNames();
+  for (const callbacks of callbacksById.values())
+    for (const callback of callbacks ?? []) callback();
+  if (pendingCallbacks.size > 0) void loadNames();
 }
 
-/** @param {string} id @param {() => void} onKnown */
-function learn(id, onKnown) {
+/** @param {string} id @param {() => void} onLoaded */
+function requestName(id, onLoaded) {
   if (names.has(id)) return;
-  if (waiting.size === 0) setTimeout(askNames);
-  waiting.set(id, (waiting.get(id) ?? new Set()).add(onKnown));
+  if (pendingCallbacks.size === 0) setTimeout(loadNames);
+  pendingCallbacks.set(id, (pendingCallbacks.get(id) ?? new Set()).add(onLoaded));
 }
 
 /** @param {string} text */
 async function copy(text) {
   if (navigator.clipboard) return navigator.clipboard.writeText(text);
-  // Without https, browsers can copy only selected text.
+  // The clipboard API needs https. Without it, select the text in a temporary field and copy the selection.
   const area = document.createElement("textarea");
   area.value = text;
   document.body.append(area);
@@ -49,43 +61,49 @@ async function copy(text) {
   area.remove();
 }
 
-const COPY = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3"></path></svg>`;
-const DONE = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M3 8.5l3.5 3.5L13 4.5"></path></svg>`;
+const COPY_ICON = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3"></path></svg>`;
+const COPIED_ICON = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M3 8.5l3.5 3.5L13 4.5"></path></svg>`;
 
-/** @typedef {{ id: string, href?: string, isNamed?: boolean }} Ref `isNamed`: the id of a person or a tenant */
+/**
+ * `isNamed` is true for the id of a person or a tenant, whose name is then looked up.
+ * @typedef {{ id: string, href?: string, isNamed?: boolean }} Ref
+ */
 
 class IdRef extends HTMLElement {
   /** @type {Ref | undefined} */
   #ref;
-  #copied = false;
+  #isCopied = false;
 
   /** @param {Ref} ref */
   set of(ref) {
     this.#ref = ref;
-    if (ref.isNamed && LONG.exec(ref.id)?.[0] === ref.id)
-      learn(ref.id, () => this.#draw());
+    if (ref.isNamed && ID_PATTERN.exec(ref.id)?.[0] === ref.id)
+      requestName(ref.id, () => this.#draw());
     this.#draw();
   }
 
   #copy = async () => {
     await copy(/** @type {Ref} */ (this.#ref).id);
-    this.#copied = true;
+    this.#isCopied = true;
     this.#draw();
     setTimeout(() => {
-      this.#copied = false;
+      this.#isCopied = false;
       this.#draw();
     }, 1_500);
   };
 
   #draw() {
     const { id, href } = /** @type {Ref} */ (this.#ref);
-    const short = id.replace(LONG, (long) => `…${long.slice(-SHOWN)}`);
+    const shortId = id.replace(
+      ID_PATTERN,
+      (fullId) => `…${fullId.slice(-VISIBLE_ID_LENGTH)}`,
+    );
     const name = names.get(id);
-    const text = html`${name ? html`${name} ` : nothing}<code title=${id}>${short}</code>`;
+    const text = html`${name ? html`${name} ` : nothing}<code title=${id}>${shortId}</code>`;
     render(
       html`${href ? html`<a href=${href}>${text}</a>` : text}${
-        short !== id
-          ? html`<button class="copy" title="Copy ${id}" aria-label="Copy the id ${id}" @click=${this.#copy}>${this.#copied ? DONE : COPY}</button>`
+        shortId !== id
+          ? html`<button class="copy" title="Copy ${id}" aria-label="Copy the id ${id}" @click=${this.#copy}>${this.#isCopied ? COPIED_ICON : COPY_ICON}</button>`
           : nothing
       }`,
       this,
@@ -95,14 +113,24 @@ class IdRef extends HTMLElement {
 
 customElements.define("id-ref", IdRef);
 
-/** @param {string | null | undefined} id @param {string} [href] target of the link */
+/**
+ * Renders a shortened id, or a dash if there is none.
+ * @param {string | null | undefined} id
+ * @param {string} [href] makes the id a link to this address
+ */
 export const idOf = (id, href) =>
   id ? html`<id-ref .of=${{ id, href }}></id-ref>` : "–";
 
-/** Shows a person or a tenant by name. @param {string | null | undefined} id */
+/**
+ * Renders the id of a person or a tenant together with their name.
+ * @param {string | null | undefined} id
+ */
 export const named = (id) =>
   id ? html`<id-ref .of=${{ id, isNamed: true }}></id-ref>` : "–";
 
-/** A sentence, with a name for each word that is an id. @param {string} text */
+/**
+ * Renders a text, and adds the name of the person or tenant to each id in it.
+ * @param {string} text
+ */
 export const withNames = (text) =>
   text.split(/(\s)/).map((word) => (isId(word) ? named(word) : word));

@@ -1,2 +1,2 @@
-/** The server sends the file of the npm package under this name. */
+/** The types for `./lit-html.js`. The server sends the npm package lit-html under that name. */
 export * from "lit-html";

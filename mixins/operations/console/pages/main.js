@@ -1,4 +1,4 @@
-/** The console of `consoleRoute()`. */
+/** The browser's entry point for the console that `consoleRoute()` serves. */
 import { api, host } from "./client.js";
 import { html } from "./lit-html.js";
 import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
@@ -6,9 +6,9 @@ import { inParts } from "./parts.js";
 import { drawFlow } from "./picture.js";
 import { drawGroups, drawHealth, drawOutbox } from "./sections.js";
 import { startConsole } from "./shell.js";
-import { bindings } from "./views/bindings.js";
+import { bindingsPage } from "./views/bindings.js";
 
-const PARTS = [
+const OVERVIEW_PARTS = [
   { title: "State", path: "/health", draw: drawHealth },
   { title: "Flow", path: "/flow", draw: drawFlow, everyMs: 5_000 },
   {
@@ -21,9 +21,14 @@ const PARTS = [
 
 /** @type {import("./shell.js").View} */
 const overview = (visit) =>
-  inParts(visit, "overview", PARTS, (sections) => html`<h1>Overview</h1> ${sections}`);
+  inParts(
+    visit,
+    "overview",
+    OVERVIEW_PARTS,
+    (sections) => html`<h1>Overview</h1> ${sections}`,
+  );
 
-// If this fails, so do the requests of the page, which shows their error.
+// An error is ignored here, because the page's own requests then fail too, and the page shows their error.
 const { readOnly } = await api("GET", "/operator").catch(() => ({ readOnly: true }));
 host.mayChange = () => !readOnly;
 
@@ -33,7 +38,9 @@ startConsole({
     ...BACKBONE_MENU,
     {
       title: "Stale bindings",
-      places: [{ path: "/bindings", title: "Bindings", view: bindings, changes: true }],
+      places: [
+        { path: "/bindings", title: "Bindings", view: bindingsPage, changes: true },
+      ],
     },
     { title: "Audit", places: [PAGES.audit] },
   ],

@@ -1,38 +1,56 @@
-/** The pages that every console has. */
+/** The library's pages of the console. An application's own console can add more. */
 
-import { audit } from "./views/audit.js";
-import { bulk } from "./views/bulk.js";
-import { bulks } from "./views/bulks.js";
-import { deadLetter } from "./views/dead-letter.js";
-import { deadLetters } from "./views/dead-letters.js";
-import { jobs } from "./views/jobs.js";
-import { outboxes } from "./views/outboxes.js";
-import { queues } from "./views/queues.js";
-import { republish } from "./views/republish.js";
+import { auditPage } from "./views/audit.js";
+import { bulkPage } from "./views/bulk.js";
+import { bulkListPage } from "./views/bulks.js";
+import { deadLetterPage } from "./views/dead-letter.js";
+import { deadLetterListPage } from "./views/dead-letters.js";
+import { jobsPage } from "./views/jobs.js";
+import { outboxesPage } from "./views/outboxes.js";
+import { queuesPage } from "./views/queues.js";
+import { republishPage } from "./views/republish.js";
 
-/** Refresh interval of lists in milliseconds. */
+/** How often the pages with lists are refreshed. */
 export const LIST_MS = 10_000;
 
 /** @satisfies {Record<string, import("./shell.js").Place>} */
 export const PAGES = {
-  queues: { path: "/queues", title: "Queues", view: queues },
-  outboxes: { path: "/outboxes", title: "Outboxes", view: outboxes, everyMs: LIST_MS },
-  jobs: { path: "/jobs", title: "Jobs and timers", view: jobs, everyMs: LIST_MS },
+  queues: { path: "/queues", title: "Queues", view: queuesPage },
+  outboxes: {
+    path: "/outboxes",
+    title: "Outboxes",
+    view: outboxesPage,
+    everyMs: LIST_MS,
+  },
+  jobs: { path: "/jobs", title: "Jobs and timers", view: jobsPage, everyMs: LIST_MS },
   deadLetters: {
     path: "/dead-letters",
     search: "?status=open",
     title: "Dead letters",
-    view: deadLetters,
+    view: deadLetterListPage,
     everyMs: LIST_MS,
   },
-  deadLetter: { path: "/dead-letters/", title: "Dead letter", view: deadLetter },
-  bulks: { path: "/bulk", title: "Bulk operations", view: bulks, everyMs: LIST_MS },
-  bulk: { path: "/bulk/", title: "Bulk operation", view: bulk },
-  republish: { path: "/republish", title: "Send again", view: republish, changes: true },
-  audit: { path: "/audit", title: "Audit", view: audit, everyMs: LIST_MS },
+  deadLetter: { path: "/dead-letters/", title: "Dead letter", view: deadLetterPage },
+  bulks: {
+    path: "/bulk",
+    title: "Bulk operations",
+    view: bulkListPage,
+    everyMs: LIST_MS,
+  },
+  bulk: { path: "/bulk/", title: "Bulk operation", view: bulkPage },
+  republish: {
+    path: "/republish",
+    title: "Send again",
+    view: republishPage,
+    changes: true,
+  },
+  audit: { path: "/audit", title: "Audit", view: auditPage, everyMs: LIST_MS },
 };
 
-/** The entries of the menu that every console has, in their order. @type {import("./shell.js").Entry[]} */
+/**
+ * The menu entries for the library's pages, in the order in which they are shown.
+ * @type {import("./shell.js").Entry[]}
+ */
 export const BACKBONE_MENU = [
   { title: "Dead letters", places: [PAGES.deadLetters, PAGES.bulks] },
   { title: "Queues", places: [PAGES.queues] },

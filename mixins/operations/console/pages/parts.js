@@ -1,4 +1,4 @@
-/** Pages with several parts. Each part loads and refreshes by itself and shows its own errors. */
+/** Draws pages that consist of several parts. Each part is loaded and refreshed separately, and shows its own errors. */
 import { ConnectionError } from "./connection.js";
 import { html, nothing } from "./lit-html.js";
 import { ago } from "./ui.js";
@@ -13,95 +13,117 @@ import { ago } from "./ui.js";
 /** @typedef {{ data?: any, at?: number, trouble?: unknown, isLoading: boolean }} Known */
 /** @typedef {Pick<import("./shell.js").Visit, "show" | "pause">} Visit */
 
-/** Time limit for a part in milliseconds. The gateway responds earlier unless it hangs. */
-const PATIENCE_MS = 15_000;
-
-/** After a slow response the next request waits this many times as long, so that an open page never keeps servers busy. */
-const REST = 5;
-const LONGEST_REST_MS = 20_000;
-
 /**
- * Milliseconds until the next refresh. @param {number} everyMs @param {number} tookMs duration of the last request
+ * The time limit for loading one part. Normally the gateway's own time limit ends a request earlier, so this applies
+ * only if the gateway hangs.
  */
-export const restAfter = (everyMs, tookMs) =>
-  Math.max(everyMs, Math.min(REST * tookMs, LONGEST_REST_MS));
-
-/** The latest data of each part in this tab, shown while new data are unavailable. @type {Map<string, Known>} */
-const memory = new Map();
+const LOAD_TIMEOUT_MS = 15_000;
 
 /**
- * Draws the page immediately, and again after each part has loaded.
+ * The pause before a refresh is stretched to this multiple of the last request's duration, so that an open page can't
+ * keep a slow server busy. For example, a request of 3 seconds is followed by a pause of at least 15 seconds.
+ */
+const REFRESH_DELAY_FACTOR = 5;
+const MAX_EXTENDED_DELAY_MS = 20_000;
+
+/**
+ * Returns how many milliseconds to wait until the next refresh.
+ * @param {number} everyMs the normal refresh interval
+ * @param {number} tookMs the duration of the last request
+ */
+export const computeRefreshDelay = (everyMs, tookMs) =>
+  Math.max(everyMs, Math.min(REFRESH_DELAY_FACTOR * tookMs, MAX_EXTENDED_DELAY_MS));
+
+/**
+ * The latest data of each part in this browser tab. They are shown while new data are loading, or can't be loaded.
+ * @type {Map<string, Known>}
+ */
+const cache = new Map();
+
+/**
+ * Draws the page immediately, and again whenever one of its parts has loaded.
  * @param {Visit} visit
- * @param {string} place key for stored data: the page and its subject
+ * @param {string} cacheKey identifies the page and what it shows, such as `queues/shipping`
  * @param {Part[]} parts
- * @param {(sections: import("lit-html").TemplateResult[], data: any[]) => import("lit-html").TemplateResult} page
+ * @param {(sections: import("lit-html").TemplateResult[], data: any[]) => import("lit-html").TemplateResult} drawPage
  */
-export async function inParts(visit, place, parts, page) {
+export async function inParts(visit, cacheKey, parts, drawPage) {
   const states = parts.map(({ title }) => {
-    const { data, at } = memory.get(`${place}/${title}`) ?? {};
-    return /** @type {Known} */ ({ data, at, isLoading: true });
+    const { data, at: loadedAt } = cache.get(`${cacheKey}/${title}`) ?? {};
+    return /** @type {Known} */ ({ data, at: loadedAt, isLoading: true });
   });
   const draw = () =>
-    page(
-      parts.map((part, at) => section(part, /** @type {Known} */ (states[at]))),
+    drawPage(
+      parts.map((part, index) => section(part, /** @type {Known} */ (states[index]))),
       states.map(({ data }) => data),
     );
-  /** @param {Part} part @param {Known} state @returns {Promise<number>} its duration in milliseconds */
-  const ask = async ({ title, load }, state) => {
-    const askedAt = performance.now();
+  /**
+   * Loads the data of one part, and redraws the page.
+   * @param {Part} part
+   * @param {Known} state
+   * @returns {Promise<number>} how many milliseconds that took
+   */
+  const loadPart = async ({ title, load }, state) => {
+    const startedAt = performance.now();
     state.isLoading = true;
     try {
       Object.assign(state, {
-        data: await inTime(load()),
+        data: await withTimeout(load()),
         at: Date.now(),
         trouble: undefined,
       });
-      memory.set(`${place}/${title}`, { ...state, isLoading: false });
+      cache.set(`${cacheKey}/${title}`, { ...state, isLoading: false });
     } catch (error) {
       state.trouble = error;
     }
     state.isLoading = false;
     visit.show(draw());
-    return performance.now() - askedAt;
+    return performance.now() - startedAt;
   };
   /** @param {Part} part @param {Known} state @param {number} tookMs */
-  const follow = async (part, state, tookMs) => {
+  const keepRefreshing = async (part, state, tookMs) => {
     const { everyMs } = part;
-    while (everyMs !== undefined && (await visit.pause(restAfter(everyMs, tookMs))))
-      tookMs = await ask(part, state);
+    while (
+      everyMs !== undefined &&
+      (await visit.pause(computeRefreshDelay(everyMs, tookMs)))
+    )
+      tookMs = await loadPart(part, state);
   };
   visit.show(draw());
   await Promise.all(
-    parts.map(async (part, at) => {
-      const state = /** @type {Known} */ (states[at]);
-      void follow(part, state, await ask(part, state));
+    parts.map(async (part, index) => {
+      const state = /** @type {Known} */ (states[index]);
+      void keepRefreshing(part, state, await loadPart(part, state));
     }),
   );
   return draw();
 }
 
-/** @template T @param {Promise<T>} answer @returns {Promise<T>} */
-function inTime(answer) {
+/** @template T @param {Promise<T>} request @returns {Promise<T>} */
+function withTimeout(request) {
   /** @type {Promise<never>} */
-  const late = new Promise((_, reject) => {
+  const timeout = new Promise((_, reject) => {
     setTimeout(
-      () => reject(new Error(`No response within ${PATIENCE_MS / 1000} seconds.`)),
-      PATIENCE_MS,
+      () => reject(new Error(`No response within ${LOAD_TIMEOUT_MS / 1000} seconds.`)),
+      LOAD_TIMEOUT_MS,
     );
   });
-  return Promise.race([answer, late]);
+  return Promise.race([request, timeout]);
 }
 
 /** @param {Pick<Part, "title" | "draw">} part @param {Known} known */
-export function section({ title, draw }, { data, at, trouble, isLoading }) {
-  // A lost connection is shown once for the whole page.
-  const isOwn = trouble !== undefined && !(trouble instanceof ConnectionError);
-  const isStale = isOwn && at !== undefined;
-  const text = trouble instanceof Error ? trouble.message : String(trouble);
+export function section(
+  { title, draw },
+  { data, at: loadedAt, trouble: error, isLoading },
+) {
+  // A part doesn't show a connection error, because the page's header shows that once for all parts.
+  const showsError = error !== undefined && !(error instanceof ConnectionError);
+  const isStale = showsError && loadedAt !== undefined;
+  const text = error instanceof Error ? error.message : String(error);
   return html`<section aria-busy=${isLoading}>
     ${title ? html`<h2>${title}</h2>` : nothing}
-    ${isOwn ? html`<p class="trouble" role="alert">${text}</p>` : nothing}
-    ${isStale ? html`<p class="notice">Data from ${ago(at)}:</p>` : nothing}
+    ${showsError ? html`<p class="trouble" role="alert">${text}</p>` : nothing}
+    ${isStale ? html`<p class="notice">Data from ${ago(loadedAt)}:</p>` : nothing}
     ${isLoading && data === undefined ? html`<p class="hint">Loading …</p>` : nothing}
     ${data === undefined ? nothing : draw(data)}
   </section>`;

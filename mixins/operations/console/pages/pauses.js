@@ -1,4 +1,7 @@
-/** Pausing and resuming a service's consumer, or with `kind` one kind of its jobs. */
+/**
+ * The buttons and tables for pausing and resuming. A pause applies to a service's consumer, or to one type (`kind`) of
+ * its jobs.
+ */
 import { api, command, mayChange } from "./client.js";
 import { named } from "./id.js";
 import { html, nothing } from "./lit-html.js";
@@ -8,16 +11,20 @@ import { agoOf, badge, gaps, table, when } from "./ui.js";
 /** @typedef {{ service: string, kind?: string | null | undefined }} Target */
 
 /** @param {Target} target */
-const describe = ({ service, kind }) =>
+const describeTarget = ({ service, kind }) =>
   kind ? `the jobs ${kind} of ${service}` : `the consumer of ${service}`;
 
 /** @param {Target} target @param {"Pause" | "Resume"} verb */
-export async function askToChange({ service, kind = null }, verb) {
+export async function promptPauseOrResume({ service, kind = null }, verb) {
   /** @type {{ effects?: any[] }} */
   const { effects = [] } = verb === "Pause" ? await loadPauses() : {};
-  const found = effects.find((one) => one.service === service && one.kind === kind);
-  const effect = found ? `\n\nWhile it is paused: ${found.effect}\n\n` : " ";
-  const reason = prompt(`${verb} ${describe({ service, kind })}.${effect}Why?`)?.trim();
+  const effectEntry = effects.find(
+    (entry) => entry.service === service && entry.kind === kind,
+  );
+  const effect = effectEntry ? `\n\nWhile it is paused: ${effectEntry.effect}\n\n` : " ";
+  const reason = prompt(
+    `${verb} ${describeTarget({ service, kind })}.${effect}Why?`,
+  )?.trim();
   if (reason === undefined) return;
   if (!reason && verb === "Pause") return fail(new Error("A pause needs a reason."));
   const body = { service, ...(kind && { kind }), ...(reason && { reason }) };
@@ -30,16 +37,20 @@ export async function askToChange({ service, kind = null }, verb) {
 /** @param {Target} target @param {"Pause" | "Resume"} verb */
 const drawButton = (target, verb) =>
   mayChange()
-    ? html`<button aria-label="${verb} ${describe(target)}" @click=${() => askToChange(target, verb)}>${verb}</button>`
+    ? html`<button aria-label="${verb} ${describeTarget(target)}" @click=${() => promptPauseOrResume(target, verb)}>${verb}</button>`
     : nothing;
 
-/** Who has paused it and why, and the step that is possible. @param {Target} target @param {any} pause */
+/**
+ * Draws a Pause button. If the target is paused, it draws a Resume button instead, and says who has paused it and why.
+ * @param {Target} target
+ * @param {any} pause
+ */
 export const drawPause = (target, pause) =>
   pause
     ? html`${drawButton(target, "Resume")} ${badge("paused")} ${agoOf(pause.pausedAt)} by ${named(pause.pausedBy)}: ${pause.reason}`
     : drawButton(target, "Pause");
 
-/** The pages that show them beside other things also work without a relay. */
+/** Loads the pauses from the relay. If that fails, it returns empty lists, so that the rest of the page still works. */
 export const loadPauses = () =>
   api("GET", "/pauses").catch(() => ({ items: [], history: [], unavailable: ["relay"] }));
 
@@ -50,18 +61,19 @@ export const drawPauses = (pauses, unavailable = []) =>
     : table(
         pauses,
         [
-          ["Paused", (one) => when(one.pausedAt)],
-          ["What", (one) => describe(one)],
-          ["By", (one) => html`${named(one.pausedBy)}: ${one.reason}`],
+          ["Paused", (pause) => when(pause.pausedAt)],
+          ["What", (pause) => describeTarget(pause)],
+          ["By", (pause) => html`${named(pause.pausedBy)}: ${pause.reason}`],
           [
             "Resumed",
-            (one) => (one.resumedAt ? when(one.resumedAt) : drawButton(one, "Resume")),
+            (pause) =>
+              pause.resumedAt ? when(pause.resumedAt) : drawButton(pause, "Resume"),
           ],
           [
             "By",
-            (one) =>
-              one.resumedAt &&
-              html`${named(one.resumedBy)}${one.resumeReason && `: ${one.resumeReason}`}`,
+            (pause) =>
+              pause.resumedAt &&
+              html`${named(pause.resumedBy)}${pause.resumeReason && `: ${pause.resumeReason}`}`,
           ],
         ],
         "There are none.",

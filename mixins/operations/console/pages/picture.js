@@ -1,19 +1,22 @@
-/** `<flow-picture .flow=${...}>` draws the publishers, the exchange, each service's queue and its dead letters. */
+/**
+ * Defines the element `<flow-picture>`, a diagram of how events flow from the publishers through the exchange to each
+ * service's queue and dead letters.
+ */
 import { queryOf } from "./client.js";
 import { html, nothing, render, svg } from "./lit-html.js";
 import { drawPause } from "./pauses.js";
 import { badge, count, table } from "./ui.js";
 
-const short = new Intl.NumberFormat("en", { notation: "compact" });
+const compactNumber = new Intl.NumberFormat("en", { notation: "compact" });
 /** @param {number} perMinute */
-const rate = (perMinute) => `${short.format(Math.ceil(perMinute))}/min`;
+const formatRate = (perMinute) => `${compactNumber.format(Math.ceil(perMinute))}/min`;
 /** @param {number | null} ms */
-const time = (ms) =>
+const formatDuration = (ms) =>
   ms === null ? "–" : ms < 1000 ? `${Math.ceil(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 /** @param {any} queue */
-const linkQueue = ({ service }) => `#/queues${queryOf({ service })}`;
+const queueUrl = ({ service }) => `#/queues${queryOf({ service })}`;
 /** @param {any} queue */
-const linkLetters = ({ service }) =>
+const deadLettersUrl = ({ service }) =>
   `#/dead-letters${queryOf({ consumer: service, status: "open" })}`;
 
 /** @param {any[]} queues */
@@ -21,28 +24,31 @@ export const drawQueueTable = (queues) =>
   table(
     queues,
     [
-      ["Queue", (one) => html`<a href=${linkQueue(one)}>${one.name}</a>`],
-      ["Consumers", (one) => one.consumers, "number"],
-      ["Waiting", (one) => one.waiting, "number"],
-      ["Retrying", (one) => one.retrying, "number"],
-      ["Handled", (one) => rate(one.perMinute), "number"],
-      ["Time", (one) => time(one.handlingMs), "number"],
-      ["Failed", (one) => rate(one.failuresPerMinute), "number"],
+      ["Queue", (queue) => html`<a href=${queueUrl(queue)}>${queue.name}</a>`],
+      ["Consumers", (queue) => queue.consumers, "number"],
+      ["Waiting", (queue) => queue.waiting, "number"],
+      ["Retrying", (queue) => queue.retrying, "number"],
+      ["Handled", (queue) => formatRate(queue.perMinute), "number"],
+      ["Time", (queue) => formatDuration(queue.handlingMs), "number"],
+      ["Failed", (queue) => formatRate(queue.failuresPerMinute), "number"],
       [
         "Dead letters",
-        (one) => html`<a href=${linkLetters(one)}>${one.deadLetters}</a>`,
+        (queue) => html`<a href=${deadLettersUrl(queue)}>${queue.deadLetters}</a>`,
         "number",
       ],
-      ["Pause", (one) => drawPause(one, one.pause)],
+      ["Pause", (queue) => drawPause(queue, queue.pause)],
     ],
     "No service consumes events.",
   );
 
-/** One wire from the middle of each row to the middle of the other side. @param {string[]} states of the rows */
+/**
+ * Draws the lines between the exchange and a column of boxes, with one line for each box.
+ * @param {string[]} states the CSS class of each line
+ */
 const drawWires = (states, toRows = false) =>
   html`<svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">${states.map(
-    (state, at) => {
-      const row = (at + 0.5) / states.length;
+    (state, index) => {
+      const row = (index + 0.5) / states.length;
       const [from, to] = toRows ? [0.5, row] : [row, 0.5];
       return svg`<path class=${state} d="M0 ${from}C.5 ${from} .5 ${to} 1 ${to}"></path>`;
     },
@@ -50,13 +56,13 @@ const drawWires = (states, toRows = false) =>
 
 /** @param {any} queue @param {string} state */
 const drawQueue = (queue, state) => html`<li class=${state}>
-  <a class="box queue" href=${linkQueue(queue)}>
+  <a class="box queue" href=${queueUrl(queue)}>
     <strong>${queue.name} ${queue.pause ? badge("paused") : queue.consumers ? nothing : badge("no consumer")}
       ${queue.retrying ? html`<span class="badge wait">${queue.retrying} retrying</span>` : nothing}</strong>
-    <small class=${queue.waiting + queue.retrying ? "notice" : ""}>${short.format(queue.waiting + queue.retrying)} waiting</small>
-    <small>${rate(queue.perMinute)}</small> <small>${time(queue.handlingMs)}</small>
+    <small class=${queue.waiting + queue.retrying ? "notice" : ""}>${compactNumber.format(queue.waiting + queue.retrying)} waiting</small>
+    <small>${formatRate(queue.perMinute)}</small> <small>${formatDuration(queue.handlingMs)}</small>
   </a>
-  <a class="box letters ${queue.deadLetters ? "filled" : ""}" href=${linkLetters(queue)}
+  <a class="box letters ${queue.deadLetters ? "filled" : ""}" href=${deadLettersUrl(queue)}
     title=${queue.name.replace(/q$/, "dlq")}>${count(queue.deadLetters, "dead letter")}</a>
 </li>`;
 
@@ -67,38 +73,39 @@ class FlowPicture extends HTMLElement {
   set flow(flow) {
     const { exchange, publishers, events, queues } = flow;
     const event = events.find(
-      (/** @type {any} */ one) => one.eventType === this.#eventType,
+      (/** @type {any} */ candidate) => candidate.eventType === this.#eventType,
     );
-    /** @param {any[]} rows @param {string[] | undefined} chosen */
-    const toStates = (rows, chosen) =>
+    /** @param {any[]} rows @param {string[] | undefined} highlightedServices */
+    const toStates = (rows, highlightedServices) =>
       rows.map(({ service, perMinute }) => {
-        if (chosen) return chosen.includes(service) ? "chosen" : "aside";
+        if (highlightedServices)
+          return highlightedServices.includes(service) ? "chosen" : "aside";
         return perMinute > 0 ? "busy" : "";
       });
-    const sending = toStates(publishers, event?.publishers);
-    const getting = toStates(queues, event?.consumers);
-    const choose = (/** @type {Event} */ { target }) => {
+    const publisherStates = toStates(publishers, event?.publishers);
+    const queueStates = toStates(queues, event?.consumers);
+    const onSelect = (/** @type {Event} */ { target }) => {
       this.#eventType = /** @type {HTMLSelectElement} */ (target).value;
       this.flow = flow;
     };
     /** @type {{ service: string, perMinute: number }[]} */
     const senders = publishers;
-    const total = senders.reduce((all, { perMinute }) => all + perMinute, 0);
+    const total = senders.reduce((sum, { perMinute }) => sum + perMinute, 0);
     render(
       html`<div class="picture tile">
-        <ul class="publishers" aria-label="Publishers">${senders.map((one, at) => html`<li class=${sending[at]}><span class="box">${one.service} <small>${rate(one.perMinute)}</small></span></li>`)}</ul>
-        ${drawWires(sending)}
+        <ul class="publishers" aria-label="Publishers">${senders.map((publisher, index) => html`<li class=${publisherStates[index]}><span class="box">${publisher.service} <small>${formatRate(publisher.perMinute)}</small></span></li>`)}</ul>
+        ${drawWires(publisherStates)}
         <div class="box exchange">
-          <strong>${exchange}</strong> ${rate(event?.perMinute ?? total)}
-          ${flow.waitingInOutboxes ? html`<small class="notice">${short.format(flow.waitingInOutboxes)} waiting in outboxes</small>` : nothing}
-          <select aria-label="Event type" @change=${choose}>
+          <strong>${exchange}</strong> ${formatRate(event?.perMinute ?? total)}
+          ${flow.waitingInOutboxes ? html`<small class="notice">${compactNumber.format(flow.waitingInOutboxes)} waiting in outboxes</small>` : nothing}
+          <select aria-label="Event type" @change=${onSelect}>
             <option value="">All types</option>
-            ${events.map((/** @type {any} */ one) => html`<option .selected=${one === event}>${one.eventType}</option>`)}
+            ${events.map((/** @type {any} */ option) => html`<option .selected=${option === event}>${option.eventType}</option>`)}
           </select>
           <small role="status">${event && `Goes to ${event.consumers.join(", ") || "no queue"}.`}</small>
         </div>
-        ${drawWires(getting, true)}
-        <ul aria-label="Queues">${getting.map((state, at) => drawQueue(queues[at], state))}</ul>
+        ${drawWires(queueStates, true)}
+        <ul aria-label="Queues">${queueStates.map((state, index) => drawQueue(queues[index], state))}</ul>
       </div>
       <details><summary>The queues as a table. Rates and processing times are those of the last minute.</summary>${drawQueueTable(queues)}</details>`,
       this,

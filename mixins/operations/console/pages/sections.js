@@ -1,4 +1,6 @@
-/** The sections that show the state of the backbone. */
+/**
+ * Draws the sections of the console that show the health check, the groups of dead letters, the outboxes and the relay.
+ */
 import { command, mayChange, queryOf } from "./client.js";
 import { withNames } from "./id.js";
 import { html, nothing } from "./lit-html.js";
@@ -18,23 +20,23 @@ import {
 export function drawHealth({
   status,
   problems = [],
-  dependencies: { mongodb, rabbitmq, relay, services, ...others },
+  dependencies: { mongodb, rabbitmq, relay, services, ...otherDependencies },
 }) {
-  const away = Object.entries(services).filter(([, { state }]) => state !== "up");
-  const all = Object.keys(services).length;
+  const downServices = Object.entries(services).filter(([, { state }]) => state !== "up");
+  const serviceCount = Object.keys(services).length;
   return html`<div class="tiles">
     ${tile("Cluster", badge(status))} ${tile("MongoDB", badge(mongodb.state))}
     ${tile("RabbitMQ", badge(rabbitmq.state))} ${tile("Relay", badge(relay.state))}
     ${tile(
       "Services",
-      away.length === 0
-        ? html`${badge("up")} <small>all ${all}</small>`
-        : away.map(
+      downServices.length === 0
+        ? html`${badge("up")} <small>all ${serviceCount}</small>`
+        : downServices.map(
             ([name, { state }]) =>
               html`<span class="service">${name} ${badge(state)}</span>`,
           ),
     )}
-    ${factsOf(others).map(([name, value]) => tile(name, value))}
+    ${factsOf(otherDependencies).map(([name, value]) => tile(name, value))}
   </div>
   ${problems.map(drawProblem)}`;
 }
@@ -66,7 +68,7 @@ export const drawGroups = ({ items, unavailable }) => html`${table(
 )}
 ${gaps(unavailable)}`;
 
-const OUTBOX = [
+const OUTBOX_FIELDS = [
   "service",
   "pending",
   "oldestPendingAt",
@@ -88,7 +90,7 @@ export const drawOutbox = ({ items, unavailable }, showsAll = false) => html`${t
     ["Unroutable", (outbox) => outbox.unroutable, "number"],
     ["Failed", (outbox) => outbox.failed, "number"],
     ["Last published", (outbox) => when(outbox.lastPublishedAt)],
-    ...otherColumns(items, OUTBOX),
+    ...otherColumns(items, OUTBOX_FIELDS),
   ],
   `All events of ${count(items.flatMap((/** @type {{ service: string }} */ { service }) => service.split(", ")).length, "service")} are published.`,
 )}
@@ -102,15 +104,20 @@ export function drawRelay({ relay }) {
 }
 
 /**
- * The buttons of a failed row or job.
- * @param {string} list its path @param {{ service: string, id: string, isErased?: boolean }} failed
+ * Draws the buttons that retry or discard a failed outbox row or a failed job.
+ * @param {string} listPath `/outbox` or `/jobs`
+ * @param {{ service: string, id: string, isErased?: boolean }} failed
  * @param {Pick<import("./shell.js").Visit, "reload" | "fail">} visit
  */
-export function drawSteps(list, { service, id, isErased }, { reload, fail }) {
+export function drawRetryAndDiscard(
+  listPath,
+  { service, id, isErased },
+  { reload, fail },
+) {
   if (!mayChange()) return nothing;
   /** @param {string} verb */
   const act = (verb, body = {}) =>
-    command(`${list}/${service}/${id}/${verb}`, body).then(reload, fail);
+    command(`${listPath}/${service}/${id}/${verb}`, body).then(reload, fail);
   const discard = () => {
     const reason = prompt("Reason for discarding it:");
     if (reason) void act("discard", { reason });

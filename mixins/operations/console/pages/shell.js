@@ -1,40 +1,51 @@
-/** The frame of the console: its menu, and a view for the path in the fragment. */
+/** The frame of the console. It draws the header and the menu, and shows the page that the URL's fragment names. */
 import { mayChange } from "./client.js";
 import { ConnectionError, connection } from "./connection.js";
 import { html, nothing, render } from "./lit-html.js";
-import { restAfter } from "./parts.js";
+import { computeRefreshDelay } from "./parts.js";
 import { clock } from "./ui.js";
 
 /**
+ * What a page gets when it is opened.
  * @typedef {object} Visit
- * @property {string} id decoded last part of the path, if it has one
+ * @property {string} id the decoded last segment of the path, such as the id of a dead letter
  * @property {Record<string, string>} query
- * @property {AbortSignal} left aborted when the user leaves the view
- * @property {() => Promise<void>} reload loads the view again
+ * @property {AbortSignal} left aborted when the user leaves the page
+ * @property {() => Promise<void>} reload loads the page again
  * @property {(error: unknown) => void} fail shows an error
- * @property {(content: import("lit-html").TemplateResult) => void} show displays a preliminary result
- * @property {(ms: number) => Promise<boolean>} pause waits, and longer while the page is hidden; false: the user has
- * left the view
+ * @property {(content: import("lit-html").TemplateResult) => void} show displays content before the page has fully
+ * loaded
+ * @property {(ms: number) => Promise<boolean>} pause waits for `ms`, and then until the browser tab is visible. It
+ * returns false if the user has left the page or logged out.
  */
-/** @typedef {(visit: Visit) => Promise<import("lit-html").TemplateResult>} View loads, then draws */
+/**
+ * A function that loads a page's data and returns its content.
+ * @typedef {(visit: Visit) => Promise<import("lit-html").TemplateResult>} View
+ */
 
 /**
+ * A page of the console.
  * @typedef {object} Place
- * @property {string} path with a trailing / if an id follows
+ * @property {string} path ends with a slash if an id follows
  * @property {string} title
- * @property {string} [search] query for the menu item
+ * @property {string} [search] the query string of the page's link in the menu
  * @property {View} view
- * @property {true} [changes] for administrators only: it changes something, or shows confidential data
- * @property {number} [everyMs] refresh interval in milliseconds; default: the page refreshes itself or not at all
+ * @property {true} [changes] hides the page's link from read-only users, because the page changes something or shows
+ * confidential data
+ * @property {number} [everyMs] the refresh interval. Without it, the page is loaded once, unless it refreshes itself.
  */
 
-/** @typedef {{ title: string, places: Place[] }} Entry of the menu; several places are its tabs */
+/**
+ * An entry of the menu. If it has several pages, they are shown as tabs.
+ * @typedef {{ title: string, places: Place[] }} Entry
+ */
 
 /**
+ * The configuration of a console.
  * @typedef {object} Site
- * @property {Entry[]} menu its first place is the home page
- * @property {Place[]} inner pages without a menu item
- * @property {import("./ui.js").Content} references the end of the menu
+ * @property {Entry[]} menu the first page of the first entry is the home page
+ * @property {Place[]} inner the pages that have no menu entry
+ * @property {import("./ui.js").Content} references the content below the menu
  * @property {() => import("./ui.js").Content} [search]
  * @property {{ isDone: () => boolean, form: () => import("./ui.js").Content, end: () => unknown }} [login]
  */
@@ -43,14 +54,17 @@ import { clock } from "./ui.js";
 let site;
 const isLoggedIn = () => site.login?.isDone() ?? true;
 
-/** Parses `#/events/0198?limit=5` into page, id and query. @param {string} hash */
-function placeOf(hash) {
+/**
+ * Parses a fragment such as `#/events/0198?limit=5` into the page, the id and the query string.
+ * @param {string} hash
+ */
+function parseHash(hash) {
   const places = [...site.menu.flatMap((group) => group.places), ...site.inner];
   const [path = "/", search = ""] = (hash.slice(1) || "/").split("?");
   const slash = path.lastIndexOf("/");
   const place =
-    places.find((known) => known.path === path) ??
-    places.find((known) => known.path === path.slice(0, slash + 1)) ??
+    places.find((candidate) => candidate.path === path) ??
+    places.find((candidate) => candidate.path === path.slice(0, slash + 1)) ??
     /** @type {Place} */ (places[0]);
   return { path, place, id: decodeURIComponent(path.slice(slash + 1)), search };
 }
@@ -58,143 +72,150 @@ function placeOf(hash) {
 const root = /** @type {HTMLElement} */ (document.getElementById("app"));
 /** @type {import("lit-html").TemplateResult | typeof nothing} */
 let content = nothing;
-/** Errors of the page itself, and of the last action. */
-const trouble = { page: "", step: "" };
-/** Aborted when the next visit begins. A slow response must not replace a later view. */
-let current = new AbortController();
-/** Delay before asking an unresponsive server again, in milliseconds. */
+/** The error messages to show: `page` from loading the page, and `step` from the user's last action. */
+const errorMessages = { page: "", step: "" };
+/** Aborted when the user opens another page, so that a slow response for the old page can't replace the new one. */
+let currentVisit = new AbortController();
+/** How long to wait before loading a page again if the server did not respond. */
 const RETRY_MS = 3_000;
 
 /** @param {unknown} error */
-const textOf = (error) => (error instanceof Error ? error.message : String(error));
+const toMessage = (error) => (error instanceof Error ? error.message : String(error));
 
 /** @param {unknown} error */
 export function fail(error) {
-  trouble.step = textOf(error);
+  errorMessages.step = toMessage(error);
   draw();
   scrollTo(0, 0);
 }
 
-/** Resolves when the page is visible. @returns {Promise<void>} */
-const seen = () =>
+/**
+ * Resolves as soon as the browser tab is visible.
+ * @returns {Promise<void>}
+ */
+const waitUntilVisible = () =>
   new Promise((resolve) => {
     if (!document.hidden) return resolve();
     document.addEventListener("visibilitychange", () => resolve(), { once: true });
   });
 
 export async function visit() {
-  current.abort();
-  current = new AbortController();
-  const left = current.signal;
-  const { place, id, search } = placeOf(location.hash);
+  currentVisit.abort();
+  currentVisit = new AbortController();
+  const left = currentVisit.signal;
+  const { place, id, search } = parseHash(location.hash);
   if (!isLoggedIn()) return draw();
-  Object.assign(trouble, { page: "", step: "" });
+  Object.assign(errorMessages, { page: "", step: "" });
   /** @type {Visit} */
-  const here = {
+  const context = {
     id,
     query: Object.fromEntries(new URLSearchParams(search)),
     left,
     reload: visit,
     fail,
-    show(shown) {
+    show(newContent) {
       if (left.aborted) return;
-      content = shown;
-      trouble.page = "";
+      content = newContent;
+      errorMessages.page = "";
       draw();
     },
     async pause(ms) {
       await new Promise((resolve) => setTimeout(resolve, ms));
-      await seen();
+      await waitUntilVisible();
       return !left.aborted && isLoggedIn();
     },
   };
   /** @type {number | undefined} */
-  let inMs;
-  do inMs = await look(here, place);
-  while (inMs !== undefined && (await here.pause(inMs)));
+  let delayMs;
+  do delayMs = await loadView(context, place);
+  while (delayMs !== undefined && (await context.pause(delayMs)));
 }
 
 /**
- * @param {Visit} here @param {Place} place
- * @returns {Promise<number | undefined>} milliseconds until the next refresh
+ * Loads a page and shows it, or shows the error.
+ * @param {Visit} context
+ * @param {Place} place
+ * @returns {Promise<number | undefined>} the milliseconds until the next refresh, or undefined for no refresh
  */
-async function look(here, { view, everyMs }) {
-  const askedAt = performance.now();
+async function loadView(context, { view, everyMs }) {
+  const startedAt = performance.now();
   try {
-    here.show(await view(here));
-    return everyMs && restAfter(everyMs, performance.now() - askedAt);
+    context.show(await view(context));
+    return everyMs && computeRefreshDelay(everyMs, performance.now() - startedAt);
   } catch (error) {
-    // Keep the content; the page header shows how old it is.
+    // Without a connection, keep showing the old content. The header says since when the connection has been lost.
     if (error instanceof ConnectionError) return RETRY_MS;
-    if (here.left.aborted) return undefined;
+    if (context.left.aborted) return undefined;
     if (everyMs === undefined) content = nothing;
-    trouble.page = textOf(error);
+    errorMessages.page = toMessage(error);
     draw();
     return everyMs;
   }
 }
 
 /** @param {string} path @returns {(place: Place) => boolean} */
-const isAt = (path) => (place) => `${path}/`.startsWith(`${place.path}/`);
+const matchesPath = (path) => (place) => `${path}/`.startsWith(`${place.path}/`);
 /** @param {Place} place */
-const isOffered = ({ changes }) => !changes || mayChange();
+const isAllowed = ({ changes }) => !changes || mayChange();
 /** @param {Place} place @param {boolean} isCurrent */
-const link = ({ path, search = "", title }, isCurrent) =>
+const drawLink = ({ path, search = "", title }, isCurrent) =>
   html`<a href="#${path}${search}" aria-current=${isCurrent ? "page" : "false"}>${title}</a>`;
 
 /** @param {string} path */
-const menu = (path) => html`<details class="menu" ?open=${isWide.matches}>
+const drawMenu = (path) => html`<details class="menu" ?open=${wideScreen.matches}>
   <summary>Menu</summary>
   <nav aria-label="Menu">${site.menu.map(({ title, places }) => {
-    const first = places.find(isOffered);
-    return first && link({ ...first, title }, places.some(isAt(path)));
+    const first = places.find(isAllowed);
+    return first && drawLink({ ...first, title }, places.some(matchesPath(path)));
   })}</nav>
   ${site.references}
 </details>`;
 
 /** @param {string} path */
-function tabs(path) {
-  const entry = site.menu.find(({ places }) => places.some(isAt(path)));
-  const places = entry?.places.filter(isOffered) ?? [];
+function drawTabs(path) {
+  const entry = site.menu.find(({ places }) => places.some(matchesPath(path)));
+  const places = entry?.places.filter(isAllowed) ?? [];
   if (places.length < 2) return nothing;
-  return html`<nav aria-label=${entry?.title}>${places.map((one) => link(one, isAt(path)(one)))}</nav>`;
+  return html`<nav aria-label=${entry?.title}>${places.map((tab) => drawLink(tab, matchesPath(path)(tab)))}</nav>`;
 }
 
-const state = () =>
+const drawConnectionState = () =>
   connection.lostAt === undefined
     ? html`<span class="live">Connected <small>${clock(Date.now()).replace(/:\d\d /, " ")}</small></span>`
     : html`<span class="live lost" role="alert">No connection since ${clock(connection.lostAt)}. Reconnecting …</span>`;
 
 function draw() {
-  const { path, place } = placeOf(location.hash);
+  const { path, place } = parseHash(location.hash);
   document.title = isLoggedIn() ? `${place.title} · Operations` : "Operations";
-  const troubles = [trouble.page, trouble.step].filter((text) => text !== "");
-  const told = troubles.map((text) => html`<p class="trouble" role="alert">${text}</p>`);
+  const messages = [errorMessages.page, errorMessages.step].filter((text) => text !== "");
+  const alerts = messages.map(
+    (text) => html`<p class="trouble" role="alert">${text}</p>`,
+  );
   render(
     isLoggedIn()
       ? html`<header>
-            <a href="#/" class="home">Operations</a> ${site.search?.()} ${state()}
+            <a href="#/" class="home">Operations</a> ${site.search?.()} ${drawConnectionState()}
             ${site.login && html`<button @click=${site.login.end}>Log out</button>`}
           </header>
-          ${menu(path)}
-          <main>${tabs(path)} ${told} ${content}</main>`
-      : html`<main>${told} ${site.login?.form()}</main>`,
+          ${drawMenu(path)}
+          <main>${drawTabs(path)} ${alerts} ${content}</main>`
+      : html`<main>${alerts} ${site.login?.form()}</main>`,
     root,
   );
 }
 
-/** At this width the menu is always open. */
-const isWide = matchMedia("(min-width: 64rem)");
+/** On a screen of at least this width, the menu is always open. */
+const wideScreen = matchMedia("(min-width: 64rem)");
 
-/** @param {Site} shown */
-export function startConsole(shown) {
-  site = shown;
-  isWide.addEventListener("change", draw);
+/** @param {Site} config */
+export function startConsole(config) {
+  site = config;
+  wideScreen.addEventListener("change", draw);
   addEventListener("hashchange", () => {
-    if (!isWide.matches) root.querySelector(".menu")?.removeAttribute("open");
+    if (!wideScreen.matches) root.querySelector(".menu")?.removeAttribute("open");
     void visit();
   });
-  // Updates the clock in the page header.
+  // Redraw regularly to update the clock in the page's header.
   setInterval(draw, 10_000);
   connection.onChange(draw);
   void visit();

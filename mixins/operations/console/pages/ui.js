@@ -1,19 +1,28 @@
-/** Components shared by the views. */
+/** Small components and formatting functions that the console's pages share. */
 import { idOf, isId } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 
 /** @typedef {import("lit-html").TemplateResult | typeof nothing | string | number | null | undefined} Content */
 
-/** @param {string | null | undefined} time ISO 8601 */
+/**
+ * Renders a time such as `2027-01-05 09:30:00`, or a dash if there is none.
+ * @param {string | null | undefined} time in ISO 8601
+ */
 export const when = (time) =>
   time
     ? html`<time datetime=${time} title=${time}>${time.replace("T", " ").slice(0, 19)}</time>`
     : "–";
 
-/** `12:03:04 UTC`; the console shows all times in UTC. @param {number} ms */
+/**
+ * Formats the time of day as `12:03:04 UTC`. The console shows all times in UTC.
+ * @param {number} ms
+ */
 export const clock = (ms) => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
 
-/** Time since then in words. @param {string | number} time ISO 8601, or milliseconds */
+/**
+ * Says how long ago a time was, such as `3 h ago`.
+ * @param {string | number} time in ISO 8601, or in milliseconds since 1970
+ */
 export function ago(time) {
   const seconds = Math.max(0, Math.round((Date.now() - new Date(time).getTime()) / 1000));
   if (seconds < 60) return `${seconds} s ago`;
@@ -23,16 +32,25 @@ export function ago(time) {
     : `${Math.floor(seconds / 86_400)} days ago`;
 }
 
-/** `3 h ago`, with the exact time as a tooltip. @param {string} time ISO 8601 */
+/**
+ * Renders how long ago a time was, such as `3 h ago`, with the exact time as a tooltip.
+ * @param {string} time in ISO 8601
+ */
 export const agoOf = (time) => html`<span title=${time}>${ago(time)}</span>`;
 
-/** `3 h`, with the exact time as a tooltip. @param {string | null | undefined} time ISO 8601 */
+/**
+ * Renders the duration since a time, such as `3 h`, with the exact time as a tooltip.
+ * @param {string | null | undefined} time in ISO 8601
+ */
 export const sinceWhen = (time) =>
   time ? html`<span title=${time}>${ago(time).replace(" ago", "")}</span>` : "–";
 
-/** Colour of a status by its word. @type {Record<string, string>} */
-const TONES = {
-  ...tone("good", [
+/**
+ * The CSS class that colours the badge of each status.
+ * @type {Record<string, string>}
+ */
+const STATUS_COLOURS = {
+  ...assignColour("good", [
     "up",
     "ready",
     "fits",
@@ -44,7 +62,7 @@ const TONES = {
     "balance",
     "idle",
   ]),
-  ...tone("wait", [
+  ...assignColour("wait", [
     "degraded",
     "blocked",
     "stalled",
@@ -61,7 +79,7 @@ const TONES = {
     "silent",
     "paused",
   ]),
-  ...tone("bad", [
+  ...assignColour("bad", [
     "down",
     "unavailable",
     "dead",
@@ -76,14 +94,14 @@ const TONES = {
   ]),
 };
 
-/** @param {string} name @param {string[]} words */
-function tone(name, words) {
-  return Object.fromEntries(words.map((word) => [word, name]));
+/** @param {string} colour @param {string[]} statuses */
+function assignColour(colour, statuses) {
+  return Object.fromEntries(statuses.map((status) => [status, colour]));
 }
 
-/** @param {string} word */
-export const badge = (word) =>
-  html`<span class="badge ${TONES[word] ?? ""}">${word}</span>`;
+/** @param {string} status */
+export const badge = (status) =>
+  html`<span class="badge ${STATUS_COLOURS[status] ?? ""}">${status}</span>`;
 
 /**
  * @template T
@@ -109,18 +127,30 @@ export function table(rows, columns, empty = "Nothing.") {
 export const facts = (facts) =>
   html`<dl class=${facts.length > 8 ? "long" : ""}>${facts.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value ?? "–"}</dd></div>`)}</dl>`;
 
-/** `oldestWaitingAt` -> `oldest waiting at`. @param {string} name */
-const apart = (name) => name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
-/** `oldestWaitingAt` -> `Oldest waiting at`. @param {string} name */
-const words = (name) => apart(name).replace(/^./, (first) => first.toUpperCase());
+/**
+ * Converts a name such as `oldestWaitingAt` to `oldest waiting at`.
+ * @param {string} name
+ */
+const splitCamelCase = (name) =>
+  name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
+/**
+ * Converts a name such as `oldestWaitingAt` to the label `Oldest waiting at`.
+ * @param {string} name
+ */
+const toLabel = (name) =>
+  splitCamelCase(name).replace(/^./, (first) => first.toUpperCase());
 
-const MOMENT = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/;
+const ISO_TIME = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/;
 
-/** Formats any value. @param {unknown} value @returns {Content} */
-function plain(value) {
+/**
+ * Formats a value of any type for display.
+ * @param {unknown} value
+ * @returns {Content}
+ */
+function formatValue(value) {
   if (value === null || value === undefined || value === "") return "–";
   if (typeof value === "boolean") return value ? "yes" : "no";
-  if (typeof value === "string" && MOMENT.test(value))
+  if (typeof value === "string" && ISO_TIME.test(value))
     return html`${when(value)} (${ago(value)})`;
   if (typeof value === "string" && isId(value)) return idOf(value);
   return typeof value === "object"
@@ -129,49 +159,65 @@ function plain(value) {
 }
 
 /**
- * All fields of an object, including those unknown to this page. @param {object} thing @param {string[]} [known] shown
- * elsewhere @returns {[string, Content][]}
+ * Returns a label and a formatted value for each field of an object, including the fields of nested objects. A page can
+ * so show fields that it doesn't know by name.
+ * @param {object} object
+ * @param {string[]} [excludedFields] the fields that the page shows elsewhere
+ * @returns {[string, Content][]}
  */
-export const factsOf = (thing, known = []) =>
-  Object.entries(thing)
-    .filter(([name]) => !known.includes(name))
+export const factsOf = (object, excludedFields = []) =>
+  Object.entries(object)
+    .filter(([name]) => !excludedFields.includes(name))
     .flatMap(([name, value]) =>
       typeof value === "object" && value !== null && !Array.isArray(value)
         ? factsOf(value)
-        : [/** @type {[string, Content]} */ ([words(name), plain(value)])],
+        : [/** @type {[string, Content]} */ ([toLabel(name), formatValue(value)])],
     );
 
-/** Formats the details of an audit entry: `episode 1  attempts 3`. @param {Record<string, unknown>} detail */
+/**
+ * Renders the details of an audit entry, such as `episode 1  attempts 3`.
+ * @param {Record<string, unknown>} detail
+ */
 export const detailOf = (detail) =>
-  html`${Object.entries(detail).map(([name, value]) => html`<span class="service"><small>${apart(name)}</small> ${plain(value)}</span>`)}`;
+  html`${Object.entries(detail).map(([name, value]) => html`<span class="service"><small>${splitCamelCase(name)}</small> ${formatValue(value)}</span>`)}`;
 
 /**
- * Columns for the fields that have none yet. @param {any[]} rows @param {string[]} known @returns {[string, (row: any)
- * => Content, string?][]}
+ * Returns a table column for each field of the first row, except for the fields that already have a column.
+ * @param {any[]} rows
+ * @param {string[]} excludedFields
+ * @returns {[string, (row: any) => Content, string?][]}
  */
-export const otherColumns = ([row = {}], known) =>
+export const otherColumns = ([row = {}], excludedFields) =>
   Object.keys(row)
-    .filter((name) => !known.includes(name))
-    .map((name) => [words(name), (/** @type {any} */ one) => plain(one[name])]);
+    .filter((name) => !excludedFields.includes(name))
+    .map((name) => [toLabel(name), (/** @type {any} */ item) => formatValue(item[name])]);
 
 /** @param {unknown} value */
 export const json = (value) => html`<pre>${JSON.stringify(value, null, 2)}</pre>`;
 
-/** `olga@example.com` -> `o•••@example.com`. Lists do not show complete addresses. @param {string} address */
+/**
+ * Hides most of an e-mail address or phone number, so that lists don't reveal it. For example, `olga@example.com`
+ * becomes `o•••@example.com`.
+ * @param {string} address
+ */
 export const masked = (address) =>
   address.replace(/^(.)[^@]*@/, "$1•••@").replace(/^(\+\d{2})\d+(\d{2})$/, "$1•••$2");
 
-/** @param {string[]} services */
+/**
+ * Renders a notice that these services did not respond, or nothing if the list is empty.
+ * @param {string[]} services
+ */
 export const gaps = (services) =>
   services.length > 0
     ? html`<p class="notice">No response from ${services.join(", ")}; their data are missing.</p>`
     : nothing;
 
 /**
- * A form with filters for the list below it. The filters become part of the URL.
+ * Renders a form that filters a list. Submitting it puts the filters into the URL.
  * @param {string} route
  * @param {Record<string, string>} query
- * @param {[name: string, label: string, choices?: string[] | "day"][]} fields a day is sent as its first moment in UTC
+ * @param {[name: string, label: string, choices?: string[] | "day"][]} fields a field with "day" is a date input, whose
+ * value is sent as midnight UTC
  */
 export function filter(route, query, fields) {
   const isDay = (/** @type {string} */ name) =>
@@ -179,10 +225,10 @@ export function filter(route, query, fields) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    const given = [...data].flatMap(([name, value]) =>
+    const filledFields = [...data].flatMap(([name, value]) =>
       value === "" ? [] : [[name, isDay(name) ? `${value}T00:00:00Z` : String(value)]],
     );
-    location.hash = `${route}?${new URLSearchParams(given)}`;
+    location.hash = `${route}?${new URLSearchParams(filledFields)}`;
   };
   return html`<form class="filter" @submit=${submit}>
     ${fields.map(
@@ -200,11 +246,21 @@ export function filter(route, query, fields) {
   </form>`;
 }
 
-/** @param {string} route @param {Record<string, string>} query @param {string | null} cursor @param {string} [text] */
+/**
+ * Renders the link to the next page of a list, or nothing if there is no cursor.
+ * @param {string} route
+ * @param {Record<string, string>} query
+ * @param {string | null} cursor
+ * @param {string} [text]
+ */
 export const older = (route, query, cursor, text = "Older ones") =>
   cursor
     ? html`<p><a href="#${route}?${new URLSearchParams({ ...query, cursor })}">${text}</a></p>`
     : nothing;
 
-/** @param {number} number @param {string} word in the singular */
+/**
+ * Formats a number with its noun, such as `1 binding` or `3 bindings`.
+ * @param {number} number
+ * @param {string} word the noun in the singular
+ */
 export const count = (number, word) => `${number} ${word}${number === 1 ? "" : "s"}`;

@@ -1,5 +1,5 @@
 import type { Tx } from "#backbone";
-import { inPieces, newId, PIECE } from "#backbone/basics";
+import { CHUNK_SIZE, inChunks, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { inWorker } from "#shared/workers/pool";
@@ -124,7 +124,7 @@ async function loadImportedInvoices(
       { source: { $gte: firstSource, $lt: `${sources.at(-1)}~` } },
       {
         projection: { kind: 1, source: 1, status: 1, total: 1, number: 1 },
-        batchSize: PIECE,
+        batchSize: CHUNK_SIZE,
       },
     )
     .toArray();
@@ -152,7 +152,7 @@ async function createDraftRun(
     ),
   );
   const dueTimes = new Map<string, Date>();
-  for await (const chunk of inPieces(charges))
+  for await (const chunk of inChunks(charges))
     await invoices(tx).insertMany(
       chunk.map((charge) => {
         const dueAt = dueTimes.get(charge.due) ?? endOfDay(charge.due, house.timeZone);

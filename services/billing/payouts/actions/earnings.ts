@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -51,7 +51,7 @@ async function earnedIn(
     .find(own)
     .sort({ _id: -1 })
     .limit(most)
-    .batchSize(PIECE)
+    .batchSize(CHUNK_SIZE)
     .toArray();
   const omitted =
     found.length < most ? 0 : await earnings(db).countDocuments(own, { skip: most });

@@ -1,4 +1,4 @@
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
@@ -41,7 +41,7 @@ export const exportJournal = implement(
           .find({ buildingId, day: { $gte: from, $lte: to } })
           .sort({ day: 1, at: 1, _id: 1 })
           .limit(MAX_JOURNAL_LINES + 1)
-          .batchSize(PIECE)
+          .batchSize(CHUNK_SIZE)
           .toArray();
         if (journalPostings.length > MAX_JOURNAL_LINES)
           throw new JournalTooLongError(MAX_JOURNAL_LINES);

@@ -1,6 +1,12 @@
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { ForbiddenError, inPieces, NotFoundError, PIECE, UUID } from "#backbone/basics";
+import {
+  CHUNK_SIZE,
+  ForbiddenError,
+  inChunks,
+  NotFoundError,
+  UUID,
+} from "#backbone/basics";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
 import { isKey, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
@@ -58,10 +64,10 @@ export const listHouseholds = implement(
     );
     const pageFilter = { unitId: { $in: items.map(({ _id }) => _id) } };
     const [contactDocs, residents, totals, figures, lostPayers] = await Promise.all([
-      contacts(db).find(pageFilter).batchSize(PIECE).toArray(),
+      contacts(db).find(pageFilter).batchSize(CHUNK_SIZE).toArray(),
       residencies(db)
         .find({ ...pageFilter, status: JOINED_STATUS_FILTER })
-        .batchSize(PIECE)
+        .batchSize(CHUNK_SIZE)
         .toArray(),
       countTotals(db, buildingId, today),
       params.billing ? loadFigures(call, buildingId, items, allUnits) : undefined,
@@ -145,7 +151,7 @@ async function loadSortedUnits(db: Db, buildingId: string): Promise<Unit[]> {
         firstDay: 1,
         useChanges: 1,
       },
-      batchSize: PIECE,
+      batchSize: CHUNK_SIZE,
     },
   );
   const allUnits: Unit[] = [];
@@ -178,14 +184,14 @@ async function loadUnitMatcher(
   const [contactDocs, residents] = await Promise.all([
     contacts(db)
       .find({ buildingId }, { projection: { unitId: 1, name: 1, email: 1 } })
-      .batchSize(PIECE)
+      .batchSize(CHUNK_SIZE)
       .toArray(),
     residencies(db)
       .find(
         { buildingId, status: JOINED_STATUS_FILTER },
         { projection: { unitId: 1, userId: 1 } },
       )
-      .batchSize(PIECE)
+      .batchSize(CHUNK_SIZE)
       .toArray(),
   ]);
   const accounts = await loadAccounts(
@@ -202,7 +208,7 @@ async function loadUnitMatcher(
     nameKey(text).includes(personKey) ||
     (words.length > 0 && words.every((word) => word.test(text)));
   const matchingUnitIds = new Set<string>();
-  for await (const batch of inPieces([...contactDocs, ...residentDetails]))
+  for await (const batch of inChunks([...contactDocs, ...residentDetails]))
     for (const { unitId, name, email } of batch)
       if ([name, email].some((text) => matchesText(text ?? "")))
         matchingUnitIds.add(unitId);

@@ -1,4 +1,4 @@
-import { PIECE } from "#backbone/basics";
+import { CHUNK_SIZE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { pack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
@@ -18,11 +18,11 @@ export const exportHouse = implement(
     const { id: buildingId, acceptLanguage } = params;
     await findManagedBuilding(db, buildingId, actor);
     const [unitDocs, contactDocs, residents] = await Promise.all([
-      units(db).find({ buildingId, retiredAt: null }).batchSize(PIECE).toArray(),
-      contacts(db).find({ buildingId }).batchSize(PIECE).toArray(),
+      units(db).find({ buildingId, retiredAt: null }).batchSize(CHUNK_SIZE).toArray(),
+      contacts(db).find({ buildingId }).batchSize(CHUNK_SIZE).toArray(),
       residencies(db)
         .find({ buildingId, status: { $in: ["verified", "upcoming"] } })
-        .batchSize(PIECE)
+        .batchSize(CHUNK_SIZE)
         .toArray(),
     ]);
     const accounts = await loadAccounts(

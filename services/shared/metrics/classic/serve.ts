@@ -1,6 +1,6 @@
 /** Puts the classic metrics (family.ts) on a node's page. */
 import type { ServiceBroker } from "moleculer";
-import { middlewareOf } from "#backbone/support";
+import { asMiddleware } from "#backbone/support";
 import type { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { brokerFamilies } from "./broker.ts";
 import { addFamily } from "./family.ts";
@@ -16,7 +16,7 @@ export function serveClassicMetrics(
 ): void {
   const { registry } = metrics;
   if (!registry) return;
-  broker.middlewares.add(middlewareOf({ name: "Traffic", ...traffic.handlerHooks() }));
+  broker.middlewares.add(asMiddleware({ name: "Traffic", ...traffic.handlerHooks() }));
   const families = [
     ...traffic.families(),
     ...brokerFamilies(broker),

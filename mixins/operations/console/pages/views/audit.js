@@ -1,4 +1,4 @@
-/** Operators' actions on dead letters, and their pauses. */
+/** The page with the audit log: what was done to dead letters, and who has paused what. */
 import { api, queryOf } from "../client.js";
 import { idOf, named } from "../id.js";
 import { html } from "../lit-html.js";
@@ -17,7 +17,7 @@ const STEPS = [
 ];
 
 /** @param {{ query: Record<string, string> }} visit */
-export async function audit({ query }) {
+export async function auditPage({ query }) {
   const { items, nextCursor, unavailable } = await api("GET", `/audit${queryOf(query)}`);
   const pauses = await loadPauses();
   return html`<h1>Audit</h1>
@@ -28,14 +28,14 @@ export async function audit({ query }) {
       ["step", "Step", STEPS],
     ])}
     ${table(items, [
-      ["At", (/** @type {any} */ step) => when(step.at)],
-      ["Step", (step) => step.step],
-      ["By", (step) => named(step.actorId)],
+      ["At", (/** @type {any} */ entry) => when(entry.at)],
+      ["Step", (entry) => entry.step],
+      ["By", (entry) => named(entry.actorId)],
       [
         "Dead letter",
         ({ deadLetterId: id }) => idOf(id, `#/dead-letters/${encodeURIComponent(id)}`),
       ],
-      ["Detail", (step) => detailOf(step.detail)],
+      ["Detail", (entry) => detailOf(entry.detail)],
     ])}
     ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}
     <h2>Pauses</h2>

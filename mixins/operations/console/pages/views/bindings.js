@@ -1,10 +1,13 @@
-/** Bindings that earlier releases have left behind. */
+/**
+ * The page that lists and removes stale bindings: RabbitMQ bindings of event types that a service handled only in an
+ * earlier release.
+ */
 import { api, command } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { count, table } from "../ui.js";
 
 /** @param {import("../shell.js").Visit} visit */
-export async function bindings({ reload, fail }) {
+export async function bindingsPage({ reload, fail }) {
   /** @type {{ items: { queue: string, pattern: string }[] }} */
   const { items } = await api("GET", "/stale-bindings");
   const title = `Remove ${count(items.length, "binding")}`;
@@ -17,8 +20,8 @@ export async function bindings({ reload, fail }) {
     ${table(
       items,
       [
-        ["Queue", (one) => one.queue],
-        ["Events", (one) => one.pattern],
+        ["Queue", (binding) => binding.queue],
+        ["Events", (binding) => binding.pattern],
       ],
       "There are none.",
     )}

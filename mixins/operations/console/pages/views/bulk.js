@@ -1,4 +1,7 @@
-/** A bulk operation: its progress, refusals with reasons, and the outcome of each letter. */
+/**
+ * The page of one bulk operation. It shows the progress, the reasons why dead letters were refused, and the outcome for
+ * each dead letter.
+ */
 
 import { VERBS } from "../bulk-words.js";
 import { api, command, mayChange, queryOf } from "../client.js";
@@ -6,30 +9,44 @@ import { idOf, named } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { inParts } from "../parts.js";
 import { ago, badge, facts, filter, gaps, older, table, when } from "../ui.js";
-import { nameOf, selectionOf } from "./bulks.js";
+import { describeSelection, formatTitle } from "./bulks.js";
 
-/** Refresh intervals while it is running, and while its replays are in progress. Milliseconds. */
-const LOOK_AGAIN_MS = { running: 500, sent: 2_000 };
+/**
+ * The refresh intervals: `running` while the operation runs, and `sent` after its end, while replayed events still have
+ * no result.
+ */
+const REFRESH_MS = { running: 500, sent: 2_000 };
 
-/** Milliseconds until the next useful refresh, if any. @param {any} operation */
-function lookAgainIn(operation) {
+/**
+ * Returns the milliseconds until the next refresh, or undefined if the operation is paused or nothing more will change.
+ * @param {any} operation
+ */
+function computeRefreshDelay(operation) {
   if (operation?.status === "paused") return undefined;
   if (!operation || operation.endedAt === null)
-    return operation ? LOOK_AGAIN_MS.running : LOOK_AGAIN_MS.sent;
-  return (operation.became?.replaying ?? 0) > 0 ? LOOK_AGAIN_MS.sent : undefined;
+    return operation ? REFRESH_MS.running : REFRESH_MS.sent;
+  return (operation.became?.replaying ?? 0) > 0 ? REFRESH_MS.sent : undefined;
 }
 
 /** @param {any} operation @returns {[string, import("../ui.js").Content][]} */
-function progressOf({ verb, dryRun, done, refused, left, selected, became }) {
-  const word = VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].done;
-  const so = `${done} ${dryRun ? "would be " : ""}${word}, ${refused} refused, ${left} left, of ${selected}`;
-  const bar = html`<progress max=${selected || 1} .value=${done + refused}></progress> ${so}`;
-  if (!became || verb !== "replay") return [["So far", bar]];
+function listProgressFacts({
+  verb,
+  dryRun,
+  done,
+  refused,
+  left,
+  selected,
+  became: statusCounts,
+}) {
+  const doneLabel = VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].done;
+  const summary = `${done} ${dryRun ? "would be " : ""}${doneLabel}, ${refused} refused, ${left} left, of ${selected}`;
+  const bar = html`<progress max=${selected || 1} .value=${done + refused}></progress> ${summary}`;
+  if (!statusCounts || verb !== "replay") return [["So far", bar]];
   return [
     ["So far", bar],
     [
       "Of these",
-      `${became.resolved} handled, ${became.replaying} in progress, ${became.open} failed again`,
+      `${statusCounts.resolved} handled, ${statusCounts.replaying} in progress, ${statusCounts.open} failed again`,
     ],
   ];
 }
@@ -37,11 +54,13 @@ function progressOf({ verb, dryRun, done, refused, left, selected, became }) {
 /** @param {any} operation */
 function drawOperation(operation) {
   const { reason, createdAt, startedBy, endedAt, stoppedBy, note, refusals } = operation;
-  const away = operation.services.filter((/** @type {any} */ one) => one.away);
+  const unavailableServices = operation.services.filter(
+    (/** @type {any} */ share) => share.away,
+  );
   return html`${facts([
-    ["Of", selectionOf(operation)],
+    ["Of", describeSelection(operation)],
     ...(reason ? [/** @type {[string, string]} */ (["Because", reason])] : []),
-    ...progressOf(operation),
+    ...listProgressFacts(operation),
     ["Begun", html`${when(createdAt)} by ${named(startedBy)}`],
     ...(endedAt
       ? [
@@ -53,7 +72,7 @@ function drawOperation(operation) {
       : []),
   ])}
   ${note ? html`<p class="trouble" role="alert">${note}</p>` : nothing}
-  ${away.map((/** @type {any} */ one) => html`<p class="notice">${one.service} has not responded since ${ago(one.away.since)}; it will be asked again.</p>`)}
+  ${unavailableServices.map((/** @type {any} */ share) => html`<p class="notice">${share.service} has not responded since ${ago(share.away.since)}; it will be asked again.</p>`)}
   ${gaps(operation.unavailable)}
   ${
     refusals.length === 0
@@ -66,8 +85,8 @@ function drawOperation(operation) {
               "For example",
               (refusal) =>
                 html`${refusal.examples.map(
-                  (/** @type {any} */ one) =>
-                    html`<div><a href="#/dead-letters/${encodeURIComponent(one.id)}">${one.message}</a></div>`,
+                  (/** @type {any} */ example) =>
+                    html`<div><a href="#/dead-letters/${encodeURIComponent(example.id)}">${example.message}</a></div>`,
                 )}`,
             ],
           ])}`
@@ -75,7 +94,7 @@ function drawOperation(operation) {
 }
 
 /** @param {string} route @param {Record<string, string>} query */
-const drawLetters =
+const drawDeadLetters =
   (route, query) =>
   /** @param {any} page */
   ({ items, nextCursor }) =>
@@ -85,19 +104,22 @@ const drawLetters =
       [
         [
           "Letter",
-          (/** @type {any} */ letter) =>
-            idOf(letter.id, `#/dead-letters/${encodeURIComponent(letter.id)}`),
+          (/** @type {any} */ deadLetter) =>
+            idOf(deadLetter.id, `#/dead-letters/${encodeURIComponent(deadLetter.id)}`),
         ],
-        ["This operation", (letter) => badge(letter.outcome)],
-        ["Current status", (letter) => (letter.status ? badge(letter.status) : "–")],
-        ["Why", (letter) => letter.message],
+        ["This operation", (deadLetter) => badge(deadLetter.outcome)],
+        [
+          "Current status",
+          (deadLetter) => (deadLetter.status ? badge(deadLetter.status) : "–"),
+        ],
+        ["Why", (deadLetter) => deadLetter.message],
       ],
       "None matches.",
     )}
     ${older(route, query, nextCursor, "Further ones")}`;
 
 /** @param {import("../shell.js").Visit} visit */
-export async function bulk(visit) {
+export async function bulkPage(visit) {
   const { id, query, reload, fail, pause } = visit;
   const path = `/replays/${encodeURIComponent(id)}`;
   const route = `/bulk/${id}`;
@@ -111,29 +133,29 @@ export async function bulk(visit) {
     {
       title: "Letters",
       load: () => api("GET", `${path}/letters${queryOf(query)}`),
-      draw: drawLetters(route, query),
+      draw: drawDeadLetters(route, query),
     },
   ];
   /** @type {any} */
-  let latest;
+  let latestOperation;
   const page = await inParts(
     visit,
     `${route}${queryOf(query)}`,
     parts,
     (sections, [operation]) => {
-      latest = operation;
-      const isGoing = ["selecting", "running"].includes(operation?.status);
+      latestOperation = operation;
+      const isActive = ["selecting", "running"].includes(operation?.status);
       const isPaused = operation?.status === "paused";
       return html`<h1>
-        ${operation ? html`${nameOf(operation)} ${badge(operation.status)}` : "Bulk operation"}
-        ${isGoing ? button("pause", "Pause") : nothing} ${isPaused ? button("resume", "Resume") : nothing}
-        ${isGoing || isPaused ? button("stop", "Stop") : nothing}
+        ${operation ? html`${formatTitle(operation)} ${badge(operation.status)}` : "Bulk operation"}
+        ${isActive ? button("pause", "Pause") : nothing} ${isPaused ? button("resume", "Resume") : nothing}
+        ${isActive || isPaused ? button("stop", "Stop") : nothing}
       </h1>
       ${sections}`;
     },
   );
-  const inMs = lookAgainIn(latest);
-  if (inMs !== undefined)
-    void pause(inMs).then((isHere) => (isHere ? reload() : undefined));
+  const delayMs = computeRefreshDelay(latestOperation);
+  if (delayMs !== undefined)
+    void pause(delayMs).then((isStillOpen) => (isStillOpen ? reload() : undefined));
   return page;
 }

@@ -1,4 +1,4 @@
-/** List of bulk operations. */
+/** The page that lists the bulk operations. */
 
 import { filterWords, VERBS } from "../bulk-words.js";
 import { api, queryOf } from "../client.js";
@@ -9,14 +9,14 @@ import { badge, count, filter, older, table, when } from "../ui.js";
 const ROUTE = "/bulk";
 
 /** @param {any} operation */
-export const nameOf = ({ verb, dryRun }) =>
+export const formatTitle = ({ verb, dryRun }) =>
   `${VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].title}${dryRun ? ", dry run" : ""}`;
 /** @param {any} operation */
-export const selectionOf = ({ filter: chosen, named }) =>
-  chosen ? filterWords(chosen) : count(named, "named letter");
+export const describeSelection = ({ filter: operationFilter, named: idCount }) =>
+  operationFilter ? filterWords(operationFilter) : count(idCount, "named letter");
 
 /** @param {{ query: Record<string, string> }} visit */
-export async function bulks({ query }) {
+export async function bulkListPage({ query }) {
   const { items, nextCursor } = await api("GET", `/replays${queryOf(query)}`);
   return html`<h1>Bulk operations</h1>
     <p class="hint">Start one from a list of dead letters filtered by consumer, event or cause.</p>
@@ -35,10 +35,10 @@ export async function bulks({ query }) {
         [
           "What",
           (operation) =>
-            html`<a href="#${ROUTE}/${operation.id}">${nameOf(operation)}</a>`,
+            html`<a href="#${ROUTE}/${operation.id}">${formatTitle(operation)}</a>`,
         ],
         ["Status", (operation) => badge(operation.status)],
-        ["Of", selectionOf],
+        ["Of", describeSelection],
         ["Selected", (operation) => operation.selected, "number"],
         ["Done", (operation) => operation.done, "number"],
         ["Refused", (operation) => operation.refused, "number"],

@@ -1,26 +1,27 @@
-/** A dead letter: its cause, its content and the possible actions. */
+/** The page of one dead letter. It shows the cause and the payload, with buttons for the allowed actions. */
 import { api, command, host, mayChange } from "../client.js";
 import { idOf, named } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { badge, detailOf, facts, json, table, when } from "../ui.js";
 
-/** Refresh interval while it is being replayed, in milliseconds. */
-const LOOK_AGAIN_MS = 1_000;
+/** How often the page is refreshed while the dead letter is being replayed. */
+const REFRESH_MS = 1_000;
 
 /** @param {import("../shell.js").Visit} visit */
-export async function deadLetter({ id, reload, fail, pause }) {
+export async function deadLetterPage({ id, reload, fail, pause }) {
   const path = `/dead-letters/${encodeURIComponent(id)}`;
-  const letter = await api("GET", path);
-  if (letter.status === "replaying")
-    void pause(LOOK_AGAIN_MS).then((isHere) => (isHere ? reload() : undefined));
-  const version = { "if-match": `"${letter.version}"` };
+  const deadLetter = await api("GET", path);
+  if (deadLetter.status === "replaying")
+    void pause(REFRESH_MS).then((isStillOpen) => (isStillOpen ? reload() : undefined));
+  const versionHeader = { "if-match": `"${deadLetter.version}"` };
   /** @param {string} verb @param {object} body */
   const act = (verb, body) =>
-    command(`${path}/${verb}`, body, version).then(reload, fail);
-  const may = (/** @type {string} */ step) => mayChange() && letter.legal.includes(step);
-  const tryOut = () =>
-    api("POST", `${path}/replay`, { dryRun: true }).then((verdict) => {
-      const { allowed, refusal, queue, eventId } = verdict;
+    command(`${path}/${verb}`, body, versionHeader).then(reload, fail);
+  const isAllowed = (/** @type {string} */ verb) =>
+    mayChange() && deadLetter.legal.includes(verb);
+  const dryRun = () =>
+    api("POST", `${path}/replay`, { dryRun: true }).then((result) => {
+      const { allowed, refusal, queue, eventId } = result;
       alert(
         allowed
           ? `It would be sent to ${queue} as ${eventId}.`
@@ -38,71 +39,74 @@ export async function deadLetter({ id, reload, fail, pause }) {
     );
     try {
       const change =
-        letter.payload === null
+        deadLetter.payload === null
           ? { body: JSON.parse(text) }
           : { payload: JSON.parse(text) };
-      api("PATCH", path, change, version).then(reload, fail);
+      api("PATCH", path, change, versionHeader).then(reload, fail);
     } catch (error) {
       fail(
         new Error(`This is not JSON: ${error instanceof Error ? error.message : error}`),
       );
     }
   };
-  const editable =
-    letter.payload === null ? letter.body : JSON.stringify(letter.payload, null, 2);
+  const originalText =
+    deadLetter.payload === null
+      ? deadLetter.body
+      : JSON.stringify(deadLetter.payload, null, 2);
   const replay = () => {
-    const typed = document.querySelector("textarea")?.value;
-    // A text field has only one kind of line break.
-    if (typed === undefined || typed === editable.replace(/\r\n?/g, "\n"))
+    const currentText = document.querySelector("textarea")?.value;
+    // A textarea turns every line break into \n, so do the same to the original text before checking for unsaved
+    // changes.
+    if (currentText === undefined || currentText === originalText.replace(/\r\n?/g, "\n"))
       return act("replay", {});
     fail(new Error("Save the change first, or reload the page to drop it."));
   };
-  return html`<h1>${letter.eventType} in ${letter.consumer} ${badge(letter.status)}</h1>
+  return html`<h1>${deadLetter.eventType} in ${deadLetter.consumer} ${badge(deadLetter.status)}</h1>
     ${facts([
-      ["Id", idOf(letter.id)],
+      ["Id", idOf(deadLetter.id)],
       [
         "Event",
-        letter.eventId
-          ? idOf(letter.eventId, host.linkEvent(letter.eventId))
+        deadLetter.eventId
+          ? idOf(deadLetter.eventId, host.linkEvent(deadLetter.eventId))
           : "not readable",
       ],
-      ["Failed with", `${letter.code}: ${letter.message}`],
-      ["In the code", letter.place ?? "–"],
-      ["Compensated", letter.compensatedAt ? when(letter.compensatedAt) : "no"],
-      ["Attempts", `${letter.attempts}, episode ${letter.episode}`],
-      ["Dead since", when(letter.deadAt)],
+      ["Failed with", `${deadLetter.code}: ${deadLetter.message}`],
+      ["In the code", deadLetter.place ?? "–"],
+      ["Compensated", deadLetter.compensatedAt ? when(deadLetter.compensatedAt) : "no"],
+      ["Attempts", `${deadLetter.attempts}, episode ${deadLetter.episode}`],
+      ["Dead since", when(deadLetter.deadAt)],
       [
         "Contract",
-        letter.contract.ok
+        deadLetter.contract.ok
           ? badge("fits")
-          : `${letter.contract.code}: ${letter.contract.message}`,
+          : `${deadLetter.contract.code}: ${deadLetter.contract.message}`,
       ],
       ...Object.entries(host.tenantFields).map(
         /** @returns {[string, import("../ui.js").Content]} */ ([title, field]) => [
           title,
-          named(letter[field]),
+          named(deadLetter[field]),
         ],
       ),
-      ...(letter.reason
-        ? [/** @type {[string, string]} */ (["Reason", letter.reason])]
+      ...(deadLetter.reason
+        ? [/** @type {[string, string]} */ (["Reason", deadLetter.reason])]
         : []),
     ])}
     <p class="verbs">
-      ${may("replay") ? html`<button @click=${tryOut}>Dry run</button><button @click=${replay}>Replay</button>` : nothing}
-      ${may("discard") ? html`<button @click=${discard}>Discard</button>` : nothing}
-      ${may("restore") ? html`<button @click=${() => act("restore", {})}>Restore</button>` : nothing}
+      ${isAllowed("replay") ? html`<button @click=${dryRun}>Dry run</button><button @click=${replay}>Replay</button>` : nothing}
+      ${isAllowed("discard") ? html`<button @click=${discard}>Discard</button>` : nothing}
+      ${isAllowed("restore") ? html`<button @click=${() => act("restore", {})}>Restore</button>` : nothing}
     </p>
-    <h2>${letter.payload === null ? "Body" : "Payload"}</h2>
+    <h2>${deadLetter.payload === null ? "Body" : "Payload"}</h2>
     ${
-      may("edit") && !letter.bodyTruncated
+      isAllowed("edit") && !deadLetter.bodyTruncated
         ? html`<form @submit=${edit}>
-            <textarea name="payload" rows="14" spellcheck="false" aria-label="Payload" .value=${editable}></textarea>
+            <textarea name="payload" rows="14" spellcheck="false" aria-label="Payload" .value=${originalText}></textarea>
             <p><button>Save the change</button> <span class="hint">The payload must match the contract. The event's id can't be changed.</span></p>
           </form>`
-        : html`<pre>${editable}</pre>`
+        : html`<pre>${originalText}</pre>`
     }
     <h2>Attempts</h2>
-    ${table(letter.errors, [
+    ${table(deadLetter.errors, [
       ["Episode", (/** @type {any} */ error) => error.episode, "number"],
       ["Attempt", (error) => error.attempt, "number"],
       ["At", (error) => when(error.at)],
@@ -110,11 +114,11 @@ export async function deadLetter({ id, reload, fail, pause }) {
       ["Message", (error) => error.message],
     ])}
     <h2>Audit</h2>
-    ${table(letter.audit, [
-      ["At", (/** @type {any} */ step) => when(step.at)],
-      ["Step", (step) => step.step],
-      ["By", (step) => named(step.actorId)],
-      ["Detail", (step) => detailOf(step.detail)],
+    ${table(deadLetter.audit, [
+      ["At", (/** @type {any} */ entry) => when(entry.at)],
+      ["Step", (entry) => entry.step],
+      ["By", (entry) => named(entry.actorId)],
+      ["Detail", (entry) => detailOf(entry.detail)],
     ])}
-    <details><summary>AMQP properties</summary>${json(letter.properties)}</details>`;
+    <details><summary>AMQP properties</summary>${json(deadLetter.properties)}</details>`;
 }

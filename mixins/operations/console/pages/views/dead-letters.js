@@ -1,4 +1,4 @@
-/** The list of dead letters, with bulk operations for the current filter. */
+/** The page that lists dead letters, with buttons that start a bulk operation for the current filter. */
 
 import { begin } from "../bulk-words.js";
 import { api, mayChange, queryOf } from "../client.js";
@@ -10,31 +10,32 @@ const STATUSES = ["open", "replaying", "resolved", "discarded"];
 
 const HINT = html`<p class="hint">Filter by consumer, event or cause to replay or discard all matching dead letters.</p>`;
 
-/** @param {Record<string, string>} chosen @param {string | undefined} status @param {(error: unknown) => void} fail */
-function verbs(chosen, status, fail) {
-  const may = (/** @type {string} */ of) => status === undefined || status === of;
+/** @param {Record<string, string>} filters @param {string | undefined} status @param {(error: unknown) => void} fail */
+function drawBulkButtons(filters, status, fail) {
+  const includesStatus = (/** @type {string} */ candidate) =>
+    status === undefined || status === candidate;
   /** @param {import("../bulk-words.js").Verb} verb @param {boolean} [dryRun] */
   const act = (verb, dryRun) => () =>
-    void begin(verb, chosen, { ...(dryRun && { dryRun }) }).catch(fail);
+    void begin(verb, filters, { ...(dryRun && { dryRun }) }).catch(fail);
   return html`<p class="verbs">
     ${
-      may("open")
+      includesStatus("open")
         ? html`<button @click=${act("replay", true)}>Preview a replay of all open ones</button>
             <button @click=${act("replay")}>Replay all open ones</button>
             <button @click=${act("discard")}>Discard all open ones</button>`
         : nothing
     }
-    ${may("discarded") ? html`<button @click=${act("restore")}>Restore all discarded</button>` : nothing}
+    ${includesStatus("discarded") ? html`<button @click=${act("restore")}>Restore all discarded</button>` : nothing}
   </p>`;
 }
 
 /** @param {{ query: Record<string, string>, fail: (error: unknown) => void }} visit */
-export async function deadLetters({ query, fail }) {
+export async function deadLetterListPage({ query, fail }) {
   const { items, nextCursor, unavailable } = await api(
     "GET",
     `/dead-letters${queryOf(query)}`,
   );
-  const { cursor: _, status, ...chosen } = query;
+  const { cursor: _, status, ...filters } = query;
   return html`<h1>Dead letters</h1>
     ${filter(ROUTE, query, [
       ["consumer", "Consumer"],
@@ -42,20 +43,20 @@ export async function deadLetters({ query, fail }) {
       ["fingerprint", "Cause"],
       ["status", "Status", STATUSES],
     ])}
-    ${mayChange() ? (Object.keys(chosen).length > 0 ? verbs(chosen, status, fail) : HINT) : nothing}
+    ${mayChange() ? (Object.keys(filters).length > 0 ? drawBulkButtons(filters, status, fail) : HINT) : nothing}
     ${table(
       items,
       [
-        ["Status", (/** @type {any} */ letter) => badge(letter.status)],
-        ["Consumer", (letter) => letter.consumer],
+        ["Status", (/** @type {any} */ deadLetter) => badge(deadLetter.status)],
+        ["Consumer", (deadLetter) => deadLetter.consumer],
         [
           "Event",
-          (letter) =>
-            html`<a href="#/dead-letters/${encodeURIComponent(letter.id)}">${letter.eventType}</a>`,
+          (deadLetter) =>
+            html`<a href="#/dead-letters/${encodeURIComponent(deadLetter.id)}">${deadLetter.eventType}</a>`,
         ],
-        ["Why", (letter) => `${letter.code}: ${letter.message}`],
-        ["Edited", (letter) => (letter.edited ? "yes" : "")],
-        ["Dead since", (letter) => when(letter.deadAt)],
+        ["Why", (deadLetter) => `${deadLetter.code}: ${deadLetter.message}`],
+        ["Edited", (deadLetter) => (deadLetter.edited ? "yes" : "")],
+        ["Dead since", (deadLetter) => when(deadLetter.deadAt)],
       ],
       "None matches.",
     )}

@@ -1,29 +1,36 @@
-/** Background jobs and timers. */
+/** The page that shows background jobs, schedules and permanently failed jobs. */
 import { api, command, mayChange } from "../client.js";
 import { html, nothing } from "../lit-html.js";
-import { askToChange, drawPause, drawPauses, loadPauses } from "../pauses.js";
-import { drawSteps } from "../sections.js";
+import { drawPause, drawPauses, loadPauses, promptPauseOrResume } from "../pauses.js";
+import { drawRetryAndDiscard } from "../sections.js";
 import { agoOf, badge, gaps, table, when } from "../ui.js";
 
 /** @param {{ code: string, message: string, place?: string }} error */
-const cause = ({ code, message, place }) =>
+const drawError = ({ code, message, place }) =>
   html`${code}: ${message}${place ? html` <small>${place}</small>` : nothing}`;
 
 /** @param {SubmitEvent} event */
-function pauseNamed(event) {
+function submitPauseForm(event) {
   event.preventDefault();
   const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-  void askToChange(/** @type {any} */ (Object.fromEntries(data)), "Pause");
+  void promptPauseOrResume(/** @type {any} */ (Object.fromEntries(data)), "Pause");
 }
 
-/** For a kind that has no jobs at the moment, and so no row. */
-const PAUSE_FORM = html`<form class="filter" @submit=${pauseNamed}>
+/**
+ * A form to pause a job type by its name. A type that has no jobs at the moment has no row in the table, and so no
+ * Pause button.
+ */
+const PAUSE_FORM = html`<form class="filter" @submit=${submitPauseForm}>
   <label>Service <input name="service" required></label>
   <label>Kind <input name="kind" required></label>
   <button>Pause this kind</button>
 </form>`;
 
-/** In a shared database, a kind may be stored under its service's name. @param {any} jobs */
+/**
+ * Returns the service and the job type of a row. It removes the prefix `{service}:`, which a stored type can have if
+ * several services share a database.
+ * @param {any} jobs
+ */
 const toTarget = ({ service, kind }) => ({
   service,
   kind: kind.replace(`${service}:`, ""),
@@ -31,16 +38,16 @@ const toTarget = ({ service, kind }) => ({
 
 /** @param {any[]} kinds @param {import("../shell.js").Visit} visit */
 function drawSchedules(kinds, { reload, fail }) {
-  const rows = kinds.filter((one) => one.schedule);
+  const rows = kinds.filter((row) => row.schedule);
   if (rows.length === 0) return nothing;
-  /** @param {any} one */
-  const run = (one) =>
-    confirm(`Run ${one.kind} of ${one.service} now?`) &&
-    command("/jobs/run", toTarget(one)).then(reload, fail);
+  /** @param {any} row */
+  const run = (row) =>
+    confirm(`Run ${row.kind} of ${row.service} now?`) &&
+    command("/jobs/run", toTarget(row)).then(reload, fail);
   return html`<h2>Schedules</h2>
     ${table(rows, [
-      ["Service", (one) => one.service],
-      ["Kind", (one) => one.kind, "name"],
+      ["Service", (row) => row.service],
+      ["Kind", (row) => row.kind, "name"],
       [
         "Repeats",
         ({ schedule }) => html`<code>${schedule.cron}</code> ${schedule.timeZone}`,
@@ -54,27 +61,29 @@ function drawSchedules(kinds, { reload, fail }) {
       ],
       [
         "Steps",
-        (one) =>
+        (row) =>
           mayChange()
-            ? html`<button @click=${() => run(one)}>Run&nbsp;now</button>`
+            ? html`<button @click=${() => run(row)}>Run&nbsp;now</button>`
             : nothing,
       ],
     ])}`;
 }
 
 /** @param {import("../shell.js").Visit} visit */
-export async function jobs(visit) {
+export async function jobsPage(visit) {
   const [{ items, unavailable }, failed, pauses] = await Promise.all([
     api("GET", "/jobs"),
     api("GET", "/jobs/failed"),
     loadPauses(),
   ]);
   /** @type {any[]} */
-  const paused = pauses.items.filter((/** @type {any} */ one) => one.kind);
+  const jobPauses = pauses.items.filter((/** @type {any} */ pause) => pause.kind);
   /** @param {any} jobs */
   const drawState = (jobs) => {
     const { service, kind } = toTarget(jobs);
-    const pause = paused.find((one) => one.service === service && one.kind === kind);
+    const pause = jobPauses.find(
+      (candidate) => candidate.service === service && candidate.kind === kind,
+    );
     return drawPause({ service, kind }, pause);
   };
   return html`<h1>Jobs and timers</h1>
@@ -85,14 +94,14 @@ export async function jobs(visit) {
     ${table(
       items,
       [
-        ["Service", (/** @type {any} */ one) => one.service],
-        ["Kind", (one) => one.kind, "name"],
-        ["Later", (one) => one.later, "number"],
-        ["Due", (one) => one.due, "number"],
-        ["Running", (one) => one.running, "number"],
-        ["Failing", (one) => one.failing, "number"],
-        ["Given up", (one) => one.failed, "number"],
-        ["Next", (one) => when(one.nextAt ?? one.schedule?.nextAt)],
+        ["Service", (/** @type {any} */ row) => row.service],
+        ["Kind", (row) => row.kind, "name"],
+        ["Later", (row) => row.later, "number"],
+        ["Due", (row) => row.due, "number"],
+        ["Running", (row) => row.running, "number"],
+        ["Failing", (row) => row.failing, "number"],
+        ["Given up", (row) => row.failed, "number"],
+        ["Next", (row) => when(row.nextAt ?? row.schedule?.nextAt)],
         [
           "Last error",
           ({ lastError: last }) =>
@@ -104,7 +113,7 @@ export async function jobs(visit) {
     )}
     ${gaps(unavailable)} ${drawSchedules(items, visit)}
     <h2>Paused kinds</h2>
-    ${mayChange() ? PAUSE_FORM : nothing} ${drawPauses(paused, pauses.unavailable)}
+    ${mayChange() ? PAUSE_FORM : nothing} ${drawPauses(jobPauses, pauses.unavailable)}
     <h2>Jobs that were given up</h2>
     ${table(
       failed.items,
@@ -115,9 +124,9 @@ export async function jobs(visit) {
         [
           "Why",
           ({ error, giveUpError }) =>
-            html`${cause(error)}${giveUpError ? html`<br />Giving up has failed too. ${cause(giveUpError)}` : nothing}`,
+            html`${drawError(error)}${giveUpError ? html`<br />Giving up has failed too. ${drawError(giveUpError)}` : nothing}`,
         ],
-        ["Steps", (job) => drawSteps("/jobs", job, visit)],
+        ["Steps", (job) => drawRetryAndDiscard("/jobs", job, visit)],
       ],
       "There are none.",
     )}`;

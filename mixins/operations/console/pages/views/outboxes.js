@@ -1,14 +1,14 @@
-/** What each service has yet to publish, and the events that can't be published. */
+/** The page that shows how many events wait in each service's outbox, and lists the events that can't be published. */
 import { api } from "../client.js";
 import { idOf } from "../id.js";
 import { html } from "../lit-html.js";
-import { drawOutbox, drawRelay, drawSteps } from "../sections.js";
+import { drawOutbox, drawRelay, drawRetryAndDiscard } from "../sections.js";
 import { table, when } from "../ui.js";
 
 /** @typedef {Record<"service" | "id" | "eventId" | "eventType" | "failedAt" | "failure", string>} FailedRow */
 
 /** @param {import("../shell.js").Visit} visit */
-export async function outboxes(visit) {
+export async function outboxesPage(visit) {
   const [relays, failed] = await Promise.all([
     api("GET", "/relays"),
     api("GET", "/outbox/failed"),
@@ -23,7 +23,7 @@ export async function outboxes(visit) {
         ["Event", (row) => html`${row.eventType} ${idOf(row.eventId)}`],
         ["Since", (row) => when(row.failedAt)],
         ["Why", (row) => row.failure],
-        ["Steps", (row) => drawSteps("/outbox", row, visit)],
+        ["Steps", (row) => drawRetryAndDiscard("/outbox", row, visit)],
       ],
       "There are none.",
     )}

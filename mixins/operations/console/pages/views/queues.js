@@ -1,4 +1,7 @@
-/** The queues of all services, or of the one in `?service=` with its bindings and dead letters. */
+/**
+ * The page that shows the queues of all services. With `?service=`, it shows one service's queue, bindings and dead
+ * letters.
+ */
 import { api, queryOf } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { inParts } from "../parts.js";
@@ -16,25 +19,27 @@ const drawDepths = ({ items }) => html`
   ])}`;
 
 /** @param {import("../shell.js").Visit} visit */
-export function queues(visit) {
+export function queuesPage(visit) {
   const { service } = visit.query;
   /** @param {{ queues: any[] }} flow */
   const drawServices = (flow) => {
-    const shown = flow.queues.filter((one) => !service || one.service === service);
-    return html`${drawQueueTable(shown)}
-      ${service && shown[0] ? html`<p>It is bound for <code>${shown[0].bindings.join(", ")}</code>.</p>` : nothing}`;
+    const visibleQueues = flow.queues.filter(
+      (queue) => !service || queue.service === service,
+    );
+    return html`${drawQueueTable(visibleQueues)}
+      ${service && visibleQueues[0] ? html`<p>It is bound for <code>${visibleQueues[0].bindings.join(", ")}</code>.</p>` : nothing}`;
   };
-  const letters = `/dead-letters/groups${queryOf({ consumer: service, status: "open" })}`;
+  const groupsPath = `/dead-letters/groups${queryOf({ consumer: service, status: "open" })}`;
   const parts = [
     { title: "", path: "/flow", draw: drawServices },
     service
-      ? { title: "Dead letters by cause", path: letters, draw: drawGroups }
+      ? { title: "Dead letters by cause", path: groupsPath, draw: drawGroups }
       : { title: "All queues in RabbitMQ", path: "/queues", draw: drawDepths },
   ];
   return inParts(
     visit,
     `queues/${service}`,
-    parts.map((one) => ({ ...one, load: () => api("GET", one.path), everyMs: 5_000 })),
+    parts.map((part) => ({ ...part, load: () => api("GET", part.path), everyMs: 5_000 })),
     (sections) =>
       html`<h1>${service ? `The queue of ${service}` : "Queues"}</h1> ${sections}`,
   );

@@ -1,4 +1,4 @@
-/** Publishes the events of a period again, after counting them. */
+/** The page that counts the events of a period, and then publishes them again. */
 import { api, queryOf } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { filter, gaps, table } from "../ui.js";
@@ -7,43 +7,48 @@ const ROUTE = "/republish";
 const PATH = "/outbox/republish";
 
 /**
- * Repeats the request until no events remain, because each service sends a limited number at a time.
- * @param {object} interval @returns {Promise<number>} number of rows to be sent
+ * Publishes the events of a period again. It repeats the request until none remain, because each service handles a
+ * limited number of events per request.
+ * @param {object} interval
+ * @returns {Promise<number>} the number of events that the relay will send again
  */
 async function sendAll(interval) {
   let sent = 0;
   for (;;) {
     const { items, remaining } = await api("POST", PATH, interval);
-    const now = items.reduce(
-      (/** @type {number} */ sum, /** @type {any} */ one) => sum + one.republished,
+    const batchCount = items.reduce(
+      (/** @type {number} */ sum, /** @type {any} */ item) => sum + item.republished,
       0,
     );
-    sent += now;
-    if (remaining === 0 || now === 0) return sent;
+    sent += batchCount;
+    if (remaining === 0 || batchCount === 0) return sent;
   }
 }
 
-/** Common periods in hours. */
-const HOURS = [1, 6, 24];
+/** The periods that the page offers as links, such as the last 6 hours. */
+const SHORTCUT_HOURS = [1, 6, 24];
 const HOUR_MS = 3_600_000;
 
 /** @param {number} hours */
-const sinceLink = (hours) => {
+const drawShortcut = (hours) => {
   const from = new Date(Date.now() - hours * HOUR_MS).toISOString();
   return html`<a href="#${ROUTE}${queryOf({ from })}">${hours} h</a> `;
 };
 
 /** @param {{ query: Record<string, string>, fail: (error: unknown) => void }} visit */
-export async function republish({ query, fail }) {
-  const { sent, ...chosen } = query;
-  const counted = chosen.from
-    ? await api("POST", PATH, { ...chosen, dryRun: true })
+export async function republishPage({ query, fail }) {
+  const { sent, ...filters } = query;
+  const countResult = filters.from
+    ? await api("POST", PATH, { ...filters, dryRun: true })
     : undefined;
-  // Uses the end time of the count, because events sent again get a later publication time.
-  const interval = { ...chosen, to: counted?.to };
+  // Use the end time that the count has used. A republished event gets a new publication time, so with a later end it
+  // would be selected again.
+  const interval = { ...filters, to: countResult?.to };
   /** @type {{ service: string, found: number }[]} */
-  const found = (counted?.items ?? []).filter((/** @type {any} */ one) => one.found > 0);
-  const total = found.reduce((sum, one) => sum + one.found, 0);
+  const servicesWithEvents = (countResult?.items ?? []).filter(
+    (/** @type {any} */ item) => item.found > 0,
+  );
+  const total = servicesWithEvents.reduce((sum, item) => sum + item.found, 0);
   const send = () => {
     if (!confirm(`Send ${total} events again, to all their queues?`)) return;
     sendAll(interval).then((number) => {
@@ -55,8 +60,8 @@ export async function republish({ query, fail }) {
       Use this after the broker has lost its data, or a service was restored from a backup. Events that were already
       handled have no second effect. Enter times such as 2026-11-27T10:00:00Z, and start well before the loss.
     </p>
-    <p>Count what was published in the last ${HOURS.map(sinceLink)}</p>
-    ${filter(ROUTE, chosen, [
+    <p>Count what was published in the last ${SHORTCUT_HOURS.map(drawShortcut)}</p>
+    ${filter(ROUTE, filters, [
       ["from", "Published from"],
       ["to", "To (default: now)"],
       ["service", "By service"],
@@ -64,17 +69,17 @@ export async function republish({ query, fail }) {
     ])}
     ${sent === undefined ? nothing : html`<p class="notice" role="status">${sent} events will be sent again.</p>`}
     ${
-      counted
+      countResult
         ? html`${table(
-            found,
+            servicesWithEvents,
             [
-              ["Service", (one) => one.service],
-              ["Published then", (one) => one.found, "number"],
+              ["Service", (item) => item.service],
+              ["Published then", (item) => item.found, "number"],
             ],
             "No events were published in this period.",
           )}
           ${total > 0 ? html`<p><button @click=${send}>Send ${total} again</button></p>` : nothing}
-          ${gaps(counted.unavailable)}`
+          ${gaps(countResult.unavailable)}`
         : nothing
     }`;
 }
