@@ -1,4 +1,7 @@
-/** `backbone()`: the middleware that connects before the first service starts, and disconnects after the last has stopped. */
+/**
+ * Defines the middleware `backbone()`, which connects to MongoDB and RabbitMQ before the first service starts, and
+ * disconnects after the last service has stopped.
+ */
 import type {
   ActionSchema,
   Context,
@@ -9,19 +12,19 @@ import type {
 import { type Backbone, createBackbone } from "./backbone.ts";
 import { createInputRestorer } from "./compat/restore-input/input-restorer.ts";
 import { sampleProblems } from "./health/health.ts";
-import { flushFinished } from "./idempotency/finished.ts";
+import { flushFinishedMarks } from "./idempotency/finished.ts";
 import { withIdempotency } from "./idempotency.mixin.ts";
-import { endOrphans } from "./mongo/orphans.ts";
+import { abortOrphanedTransactions } from "./mongo/orphans.ts";
 import { waitForMongo } from "./mongo/wait-for-mongo.ts";
 import type { BackboneOptions } from "./options.ts";
 import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";
-import { type Call, guardCalls, scopeAction, scopeListener } from "./service/calls.ts";
+import { type Call, guardCalls, wrapAction, wrapListener } from "./service/calls.ts";
 import { checkClient, checkMongoose } from "./service/data-layers.ts";
-import { enterInstallation } from "./service/enter-installation.ts";
-import { scopeKeys } from "./service/key-scope.ts";
-import { beginStart, endStart, startStep } from "./service/start-step.ts";
-import { settingsOf } from "./settings.ts";
+import { joinInstallation } from "./service/enter-installation.ts";
+import { scopeIdempotencyKeys } from "./service/key-scope.ts";
+import { abortStart, beginStart, startStep } from "./service/start-step.ts";
+import { resolveSettings } from "./settings.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { asMiddleware, asServiceSchema } from "./util/process/moleculer.ts";
 import { getField } from "./util/values/part-of.ts";
@@ -29,14 +32,16 @@ import { getField } from "./util/values/part-of.ts";
 type Handler = (ctx: Context) => Promise<unknown>;
 
 /**
- * Connections, topology and relay of a broker. `broker.start()` waits until MongoDB and RabbitMQ answer.
+ * Creates the Moleculer middleware that the library's mixins need. It connects to MongoDB and RabbitMQ, declares the
+ * exchange and the queues, and runs the relay, which publishes stored events. `broker.start()` waits until both servers
+ * respond.
  * @example new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })
- * @throws SetupError that names every wrong option
+ * @throws SetupError that names every invalid option
  */
 export function backbone(options: BackboneOptions): Middleware {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   const restorer = createInputRestorer(settings);
-  const prepareInput = (next: Handler, { schema }: Service): Handler =>
+  const watchInput = (next: Handler, { schema }: Service): Handler =>
     restorer?.wrapHandler(next, schema.methods?.transaction === transaction) ?? next;
   const stop = (broker: ServiceBroker): Promise<void> =>
     disconnect(broker).finally(() => restorer?.stop(broker));
@@ -60,69 +65,76 @@ export function backbone(options: BackboneOptions): Middleware {
         restorer?.start(broker);
         await connect(broker, beginStart(broker));
       } catch (error) {
-        // Open sockets would keep a process alive whose start has failed.
+        // The connections are closed, because open sockets would keep the process alive after its start has failed.
         await stop(broker);
         throw error;
       }
     },
     started: warnOfUnknownOrdered,
-    stopping: endStart,
+    stopping: abortStart,
     stopped: stop,
-    serviceStarting: enterLate,
+    serviceStarting: joinInstallationLate,
     serviceCreated(service: Service) {
       if (service.name !== "$node")
         service.broker.backbone.declarations.hasServices = true;
-      const handlers = Object.keys(getField(service.schema, "consumes") ?? {});
-      if (handlers.length > 0 && !("consumer" in service))
+      const consumedPatterns = Object.keys(getField(service.schema, "consumes") ?? {});
+      if (consumedPatterns.length > 0 && !("consumer" in service))
         throw new SetupError(
           `${service.name} has \`consumes\`, but no queue`,
           "add consumerMixin() to its mixins",
         );
     },
-    call: (next: Call): Call => guardCalls(scopeKeys(restorer?.wrapCall(next) ?? next)),
+    call: (next: Call): Call =>
+      guardCalls(scopeIdempotencyKeys(restorer?.wrapCall(next) ?? next)),
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
-      return scopeAction(withIdempotency(prepareInput(next, action.service), action));
+      return wrapAction(withIdempotency(watchInput(next, action.service), action));
     },
     localEvent: (next: Handler, { service }: { service: Service }): Handler =>
-      scopeListener(prepareInput(next, service)),
+      wrapListener(watchInput(next, service)),
   });
 }
 
-/** For the first service of a node that has started without any. */
-async function enterLate({ broker }: Service): Promise<void> {
+/**
+ * Registers the node in MongoDB and declares its queues when its first service starts. This is needed only if the
+ * broker had no services when it started.
+ */
+async function joinInstallationLate({ broker }: Service): Promise<void> {
   const { declarations, connection, settings } = broker.backbone;
   if (!settings.hasAmqp || !declarations.hasServices || declarations.hasBegun) return;
   await startStep(broker, async () => {
-    await enterInstallation(broker.backbone);
+    await joinInstallation(broker.backbone);
     await declarations.catchUp(connection);
   });
 }
 
-/** No error, because the list is the same on all nodes, and the service may start later on another one. */
+/**
+ * Logs a warning for each name in the option `ordered` that is not a known consumer. It does not throw, because all
+ * nodes have the same list, and the service may start later on another node.
+ */
 function warnOfUnknownOrdered(broker: ServiceBroker): void {
   const { settings, record, services } = broker.backbone;
-  const known = [...services(), ...record.subscribers].flatMap(({ service, consumes }) =>
-    consumes.length > 0 ? service : [],
+  const consumerNames = [...services(), ...record.subscribers].flatMap(
+    ({ service, consumes }) => (consumes.length > 0 ? service : []),
   );
   for (const name of settings.hasAmqp ? settings.ordered : [])
-    if (!known.includes(name))
+    if (!consumerNames.includes(name))
       broker
         .getLogger("EVENTS")
         .warn(
-          `The option ordered names ${name}, but no consumer of that name has started, so it orders nothing; remedy: name one of ${[...new Set(known)].join(", ") || "the consumers"}, without its version.`,
+          `The option ordered names ${name}, but no consumer of that name has started, so it orders nothing; remedy: name one of ${[...new Set(consumerNames)].join(", ") || "the consumers"}, without its version.`,
         );
 }
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
   const { client, connection, consuming, metrics, record, settings } = broker.backbone;
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
-  await startStep(broker, () => enterInstallation(broker.backbone));
-  // Transactions left open by an earlier process of this node would block jobs and requests.
-  await endOrphans(client);
+  await startStep(broker, () => joinInstallation(broker.backbone));
+  // Aborts the transactions that a crashed process has left open, because they would block jobs and requests.
+  await abortOrphanedTransactions(client);
   if (settings.hasAmqp) {
-    for (const one of [connection, consuming]) {
+    for (const amqpConnection of [connection, consuming]) {
       signal.throwIfAborted();
-      await one.start();
+      await amqpConnection.start();
     }
   }
   signal.throwIfAborted();
@@ -138,6 +150,6 @@ async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   backbone.pauses.stop();
   await backbone.consuming.stop();
   await backbone.connection.stop();
-  await flushFinished();
+  await flushFinishedMarks();
   await backbone.client.close();
 }

@@ -1,4 +1,7 @@
-/** What the services of a node share: one MongoClient, two RabbitMQ connections, the contracts and the settings. */
+/**
+ * Defines `broker.backbone`, the object that all services of a node share. It holds one MongoClient, two RabbitMQ
+ * connections, the contracts and the settings.
+ */
 
 import type { Context, ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
@@ -14,7 +17,7 @@ import { Pauses } from "./installation/pauses.ts";
 import { InstallationRecord } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
 import type { SendWrites } from "./mongo/batching/write-buffer.ts";
-import { borrowed, createMongoClient } from "./mongo/client.ts";
+import { createMongoClient, wrapExternalClient } from "./mongo/client.ts";
 import { withCollectionPrefix } from "./mongo/own-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
 import { isSharded } from "./mongo/sharding.ts";
@@ -25,7 +28,7 @@ import { createWriteOnlyCommits } from "./outbox/batching/write-only-commits.ts"
 import { createHintSender } from "./outbox/commit-hints.ts";
 import type { BackgroundStore } from "./outbox/store.ts";
 import { openStore } from "./outbox/store.ts";
-import type { TransactionOptions, WakerOf } from "./outbox/tx.ts";
+import type { TransactionOptions, WakerFinder } from "./outbox/tx.ts";
 import { createBrokerMetrics } from "./telemetry/broker-metrics.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
 import { samplePool } from "./telemetry/pool.ts";
@@ -34,50 +37,77 @@ import { Activity } from "./util/process/activity.ts";
 import { BackgroundSlots } from "./util/process/background-slots.ts";
 import { type Clock, systemClock } from "./util/time/clock.ts";
 
-/** What an application adds to `broker.backbone`, filled by declaration merging. */
+/** An application can add its own members to `broker.backbone` by extending this interface with declaration merging. */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
 export interface BackboneExtras {}
 
+/** The connections, settings and helpers that all services of a node share. It is available as `broker.backbone`. */
 export interface Backbone extends BackboneExtras {
   readonly settings: Settings;
   readonly registry: Registry;
   readonly client: MongoClient;
-  /** For publishing and for queries. */
+  /** The RabbitMQ connection for publishing messages and for inspecting queues. */
   readonly connection: EventConnection;
   /**
-   * For consumers. While a broker is in alarm, it stops reading from connections that have published. Their acks would
-   * never arrive, and the queues could not drain.
+   * A separate RabbitMQ connection for consumers. During a memory or disk alarm, RabbitMQ stops reading from
+   * connections that have published. On a shared connection, the acks would therefore not arrive, and the queues could
+   * not drain.
    */
   readonly consuming: EventConnection;
+  /**
+   * Counts the messages that RabbitMQ is holding between two queues, where the normal queue length does not show them.
+   */
   readonly heldMessages: HeldMessages;
-  /** @throws SetupError without the option `managementUrl` */
+  /**
+   * Returns a client for RabbitMQ's management API.
+   * @throws SetupError if the option `managementUrl` is not set
+   */
   management(): ManagementApi;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** Shared by all background work of the node. */
+  /** Limits how many background transactions run on this node at the same time. */
   readonly slots: BackgroundSlots;
+  /** Tracks the node's background work, so that `settled()` can tell when the node is idle. */
   readonly activity: Activity;
-  /** Set before the first service starts if tracing is enabled. */
+  /** Records tracing spans. If tracing is enabled, it is set before the first service starts. */
   tracer?: Tracer;
+  /** Declares the queues and bindings after every connect to RabbitMQ. */
   readonly declarations: Declarations;
+  /** The list of all services and their releases, which is stored in the relay's database. */
   readonly record: InstallationRecord;
+  /** Shares the state of this node's consumers and job runners with the other nodes. */
   readonly reports: NodeReports;
+  /** The consumers and job types that an operator has paused. */
   readonly pauses: Pauses;
-  /** Run when MongoDB answers, before the node writes anything. An error ends the start. */
+  /** Checks that run as soon as MongoDB responds, before the node writes anything. If a check throws, the start fails. */
   readonly startChecks: (() => Promise<void>)[];
-  /** Those of the contracts, and those of this node. */
+  /** Returns the services that are declared in the contracts or run on this node. */
   services(): readonly Subscriber[];
-  /** The service's database, which only it may read. All reads have a deadline. */
-  database(service: string): Db;
-  /** @param collections default: all of its database @throws SetupError */
-  refuseSharded(service: string, collections?: readonly string[]): Promise<void>;
-  /** Options for a transaction of the service, with the current time and its cause. */
-  transactionOptions(service: string, cause: EventMeta): TransactionOptions;
-  /** Registers the service's job runner, which is woken when jobs are due. */
-  addWaker(service: string, wakerOf: WakerOf): void;
   /**
-   * The service's store. Events written through it carry `cause` and the active trace.
-   * @param ctx the call that uses it. Default: the one that is running when a transaction begins
+   * Returns a service's database, which other services must not read. Reads outside a transaction get a default time
+   * limit.
+   */
+  database(service: string): Db;
+  /**
+   * Checks that the service's collections are not sharded.
+   * @param collections the collections to check. Default: all collections of the service's database
+   * @throws SetupError if a collection is sharded
+   */
+  refuseSharded(service: string, collections?: readonly string[]): Promise<void>;
+  /**
+   * Builds the options for a new transaction of the service. `cause` is the metadata that the transaction's events will
+   * carry.
+   */
+  transactionOptions(service: string, cause: EventMeta): TransactionOptions;
+  /**
+   * Registers a job runner of the service, so that a transaction that schedules a job can wake the runner after its
+   * commit.
+   */
+  addWaker(service: string, findWaker: WakerFinder): void;
+  /**
+   * Returns the service's store, through which code reads its database and begins transactions.
+   * @param cause the metadata that the store's events carry, in addition to the active trace
+   * @param ctx the call that uses the store. Default: the call that is running when a transaction begins
    */
   store<O extends string>(
     service: O,
@@ -104,7 +134,9 @@ export function createBackbone(
     options.omitServices,
   );
   const client = withCollectionPrefix(
-    mongoClient ? borrowed(mongoClient) : createMongoClient(mongoUrl, broker.nodeID),
+    mongoClient
+      ? wrapExternalClient(mongoClient)
+      : createMongoClient(mongoUrl, broker.nodeID),
     settings.collectionPrefix,
   );
   const metrics = options.metrics ?? createBrokerMetrics(broker, options.metricPrefix);
@@ -129,27 +161,27 @@ export function createBackbone(
       isConfigurationError(error) || /ACCESS.REFUSED/.test(error.message),
   });
   const consuming = new EventConnection({ ...amqp, name: `consumers ${broker.nodeID}` });
-  // Cached, because creating a Db object parses its options again, which took a quarter of the time of a read through
-  // the gateway (measured).
+  // The `Db` objects are cached, because creating one parses its options again. In a measurement, that parsing took a
+  // quarter of the time of a read request.
   const databases = new Map<string, Db>();
   const slots = new BackgroundSlots();
   const activity = new Activity();
   const groups = new GroupCommit(slots);
   const database = (service: string): Db => {
-    const known =
+    const db =
       databases.get(service) ?? withTimedReads(client.db(settings.databaseOf(service)));
-    databases.set(service, known);
-    return known;
+    databases.set(service, db);
+    return db;
   };
   const writeOnlyCommits = new Map<string, SendWrites>();
   const getWriteOnlyCommits = (service: string): SendWrites => {
-    const known = writeOnlyCommits.get(service) ?? createWriteOnlyCommits(client);
-    writeOnlyCommits.set(service, known);
-    return known;
+    const commits = writeOnlyCommits.get(service) ?? createWriteOnlyCommits(client);
+    writeOnlyCommits.set(service, commits);
+    return commits;
   };
   const inputRestorer = createInputRestorer(settings);
   const sendHint = createHintSender(broker);
-  const wakers = new Map<string, WakerOf[]>();
+  const wakerFinders = new Map<string, WakerFinder[]>();
   const transactionOptions = (service: string, cause: EventMeta): TransactionOptions => ({
     client,
     db: database(service),
@@ -168,12 +200,12 @@ export function createBackbone(
       if (isSharded(client)) void sendHint(db, row._id);
     },
     wakerOf: (lane, kind) => {
-      const runners = wakers.get(service) ?? [];
-      const wakes = runners.flatMap((wakerOf) => wakerOf(lane, kind) ?? []);
-      if (runners.length > 0 && wakes.length === 0)
+      const finders = wakerFinders.get(service) ?? [];
+      const wakers = finders.flatMap((findWaker) => findWaker(lane, kind) ?? []);
+      if (finders.length > 0 && wakers.length === 0)
         throw new Error(`${service}: no pool has the lane ${lane}.`);
       return (dueAt, isDue) => {
-        for (const wake of wakes) wake(dueAt, isDue);
+        for (const wake of wakers) wake(dueAt, isDue);
       };
     },
   });
@@ -190,7 +222,9 @@ export function createBackbone(
         node: broker.nodeID,
         lacksRabbitmq:
           settings.hasAmqp &&
-          [connection, consuming].some((one) => !one.connected || one.stalled),
+          [connection, consuming].some(
+            (amqpConnection) => !amqpConnection.connected || amqpConnection.stalled,
+          ),
       }),
       activity,
       settings.relay.leaseMs,
@@ -211,8 +245,8 @@ export function createBackbone(
     database,
     refuseSharded: (service, names) => refuseSharded(client, database(service), names),
     transactionOptions,
-    addWaker: (service, wakerOf) =>
-      void wakers.set(service, [...(wakers.get(service) ?? []), wakerOf]),
+    addWaker: (service, findWaker) =>
+      void wakerFinders.set(service, [...(wakerFinders.get(service) ?? []), findWaker]),
     store: <O extends string>(service: O, cause: EventMeta, ctx?: Context | null) =>
       openStore<O>(
         database(service),

@@ -16,9 +16,9 @@ import { checkWhilePaused } from "./installation/pauses.ts";
 import { checkJobsName } from "./jobs/job.ts";
 import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
-import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
-import { handlersOf } from "./service/consumes.ts";
-import { jobActions, keepOwnActions } from "./service/job-actions.ts";
+import { createTools, getBackbone } from "./service/backbone-of-service.ts";
+import { buildHandlers } from "./service/consumes.ts";
+import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { asMixin } from "./util/process/moleculer.ts";
@@ -45,7 +45,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
   return asMixin({
     mixins: [outboxMixin()],
     actions: { ...deadLetterActions, ...jobActions },
-    merged: keepOwnActions,
+    merged: keepApplicationActions,
     events: {
       // Actions can't be called in started(), so consuming begins when the broker is ready.
       async "$broker.started"(this: ConsumingService) {
@@ -53,9 +53,9 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       },
     },
     created(this: ConsumingService) {
-      const backbone = backboneOf(this);
+      const backbone = getBackbone(this);
       const service = normalizeServiceName(this);
-      const handlers = handlersOf(this);
+      const handlers = buildHandlers(this);
       rejectSharedQueue(this);
       const contract = backbone.registry.contract(service);
       const consumes = contract?.consumes ?? Object.keys(handlers);
@@ -63,7 +63,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const handles = listHandledPatterns(handlers, backbone.registry);
       const handlerKeys = Object.keys(handlers).sort();
       backbone.declarations.add({ service, consumes, extraDelays, handles, handlerKeys });
-      const tools = toolsOf(this);
+      const tools = createTools(this);
       this.consumer = new Consumer({ service, backbone, handlers, tools });
       const isCompensated = (type: string): boolean => hasCompensation(handlers, type);
       this.archiver = new DeadLetterArchiver({
@@ -82,7 +82,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       backbone.startChecks.push(() => checkJobsName(db));
     },
     async started(this: ConsumingService) {
-      const { declarations, connection, pauses } = backboneOf(this);
+      const { declarations, connection, pauses } = getBackbone(this);
       await startStep(this.broker, () => declarations.catchUp(connection));
       await startStep(this.broker, () => compensationRunners.get(this)?.makeIndexes());
       await startStep(this.broker, () => pauses.follow());
@@ -90,7 +90,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       if (this.broker.started) await startConsuming(this);
     },
     async stopped(this: ConsumingService) {
-      backboneOf(this).declarations.leave(normalizeServiceName(this));
+      getBackbone(this).declarations.leave(normalizeServiceName(this));
       await Promise.all([
         this.consumer.stop(),
         this.archiver.stop(),
@@ -105,7 +105,7 @@ function recordPauseEffect(service: Service): Promise<void> {
     service.name,
     getField(service.schema, "whilePaused"),
   );
-  return recordService(backboneOf(service), normalizeServiceName(service), {
+  return recordService(getBackbone(service), normalizeServiceName(service), {
     whilePaused: pauseEffect ?? null,
   });
 }

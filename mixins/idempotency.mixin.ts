@@ -1,4 +1,7 @@
-/** `idempotencyMixin()`: a call with `meta.idempotencyKey` runs once, and later ones get its answer. */
+/**
+ * Defines `idempotencyMixin()`. An action that is called with `meta.idempotencyKey` runs only once, and repeated calls
+ * with that key get the stored response.
+ */
 
 import {
   type ActionSchema,
@@ -19,7 +22,7 @@ import {
 } from "./idempotency/errors.ts";
 import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
-import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
+import { buildCause, getBackbone } from "./service/backbone-of-service.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import {
   FINGERPRINT_PREFIX,
@@ -29,30 +32,42 @@ import {
 import { asMixin } from "./util/process/moleculer.ts";
 import { getField } from "./util/values/part-of.ts";
 
+/** The fields of `ctx.meta` that `idempotencyMixin()` reads and sets. */
 export interface IdempotencyMeta extends KeyedMeta {
-  /** Chosen by the caller. It holds for one actor and one action, for 24 hours. */
+  /**
+   * A string of 1 to 255 characters that the caller chooses. It applies to one user and one action, and is remembered
+   * for 24 hours.
+   */
   idempotencyKey?: string;
-  /** Set in the answer if it is that of an earlier call. */
+  /** Set to true by the library if the response is the stored response of an earlier call. */
   idempotencyReplayed?: boolean;
 }
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
-/** The store of each call that has a key. */
-const stores = new WeakMap<Context, Store<string>>();
+/** For each running call with an idempotency key, the store that saves the key together with the call's transaction. */
+const keyedStores = new WeakMap<Context, Store<string>>();
 
-/** The key belongs to the database of the call's own service. */
+/**
+ * Returns the store that saves the call's idempotency key. It returns undefined if the call has no key or belongs to
+ * another service, because the key must be saved in the database of the called service.
+ */
 export const findKeyedStore = (
   service: Service,
   ctx: Context | null | undefined,
-): Store<string> | undefined => (ctx?.service === service ? stores.get(ctx) : undefined);
+): Store<string> | undefined =>
+  ctx?.service === service ? keyedStores.get(ctx) : undefined;
 
-/** Use it beside `outboxMixin()` or `consumerMixin()`: the key is stored in the action's own transaction. */
+/**
+ * Makes a service's actions safe to repeat. A call with `meta.idempotencyKey` runs once, and repeated calls get the
+ * stored response. The service also needs `outboxMixin()` or `consumerMixin()`, because the key is stored in the
+ * action's own transaction.
+ */
 export const idempotencyMixin = (): Partial<ServiceSchema> =>
   asMixin({
     idempotent: true,
     created(this: Service) {
-      backboneOf(this);
+      getBackbone(this);
       if (typeof getField(this, "transaction") !== "function")
         throw new SetupError(
           `${this.name} has idempotencyMixin(), but no database for its keys`,
@@ -61,7 +76,10 @@ export const idempotencyMixin = (): Partial<ServiceSchema> =>
     },
   });
 
-/** The middleware wraps every action in it, inside the validator and the hooks. */
+/**
+ * Wraps an action's handler, so that it runs only once for each idempotency key. The `backbone()` middleware applies
+ * this to every action, so that it runs after Moleculer's validator and `before` hooks.
+ */
 export function withIdempotency(
   next: Handler,
   { name = "", service }: ActionSchema & { service: Service },
@@ -69,11 +87,11 @@ export function withIdempotency(
   if (getField(service.schema, "idempotent") !== true) return next;
   return async (ctx) => {
     const meta: IdempotencyMeta = ctx.meta;
-    const { idempotencyKey: key, $idempotencyOf: outer } = meta;
+    const { idempotencyKey: key, $idempotencyOf: keyOwner } = meta;
     if (
       key === undefined ||
       key === null ||
-      (outer?.key === key && outer.action !== name)
+      (keyOwner?.key === key && keyOwner.action !== name)
     )
       return next(ctx);
     if (typeof key !== "string" || key === "" || key.length > 255)
@@ -82,55 +100,61 @@ export function withIdempotency(
         422,
         "INVALID_INPUT",
       );
-    // `broker.call` does not copy `meta`, so simultaneous calls may share it. They must not take each other for callers.
-    const given: Record<string, unknown> = { ...meta };
-    ctx.meta = { ...given, $idempotencyOf: { action: name, key } };
+    // The call gets its own copy of `meta`, because simultaneous calls of `broker.call` may share one object. Otherwise
+    // a call could see another call's `$idempotencyOf`, and conclude that it has only inherited the key.
+    const originalMeta: Record<string, unknown> = { ...meta };
+    ctx.meta = { ...originalMeta, $idempotencyOf: { action: name, key } };
     try {
-      return await once(service, ctx, name, key, next);
+      return await runWithKey(service, ctx, name, key, next);
     } catch (error) {
-      throw forMoleculer(error);
+      throw toMoleculerError(error);
     } finally {
       const changes = Object.entries(ctx.meta).filter(
-        ([field, value]) => !field.startsWith("$idempotency") && value !== given[field],
+        ([field, value]) =>
+          !field.startsWith("$idempotency") && value !== originalMeta[field],
       );
       ctx.meta = Object.assign(meta, Object.fromEntries(changes));
     }
   };
 }
 
-async function once(
+async function runWithKey(
   service: Service,
   ctx: Context,
   action: string,
   key: string,
   next: Handler,
 ): Promise<unknown> {
-  const cause = causeOf(service, ctx);
-  const store = backboneOf(service).store(normalizeServiceName(service), cause, ctx);
+  const cause = buildCause(service, ctx);
+  const store = getBackbone(service).store(normalizeServiceName(service), cause, ctx);
   const params = readParams(ctx);
   const { actorId = SYSTEM_ACTOR } = cause;
-  const asked = { actorId, action, key, params };
-  // The fingerprint of a user without a known id may change between two calls. As a part of the parameters, a change is
-  // refused; as the actor, it would run the action again.
-  const isUnknown =
+  const request = { actorId, action, key, params };
+  // A user without an id is identified by a fingerprint of the user object, which may change between two calls. The
+  // fingerprint is hashed with the parameters, so that a change is rejected. If it were used as the user's id, a change
+  // would run the action again.
+  const lacksUserId =
     actorId.startsWith(FINGERPRINT_PREFIX) ||
-    backboneOf(service).settings.actorOf(ctx) === undefined;
-  const user = isUnknown && fingerprintUser(ctx);
+    getBackbone(service).settings.actorOf(ctx) === undefined;
+  const userFingerprint = lacksUserId && fingerprintUser(ctx);
   const command = commandKey(
-    user ? { ...asked, actorId: SYSTEM_ACTOR, params: [params, user] } : asked,
+    userFingerprint
+      ? { ...request, actorId: SYSTEM_ACTOR, params: [params, userFingerprint] }
+      : request,
   );
-  const earlier = actorId !== SYSTEM_ACTOR && wasUsedByAnyone(store.db, asked);
+  const usedByOldRelease =
+    actorId !== SYSTEM_ACTOR && wasUsedByOldRelease(store.db, request);
   const { answer, isRepeated } = await runOnce(
     store,
     { ...command, state: "running" },
     (value) => value,
-    async (keyed) => {
-      if (await earlier) throw new KeyReusedError();
-      stores.set(ctx, keyed);
+    async (keyedStore) => {
+      if (await usedByOldRelease) throw new KeyReusedError();
+      keyedStores.set(ctx, keyedStore);
       try {
         return await next(ctx);
       } finally {
-        stores.delete(ctx);
+        keyedStores.delete(ctx);
       }
     },
     ctx,
@@ -139,36 +163,41 @@ async function once(
   return answer;
 }
 
-const firstParams = new WeakMap<object, unknown>();
+const originalParams = new WeakMap<object, unknown>();
 
 /**
- * As JSON, so that a date is the same on this node as it is after a transporter. A local retry gets the object that the
- * first run may have changed.
+ * Returns a JSON copy of the call's parameters, so that a `Date` is hashed in the same form for local and remote calls.
+ * If Moleculer retries a local call, the first copy is reused, because the first run may have changed `ctx.params`.
  */
 function readParams(ctx: Context): unknown {
-  const given: unknown = ctx.params ?? {};
+  const rawParams: unknown = ctx.params ?? {};
   const isRetry = Boolean(getField(ctx, "_retryAttempts"));
   const params: unknown =
-    (isRetry && firstParams.get(given as object)) || JSON.parse(JSON.stringify(given));
-  if (typeof given === "object") firstParams.set(given as object, params);
+    (isRetry && originalParams.get(rawParams as object)) ||
+    JSON.parse(JSON.stringify(rawParams));
+  if (typeof rawParams === "object") originalParams.set(rawParams as object, params);
   return params;
 }
 
 /**
- * Release 1.0.0 stores the answers of all users without `user.id` as those of `system`, and with no state. Such a call
- * must not run again, and nobody can tell whose the answer is.
+ * Whether release 1.0.0 has stored a response for this key and these parameters. That release stores the responses of
+ * all users without `user.id` under the user `system`, and without a `state`. Such a call must not run again, but the
+ * stored response can't be returned, because it may belong to another user.
  */
-function wasUsedByAnyone(db: Db, asked: Command): Promise<boolean> {
-  const { _id, hash } = commandKey({ ...asked, actorId: SYSTEM_ACTOR });
-  // It shares its read with that of the key, which reports a failure.
+function wasUsedByOldRelease(db: Db, request: Command): Promise<boolean> {
+  const { _id, hash } = commandKey({ ...request, actorId: SYSTEM_ACTOR });
+  // Errors are ignored here, because this read is batched with the normal lookup of the key, which reports them.
   return readAnswer(db, _id).then(
     (doc) => doc?.hash === hash && !doc.state,
     () => false,
   );
 }
 
-/** Moleculer's gateway reads the status from `code`, and its retry policy reads `retryable`. */
-function forMoleculer(error: unknown): unknown {
+/**
+ * Converts an idempotency error to a Moleculer error. Moleculer's gateway reads the HTTP status from `code`, and its
+ * retry policy reads `retryable`.
+ */
+function toMoleculerError(error: unknown): unknown {
   if (error instanceof KeyInUseError)
     return new Errors.MoleculerRetryableError(error.message, error.status, error.code);
   if (

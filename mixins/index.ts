@@ -1,11 +1,14 @@
 /**
- * The main entry: the middleware, the mixins, and the types of transactions, handlers and jobs. README.md explains them.
+ * The main entry point. It exports the middleware, the mixins, and the types of transactions, handlers and jobs.
+ * README.md explains how to use them. The library uses these terms:
  *
- *   outbox       events stored in the transaction of their change, until the relay has published them
- *   relay        publishes all outboxes to the exchange; one is active among the nodes
- *   inbox        ids of handled events, stored in the transaction of their effect, so that a duplicate has none
- *   dead letter  an event that has failed for good, kept until an operator replays or discards it
- *   job          work outside MongoDB, or a timer, stored in the transaction that needs it
+ * - The outbox is a collection in which a service stores its events, in the same transaction as its changes.
+ * - The relay is the service that publishes the events of all outboxes to RabbitMQ. Only one relay is active at a
+ *   time.
+ * - The inbox is a collection in which a consumer records the ids of handled events, so that it can ignore
+ *   duplicates.
+ * - A dead letter is an event that has failed permanently. It is kept until an operator replays or discards it.
+ * - A job is a background task or timer that a transaction schedules, such as sending an e-mail.
  */
 
 export type { IncomingEvent } from "./amqp/envelope.ts";
@@ -33,6 +36,6 @@ export { SetupError } from "./util/errors/setup-error.ts";
 
 // Deprecated exports of earlier releases.
 
-// By name, because declarations can't be merged through `export *`.
+// This interface is exported by name, because TypeScript's declaration merging does not work through `export *`.
 export type { /** @deprecated */ BackboneExtras } from "./backbone.ts";
 export * from "./compat/index.ts";

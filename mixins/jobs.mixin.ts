@@ -1,4 +1,4 @@
-/** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
+/** Defines `jobsMixin()`, which runs the background jobs and timers that a service's transactions schedule. */
 
 import type { Service, ServiceSchema } from "moleculer";
 import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
@@ -9,25 +9,32 @@ import { completeKind } from "./jobs/kinds.ts";
 import type { PoolOptions } from "./jobs/pool.ts";
 import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
-import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
-import { jobActions, keepOwnActions } from "./service/job-actions.ts";
+import { createTools, getBackbone } from "./service/backbone-of-service.ts";
+import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { sampleSchedules } from "./service/metrics.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
 import { asMixin } from "./util/process/moleculer.ts";
 
-interface WorkingService extends Service {
+interface ServiceWithJobs extends Service {
   jobs: JobRunner<string>;
   endScheduleSamples?: (() => void) | undefined;
 }
 
 export interface JobsOptions<K = AnyJobKind<never>> {
+  /** The types of job that the service runs. */
   kinds: readonly K[];
-  /** Pools in addition to the default one. */
+  /**
+   * Returns pools in addition to the default pool. A pool is a set of job queues (lanes) that share a concurrency or
+   * rate limit.
+   */
   pools?: ((deps: never) => readonly PoolOptions[]) | undefined;
 }
 
-/** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
+/**
+ * Lets a service run the background jobs that its transactions create with `tx.schedule`. This mixin includes
+ * `outboxMixin()`.
+ */
 export const jobsMixin = ({
   kinds,
   pools,
@@ -35,32 +42,34 @@ export const jobsMixin = ({
   asMixin({
     mixins: [outboxMixin()],
     actions: jobActions,
-    merged: keepOwnActions,
+    merged: keepApplicationActions,
     events: {
-      // Jobs call other services, which is possible only when the broker is ready.
-      "$broker.started"(this: WorkingService) {
+      // Jobs start only when the broker is ready, because they may call other services.
+      "$broker.started"(this: ServiceWithJobs) {
         return this.jobs.start();
       },
     },
-    created(this: WorkingService) {
-      const tools = toolsOf(this);
-      // The service's other mixins may have jobs too.
+    created(this: ServiceWithJobs) {
+      const tools = createTools(this);
+      // The runner is created only once, because the service may include this mixin several times, with different job
+      // types.
       if (!(this.jobs instanceof JobRunner))
         this.jobs = new JobRunner({
           service: normalizeServiceName(this),
-          backbone: backboneOf(this),
+          backbone: getBackbone(this),
           tools,
           isEventPending: createPendingCheck(
-            backboneOf(this),
+            getBackbone(this),
             normalizeServiceName(this),
           ),
         });
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(completeKind(kind));
     },
-    async started(this: WorkingService) {
-      const [backbone, service] = [backboneOf(this), normalizeServiceName(this)];
-      // Here, because a failure in an event handler would only be logged.
+    async started(this: ServiceWithJobs) {
+      const [backbone, service] = [getBackbone(this), normalizeServiceName(this)];
+      // These steps run here and not in the `$broker.started` handler, because Moleculer would only log an error of
+      // that handler.
       await startStep(this.broker, () => this.jobs.makeIndexes());
       await startStep(this.broker, () => backbone.pauses.follow());
       await startStep(this.broker, () => this.jobs.beginSchedules());
@@ -74,7 +83,7 @@ export const jobsMixin = ({
         );
       if (this.broker.started) await this.jobs.start();
     },
-    async stopped(this: WorkingService) {
+    async stopped(this: ServiceWithJobs) {
       this.endScheduleSamples?.();
       this.endScheduleSamples = undefined;
       await this.jobs.stop();

@@ -1,4 +1,4 @@
-/** The options of `backbone()`. The library never reads the environment. */
+/** Defines the options of `backbone()`. The library never reads environment variables. */
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
 import type { QueueNames } from "./amqp/names.ts";
@@ -8,101 +8,160 @@ import type { OpenTelemetryApi } from "./telemetry/propagation.ts";
 import type { Clock } from "./util/time/clock.ts";
 
 export interface BackboneOptions {
-  /** A replica set, such as `mongodb://localhost/?replicaSet=rs0`. Required unless `mongoClient` is given. */
+  /**
+   * The connection string of a replica set or a sharded cluster, such as `mongodb://localhost/?replicaSet=rs0`. It is
+   * required unless you pass `mongoClient`.
+   */
   mongoUrl?: string | undefined;
-  /** Your own client, which the backbone does not close. Its databases get majority reads and writes. */
+  /**
+   * Your own client, to use instead of `mongoUrl`. The library uses it with majority reads and writes, and does not
+   * close it.
+   */
   mongoClient?: MongoClient | undefined;
   /**
-   * `amqp[s]://user:password@host:port/vhost`, with the hosts of a cluster separated by commas. `false`: this node only
-   * writes to outboxes, and neither relays nor consumes.
+   * The address of RabbitMQ, as `amqp[s]://user:password@host:port/vhost`. Separate the hosts of a cluster with commas.
+   * With `false`, this node only stores its events in MongoDB, and neither sends nor consumes any.
    */
   amqpUrl: string | false | undefined;
-  /** RabbitMQ's management API. With it, health counts the replicas of the queues, and the metrics the retries that RabbitMQ holds. */
+  /**
+   * The address of RabbitMQ's management API, with credentials. With it, the health check counts the replicas of each
+   * queue, and the metrics include the retries that RabbitMQ holds between two queues.
+   */
   managementUrl?: string | undefined;
-  /** The topic exchange for all events. Default: `app.events`. */
+  /** The name of the topic exchange to which all events are published. Default: `app.events`. */
   exchange?: string | undefined;
-  /** Names the database of a service, and of the relay as `relay`. Default: `app_{service}`. */
+  /**
+   * Returns the name of a service's database. It is also called for the library's own service, `relay`. Default:
+   * `app_{service}`.
+   */
   database?: ((service: string) => string) | undefined;
-  /** Begins the names of the backbone's collections, such as `backbone_` in a database that has an `inbox` of its own. */
+  /**
+   * A prefix for the names of the library's collections, such as `backbone_`. Set it if your database already has a
+   * collection such as `inbox`.
+   */
   collectionPrefix?: string | undefined;
-  /** Begins the names of the queues and of the default exchange, such as `trial.` for a second application on a vhost. */
+  /**
+   * A prefix for the names of the queues and of the default exchange, such as `staging.`. Set it if two applications
+   * share a virtual host.
+   */
   queuePrefix?: string | undefined;
-  /** Takes the queues of another installation if nobody consumes them. Use it for one start, after the data has moved. */
+  /**
+   * Lets this application take over queues that are marked as another application's, if they have no consumers. Set it
+   * for one start after you have moved to other MongoDB servers.
+   */
   takeOverQueues?: boolean | undefined;
-  /** Delays after the first retry, which is immediate. Each has its own queue. Default: `[1, 2, 4, 8]`. */
+  /**
+   * A failing event handler is retried once immediately, and then after each of these delays. Each delay has its own
+   * queue. Default: `[1, 2, 4, 8]`.
+   */
   retryDelaysSeconds?: readonly number[] | undefined;
-  /** Unacknowledged messages that a consumer may hold. Default: 128. */
+  /** The number of unacknowledged messages that each consumer may hold. Default: 128. */
   prefetch?: number | undefined;
-  /** Services that handle their events in order: one node at a time consumes. Must be the same on all nodes. */
+  /**
+   * The services that must handle their events in order. Only one node at a time consumes for such a service. All nodes
+   * must have the same list.
+   */
   ordered?: readonly string[] | undefined;
   /**
-   * Runs every action, handler and job in a transaction of its own, and sends every insert at once. Results are the same,
-   * only slower; use it to check that. Default: false.
+   * Turns off automatic batching: no transactions share a commit, and every awaited insert is sent immediately. Use it
+   * to check whether batching causes a problem. It is slower, and causes more write conflicts under load. Default:
+   * false.
    */
   plain?: boolean | undefined;
   /**
-   * For tests: runs the function of every transaction twice and keeps the second run, as a conflict would. That shows
-   * effects outside of `tx`. Default: false.
+   * For tests. Runs every transaction's function twice and commits only the second run, as happens after a write
+   * conflict. This reveals side effects that are not safe to retry. Default: false.
    */
   strict?: boolean | undefined;
   /**
-   * Before a function runs again, takes back its changes to `ctx.params`, `meta` and `locals`. New programs should set `false`,
-   * which is faster; `strict` then refuses a function that makes such a change. Default: true.
+   * Whether the library undoes a function's changes to `ctx.params`, `ctx.meta` and `ctx.locals` before it retries the
+   * transaction. Set it to `false` in a new application, which is faster. With `false` and `strict: true`, such a
+   * change fails the transaction. Default: true.
    */
   restoreInput?: boolean | undefined;
+  /** How many days the library keeps published events and its other records, such as `{ outboxDays: 30 }`. */
   retention?: Partial<Retention> | undefined;
-  /** Whether this node runs a relay. One is active among all nodes, the others stand by. Default: true. */
+  /**
+   * Whether this node runs a relay, the service that sends stored events to RabbitMQ. One relay is active, and those on
+   * other nodes stand by. Default: true, unless `amqpUrl` is `false`.
+   */
   relay?: boolean | undefined;
-  /** For the relay, wherever it runs. */
+  /** The settings of the relay. They also apply to a relay that you create yourself with `relayMixin()`. */
   relayOptions?: Partial<RelayLimits> | undefined;
-  /** Begins the names of the metrics. Default: `backbone`. */
+  /** The prefix for the names of the library's metrics. Default: `backbone`. */
   metricPrefix?: string | undefined;
-  /** Replaces Moleculer's registry of metrics. */
+  /** An object that collects the library's metrics instead of Moleculer's metric registry. */
   metrics?: Metrics | undefined;
   /**
-   * The contracts of all services of the cluster. Only their events can then be published, payloads are validated and
-   * upcast, and every node declares all queues.
+   * The contracts of all your services, which declare their events and schemas. If this is set, only declared events
+   * can be published. Payloads are then validated and converted to their current version, and every node declares all
+   * queues.
    */
   contracts?: readonly Contract[] | undefined;
-  /** Services in `contracts` that this installation does not have. They get no queues, and health does not expect them. */
+  /**
+   * The services in `contracts` that this deployment does not run. They get no queues, and the health check does not
+   * report them as missing.
+   */
   omitServices?: readonly string[] | undefined;
   /**
-   * Who acts in a call, for events, the audit of dead letters and idempotency keys. undefined refuses operators' steps.
-   * Default: the id of `ctx.meta.user` under one of its usual names, and `system` without a user.
+   * Returns the id of the user who makes a call. The id is stored with events, audit entries and idempotency keys. If
+   * it is undefined, operator actions such as replays are rejected. Default: the id in `ctx.meta.user`, or `system` if
+   * there is no user.
    */
   actorOf?: ((ctx: Context) => string | undefined) | undefined;
-  /** The keys of `ctx.meta` that travel with events and jobs, and on into the calls of their handlers. */
+  /**
+   * The fields of `ctx.meta` that are stored with events and jobs, and passed on to the actions that their handlers
+   * call, such as `["tenantId"]`.
+   */
   metaKeys?: readonly string[] | undefined;
-  /** The module `@opentelemetry/api`. Handlers and jobs then run in the trace that was active in their transaction. */
+  /** Pass the module `@opentelemetry/api` to make handlers and jobs part of the trace of the request that caused them. */
   openTelemetry?: OpenTelemetryApi | undefined;
-  /** The field of a payload that names its tenant. Dead letters show it, and an edit can't change it. */
+  /**
+   * The payload field that holds the tenant's id, such as `tenantId`. Operators see the tenant of each failed event,
+   * and can't change this field when they edit the event.
+   */
   tenantField?: string | undefined;
-  /** Default: the system's. */
+  /** Returns the current time, for example for `tx.now`. You can replace it in tests. Default: the system clock. */
   clock?: Clock | undefined;
 }
 
-/** Days to keep what the backbone stores. */
+/** The number of days for which the library keeps its own records. */
 export interface Retention {
-  /** Published events, which can be published again until then. Default: 7. */
+  /** How long published events are kept. During this time they can be published again. Default: 7. */
   outboxDays: number;
-  /** Ids of handled events. A later duplicate takes effect again. Default: 30. */
+  /**
+   * How long the ids of handled events are kept. A duplicate that arrives later than this is handled again. Default:
+   * 30.
+   */
   inboxDays: number;
-  /** Closed dead letters and failed jobs. Open ones always stay. Default: 0, for ever. */
+  /**
+   * How long permanently failed events and jobs are kept after they have been resolved or discarded. Unresolved ones
+   * are never deleted. Default: 0, which means for ever.
+   */
   deadLetterDays: number;
 }
 
 export interface RelayLimits {
-  /** Another relay takes over this long after the active one has died. Default: 5,000. */
+  /** How many milliseconds after a crash of the active relay another relay takes over. Default: 5,000. */
   leaseMs: number;
-  /** Messages that may be unconfirmed, and so the most that a crash sends twice. Default: 1,000. */
+  /**
+   * How many events the relay may send before it must wait for RabbitMQ to confirm them. After a crash, these events
+   * may be sent twice. Default: 1,000.
+   */
   window: number;
-  /** Interval of the sweep, which publishes what the change stream has missed. Default: 30,000. */
+  /**
+   * The time between two scans of the outboxes for events that the change stream has missed, in milliseconds. Default:
+   * 30,000.
+   */
   sweepMs: number;
-  /** An event that no queue is bound for stays in the outbox until one is, or counts as published. Default: `keep`. */
+  /**
+   * What happens to an event whose type no service consumes. With `keep`, it waits in the outbox until a service does.
+   * With `drop`, it is marked as published. Default: `keep`.
+   */
   unrouted: "keep" | "drop";
 }
 
-/** The options with their defaults. */
+/** The validated options of `backbone()`, with all defaults filled in. */
 export interface Settings {
   readonly exchange: string;
   readonly queues: QueueNames;

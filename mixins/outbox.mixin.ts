@@ -1,19 +1,19 @@
-/** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
+/** Defines `outboxMixin()`, which gives a service its own database, and transactions that can publish events. */
 
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { findKeyedStore } from "./idempotency.mixin.ts";
 import { recordDatabase } from "./installation/databases.ts";
 import { isPreload, type Preload } from "./mongo/batching/preloaded.ts";
-import { readCatalog } from "./mongo/catalog.ts";
+import { refreshCatalog } from "./mongo/catalog.ts";
 import { startDelayedEventsTimer } from "./outbox/delayed-events-timer.ts";
 import { registerKinds } from "./outbox/job-namespaces.ts";
 import type { Tx } from "./outbox/tx.ts";
-import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
+import { buildCause, getBackbone } from "./service/backbone-of-service.ts";
 import { checkDataLayer } from "./service/data-layers.ts";
 import { checkCollections } from "./service/enter-installation.ts";
 import { ensureBackboneIndexes } from "./service/indexes.ts";
-import { sampleService } from "./service/metrics.ts";
+import { startServiceMetrics } from "./service/metrics.ts";
 import { outboxActions } from "./service/operator-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
@@ -21,33 +21,40 @@ import { asMixin } from "./util/process/moleculer.ts";
 import { warnOfUnknownOptions, warnOnce } from "./util/process/warnings.ts";
 
 export interface OutboxOptions {
-  /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
+  /**
+   * The entity's name for a moleculer-db service, whose events are `{entity}.created`, `{entity}.updated` and
+   * `{entity}.removed`. Default: the service's name.
+   */
   entity?: string;
 }
 
+/** The options of `this.transaction`. */
 export interface TransactionGroup {
   /**
-   * Simultaneous transactions of this service with the same group take turns on a node, and share a commit. Their functions
-   * must use nothing but `tx`, because each runs again if another one fails.
+   * Simultaneous transactions of this service with the same group name run one after the other on a node, instead of
+   * conflicting, and may share a commit. Their functions must change nothing except through `tx`, because they all run
+   * again if one of them fails.
    */
   group?: string;
   /**
-   * By collection, the ids that the function will read with `findOne({ _id })`, such as `{ customers: customerId }`. A group
-   * reads those of all its members with one command. It changes no result.
+   * The ids that the function will read with `findOne({ _id })`, by collection, such as `{ customers: customerId }`.
+   * Transactions that share a commit through `group` then read all their documents with one query for each collection.
+   * The results stay the same.
    */
   preload?: Preload;
   /**
-   * false: the function runs at most once, so it may read from a stream or an iterator. The caller then gets a write
-   * conflict as an error. Such a transaction can't be nested in another one, or have a `group`.
+   * With `false`, the function runs at most once, so it may read from a stream or an iterator. A write conflict is then
+   * thrown to the caller. Such a transaction can't be nested in another transaction, or have a `group`.
    */
   retry?: boolean;
 }
 
 export interface OutboxMethods {
   /**
-   * Commits the writes and the events of `work` together, or neither. `work` may run several times, so it must have no
-   * effect outside MongoDB. Inside a transaction or a handler of this service, it joins that transaction.
-   * @param ctx the call, whose request id and actor the events carry; null outside of calls
+   * Runs `work` in a MongoDB transaction, so that its writes and its events are committed together or not at all.
+   * `work` may run several times, so it must have no effects outside MongoDB. Inside another transaction or an event
+   * handler, it becomes part of that transaction.
+   * @param ctx the current call, whose request id and user id are copied to the events. Pass null if there is no call
    */
   transaction<R>(
     ctx: Context | null,
@@ -56,17 +63,26 @@ export interface OutboxMethods {
   ): Promise<R>;
 }
 
-/** Ends the timers of a started service. A mixin that is reached twice runs twice, but starts once. */
-const running = new WeakMap<Service, (() => void)[]>();
+/**
+ * For each started service, the functions that stop its timers. It also prevents a second start if the service includes
+ * this mixin twice.
+ */
+const stopFunctions = new WeakMap<Service, (() => void)[]>();
 
-const created = new WeakSet<Service>();
-/** The start of the broker has just checked their collections. */
-const checked = new WeakSet<Service>();
+const createdServices = new WeakSet<Service>();
+/**
+ * The services whose collections were checked during the broker's start, so that their `started` hook can skip the
+ * check.
+ */
+const checkedServices = new WeakSet<Service>();
 
+/**
+ * Gives a service its own MongoDB database and the method `this.transaction`, which stores changes and events together.
+ */
 export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema> {
-  const { entity, ...others } = options;
+  const { entity, ...unknownOptions } = options;
   if (
-    Object.keys(others).length > 0 ||
+    Object.keys(unknownOptions).length > 0 ||
     (entity !== undefined && !/^[\w-]+$/.test(entity))
   )
     throw new SetupError(
@@ -78,37 +94,40 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
     actions: outboxActions,
     methods: { transaction },
     created(this: Service) {
-      const { declarations, startChecks } = backboneOf(this);
+      const { declarations, startChecks } = getBackbone(this);
       checkService(this);
-      if (!created.has(this))
+      if (!createdServices.has(this))
         startChecks.push(async () => {
           await checkCollections(this);
-          checked.add(this);
+          checkedServices.add(this);
         });
-      created.add(this);
+      createdServices.add(this);
       const service = normalizeServiceName(this);
-      if (!declarations.services.some((known) => known.service === service))
+      if (!declarations.services.some((subscriber) => subscriber.service === service))
         declarations.add({ service, consumes: [] });
     },
     async started(this: Service) {
-      if (running.has(this)) return;
-      const backbone = backboneOf(this);
+      if (stopFunctions.has(this)) return;
+      const backbone = getBackbone(this);
       const service = normalizeServiceName(this);
       await startStep(this.broker, async () => {
-        if (!checked.delete(this)) await checkCollections(this);
+        if (!checkedServices.delete(this)) await checkCollections(this);
         await recordDatabase(backbone, service);
         await ensureBackboneIndexes(
           backbone.database(service),
           backbone.settings.retention,
         );
         await registerKinds(backbone.database(service), service);
-        await readCatalog(backbone.database(service));
+        await refreshCatalog(backbone.database(service));
       });
-      const consumes = backbone
+      const hasConsumer = backbone
         .services()
-        .some((known) => known.service === service && known.consumes.length > 0);
-      running.set(this, [
-        sampleService(backbone, service, consumes),
+        .some(
+          (subscriber) =>
+            subscriber.service === service && subscriber.consumes.length > 0,
+        );
+      stopFunctions.set(this, [
+        startServiceMetrics(backbone, service, hasConsumer),
         startDelayedEventsTimer(
           service,
           backbone.store(service, {}),
@@ -118,13 +137,16 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       ]);
     },
     async stopped(this: Service) {
-      for (const stop of running.get(this) ?? []) stop();
-      running.delete(this);
+      for (const stop of stopFunctions.get(this) ?? []) stop();
+      stopFunctions.delete(this);
     },
   });
 }
 
-/** It returns the promise of an inner transaction as it is, which knows whether anybody waits for it. */
+/**
+ * Implements `this.transaction`. It is not `async`, because a nested transaction returns a special promise that detects
+ * whether the caller awaits it, and `async` would wrap that promise.
+ */
 export function transaction<R>(
   this: Service,
   ctx: Context | null | undefined,
@@ -140,22 +162,22 @@ export function transaction<R>(
   if (options) checkOptions(`this.transaction of ${this.name}`, options);
   const store =
     findKeyedStore(this, ctx) ??
-    backboneOf(this).store(normalizeServiceName(this), causeOf(this, ctx), ctx);
+    getBackbone(this).store(normalizeServiceName(this), buildCause(this, ctx), ctx);
   return store.inTransaction(work, options);
 }
 
-function checkOptions(about: string, options: TransactionGroup): void {
-  warnOfUnknownOptions(about, options, ["group", "preload", "retry"]);
+function checkOptions(subject: string, options: TransactionGroup): void {
+  warnOfUnknownOptions(subject, options, ["group", "preload", "retry"]);
   const { group, preload, retry = true } = options;
   if (typeof retry !== "boolean")
     warnOnce(
       "BACKBONE_UNKNOWN_OPTION",
-      `${about} has a retry that is not a boolean, and has no effect; remedy: write retry: false.`,
+      `${subject} has a retry that is not a boolean, and has no effect; remedy: write retry: false.`,
     );
   if (preload && (group === undefined || !isPreload(preload)))
     warnOnce(
       "BACKBONE_UNKNOWN_OPTION",
-      `${about} has a preload that saves nothing; remedy: give it a group, and ids by collection, as in { group: "orders", preload: { customers: id } }.`,
+      `${subject} has a preload that saves nothing; remedy: give it a group, and ids by collection, as in { group: "orders", preload: { customers: id } }.`,
     );
 }
 
@@ -166,5 +188,5 @@ function checkService(service: Service): void {
       `${service.name} can't name a database and a queue`,
       'name the service with at most 48 letters, digits, _ and -, and not "relay"',
     );
-  if (!created.has(service)) checkDataLayer(service);
+  if (!createdServices.has(service)) checkDataLayer(service);
 }

@@ -14,7 +14,7 @@ import { RunNowParams } from "./jobs/action-schemas.ts";
 import { HINT_EVENT, HINT_GROUP, type Hint } from "./outbox/commit-hints.ts";
 import { listQueues } from "./relay/list-queues.ts";
 import { Relay, type RelayStatus } from "./relay/relay.ts";
-import { backboneOf } from "./service/backbone-of-service.ts";
+import { getBackbone } from "./service/backbone-of-service.ts";
 import { pauseActions } from "./service/pause-actions.ts";
 import { retireSchedules } from "./service/schedule-actions.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
@@ -61,7 +61,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
           return listQueues(this.broker.backbone);
         },
       },
-      flow: checkedAction(Type.Object({}), ({ self }) => readFlow(backboneOf(self))),
+      flow: checkedAction(Type.Object({}), ({ self }) => readFlow(getBackbone(self))),
       installation: {
         visibility: "public",
         async handler(this: RelayService) {
@@ -85,7 +85,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
           kind: Type.Optional(RunNowParams.properties.kind),
         }),
         async ({ self, params: { service, kind } }) => {
-          const backbone = backboneOf(self);
+          const backbone = getBackbone(self);
           const hadReleases =
             !kind && (await retireService(backbone.database("relay"), service));
           return {
@@ -112,7 +112,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
     },
     created(this: RelayService) {
       this.relay = new Relay({
-        backbone: backboneOf(this),
+        backbone: getBackbone(this),
         logger: this.logger,
         nodeId: this.broker.nodeID,
       });

@@ -1,4 +1,4 @@
-/** Checks the options of `backbone()`, and adds their defaults. */
+/** Validates the options of `backbone()`, and fills in their defaults. */
 import { EVENTS_EXCHANGE, queueNames, RETRY_DELAYS_S } from "./amqp/names.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
@@ -7,85 +7,92 @@ import { checkAmqpUrl, checkMongoUrl } from "./util/servers/server-urls.ts";
 import { formatId } from "./util/values/ids.ts";
 import { getField } from "./util/values/part-of.ts";
 
-/** Returns the end of "… must be", or undefined for a valid value. */
+/**
+ * Validates an option's value. It returns undefined for a valid value, and otherwise the words that complete "… must
+ * be", such as "a function".
+ */
 type Rule = (value: unknown) => string | undefined;
 type Rules<T> = Record<keyof T, Rule | Record<string, Rule>>;
 
 const rule =
-  (wanted: string, fits: (value: unknown) => boolean): Rule =>
+  (requirement: string, isValid: (value: unknown) => boolean): Rule =>
   (value) =>
-    fits(value) ? undefined : wanted;
-const whole = (least: number, most: number): Rule =>
+    isValid(value) ? undefined : requirement;
+const integerBetween = (min: number, max: number): Rule =>
   rule(
-    `a whole number from ${least} to ${most}`,
-    (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+    `a whole number from ${min} to ${max}`,
+    (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
   );
-const listOf = (wanted: string, fits: (item: unknown) => boolean): Rule =>
-  rule(wanted, (value) => Array.isArray(value) && value.every(fits));
-const name = (wanted: string, pattern: RegExp): Rule =>
-  rule(wanted, (value) => typeof value === "string" && pattern.test(value));
-const url =
-  (fault: (url: string) => string | undefined): Rule =>
+const listRule = (requirement: string, isValid: (item: unknown) => boolean): Rule =>
+  rule(requirement, (value) => Array.isArray(value) && value.every(isValid));
+const patternRule = (requirement: string, pattern: RegExp): Rule =>
+  rule(requirement, (value) => typeof value === "string" && pattern.test(value));
+const urlRule =
+  (findProblem: (url: string) => string | undefined): Rule =>
   (value) =>
-    typeof value === "string" ? fault(value) : "a URL";
+    typeof value === "string" ? findProblem(value) : "a URL";
 const hasMethod = (method: string) => (value: unknown) =>
   typeof getField(value, method) === "function";
-const aBoolean = rule("true or false", (value) => typeof value === "boolean");
-const aFunction = rule("a function", (value) => typeof value === "function");
+const booleanRule = rule("true or false", (value) => typeof value === "boolean");
+const functionRule = rule("a function", (value) => typeof value === "function");
 
 const RULES: Rules<BackboneOptions> = {
-  mongoUrl: url(checkMongoUrl),
+  mongoUrl: urlRule(checkMongoUrl),
   mongoClient: rule("a MongoClient", hasMethod("startSession")),
-  amqpUrl: (value) => (value === false ? undefined : url(checkAmqpUrl)(value)),
-  managementUrl: name("a URL that begins with http:// or https://", /^(https?:\/\/|$)/),
-  exchange: name("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
-  database: aFunction,
-  collectionPrefix: name(
+  amqpUrl: (value) => (value === false ? undefined : urlRule(checkAmqpUrl)(value)),
+  managementUrl: patternRule(
+    "a URL that begins with http:// or https://",
+    /^(https?:\/\/|$)/,
+  ),
+  exchange: patternRule("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
+  database: functionRule,
+  collectionPrefix: patternRule(
     "at most 32 letters, digits, _ and -, such as backbone_",
     /^[\w-]{0,32}$/,
   ),
-  queuePrefix: name(
+  queuePrefix: patternRule(
     'a word of at most 32 letters, digits, _ and - with a dot after it, such as "trial."',
     /^((?!amq\.)[\w-]{1,32}\.)?$/,
   ),
-  takeOverQueues: aBoolean,
-  retryDelaysSeconds: listOf(
+  takeOverQueues: booleanRule,
+  retryDelaysSeconds: listRule(
     "a list of seconds from 0.001 to 86400, such as [1, 2, 4, 8]",
-    (one) => typeof one === "number" && one >= 0.001 && one <= 86_400,
+    (item) => typeof item === "number" && item >= 0.001 && item <= 86_400,
   ),
-  prefetch: whole(1, 2_000),
-  ordered: listOf("a list of service names", (one) => typeof one === "string"),
-  plain: aBoolean,
-  strict: aBoolean,
-  restoreInput: aBoolean,
+  prefetch: integerBetween(1, 2_000),
+  ordered: listRule("a list of service names", (item) => typeof item === "string"),
+  plain: booleanRule,
+  strict: booleanRule,
+  restoreInput: booleanRule,
   retention: {
-    outboxDays: whole(1, 3_650),
-    inboxDays: whole(1, 3_650),
-    deadLetterDays: whole(0, 3_650),
+    outboxDays: integerBetween(1, 3_650),
+    inboxDays: integerBetween(1, 3_650),
+    deadLetterDays: integerBetween(0, 3_650),
   } satisfies Rules<Retention>,
-  relay: aBoolean,
+  relay: booleanRule,
   relayOptions: {
-    leaseMs: whole(500, 60_000),
-    // A round of the sweep must be larger than twice the window.
-    window: whole(1, 10_000),
-    sweepMs: whole(500, 3_600_000),
-    unrouted: name('"keep" or "drop"', /^(keep|drop)$/),
+    leaseMs: integerBetween(500, 60_000),
+    // The maximum is limited, because the relay's search for unpublished rows must read more than twice this number of
+    // rows at a time.
+    window: integerBetween(1, 10_000),
+    sweepMs: integerBetween(500, 3_600_000),
+    unrouted: patternRule('"keep" or "drop"', /^(keep|drop)$/),
   } satisfies Rules<RelayLimits>,
-  metricPrefix: name("a name of letters, digits and _", /^[a-z]\w*$/i),
+  metricPrefix: patternRule("a name of letters, digits and _", /^[a-z]\w*$/i),
   metrics: rule("an instance of Metrics", hasMethod("sample")),
-  contracts: listOf(
+  contracts: listRule(
     "a list of contracts: { service, events, consumes }",
-    (one) =>
-      typeof getField(one, "service") === "string" &&
-      typeof getField(one, "events") === "object" &&
-      Array.isArray(getField(one, "consumes")),
+    (item) =>
+      typeof getField(item, "service") === "string" &&
+      typeof getField(item, "events") === "object" &&
+      Array.isArray(getField(item, "consumes")),
   ),
-  omitServices: listOf("a list of service names", (one) => typeof one === "string"),
-  actorOf: aFunction,
-  metaKeys: listOf(
+  omitServices: listRule("a list of service names", (item) => typeof item === "string"),
+  actorOf: functionRule,
+  metaKeys: listRule(
     'a list of top-level keys of ctx.meta, such as ["tenantId"], without idempotencyKey and those that begin with $',
-    (one) =>
-      typeof one === "string" && /^(?!\$|idempotency(Key|Replayed)$)[^.]+$/.test(one),
+    (item) =>
+      typeof item === "string" && /^(?!\$|idempotency(Key|Replayed)$)[^.]+$/.test(item),
   ),
   openTelemetry: rule(
     "the module @opentelemetry/api",
@@ -93,15 +100,15 @@ const RULES: Rules<BackboneOptions> = {
       hasMethod("inject")(getField(value, "propagation")) &&
       Boolean(getField(value, "ROOT_CONTEXT")),
   ),
-  tenantField: name(
+  tenantField: patternRule(
     "the name of a field that ends with Id, such as tenantId",
     /^(?!eventId$)[a-z]\w*Id$/,
   ),
-  clock: aFunction,
+  clock: functionRule,
 };
 
-/** Values are never repeated, because URLs contain passwords. */
-function faultsOf(options: unknown, rules: Rules<object>, path = ""): string[] {
+/** Returns a message for each invalid option. The messages never include the values, because URLs contain passwords. */
+function listInvalidOptions(options: unknown, rules: Rules<object>, path = ""): string[] {
   if (typeof options !== "object" || options === null)
     return [`${path.slice(0, -1) || "the options"} must be an object`];
   return Object.entries(options).flatMap(([key, value]) => {
@@ -109,28 +116,33 @@ function faultsOf(options: unknown, rules: Rules<object>, path = ""): string[] {
     if (!check)
       return `${path}${key} is not an option; there are ${Object.keys(rules).join(", ")}`;
     if (value === undefined) return [];
-    if (typeof check !== "function") return faultsOf(value, check, `${path}${key}.`);
-    const wanted = (check as Rule)(value);
-    return wanted ? `${path}${key} must be ${wanted}` : [];
+    if (typeof check !== "function")
+      return listInvalidOptions(value, check, `${path}${key}.`);
+    const requirement = (check as Rule)(value);
+    return requirement ? `${path}${key} must be ${requirement}` : [];
   });
 }
 
-/** Only a service with a queue can be ordered. @returns what the list must be, if it is not */
-export function orderedFault(
+/**
+ * Checks that the option `ordered` lists only services that consume events.
+ * @returns the end of the error message, or undefined if the list is valid
+ */
+export function findOrderedProblem(
   ordered: readonly string[],
   contracts: NonNullable<BackboneOptions["contracts"]>,
 ): string | undefined {
-  const consuming = contracts.flatMap(({ service, consumes }) =>
+  const consumerNames = contracts.flatMap(({ service, consumes }) =>
     consumes.length > 0 ? service : [],
   );
-  return ordered.every((service) => consuming.includes(service))
+  return ordered.every((service) => consumerNames.includes(service))
     ? undefined
-    : `must be of ${consuming.join(", ")}`;
+    : `must be of ${consumerNames.join(", ")}`;
 }
 
-function conflictsOf(options: BackboneOptions): string[] {
+function listConflicts(options: BackboneOptions): string[] {
   const { mongoUrl, mongoClient, amqpUrl, contracts } = options;
-  const unordered = contracts && orderedFault(options.ordered ?? [], contracts);
+  const orderedProblem =
+    contracts && findOrderedProblem(options.ordered ?? [], contracts);
   return [
     !mongoUrl &&
       !mongoClient &&
@@ -139,16 +151,19 @@ function conflictsOf(options: BackboneOptions): string[] {
     amqpUrl === undefined &&
       "amqpUrl is missing; name RabbitMQ, such as amqp://localhost",
     amqpUrl === false && options.relay && "a relay needs amqpUrl",
-    unordered && `ordered ${unordered}`,
-  ].filter((fault) => typeof fault === "string" && fault !== "") as string[];
+    orderedProblem && `ordered ${orderedProblem}`,
+  ].filter((problem) => typeof problem === "string" && problem !== "") as string[];
 }
 
-/** @throws SetupError that names every wrong option */
-export function settingsOf(options: BackboneOptions): Settings {
-  const wrong = faultsOf(options, RULES);
-  const faults = wrong.length > 0 ? wrong : conflictsOf(options);
-  if (faults.length > 0)
-    throw new SetupError("backbone() has wrong options", faults.join("; and "));
+/**
+ * Validates the options of `backbone()`, and returns them with their defaults.
+ * @throws SetupError that names every invalid option
+ */
+export function resolveSettings(options: BackboneOptions): Settings {
+  const invalidOptions = listInvalidOptions(options, RULES);
+  const problems = invalidOptions.length > 0 ? invalidOptions : listConflicts(options);
+  if (problems.length > 0)
+    throw new SetupError("backbone() has wrong options", problems.join("; and "));
   const { retention = {}, relayOptions: relay = {} } = options;
   const { queuePrefix = "", collectionPrefix = "" } = options;
   return {

@@ -1,4 +1,7 @@
-/** What earlier releases exported from the entry `/contracts`. These names keep working, and nothing is added here. */
+/**
+ * Deprecated exports of the entry point `/contracts`. They keep code for earlier releases working. Don't add new names
+ * here.
+ */
 
 export type {
   /** @deprecated */ ActionName,

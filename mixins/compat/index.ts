@@ -1,4 +1,4 @@
-/** What earlier releases exported from the main entry. These names keep working, and nothing is added here. */
+/** Deprecated exports of the main entry point. They keep code for earlier releases working. Don't add new names here. */
 
 export type {
   /** @deprecated */ Envelope,

@@ -1,4 +1,7 @@
-/** What earlier releases exported from the entry `/operations`. These names keep working, and nothing is added here. */
+/**
+ * Deprecated exports of the entry point `/operations`. They keep code for earlier releases working. Don't add new names
+ * here.
+ */
 
 export {
   /** @deprecated */ type FoundQueue,
@@ -96,7 +99,9 @@ export {
   /** @deprecated */ type JobDoc,
 } from "../outbox/job-row.ts";
 export { /** @deprecated */ inTransaction } from "../outbox/join-or-begin.ts";
-export { /** @deprecated */ publishedBefore } from "../outbox/retention.ts";
+export {
+  /** @deprecated */ countPublishedBefore as publishedBefore,
+} from "../outbox/retention.ts";
 export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
 export {
   /** @deprecated */ FORGET_TOKEN_UPDATE as FORGOTTEN_TOKEN,

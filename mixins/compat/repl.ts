@@ -1,4 +1,6 @@
-/** What earlier releases exported from the entry `/repl`. These names keep working, and nothing is added here. */
+/**
+ * Deprecated exports of the entry point `/repl`. They keep code for earlier releases working. Don't add new names here.
+ */
 
 export {
   /** @deprecated */ type Arguments,

@@ -1,4 +1,7 @@
-/** What earlier releases exported from the entry `/support`. These names keep working, and nothing is added here. */
+/**
+ * Deprecated exports of the entry point `/support`. They keep code for earlier releases working. Don't add new names
+ * here.
+ */
 
 export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
 export {
@@ -30,9 +33,9 @@ export {
 export { /** @deprecated */ WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { /** @deprecated */ dropIndexes } from "../mongo/drop-indexes.ts";
 export {
-  /** @deprecated */ FOR_EVER_S,
-  /** @deprecated */ lifeOf,
+  /** @deprecated */ MAX_TTL_SECONDS as FOR_EVER_S,
   /** @deprecated */ makeIndexes,
+  /** @deprecated */ toTtlSeconds as lifeOf,
 } from "../mongo/make-indexes.ts";
 export {
   /** @deprecated */ type Migration,
@@ -46,12 +49,14 @@ export { /** @deprecated */ upgradeDocuments } from "../mongo/upgrade-documents.
 export {
   /** @deprecated */ ERASED,
   /** @deprecated */ type ErasedDoc,
+  /** @deprecated */ findErasedIds as whoHasLeft,
   /** @deprecated */ isErased,
-  /** @deprecated */ whoHasLeft,
 } from "../outbox/erased-people.ts";
-export { /** @deprecated */ toolsOf } from "../service/backbone-of-service.ts";
+export {
+  /** @deprecated */ createTools as toolsOf,
+} from "../service/backbone-of-service.ts";
 export { /** @deprecated */ startStep } from "../service/start-step.ts";
-export { /** @deprecated */ orderedFault } from "../settings.ts";
+export { /** @deprecated */ findOrderedProblem as orderedFault } from "../settings.ts";
 export {
   /** @deprecated */ DURATION_BUCKETS as SECONDS,
   /** @deprecated */ type MetricDef,

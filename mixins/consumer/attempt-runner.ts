@@ -10,7 +10,7 @@ import type { Logger } from "../contracts/tools.ts";
 import { LetterClosed, recordDropped } from "../dead-letters/closed.ts";
 import type { DeadLetter } from "../dead-letters/dead-letter.ts";
 import { EventClosedError } from "../dead-letters/errors.ts";
-import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
+import { findProcessedIds, isInboxDuplicate } from "../idempotency/inbox.ts";
 import {
   BookkeepingError,
   bookkeeping,
@@ -107,7 +107,7 @@ export class AttemptRunner {
     try {
       await this.#runTransaction([...firstCopies], (item) => item.state.attempts + 1);
     } catch (error) {
-      if (!isAlreadyDone(error, this.#options.context.db)) throw error;
+      if (!isInboxDuplicate(error, this.#options.context.db)) throw error;
       const remainingItems = await this.#findUnprocessed(items);
       if (remainingItems.length === items.length) throw error;
       for (const item of items)
@@ -131,7 +131,7 @@ export class AttemptRunner {
     );
     const processedIds = await bookkeeping(
       "Reading the inbox",
-      doneOf(db, service, eventIds, idsWithHandler),
+      findProcessedIds(db, service, eventIds, idsWithHandler),
     );
     return items.filter(({ event }) => !processedIds.has(event.eventId));
   }
@@ -190,7 +190,7 @@ export class AttemptRunner {
       if (error instanceof LetterClosed) return this.#dropClosedCopy(item, error.letter);
       if (error instanceof EventClosedError)
         return { kind: "failed", error, isFinal: true };
-      if (isAlreadyDone(error, this.#options.context.db)) {
+      if (isInboxDuplicate(error, this.#options.context.db)) {
         if ((await this.#findUnprocessed([item])).length === 0)
           return { kind: "duplicate" };
         // The duplicate key came from an inbox entry that is not majority-committed yet. That entry may still be rolled

@@ -16,7 +16,7 @@ import {
 import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -45,11 +45,11 @@ async function compensate(
   tx: Tx,
   { store: _, signal: __, ...tools }: JobTools<never>,
 ): Promise<void> {
-  const deadLetters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
+  const deadLetters = libraryCollection<DeadLetter>(tx, DEAD_LETTERS);
   const deadLetter = await deadLetters.findOne({ _id: id });
   if (!deadLetter || deadLetter.status === "resolved" || deadLetter.compensatedAt) return;
   const inboxKeys = listInboxKeys(deadLetter);
-  if ((await ownCollection(tx, INBOX).idsAmong(inboxKeys)).size > 0) return;
+  if ((await libraryCollection(tx, INBOX).idsAmong(inboxKeys)).size > 0) return;
   if (deadLetter.status === "replaying")
     throw new UnavailableError("A replay is on its way, and may succeed.");
   const meta = readEventMeta(
@@ -72,7 +72,7 @@ async function compensate(
   await deadLetters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
   // Inserting and deleting the event's inbox entries causes a write conflict with any transaction that is handling a
   // copy of the event. So the handler and the compensation can't commit at the same time.
-  const inbox = ownCollection<Doc>(tx, INBOX).later;
+  const inbox = libraryCollection<Doc>(tx, INBOX).later;
   inbox.insertMany(inboxKeys.map((_id) => ({ _id })));
   inbox.deleteMany({ _id: { $in: inboxKeys } });
   const { code, message, place } = deadLetter;

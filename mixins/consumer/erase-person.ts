@@ -12,10 +12,10 @@ import {
   type DeadLetter,
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
-import { blankAnswers } from "../idempotency/blank-answers.ts";
+import { eraseAnswers } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { DELAYED, type DelayedRow } from "../outbox/delayed-events.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { DELAYED_EVENTS, type DelayedRow } from "../outbox/delayed-events.ts";
 import { rememberErased } from "../outbox/erased-people.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -30,7 +30,7 @@ export async function erasePerson(
   await eraseDeadLetters(tx, registry, personId);
   eraseFailedJobs(tx, personId);
   // An error is ignored, because a periodic cleanup repeats this step.
-  tx.afterCommit(() => void blankAnswers(tx.db).catch(() => {}));
+  tx.afterCommit(() => void eraseAnswers(tx.db).catch(() => {}));
 }
 
 /**
@@ -42,10 +42,10 @@ async function eraseOutboxRows(
   registry: Registry,
   personId: string,
 ): Promise<void> {
-  const outbox = ownCollection<OutboxRow>(tx, OUTBOX);
+  const outbox = libraryCollection<OutboxRow>(tx, OUTBOX);
   for (const { _id, body } of await outbox.find({ person: personId }).toArray())
     await outbox.updateOne({ _id }, { $set: { body: blankBody(body, registry) } });
-  const delayedEvents = ownCollection<DelayedRow>(tx, DELAYED);
+  const delayedEvents = libraryCollection<DelayedRow>(tx, DELAYED_EVENTS);
   for (const { _id, row } of await delayedEvents
     .find({ "row.person": personId })
     .toArray())
@@ -60,7 +60,7 @@ async function eraseDeadLetters(
   registry: Registry,
   personId: string,
 ): Promise<void> {
-  const deadLetters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
+  const deadLetters = libraryCollection<DeadLetter>(tx, DEAD_LETTERS);
   const hasPersonalType: Filter<DeadLetter> = {
     eventType: { $in: listPersonalEventTypes(registry) },
   };
@@ -78,7 +78,7 @@ async function eraseDeadLetters(
       // verify a guess of the erased data.
       { $set: { body: erasedBody, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
     );
-    await ownCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
+    await libraryCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
       deadLetterId: _id,
     });
   }

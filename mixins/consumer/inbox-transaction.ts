@@ -4,7 +4,7 @@
  * unique key, so it has no effect, and is acknowledged as a duplicate.
  */
 import { rejectIfClosed } from "../dead-letters/closed.ts";
-import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { addInboxEntries, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
@@ -29,7 +29,7 @@ export const runInboxTransaction = <W extends TransactionItem>(
     const entries = items.map((item) =>
       buildInboxEntry(context, item, attempt(item), now),
     );
-    claim(context.db, run, entries);
+    addInboxEntries(context.db, run, entries);
     await bookkeeping("The inbox's claim", run.attempt.send());
     await rejectClosedDeadLetters(context, items);
     // 2. Run the handler. Its writes and the events that it publishes are part of this transaction.

@@ -1,5 +1,5 @@
-import { claim, INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { addInboxEntries, INBOX, inboxKey } from "../idempotency/inbox.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { newId } from "../util/values/ids.ts";
 import type { ConsumerContext } from "./work-item.ts";
@@ -19,7 +19,9 @@ export function probeInbox({ backbone, service, db }: ConsumerContext): Promise<
     at: backbone.clock(),
   };
   return withTransaction(backbone.client, async (_, run) => {
-    claim(db, run, [{ ...entryFields, attempt: 1, episode: 1, result: "ignored" }]);
-    run.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
+    addInboxEntries(db, run, [
+      { ...entryFields, attempt: 1, episode: 1, result: "ignored" },
+    ]);
+    run.add(libraryCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
   });
 }

@@ -19,7 +19,7 @@ import {
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { RecordedError, toErrorReport } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
@@ -142,7 +142,7 @@ export class RetryRouter {
     const cycleFailures =
       entry?.failures.filter(({ episode }) => episode === state.episode) ?? [];
     if (cycleFailures.length <= failuresInHeader) return cycleFailures;
-    const query = ownCollection<DeadLetter>(this.#db, DEAD_LETTERS).findOne(
+    const query = libraryCollection<DeadLetter>(this.#db, DEAD_LETTERS).findOne(
       { eventId, consumer: this.#service, status: "discarded" },
       { projection: { updatedAt: 1 } },
     );
@@ -188,6 +188,6 @@ export class RetryRouter {
   }
 
   #attemptsCollection() {
-    return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
+    return libraryCollection<AttemptsEntry>(this.#db, ATTEMPTS);
   }
 }

@@ -3,8 +3,8 @@ import type { EventName } from "../contracts/contract.ts";
 import { findErasedPersonId } from "../contracts/personal.ts";
 import { Batch } from "../mongo/batching/batch.ts";
 import { Run } from "../mongo/run.ts";
-import { inScope } from "../mongo/scope.ts";
-import { snapshot } from "../mongo/snapshot.ts";
+import { runInScope } from "../mongo/scope.ts";
+import { deepCopy } from "../mongo/snapshot.ts";
 import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { openTx } from "../outbox/tx.ts";
 import {
@@ -54,7 +54,7 @@ export async function runHandlers(
     const { tx, committed: onCommitted } = openTx(options, run);
     afterCommitHooks.push(onCommitted);
     // The handler gets a copy of the event, because it may modify the event and then run again.
-    return { event: snapshot(event) as typeof event, tx };
+    return { event: deepCopy(event) as typeof event, tx };
   };
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
@@ -73,7 +73,7 @@ export async function runHandlers(
       const arrivals = group.map((item) => toArrival(item, run)) as Arrivals;
       const [{ tx }] = arrivals;
       const handle = () => runHandler(context, firstItem, arrivals, abort.signal);
-      await isolateContext(() => inScope({ tx, run }, handle)).catch(
+      await isolateContext(() => runInScope({ tx, run }, handle)).catch(
         rethrowFromApplication,
       );
       for (const personId of group.flatMap((item) => findPersonToErase(item) ?? []))

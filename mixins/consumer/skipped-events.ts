@@ -13,10 +13,10 @@ import {
   INBOX,
   type InboxEntry,
   inboxKey,
-  isAlreadyDone,
-  SKIPPED,
+  isInboxDuplicate,
+  SKIPPED_FILTER,
 } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import {
@@ -95,7 +95,10 @@ export async function runWithSkipRules(
     await runTransaction();
   } catch (error) {
     const handledItems = items.filter((item) => !unhandledItems.includes(item));
-    if (!isAlreadyDone(error, db) || !(await deleteSkippedEntries(context, handledItems)))
+    if (
+      !isInboxDuplicate(error, db) ||
+      !(await deleteSkippedEntries(context, handledItems))
+    )
       throw error;
     await runTransaction();
   }
@@ -144,9 +147,9 @@ async function deleteSkippedEntries(
   handledItems: readonly ReceivedEvent[],
 ): Promise<boolean> {
   const keys = handledItems.map(({ event }) => inboxKey(service, event.eventId));
-  const deletion = ownCollection<InboxEntry>(db, INBOX).deleteMany({
+  const deletion = libraryCollection<InboxEntry>(db, INBOX).deleteMany({
     _id: { $in: keys },
-    ...SKIPPED,
+    ...SKIPPED_FILTER,
   });
   return (await bookkeeping("Reopening skipped events", deletion)).deletedCount > 0;
 }

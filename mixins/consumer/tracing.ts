@@ -1,5 +1,5 @@
 import { LetterClosed } from "../dead-letters/closed.ts";
-import { isAlreadyDone } from "../idempotency/inbox.ts";
+import { isInboxDuplicate } from "../idempotency/inbox.ts";
 import { startCopySpan, startProcessSpan } from "../telemetry/message-spans.ts";
 import { inSpan, type Span, withSpan } from "../telemetry/span.ts";
 import type { NextStep } from "./retry-policy.ts";
@@ -31,7 +31,7 @@ export async function traceHandling(
     await withSpan(firstSpan, () => handle(tracedItems));
   } catch (error) {
     if (otherSpans.length > 0) throw error;
-    if (isAlreadyDone(error, db) || error instanceof LetterClosed)
+    if (isInboxDuplicate(error, db) || error instanceof LetterClosed)
       firstSpan.set({ [`${tracer.namespace}.duplicate`]: true });
     else firstSpan.failed(error);
     firstSpan.end();

@@ -1,7 +1,9 @@
 /**
- * moleculer-db's MongoDB adapter on the backbone's client: every change of an entity and its event are one transaction.
- * Moleculer clones adapters with the schema, which loses `#private` members.
- * The generic overloads let it pass as moleculer-db's `DbAdapter`, whose results are never null, and whose `clear` has none.
+ * An adapter for moleculer-db that uses the library's MongoDB client, and stores every change of an entity in one
+ * transaction with its event.
+ *
+ * The class has no `#private` members, because Moleculer clones the adapter with the service's schema, which would lose
+ * them. The generic overloads exist only to match moleculer-db's type `DbAdapter`, whose methods never return null.
  */
 import type { Service, ServiceBroker } from "moleculer";
 import MongoDbAdapter from "moleculer-db-adapter-mongo";
@@ -18,20 +20,23 @@ import {
 } from "mongodb";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
-import { backboneOf } from "../service/backbone-of-service.ts";
+import { getBackbone } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { getField } from "../util/values/part-of.ts";
 import {
   changeEntities,
   changeEntity,
   type DbService,
+  getAdapterSession,
   pickChanged,
-  takeSession,
 } from "./entity-events.ts";
 import type { Search } from "./search.ts";
 
-/** What the official adapter does the same way for driver 7. Its own types describe driver 3. */
-interface Official {
+/**
+ * The members that are inherited from moleculer-db-adapter-mongo, because they also work with version 7 of the MongoDB
+ * driver. They are declared here, because that package's types describe version 3.
+ */
+interface BaseAdapter {
   service: DbService;
   collection: Collection;
   init(broker: ServiceBroker, service: Service): void;
@@ -40,22 +45,28 @@ interface Official {
   beforeSaveTransformID(entity: Document, idField: string): Document;
   afterRetrieveTransformID(entity: Document, idField: string): Document;
 }
-const Official = MongoDbAdapter as unknown as new (uri: string) => Official;
+const BaseAdapter = MongoDbAdapter as unknown as new (uri: string) => BaseAdapter;
 
 interface AdapterOptions {
   /**
-   * true: as with moleculer-db-adapter-mongo, `undefined` in an update stores null, and `updateMany` counts and publishes
-   * the entities that have changed. That is the default; with `false`, `undefined` leaves a field as it is, and all that match count.
+   * Whether updates behave as in moleculer-db-adapter-mongo. Default: true.
+   * - true: `undefined` in an update stores null, and `updateMany` counts and publishes only the entities that have
+   *   changed.
+   * - false: `undefined` leaves the field unchanged, and `updateMany` counts and publishes all entities that match.
    */
   dropIn?: boolean;
 }
 
 /**
- * Inside `this.transaction` or a handler of `consumes` it joins that transaction.
+ * A moleculer-db adapter that publishes an event for every created, updated or removed entity. Inside
+ * `this.transaction` or an event handler, its writes are part of that transaction.
  * @example { mixins: [DbService, outboxMixin()], adapter: new OutboxAdapter(), collection: "products" }
  */
-export class OutboxAdapter extends Official {
-  /** Tells the mixins that it needs the running call and transaction. */
+export class OutboxAdapter extends BaseAdapter {
+  /**
+   * Marks this adapter as publishing events. `outboxMixin()` rejects a moleculer-db service whose adapter lacks this
+   * flag.
+   */
   readonly writesEvents = true;
   readonly dropIn: boolean | undefined;
   declare client: MongoClient;
@@ -74,13 +85,13 @@ export class OutboxAdapter extends Official {
   override init(broker: ServiceBroker, service: Service): void {
     super.init(broker, service);
     const name = String(getField(service.schema, "collection"));
-    const { client, database } = backboneOf(service);
+    const { client, database } = getBackbone(service);
     this.client = client;
     this.db = database(normalizeServiceName(service));
     this.collection = this.db.collection(name);
   }
 
-  /** The backbone connects before any service starts, and disconnects after the last one has stopped. */
+  /** Does nothing, because the `backbone()` middleware opens and closes the connection to MongoDB. */
   async connect(): Promise<void> {}
   async disconnect(): Promise<void> {}
 
@@ -95,9 +106,9 @@ export class OutboxAdapter extends Official {
     const { query, search, sort, offset, limit } = params ?? {};
     const score = { _score: { $meta: "textScore" } } as const;
     return this.collection.find(
-      filterOf({ ...(query && { query }), ...(search && { search }) }),
+      buildFilter({ ...(query && { query }), ...(search && { search }) }),
       {
-        ...sessionOf(this),
+        ...getSessionOptions(this),
         ...(search
           ? { projection: score, sort: score }
           : sort && { sort: this.transformSort(sort) }),
@@ -110,12 +121,12 @@ export class OutboxAdapter extends Official {
     return this.createCursor(search).toArray();
   }
   count(search: Search = {}): Promise<number> {
-    return this.collection.countDocuments(filterOf(search), sessionOf(this));
+    return this.collection.countDocuments(buildFilter(search), getSessionOptions(this));
   }
   findOne(query: Document): Promise<Document | null>;
   findOne<T>(query: Document): Promise<T>;
   findOne(query: Document): Promise<Document | null> {
-    return this.collection.findOne(query, sessionOf(this));
+    return this.collection.findOne(query, getSessionOptions(this));
   }
   findById(id: unknown): Promise<Document | null>;
   findById<T>(id: unknown): Promise<T>;
@@ -156,31 +167,35 @@ export class OutboxAdapter extends Official {
       this.collection.findOneAndDelete(byId(this, id), { session }),
     );
   }
-  /** One event for each entity that it counts. */
+  /**
+   * Updates the matching entities, and returns the number of changed entities (with `dropIn: false`, of matched ones).
+   * It publishes one event for each entity that it counts.
+   */
   async updateMany(query: Document, update: Document): Promise<number> {
     const docs = await changeEntities(this.service, "updated", async (session) => {
-      const before = await this.collection.find(query, { session }).toArray();
-      const found = { _id: { $in: before.map(({ _id }) => _id) } };
-      // The positional `$` needs the query.
-      await this.collection.updateMany({ $and: [query, found] }, update, {
+      const docsBefore = await this.collection.find(query, { session }).toArray();
+      const idFilter = { _id: { $in: docsBefore.map(({ _id }) => _id) } };
+      // The original query is passed in addition to the ids, because the positional operator `$` in an update depends
+      // on it.
+      await this.collection.updateMany({ $and: [query, idFilter] }, update, {
         ignoreUndefined: ignoresUndefined(this, update),
         session,
       });
-      const after = await this.collection.find(found, { session }).toArray();
-      const changed = pickChanged(before, after);
-      return this.dropIn === false ? after : changed;
+      const docsAfter = await this.collection.find(idFilter, { session }).toArray();
+      const changedDocs = pickChanged(docsBefore, docsAfter);
+      return this.dropIn === false ? docsAfter : changedDocs;
     });
     return docs.length;
   }
-  /** One event for each entity. */
+  /** Deletes the matching entities, publishes one event for each, and returns their number. */
   async removeMany(query: Document): Promise<number> {
     const docs = await changeEntities(this.service, "removed", async (session) => {
-      const found = await this.collection.find(query, { session }).toArray();
+      const matchedDocs = await this.collection.find(query, { session }).toArray();
       await this.collection.deleteMany(
-        { _id: { $in: found.map(({ _id }) => _id) } },
+        { _id: { $in: matchedDocs.map(({ _id }) => _id) } },
         { session },
       );
-      return found;
+      return matchedDocs;
     });
     return docs.length;
   }
@@ -203,15 +218,15 @@ function ignoresUndefined(adapter: OutboxAdapter, update: Document): boolean {
   return adapter.dropIn === false;
 }
 
-/** `$eq`, because moleculer-db lets callers send an object as the id. */
+/** Builds the filter for an id. It uses `$eq`, because a caller could send an object with a query operator as the id. */
 const byId = (adapter: OutboxAdapter, id: unknown): Document => ({
   _id: { $eq: adapter.stringToObjectID(id) },
 });
 
-const filterOf = ({ query = {}, search }: Search): Filter<Document> =>
+const buildFilter = ({ query = {}, search }: Search): Filter<Document> =>
   search ? { ...query, $text: { $search: search } } : query;
 
-function sessionOf({ service }: OutboxAdapter): { session?: ClientSession } {
-  const tx = findOuterTx(backboneOf(service).database(normalizeServiceName(service)));
-  return tx ? { session: takeSession(tx) } : {};
+function getSessionOptions({ service }: OutboxAdapter): { session?: ClientSession } {
+  const tx = findOuterTx(getBackbone(service).database(normalizeServiceName(service)));
+  return tx ? { session: getAdapterSession(tx) } : {};
 }

@@ -1,4 +1,4 @@
-/** What the adapters of moleculer-db share: a change of entities is committed together with an event for each. */
+/** Helpers for the moleculer-db adapters, which commit a change of entities together with one event for each entity. */
 import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
@@ -9,26 +9,32 @@ import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { transaction } from "../outbox.mixin.ts";
-import { backboneOf } from "../service/backbone-of-service.ts";
+import { getBackbone } from "../service/backbone-of-service.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { getField } from "../util/values/part-of.ts";
 
-/** The methods that moleculer-db gives a service. */
+/** A service with the methods that the moleculer-db mixin adds. */
 export interface DbService extends Service {
   transformDocuments(ctx: unknown, params: object, doc: Document): Promise<Document>;
   clearCache(): Promise<void>;
 }
 
-type Change = "created" | "updated" | "removed";
+type ChangeType = "created" | "updated" | "removed";
 
-/** Unlike `tx.session`, it never restarts the function, because an adapter's operations wait for the deferred inserts. */
-export const takeSession = (tx: Tx): ClientSession =>
+/**
+ * Returns the transaction's session for an adapter. `tx.session` restarts the transaction's function if inserts are
+ * still buffered. This function does not need to, because an adapter's operations are queued behind those inserts.
+ */
+export const getAdapterSession = (tx: Tx): ClientSession =>
   (findRun(tx) as Run).lendSession(true);
 
-/** Simultaneous changes of one entity take turns and share commits, because their transactions would abort each other. */
+/**
+ * Changes one entity and publishes its event. Simultaneous changes of the same entity run one after the other and may
+ * share a commit, because parallel transactions would have write conflicts.
+ */
 export async function changeEntity<D extends Document>(
   service: DbService,
-  change: Change,
+  changeType: ChangeType,
   id: unknown,
   write: (session: ClientSession) => Promise<D | null>,
 ): Promise<D | null> {
@@ -37,13 +43,16 @@ export async function changeEntity<D extends Document>(
     return doc ? [doc] : [];
   };
   const group = `entity/${JSON.stringify(id)}`;
-  return (await changeEntities(service, change, writeOne, { group }))[0] ?? null;
+  return (await changeEntities(service, changeType, writeOne, { group }))[0] ?? null;
 }
 
-/** Makes a change and publishes each changed entity, as the service's `fields` and `excludeFields` show it. */
+/**
+ * Runs `write` in a transaction, and publishes an event for each document that it returns. The payload has only the
+ * fields that the service's settings `fields` and `excludeFields` allow.
+ */
 export async function changeEntities<D extends Document>(
   service: DbService,
-  change: Change,
+  changeType: ChangeType,
   write: (session: ClientSession) => Promise<D[]>,
   options?: GroupOptions,
 ): Promise<D[]> {
@@ -53,73 +62,82 @@ export async function changeEntities<D extends Document>(
       "add outboxMixin() to its mixins",
     );
   const { ctx } = getScope();
-  const running = findOuterTx(
-    backboneOf(service).database(normalizeServiceName(service)),
+  const outerTx = findOuterTx(
+    getBackbone(service).database(normalizeServiceName(service)),
   );
-  const eventType = `${getField(service.schema, "entity") ?? normalizeServiceName(service)}.${change}`;
+  const eventType = `${getField(service.schema, "entity") ?? normalizeServiceName(service)}.${changeType}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
-    docs = await write(takeSession(tx));
-    const shown: Document[] = [];
+    docs = await write(getAdapterSession(tx));
+    const entities: Document[] = [];
     for (const doc of docs) {
       const entity = await service.transformDocuments(ctx, {}, doc);
       tx.publish(eventType as never, toPayload(entity) as never, {
         aggregateId: String(doc._id),
         optional: true,
       });
-      shown.push(entity);
+      entities.push(entity);
     }
-    // An idempotency key stores this, so it must not contain hidden fields.
-    return shown.length > 1 ? shown : shown[0];
+    // The filtered entities are returned instead of the documents. If the call has an idempotency key, this result is
+    // stored as its response, so it must not contain hidden fields.
+    return entities.length > 1 ? entities : entities[0];
   };
-  if (running) {
+  if (outerTx) {
     await transaction.call(service, ctx, work);
-    // moleculer-db clears its cache before this commit, and a read in between would fill it with the old state.
-    running.afterCommit(() => void service.clearCache().catch(() => {}));
+    // The cache is cleared again after the commit. moleculer-db clears it before the commit, so a read in between could
+    // fill it with the old data.
+    outerTx.afterCommit(() => void service.clearCache().catch(() => {}));
   } else
     await transaction
-      .call(service, ctx, async (tx) => (await work(tx)) ?? nothingChanged(), options)
-      .catch(unlessUnchanged);
+      .call(service, ctx, async (tx) => (await work(tx)) ?? throwUnchanged(), options)
+      .catch(ignoreUnchanged);
   return docs;
 }
 
-/** Rolls back, so that an idempotency key is not used up by a call that moleculer-db then refuses as not found. */
+/**
+ * Thrown to roll back a transaction that has changed nothing. A commit would use up the call's idempotency key,
+ * although moleculer-db then rejects the call as "not found".
+ */
 class Unchanged extends Error {}
-function nothingChanged(): never {
+function throwUnchanged(): never {
   throw new Unchanged();
 }
-function unlessUnchanged(error: unknown): void {
+function ignoreUnchanged(error: unknown): void {
   if (!(error instanceof Unchanged)) throw error;
 }
 
-/** The entity as consumers will read it, without its largest fields if it does not fit into an event. */
+/**
+ * Converts an entity to the JSON payload of its event. If the payload is too large, the largest fields are removed, and
+ * their names are listed in `_omitted`.
+ */
 function toPayload(entity: Document): Document {
   const payload: Document = JSON.parse(JSON.stringify(entity));
-  let excess = measure(payload) - MAX_PAYLOAD_BYTES;
-  if (excess <= 0) return payload;
+  let excessBytes = measureJsonBytes(payload) - MAX_PAYLOAD_BYTES;
+  if (excessBytes <= 0) return payload;
   const fields = Object.entries(payload)
-    .map(([name, value]) => ({ name, bytes: measure(value) }))
+    .map(([name, value]) => ({ name, bytes: measureJsonBytes(value) }))
     .sort((a, b) => b.bytes - a.bytes);
   const _omitted: string[] = [];
-  excess += measure({ _omitted });
+  excessBytes += measureJsonBytes({ _omitted });
   for (const { name, bytes } of fields) {
-    if (excess <= 0) break;
+    if (excessBytes <= 0) break;
     delete payload[name];
     _omitted.push(name);
-    excess -= bytes;
+    excessBytes -= bytes;
   }
   return { ...payload, _omitted };
 }
 
-const measure = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
+const measureJsonBytes = (value: unknown): number =>
+  Buffer.byteLength(JSON.stringify(value));
 
-/** The documents of `after` that are not among those of `before`. */
+/** Returns the documents of `after` that have no identical document in `before`. */
 export function pickChanged(
   before: readonly Document[],
   after: readonly Document[],
   { EJSON }: Pick<typeof BSON, "EJSON"> = BSON,
 ): Document[] {
-  const print = (doc: Document): string => EJSON.stringify(doc, { relaxed: false });
-  const known = new Set(before.map(print));
-  return after.filter((doc) => !known.has(print(doc)));
+  const serialize = (doc: Document): string => EJSON.stringify(doc, { relaxed: false });
+  const oldVersions = new Set(before.map(serialize));
+  return after.filter((doc) => !oldVersions.has(serialize(doc)));
 }

@@ -1,4 +1,4 @@
-/** What moleculer-db passes to an adapter's `find` and `count`. */
+/** The parameters that moleculer-db passes to an adapter's `find` and `count`. */
 import type { Document } from "mongodb";
 
 export interface Search {

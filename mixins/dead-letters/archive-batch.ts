@@ -9,10 +9,10 @@ import type { Backbone } from "../backbone.ts";
 import { blankBody, findPersonId } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
-import { wasErased } from "../outbox/erased-people.ts";
+import { checkErasedInTransaction } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
 import { deriveEventMeta } from "../telemetry/propagation.ts";
 import { decideArchiving } from "./archive.ts";
@@ -133,12 +133,12 @@ async function archiveOne(
   incoming: IncomingDeadLetter,
   now: Date,
 ): Promise<{ outcome: keyof ArchiveCounts; isNew?: boolean }> {
-  const deadLetters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
+  const deadLetters = libraryCollection<DeadLetter>(db, DEAD_LETTERS);
   const existing = await deadLetters.findOne({ _id: incoming.id }, { session });
   const keys = [{ ...incoming, replayedAs: [] }, ...(existing ? [existing] : [])].flatMap(
     listInboxKeys,
   );
-  const inbox = ownCollection<InboxEntry>(db, INBOX);
+  const inbox = libraryCollection<InboxEntry>(db, INBOX);
   const isHandled = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
   const isCorrected =
     existing !== null && (await isCorrection(db, existing, incoming, backbone.registry));
@@ -161,7 +161,9 @@ async function archiveOne(
   if (kind === "insert") await deadLetters.insertOne(document, { session });
   else await deadLetters.replaceOne({ _id: document._id }, document, { session });
   await writeChunks(db, session, document._id, incoming.content);
-  await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, { session });
+  await libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, {
+    session,
+  });
   return kind === "insert"
     ? { outcome: "archived", isNew: true }
     : { outcome: "reopened", isNew: isCorrected && !existing?.compensatedAt };
@@ -197,7 +199,10 @@ async function redactIfErased(
 ): Promise<IncomingDeadLetter> {
   const { def } = registry.event(incoming.eventType) ?? {};
   const personId = findPersonId(def, parseEnvelopeFields(incoming.content).payload);
-  if (personId === undefined || !(await wasErased(db, session, personId, now)))
+  if (
+    personId === undefined ||
+    !(await checkErasedInTransaction(db, session, personId, now))
+  )
     return incoming;
   return {
     ...incoming,

@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import type { StoredBody } from "./archive.ts";
 import {
@@ -39,7 +39,7 @@ export async function writeChunks(
   content: Buffer,
 ): Promise<void> {
   if (!needsChunks(content)) return;
-  const chunks = ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
+  const chunks = libraryCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
   await chunks.deleteMany({ deadLetterId }, { session });
   for (let index = 0; index * CHUNK_BYTES < content.length; index++) {
     const data = content.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
@@ -57,14 +57,14 @@ export async function writeChunks(
  */
 export const deleteOrphanedChunks = (db: Db): Promise<void> =>
   withTransaction(db.client, async (session) => {
-    const chunks = ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
+    const chunks = libraryCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
     const orphans = await chunks
       .aggregate<{ _id: string }>(
         [
           { $group: { _id: "$deadLetterId" } },
           {
             $lookup: {
-              from: ownName(db, DEAD_LETTERS),
+              from: toPrefixedName(db, DEAD_LETTERS),
               localField: "_id",
               foreignField: "_id",
               pipeline: [{ $project: { _id: 1 } }],
@@ -90,7 +90,7 @@ export async function loadContent(
 ): Promise<Buffer> {
   if (deadLetter.bodyEncoding !== "chunks")
     return Buffer.from(deadLetter.body, deadLetter.bodyEncoding);
-  const chunks = await ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS)
+  const chunks = await libraryCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS)
     .find({ deadLetterId: deadLetter._id })
     .sort({ index: 1 })
     .toArray();

@@ -4,7 +4,7 @@
  * left unchanged, and is reported as done.
  */
 import type { Filter } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { codeOf, isTransient, messageOfError } from "../util/errors/failure.ts";
@@ -52,7 +52,7 @@ export async function countSelection(
   params: DeadLetterParams<"count">,
 ): Promise<DeadLetterResult<"count">> {
   await resolveReplays(archive);
-  const deadLetters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
+  const deadLetters = libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS);
   return {
     count: await deadLetters.countDocuments(buildSelectionFilter(archive, params)),
   };
@@ -73,7 +73,7 @@ export async function selectPage(
       { deadAt: position.at, _id: { $gt: position.id } },
     ],
   };
-  const docs = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
+  const docs = await libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(
       { $and: [buildSelectionFilter(archive, params), afterPosition ?? {}] },
       { projection: { episode: 1, deadAt: 1 } },
@@ -101,7 +101,7 @@ export async function loadSnapshots(
   { db }: Archive,
   { ids }: DeadLetterParams<"freeze">,
 ): Promise<DeadLetterResult<"freeze">> {
-  const docs = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
+  const docs = await libraryCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { episode: 1 } })
     .toArray();
   const episodes = new Map(docs.map(({ _id, episode }) => [_id, episode]));
@@ -112,7 +112,7 @@ export async function loadStatuses(
   { db }: Archive,
   { ids }: DeadLetterParams<"statuses">,
 ): Promise<DeadLetterResult<"statuses">> {
-  const docs = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
+  const docs = await libraryCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { status: 1 } })
     .toArray();
   return { items: docs.map(({ _id, status }) => ({ id: _id, status })) };
@@ -123,7 +123,7 @@ export async function countByStatus(
   { operationId, resolvedUpTo }: DeadLetterParams<"tally">,
 ): Promise<DeadLetterResult<"tally">> {
   await resolveReplays(archive);
-  const deadLetters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
+  const deadLetters = libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS);
   const countWithStatus = (status: DeadLetter["status"], limit?: number) =>
     deadLetters.countDocuments(
       { operationId, status, consumer: archive.service },
@@ -197,12 +197,12 @@ function changeInTransaction(
     .inTransaction(async (tx) => {
       // Skip the dead letters that this operation has already changed. An earlier run of the same step may have crashed
       // after its commit, or may still be running.
-      const doneIds = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
+      const doneIds = await libraryCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
         "deadLetterId",
         { deadLetterId: ids, "detail.operationId": operationId },
       );
       const outcomes = new Map((doneIds as string[]).map((id) => [id, toDone(id)]));
-      const docs = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+      const docs = await libraryCollection<DeadLetter>(tx, DEAD_LETTERS)
         .find({ ...filter, _id: ids, consumer })
         .toArray();
       const deadLetters = new Map(docs.map((deadLetter) => [deadLetter._id, deadLetter]));

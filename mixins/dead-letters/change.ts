@@ -3,7 +3,7 @@
  * state, the audit entry and, for a replay, the outbox row.
  */
 
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { checkVersion } from "../util/errors/check-version.ts";
 import { newId } from "../util/values/ids.ts";
@@ -45,7 +45,7 @@ export async function changeDeadLetter(
   decide: DecideChange,
 ): Promise<void> {
   await backbone.store(service, { actorId, correlationId }).inTransaction(async (tx) => {
-    const deadLetter = await ownCollection<DeadLetter>(tx, DEAD_LETTERS).findOne({
+    const deadLetter = await libraryCollection<DeadLetter>(tx, DEAD_LETTERS).findOne({
       _id: id,
       consumer: service,
     });
@@ -70,7 +70,7 @@ export async function writeChanges(
   changes: readonly DeadLetterChange[],
 ): Promise<void> {
   if (changes.length === 0) return;
-  await ownCollection<DeadLetter>(tx, DEAD_LETTERS).bulkWrite(
+  await libraryCollection<DeadLetter>(tx, DEAD_LETTERS).bulkWrite(
     changes.map(({ letter: { _id, version }, set }) => ({
       updateOne: {
         filter: { _id, version },
@@ -78,7 +78,7 @@ export async function writeChanges(
       },
     })),
   );
-  await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).insertMany(
+  await libraryCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).insertMany(
     changes.map(({ letter: { _id, consumer, eventId }, step, detail }) => ({
       _id: newId(),
       deadLetterId: _id,

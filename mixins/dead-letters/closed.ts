@@ -9,7 +9,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Registry } from "../contracts/registry.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { newId } from "../util/values/ids.ts";
 import { compareBody } from "./compare-body.ts";
@@ -107,7 +107,7 @@ export async function recordDropped(
   session?: ClientSession,
 ): Promise<void> {
   const { _id: deadLetterId, consumer, eventId, status } = deadLetter;
-  await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(
+  await libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(
     {
       _id: newId(),
       deadLetterId,
@@ -156,4 +156,4 @@ function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
  * majority yet. Such a compensation has released the event's inbox entry, so only this read can stop the handler.
  */
 const findWithLocalRead = (db: Db, filter: Filter<DeadLetter>) =>
-  ownCollection<DeadLetter>(db, DEAD_LETTERS).find(filter, { readConcern: "local" });
+  libraryCollection<DeadLetter>(db, DEAD_LETTERS).find(filter, { readConcern: "local" });

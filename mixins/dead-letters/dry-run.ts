@@ -1,5 +1,5 @@
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -23,7 +23,7 @@ export async function dryRun(
   const deadLetter = await loadDeadLetter(archive, id);
   const content = await loadContent(db, deadLetter);
   const keys = listInboxKeys(deadLetter);
-  const inboxEntry = await ownCollection<InboxEntry>(db, INBOX).findOne({
+  const inboxEntry = await libraryCollection<InboxEntry>(db, INBOX).findOne({
     _id: { $in: keys },
   });
   const refusal = catchRefusal(() => checkReplay(archive, deadLetter, content, options));

@@ -9,7 +9,7 @@ import {
   encodeCursor,
   type Page,
 } from "../contracts/schema/paging.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -67,7 +67,7 @@ export async function listDeadLetters(
       ],
     }),
   };
-  const docs = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
+  const docs = await libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(match, { projection: { body: 0, properties: 0 } })
     .sort({ deadAt: -1, _id: -1 })
     .limit(limit + 1)
@@ -129,7 +129,7 @@ export async function groupDeadLetters(
     firstSeen: Date;
     lastSeen: Date;
   };
-  const rows = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
+  const rows = await libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .aggregate<Row>(
       [
         { $match: buildFilter({ status: "open", ...filter, consumer: archive.service }) },
@@ -170,7 +170,7 @@ export async function loadDeadLetter(
   { db, service }: Archive,
   id: string,
 ): Promise<DeadLetter> {
-  const deadLetter = await ownCollection<DeadLetter>(db, DEAD_LETTERS).findOne({
+  const deadLetter = await libraryCollection<DeadLetter>(db, DEAD_LETTERS).findOne({
     _id: id,
     consumer: service,
   });
@@ -188,10 +188,10 @@ export async function showDeadLetter(
   const { db, backbone } = archive;
   const [content, attempts, audit] = await Promise.all([
     loadContent(db, deadLetter),
-    ownCollection<AttemptsEntry>(db, ATTEMPTS)
+    libraryCollection<AttemptsEntry>(db, ATTEMPTS)
       .find({ _id: { $in: listInboxKeys(deadLetter) } })
       .toArray(),
-    ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
+    libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
       .find({ deadLetterId: id })
       .sort({ _id: 1 })
       .limit(MAX_AUDIT_ENTRIES)
@@ -218,7 +218,7 @@ export async function listAuditEntries(
       _id: { $lt: decodeCursor(cursor) },
     }),
   };
-  const docs = await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
+  const docs = await libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
     .find(match)
     .sort({ _id: -1 })
     .limit(limit + 1)

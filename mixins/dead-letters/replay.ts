@@ -5,7 +5,7 @@ import { decodeBodyText, parseTimestamp } from "../amqp/body-text.ts";
 import { readEventMeta } from "../amqp/message.ts";
 import { HEADER } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
-import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -49,7 +49,7 @@ export async function prepareReplay(
       queue,
       headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: deadLetter._id },
     },
-    arrived: ON_ARRIVAL,
+    arrived: SET_BY_SERVER,
   };
   tx.enqueue(row);
   const replayedAs = withNewId

@@ -5,7 +5,7 @@
  */
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import type { Archive } from "./archive-batch.ts";
 import { type DeadLetterChange, writeChanges } from "./change.ts";
 import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";
@@ -66,7 +66,7 @@ function findHandled(
       { $cond: [{ $ifNull: ["$eventId", false] }, ["$eventId"], []] },
     ],
   };
-  return ownCollection<DeadLetter>(db, DEAD_LETTERS)
+  return libraryCollection<DeadLetter>(db, DEAD_LETTERS)
     .aggregate<HandledDeadLetter>([
       { $match: { ...filter, consumer: service } },
       {
@@ -80,7 +80,7 @@ function findHandled(
       },
       {
         $lookup: {
-          from: ownName(db, INBOX),
+          from: toPrefixedName(db, INBOX),
           localField: "keys",
           foreignField: "_id",
           as: "done",
@@ -103,7 +103,7 @@ async function markResolved(
   if (handled.length === 0) return 0;
   const actorId = `system:${service}`;
   return backbone.store(service, { actorId }).inTransaction(async (tx) => {
-    const currentDocs = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+    const currentDocs = await libraryCollection<DeadLetter>(tx, DEAD_LETTERS)
       .find(
         { _id: { $in: handled.map(({ _id }) => _id) } },
         { projection: { version: 1 } },

@@ -1,2 +1,5 @@
-/** For domains that import this path; new ones use `#shared/domain/domain`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#shared/domain/domain`. This file is not part of
+ * the library.
+ */
 export * from "../../services/shared/domain/domain.ts";

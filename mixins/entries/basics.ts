@@ -1,4 +1,4 @@
-/** Errors and ids for a service's actions. This entry gets nothing new. */
+/** The entry point `/basics`, with errors and ids for a service's actions. Don't add new exports here. */
 
 export { checkVersion } from "../util/errors/check-version.ts";
 export { conflict, NotFoundError, notFound } from "../util/errors/errors.ts";

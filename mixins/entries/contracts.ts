@@ -1,4 +1,4 @@
-/** Typed and validated events with versions. */
+/** The entry point `/contracts`, for declaring typed, validated and versioned events. */
 
 export {
   type ActionTypes,
@@ -17,7 +17,7 @@ export { asyncApiOf } from "../operations/asyncapi/document.ts";
 // Deprecated exports of earlier releases.
 
 export * from "../compat/contracts.ts";
-// By name, because declarations can't be merged through `export *`.
+// These interfaces are exported by name, because TypeScript's declaration merging does not work through `export *`.
 export type {
   /** @deprecated */ ContractExtras,
   /** @deprecated */ ServiceDeps,

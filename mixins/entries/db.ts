@@ -1,3 +1,6 @@
-/** For services with moleculer-db. Needs the packages moleculer-db and moleculer-db-adapter-mongo. */
+/**
+ * The entry point `/db`, for services that use moleculer-db. It needs the packages moleculer-db and
+ * moleculer-db-adapter-mongo.
+ */
 
 export { OutboxAdapter } from "../db/adapter.ts";

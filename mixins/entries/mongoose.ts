@@ -1,4 +1,7 @@
-/** For applications with Mongoose 8 or 9. The library does not load Mongoose: it is given the application's own. */
+/**
+ * The entry point `/mongoose`, for Mongoose 8 and 9. The library does not import Mongoose; the application passes its
+ * own instance.
+ */
 
 export { MongooseOutboxAdapter } from "../db/mongoose/adapter.ts";
 export { mongooseTransactions } from "../db/mongoose/middleware.ts";

@@ -1,4 +1,4 @@
-/** The health check, the console, and the service behind it. */
+/** The entry point `/operations`, with the health check, the web console, and the service that the console calls. */
 
 export { checkHealth, type Health } from "../health/health.ts";
 export type { Problem } from "../health/problem.ts";

@@ -1,4 +1,4 @@
-/** `replCommands()` for any Moleculer REPL. */
+/** The entry point `/repl`, with `replCommands()`, which adds the operators' commands to a Moleculer REPL. */
 
 export { type ReplOptions, replCommands } from "../operations/repl/commands.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Importing this entry adds `consumes`, `whilePaused` and `transaction` to Moleculer's own types. The main entry does not, because a
- * service without the mixins may use these names for something else.
+ * Import this entry point to add `consumes`, `whilePaused` and `transaction` to Moleculer's own types. The main entry
+ * point does not add them, because a service without the library's mixins may use these names for something else.
  */
 
 import type { OutboxMethods } from "../outbox.mixin.ts";

@@ -1,4 +1,7 @@
-/** Waiting for a quiet system, and a service tested by itself. */
+/**
+ * The entry point `/testing`. `settled` waits until all background work is done, and `isolate` starts one service
+ * alone.
+ */
 
 export { type Isolated, type IsolateOptions, isolate } from "../testing/isolate.ts";
 export { NotSettledError, type SettleOptions, settled } from "../testing/settled.ts";

@@ -12,10 +12,10 @@ import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
-import { LEFT_TO_SWEEP, RETURNED } from "../outbox/row.ts";
-import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import { UNROUTABLE_ROWS, WAITING_ROWS } from "../outbox/row.ts";
+import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
 import type { Figure, Rate } from "../util/process/traffic.ts";
 import { later } from "../util/time/clock.ts";
 
@@ -30,9 +30,9 @@ const MAX_COUNT = 100_000;
  * The filter for outbox rows that count as waiting. It leaves out optional events that RabbitMQ has returned because no
  * queue is bound for them, since nobody needs those.
  */
-const AWAITED_ROWS: typeof RETURNED = {
-  ...LEFT_TO_SWEEP,
-  $nor: [{ ...RETURNED, optional: true }],
+const AWAITED_ROWS: typeof UNROUTABLE_ROWS = {
+  ...WAITING_ROWS,
+  $nor: [{ ...UNROUTABLE_ROWS, optional: true }],
 };
 
 const sumRates = (rates: readonly Rate[]): number =>
@@ -101,9 +101,9 @@ async function countInOutboxes(
 ): Promise<number> {
   const count = async (name: string): Promise<number> => {
     const db = withTimedReads(client.db(name));
-    const oldest = await oldestWaiting(db, AWAITED_ROWS);
+    const oldest = await findOldestPendingTime(db, AWAITED_ROWS);
     return oldest && later(oldest, MIN_WAITING_MS) < clock()
-      ? countWaiting(db, MAX_COUNT, AWAITED_ROWS)
+      ? countPendingRows(db, MAX_COUNT, AWAITED_ROWS)
       : 0;
   };
   return (await Promise.all([...databases].map(count))).reduce((a, b) => a + b, 0);
@@ -166,7 +166,7 @@ async function readQueues(
       failuresPerMinute: sumFigure("failed"),
       handlingMs:
         sumFigure("handled") > 0 ? sumFigure("handlingMs") / sumFigure("handled") : null,
-      deadLetters: await ownCollection(db, DEAD_LETTERS).countDocuments(
+      deadLetters: await libraryCollection(db, DEAD_LETTERS).countDocuments(
         { consumer: service, status: "open" },
         { maxTimeMS: MAX_TIME_MS },
       ),

@@ -6,7 +6,7 @@ import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
@@ -153,7 +153,7 @@ function readRabbitState({ connection, consuming, settings }: Backbone): Depende
  * clock.
  */
 const readLease = (backbone: Backbone): Promise<LeaseWithProblems | null> =>
-  ownCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(
+  libraryCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(
     { _id: LEASE_ID, $expr: { $gt: ["$expiresAt", "$$NOW"] } },
     { projection: { holder: 1, report: 1, ...CURRENT_PROBLEMS } },
   );

@@ -8,7 +8,7 @@ import type { Db } from "mongodb";
 import { listLeftovers, type StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
@@ -273,7 +273,9 @@ function countJobs(
     },
   ];
   return withDeadline(MAX_TIME_MS, (deadline) =>
-    ownCollection<JobDoc>(db, JOBS).aggregate<LaneCount>(pipeline, deadline).toArray(),
+    libraryCollection<JobDoc>(db, JOBS)
+      .aggregate<LaneCount>(pipeline, deadline)
+      .toArray(),
   );
 }
 

@@ -14,7 +14,7 @@ import type { NodeReport } from "../installation/reports.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
 import { listStoredKinds } from "../outbox/job-namespaces.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
@@ -128,7 +128,10 @@ export class ProgressMonitor {
   }
 
   get #leases() {
-    return ownCollection<LeaseWithProblems>(this.#backbone.database("relay"), "leases");
+    return libraryCollection<LeaseWithProblems>(
+      this.#backbone.database("relay"),
+      "leases",
+    );
   }
 
   async #runChecks(): Promise<void> {

@@ -2,14 +2,14 @@
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
 import type { Symptom } from "./watch.ts";
 
 export async function findUnroutable(db: Db, subject: string): Promise<Symptom[]> {
   const row = await withDeadline(MAX_TIME_MS, (deadline) =>
-    ownCollection<OutboxRow>(db, OUTBOX).findOne(
-      { ...RETURNED, optional: { $exists: false } },
+    libraryCollection<OutboxRow>(db, OUTBOX).findOne(
+      { ...UNROUTABLE_ROWS, optional: { $exists: false } },
       { projection: { eventType: 1 }, ...deadline },
     ),
   );

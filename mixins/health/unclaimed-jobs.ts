@@ -5,7 +5,7 @@ import { LEASE_MS } from "../jobs/job.ts";
 import type { StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import type { Finding, Symptom } from "./watch.ts";
@@ -32,7 +32,7 @@ export async function findUnclaimed(
 ): Promise<Finding[]> {
   const findJob = (filter: Filter<JobDoc>): Promise<JobDoc | null> =>
     withDeadline(MAX_TIME_MS, (deadline) =>
-      ownCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
+      libraryCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
     );
   // If no node runs jobs in this database, a collection named `jobs` may belong to the application instead. So check it
   // only if a document has our field `leasedUntil`.

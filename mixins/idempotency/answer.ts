@@ -1,46 +1,53 @@
-/** The stored response to a command with an idempotency key. */
+/**
+ * Defines and reads the stored responses of calls with an idempotency key. The stored fields call a response an
+ * "answer".
+ */
 import type { Collection, Db } from "mongodb";
-import { oncePerTurn } from "../mongo/batching/once-per-turn.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { batchPerTick } from "../mongo/batching/once-per-turn.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 
 export const IDEMPOTENCY = "idempotency";
 
-export interface AnswerDoc {
-  /** SHA-256 of caller, action and key. */
+export interface ResponseDoc {
+  /** The SHA-256 hash of the caller's id, the action's name and the idempotency key. */
   _id: string;
-  /** SHA-256 of the params. */
+  /** The SHA-256 hash of the call's parameters. It shows whether a key is reused with other parameters. */
   hash: string;
-  /** JSON of the result, returned unchanged; or `ERASED_ANSWER`. */
+  /** The response as JSON, or `ERASED_ANSWER` if the response was erased, is encrypted, or was never stored. */
   answer: string;
-  /** The caller. Absent in responses of earlier versions. */
+  /** The id of the caller. It is absent in erased responses, and in responses that earlier releases have stored. */
   actorId?: string;
-  /** The encrypted JSON of a `sealed` response. `answer` is then `ERASED_ANSWER`. */
+  /** The encrypted JSON of a response that contains a secret. If this is set, `answer` is `ERASED_ANSWER`. */
   sealed?: string;
-  /** Of an action that may go on after its commit (`progress.ts`). Absent: the answer is final. */
+  /**
+   * The state of an action that may continue after its commit. While it is `running`, the response is provisional. If
+   * the field is absent, the response is final.
+   */
   state?: "running" | "finished" | "failed";
+  /** A counter that the running action increases every second, to show that its process is alive. */
   heartbeats?: number;
-  /** Used by the TTL index. */
+  /** When the response was stored. A TTL index on this field deletes old responses. */
   at: Date;
 }
 /**
- * Replaces a response that contained a secret or named a deleted person. It is not valid JSON, so no real response can
- * equal it.
+ * Stored in place of a response that contains a secret or mentions a deleted person. It is not valid JSON, so no real
+ * response can equal it.
  */
 export const ERASED_ANSWER = "erased";
 
 export const serializeAnswer = (value: unknown): string =>
   JSON.stringify(value) ?? "null";
 
-export const answers = (db: Db): Collection<AnswerDoc> =>
-  ownCollection<AnswerDoc>(db, IDEMPOTENCY);
+export const answerCollection = (db: Db): Collection<ResponseDoc> =>
+  libraryCollection<ResponseDoc>(db, IDEMPOTENCY);
 
-const readAnswers = oncePerTurn(async (db, ids: string[]) => {
-  const docs = await answers(db)
+const readAnswers = batchPerTick(async (db, ids: string[]) => {
+  const docs = await answerCollection(db)
     .find({ _id: { $in: ids } })
     .toArray();
   return new Map(docs.map((doc) => [doc._id, doc]));
 });
 
-/** Simultaneous calls share one read. */
-export const readAnswer = async (db: Db, id: string): Promise<AnswerDoc | undefined> =>
+/** Reads a stored response by its id. Simultaneous calls share one query. */
+export const readAnswer = async (db: Db, id: string): Promise<ResponseDoc | undefined> =>
   (await readAnswers(db, id)).get(id);

@@ -1,68 +1,79 @@
 /**
- * Removes stored responses that name a deleted person or were given to them. The record that the command was executed
- * is kept.
+ * Erases the stored responses of idempotent calls that mention a deleted person, or were sent to that person. The
+ * idempotency keys are kept, so that the calls don't run again.
  */
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
+import { ERASED_ANSWER, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
 
-const WAITING = { answersWait: true } as const;
+const PENDING_ERASURE = { answersWait: true } as const;
 
-/** With their quotes, so that `an@example.com` does not match `dan@example.com`. */
-const marksOf = ({ _id, naming = [] }: ErasedDoc): string[] => [
+/**
+ * Returns the strings that identify a person in the JSON of a response. Values other than the id include their quotes,
+ * so that `an@example.com` does not match `dan@example.com`.
+ */
+const listSearchTerms = ({
   _id,
-  ...naming.map((text) => JSON.stringify(text)),
+  naming: identifyingValues = [],
+}: ErasedDoc): string[] => [
+  _id,
+  ...identifyingValues.map((text) => JSON.stringify(text)),
 ];
 
 /**
- * For data about a person that are shown without the person's id. Call it in the transaction that erases them.
- * @param values whole values of such responses: an address, or the id of a record
+ * Erases the stored responses that contain one of `values`. Use it for data about a person that responses show without
+ * the person's id. Call it in the transaction that erases the person.
+ * @param values complete string values in those responses, such as an e-mail address or the id of a record
  */
 export async function blankAnswersWith(
   tx: Pick<Tx, "collection" | "now" | "afterCommit" | "db">,
   personId: string,
   values: readonly string[],
 ): Promise<void> {
-  await ownCollection<ErasedDoc>(tx, ERASED).updateOne(
+  await libraryCollection<ErasedDoc>(tx, ERASED).updateOne(
     { _id: personId },
     {
       $setOnInsert: { at: tx.now },
-      $set: WAITING,
+      $set: PENDING_ERASURE,
       $addToSet: { naming: { $each: [...values] } },
     },
     { upsert: true },
   );
-  // If this fails, the archiver's next run repeats it.
-  tx.afterCommit(() => void blankAnswers(tx.db).catch(() => {}));
+  // A failure is ignored, because the dead-letter archiver regularly calls `eraseAnswers` too.
+  tx.afterCommit(() => void eraseAnswers(tx.db).catch(() => {}));
 }
 
 /**
- * Runs outside the transaction that erases the person, because it reads all responses of a day. Until it has finished,
- * `namesErased` prevents such responses from being returned.
+ * Erases the stored responses of all people who are marked as waiting for that. It runs outside the transaction that
+ * erases a person, because it scans a whole day of responses. Until it has finished, `mentionsErasedPerson` keeps those
+ * responses from being returned.
  */
-export async function blankAnswers(db: Db): Promise<void> {
-  const erased = ownCollection<ErasedDoc>(db, ERASED);
-  for (const person of await erased.find(WAITING).toArray()) {
+export async function eraseAnswers(db: Db): Promise<void> {
+  const erasedPeople = libraryCollection<ErasedDoc>(db, ERASED);
+  for (const person of await erasedPeople.find(PENDING_ERASURE).toArray()) {
     const { _id } = person;
-    const naming = marksOf(person).map((mark) => ({
-      answer: { $regex: mark.replace(/[^\w\u0080-\uffff]/g, "\\$&") },
+    const mentionFilters = listSearchTerms(person).map((term) => ({
+      answer: { $regex: term.replace(/[^\w\u0080-\uffff]/g, "\\$&") },
     }));
-    await ownCollection<AnswerDoc>(db, IDEMPOTENCY).updateMany(
-      { $or: [{ actorId: _id }, ...naming] },
+    await libraryCollection<ResponseDoc>(db, IDEMPOTENCY).updateMany(
+      { $or: [{ actorId: _id }, ...mentionFilters] },
       { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
     );
-    // If a value was added meanwhile, the person stays marked, so that the next pass erases the responses with that value.
-    await erased.updateOne(
+    // The mark is removed only if no search value (`naming`) was added meanwhile. Otherwise the next pass erases the
+    // responses with the new value.
+    await erasedPeople.updateOne(
       { _id, naming: person.naming ?? { $exists: false } },
       { $unset: { answersWait: 1, naming: 1 } },
     );
   }
 }
 
-/** Whether the response names somebody whose responses have not been erased yet. */
-export async function namesErased(db: Db, answer: string): Promise<boolean> {
-  const waiting = await ownCollection<ErasedDoc>(db, ERASED).find(WAITING).toArray();
-  return waiting.flatMap(marksOf).some((mark) => answer.includes(mark));
+/** Whether the response mentions a deleted person whose stored responses have not been erased yet. */
+export async function mentionsErasedPerson(db: Db, answer: string): Promise<boolean> {
+  const pendingPeople = await libraryCollection<ErasedDoc>(db, ERASED)
+    .find(PENDING_ERASURE)
+    .toArray();
+  return pendingPeople.flatMap(listSearchTerms).some((term) => answer.includes(term));
 }

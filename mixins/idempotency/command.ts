@@ -1,14 +1,16 @@
 /**
- * Idempotent commands. The response to a POST with an `Idempotency-Key` is stored in the command's own transaction, so
- * a repeated request gets the same response even if the process died after the commit. Keys are scoped to the caller
- * and the action. Refusals are not stored: they changed nothing, and a repeated request is evaluated again.
- * Of a response with a secret only the fact is stored that it was given, and a repeated request is refused.
+ * Runs a command (a request that changes data) only once for each idempotency key. The response is stored in the
+ * command's own transaction, so a repeated request gets the same response even if the process has crashed after the
+ * commit. A key applies to one caller and one action.
+ *
+ * A rejected request stores nothing, because it has changed nothing, so a repeated request runs again. If a response
+ * may be shown only once, only the key is stored, and a repeated request is rejected.
  */
 
 import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { Store } from "../outbox/store.ts";
@@ -16,14 +18,14 @@ import type { Tx } from "../outbox/tx.ts";
 import { affectsAllOperations, isDuplicateKey } from "../util/errors/failure.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
 import {
-  type AnswerDoc,
-  answers,
+  answerCollection,
   ERASED_ANSWER,
   IDEMPOTENCY,
+  type ResponseDoc,
   readAnswer,
   serializeAnswer,
 } from "./answer.ts";
-import { namesErased } from "./blank-answers.ts";
+import { mentionsErasedPerson } from "./blank-answers.ts";
 import {
   ActionIncompleteError,
   AnswerErasedError,
@@ -31,10 +33,14 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./errors.ts";
-import { Progress, waitForEnd } from "./progress.ts";
-import { openAnswer, sealAnswer, sealOf } from "./seal.ts";
+import { ActionProgress, waitForFinalAnswer } from "./progress.ts";
+import { decryptAnswer, deriveEncryptionKey, encryptAnswer } from "./seal.ts";
 
-export type CommandKey = Pick<AnswerDoc, "_id" | "hash" | "state"> &
+/**
+ * The hashes under which a command's response is stored. `seal` is the key that encrypts the response, if it is stored
+ * encrypted.
+ */
+export type CommandKey = Pick<ResponseDoc, "_id" | "hash" | "state"> &
   Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
@@ -44,9 +50,12 @@ export interface Command {
   action: string;
   key: string;
   params: unknown;
-  /** The response contains a secret. */
+  /** Set it if the response contains a secret that must not be stored. A repeated request is then rejected. */
   shownOnce?: true;
-  /** The response contains a secret, and is stored encrypted. */
+  /**
+   * Set it if the response contains a secret that may be stored encrypted. A repeated request then gets the response
+   * again.
+   */
   sealed?: true;
 }
 
@@ -59,147 +68,200 @@ export const commandKey = ({
   sealed,
 }: Command): CommandKey => ({
   _id: sha256(canonicalJson([actorId, action, key])),
-  hash: sha256(canonicalJson(shownOnce ? withoutPasswords(params) : params)),
+  hash: sha256(canonicalJson(shownOnce ? omitPasswords(params) : params)),
   actorId,
   ...(shownOnce && { shownOnce }),
-  ...(sealed && { seal: sealOf(canonicalJson([actorId, action, key])) }),
+  ...(sealed && { seal: deriveEncryptionKey(canonicalJson([actorId, action, key])) }),
 });
 
-/** Commands that return a secret ask for the password, which could be guessed from a fast hash. */
-const withoutPasswords = (params: unknown): object =>
+/**
+ * Removes passwords from the parameters before they are hashed. Commands that return a secret ask for the user's
+ * password, which could be guessed from a fast hash such as SHA-256.
+ */
+const omitPasswords = (params: unknown): object =>
   Object.fromEntries(
     Object.entries(params ?? {}).filter(([name]) => !/password/i.test(name)),
   );
 
-/** @returns undefined if the command has not been executed @throws the errors of this folder */
+/**
+ * Returns the stored response for the key, or undefined if the command has not been executed.
+ * @throws if the key was used with other parameters, the first call is still running or has failed, or the response was
+ * erased
+ */
 async function findAnswer(
   db: Db,
-  { _id, hash, shownOnce, seal }: CommandKey,
+  { _id, hash, shownOnce, seal: encryptionKey }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
-  const found = await readAnswer(db, _id);
-  if (!found) return undefined;
-  if (found.hash !== hash) throw new KeyReusedError();
-  const doc = found.state === "running" ? await waitForEnd(db, found) : found;
+  const storedDoc = await readAnswer(db, _id);
+  if (!storedDoc) return undefined;
+  if (storedDoc.hash !== hash) throw new KeyReusedError();
+  const doc =
+    storedDoc.state === "running" ? await waitForFinalAnswer(db, storedDoc) : storedDoc;
   if (doc.state === "failed") throw new ActionIncompleteError();
-  if (doc.sealed && seal) return { answer: JSON.parse(openAnswer(doc.sealed, seal)) };
+  if (doc.sealed && encryptionKey)
+    return { answer: JSON.parse(decryptAnswer(doc.sealed, encryptionKey)) };
   if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
-  if (doc.answer === ERASED_ANSWER || (await namesErased(db, doc.answer)))
+  if (doc.answer === ERASED_ANSWER || (await mentionsErasedPerson(db, doc.answer)))
     throw new AnswerErasedError();
   return { answer: JSON.parse(doc.answer) };
 }
 
-/** The keys whose commands run in this process. Between processes, the first commit wins. */
+/**
+ * The keys of the commands that are running in this process. If two processes run the same key at once, only the first
+ * commit succeeds.
+ */
 const runningKeys = new WeakMap<Db, Set<string>>();
 
 /**
- * Runs a command unless it has run before, and then repeats its answer.
- * @param command with a `state`, the answer is what `run` returns in the end. Without, it is what its transaction returns
- * @param project turns a result into the answer
- * @param run gets the store that it must use, for one transaction
+ * Runs a command, or returns its stored response if it has already run with this key.
+ * @param command if it has a `state`, the final result of `run` is stored. Otherwise the result of its transaction is
+ * stored
+ * @param toResponse converts that result to the response
+ * @param run executes the command. It must use the store that it is given, and may commit only one transaction
  */
 export async function runOnce<O extends string>(
   store: Store<O>,
   command: CommandKey,
-  project: (value: unknown) => unknown,
+  toResponse: (value: unknown) => unknown,
   run: (store: Store<O>) => Promise<unknown>,
   ctx?: Context,
 ): Promise<{ answer: unknown; isRepeated: boolean }> {
   const { db } = store;
-  const running = runningKeys.get(db) ?? new Set<string>();
-  runningKeys.set(db, running);
-  const known = !running.has(command._id) && (await findAnswer(db, command));
-  if (known) return { ...known, isRepeated: true };
-  if (running.has(command._id)) throw new KeyInUseError();
-  running.add(command._id);
+  const activeKeys = runningKeys.get(db) ?? new Set<string>();
+  runningKeys.set(db, activeKeys);
+  const storedResponse = !activeKeys.has(command._id) && (await findAnswer(db, command));
+  if (storedResponse) return { ...storedResponse, isRepeated: true };
+  if (activeKeys.has(command._id)) throw new KeyInUseError();
+  activeKeys.add(command._id);
   try {
     return {
-      answer: await runKeyed(store, command, project, run, ctx),
+      answer: await runAndStoreResponse(store, command, toResponse, run, ctx),
       isRepeated: false,
     };
   } finally {
-    running.delete(command._id);
+    activeKeys.delete(command._id);
   }
 }
 
-/** Lets the command commit one transaction, and records how it ends after that. */
-async function runKeyed<O extends string>(
+/**
+ * Runs the command with a store that allows one commit, and saves the response in that commit. Afterwards it records
+ * whether the command has finished or failed.
+ */
+async function runAndStoreResponse<O extends string>(
   store: Store<O>,
   command: CommandKey,
-  project: (value: unknown) => unknown,
+  toResponse: (value: unknown) => unknown,
   run: (store: Store<O>) => Promise<unknown>,
   ctx?: Context,
 ): Promise<unknown> {
   const { db } = store;
-  /** Set while a transaction runs, and for good if it has committed. */
-  let committed: Promise<{ progress?: Progress } | undefined> | undefined;
+  /**
+   * Set while the command's transaction runs, and kept after a commit. It is reset to undefined if the transaction
+   * fails.
+   */
+  let commitOutcome: Promise<{ progress?: ActionProgress } | undefined> | undefined;
   const inTransaction: Store<O>["inTransaction"] = (work, options) =>
     findOuterTx(db, ctx)
       ? store.inTransaction(work, options)
       : commitWithKey(work, options);
   const commitWithKey: Store<O>["inTransaction"] = async (work, options) => {
-    if (committed)
+    if (commitOutcome)
       throw new Error(
         `${ctx?.action?.name ?? "An action"} was called with an idempotency key, so all its writes must be in one transaction.`,
       );
-    let stored = "";
+    let storedJson = "";
     const result = store
       .inTransaction(async (tx) => {
-        const at = new Date(tx.now);
+        const storedAt = new Date(tx.now);
         const value = await work(tx);
-        stored = storeAnswer(tx, at, command, command.shownOnce ? null : project(value));
+        storedJson = storeAnswer(
+          tx,
+          storedAt,
+          command,
+          command.shownOnce ? null : toResponse(value),
+        );
         return value;
       }, options)
       .catch(async (error: unknown) => {
-        throw (await hasRival(db, command, error)) ? new KeyInUseError() : error;
+        throw (await hasConcurrentDuplicate(db, command, error))
+          ? new KeyInUseError()
+          : error;
       });
-    committed = result.then(
-      () => (command.state ? { progress: new Progress(db, command._id, stored) } : {}),
-      () => (committed = undefined),
+    commitOutcome = result.then(
+      () =>
+        command.state
+          ? { progress: new ActionProgress(db, command._id, storedJson) }
+          : {},
+      () => (commitOutcome = undefined),
     );
     return result;
   };
   try {
     const result = await run({ db, inTransaction });
-    // Without a transaction of its own, its answer is stored anyway, for repeated requests.
-    if (!(await committed)) await inTransaction(async () => result);
-    const answer = project(result);
-    await (await committed)?.progress?.finish(serializeAnswer(answer));
+    // If the command has committed no transaction, an empty one is committed here to store the response for repeated
+    // requests.
+    if (!(await commitOutcome)) await inTransaction(async () => result);
+    const answer = toResponse(result);
+    await (await commitOutcome)?.progress?.finish(serializeAnswer(answer));
     return answer;
   } catch (error) {
-    const { $idempotencyOf: own, $idempotencyCommitted: noted }: KeyedMeta =
+    const { $idempotencyOf: keyOwner, $idempotencyCommitted: committedKey }: KeyedMeta =
       ctx?.meta ?? {};
-    // What was committed without the key uses it up too. If this fails, the action's error is still the one to tell.
-    if (!(await committed) && command.state && own && noted === own.key)
+    // If the action has committed a change in a transaction without the key, the key is stored now, so that a repeated
+    // call can't repeat the change. A failure to store it is ignored, because the caller should get the action's error.
+    if (
+      !(await commitOutcome) &&
+      command.state &&
+      keyOwner &&
+      committedKey === keyOwner.key
+    )
       await inTransaction(async () => null).catch(() => {});
-    await (await committed)?.progress?.fail();
+    await (await commitOutcome)?.progress?.fail();
     throw error;
   }
 }
 
-/** One more collected write, so a key costs no command, and transactions with keys can share a commit. @returns its JSON */
+/**
+ * Adds the response to the transaction's buffered writes. So an idempotency key needs no extra round trip to MongoDB,
+ * and transactions with keys can still share a commit.
+ * @returns the JSON of the response
+ */
 function storeAnswer(
   tx: Pick<Tx, "db" | "collection">,
-  at: Date,
-  { _id, hash, actorId, state, shownOnce, seal }: CommandKey,
+  storedAt: Date,
+  { _id, hash, actorId, state, shownOnce, seal: encryptionKey }: CommandKey,
   value: unknown,
 ): string {
   const answer = shownOnce ? ERASED_ANSWER : serializeAnswer(value);
-  ownCollection<AnswerDoc>(tx, IDEMPOTENCY).later.insertOne({
+  libraryCollection<ResponseDoc>(tx, IDEMPOTENCY).later.insertOne({
     _id,
     hash,
     actorId,
-    at,
+    at: storedAt,
     ...(state && { state }),
-    ...(seal ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) } : { answer }),
+    ...(encryptionKey
+      ? { answer: ERASED_ANSWER, sealed: encryptAnswer(answer, encryptionKey) }
+      : { answer }),
   });
   return answer;
 }
 
-/** A command can also fail because of what its twin in another process has just done, such as taking the last seat. */
-async function hasRival(db: Db, { _id }: CommandKey, error: unknown): Promise<boolean> {
+/**
+ * Whether another process has just committed a command with the same key. The check applies to other errors than
+ * duplicate keys too, because the other commit can make this command fail, for example by taking the last seat.
+ */
+async function hasConcurrentDuplicate(
+  db: Db,
+  { _id }: CommandKey,
+  error: unknown,
+): Promise<boolean> {
   if (affectsAllOperations(error)) return false;
-  if (isDuplicateKey(error) && error.message.includes(`.${ownName(db, IDEMPOTENCY)} `))
+  if (
+    isDuplicateKey(error) &&
+    error.message.includes(`.${toPrefixedName(db, IDEMPOTENCY)} `)
+  )
     return true;
-  // A transaction may have seen the twin's commit before the majority has.
-  return (await answers(db).findOne({ _id }, { readConcern: "local" })) !== null;
+  // The read concern is "local", because the failed transaction may have seen the other commit before it reached a
+  // majority.
+  return (await answerCollection(db).findOne({ _id }, { readConcern: "local" })) !== null;
 }

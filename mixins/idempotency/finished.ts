@@ -1,38 +1,38 @@
 /**
- * Marks provisional answers as final. Marks wait for each other and share a transaction, because outside one each update
- * is an entry of the oplog that wakes the change stream. If a mark is lost, a repeat waits for the heartbeats and then
- * gets the same answer.
+ * Marks the stored responses of idempotent calls as final. The marks are buffered briefly and written in one
+ * transaction, because each separate update would be an oplog entry that wakes the relay's change stream. A lost mark
+ * does no harm: a repeated call waits 5 seconds for the first call, and then gets the same response.
  */
 import type { Db } from "mongodb";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { Pause } from "../util/time/pause.ts";
-import { answers } from "./answer.ts";
+import { answerCollection } from "./answer.ts";
 
 const LINGER_MS = 100;
 
-const waiting = new Map<Db, string[]>();
-const writes = new Set<Promise<void>>();
-const linger = new Pause();
+const pendingIdsByDb = new Map<Db, string[]>();
+const pendingWrites = new Set<Promise<void>>();
+const lingerPause = new Pause();
 
 export function markFinished(db: Db, id: string): void {
-  const ids = waiting.get(db);
+  const ids = pendingIdsByDb.get(db);
   if (ids) return void ids.push(id);
-  const write = writeMarks(db, [id]).finally(() => writes.delete(write));
-  writes.add(write);
+  const write = writeMarks(db, [id]).finally(() => pendingWrites.delete(write));
+  pendingWrites.add(write);
 }
 
-/** Writes the marks that wait in this process. Call it before a client is closed. */
-export async function flushFinished(): Promise<void> {
-  linger.wake();
-  await Promise.all(writes);
+/** Writes all buffered "finished" marks immediately. Call it before the MongoClient is closed. */
+export async function flushFinishedMarks(): Promise<void> {
+  lingerPause.wake();
+  await Promise.all(pendingWrites);
 }
 
 async function writeMarks(db: Db, ids: string[]): Promise<void> {
-  waiting.set(db, ids);
-  await linger.wait(LINGER_MS);
-  waiting.delete(db);
+  pendingIdsByDb.set(db, ids);
+  await lingerPause.wait(LINGER_MS);
+  pendingIdsByDb.delete(db);
   await withTransaction(db.client, (session) =>
-    answers(db).updateMany(
+    answerCollection(db).updateMany(
       { _id: { $in: ids }, state: "running" },
       { $set: { state: "finished" } },
       { session },

@@ -1,41 +1,47 @@
 /**
- * The inbox has one entry per consumer and event, written in the same transaction as the handler's effects. A second
- * delivery gets a duplicate-key error and does nothing. Of two simultaneous deliveries, the second waits for the first
- * (WriteConflict, which the runner tries again).
+ * The inbox records which events a consumer has handled. An entry is written in the same transaction as the handler's
+ * changes, so a second delivery of the event gets a duplicate-key error and changes nothing. Of two simultaneous
+ * deliveries, the second gets a write conflict, and is retried until the first has ended.
  */
 import type { Db, Filter } from "mongodb";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const INBOX = "inbox";
 
 export interface InboxEntry {
-  /** `{consumer}/{eventId}` */
+  /** The id has the form `{consumer}/{eventId}`. */
   _id: string;
   consumer: string;
   eventId: string;
   eventType: string;
   at: Date;
-  /** The attempt that succeeded, 1 to 6. */
+  /** The number of the attempt that succeeded, counted from 1. By default, an event gets six attempts. */
   attempt: number;
+  /** The number of the retry cycle. It starts at 1, and a new cycle begins when an operator replays the event. */
   episode: number;
-  /** `ignored`: a binding matched, but no handler has run. */
+  /** `ignored` means that the event has reached the queue, but no handler has run for it. */
   result: "handled" | "ignored";
   /**
-   * Why it was ignored. `condition`: by the handler's `when`. `in no outbox`: there was no handler, and the relay can't
-   * send it again. Nodes of 1.0.0 give no reason.
+   * Why the event was ignored. Nodes of release 1.0.0 store no reason.
+   * - `condition`: the handler's `when` has rejected the event.
+   * - `no handler`: the node had no handler for the event's type.
+   * - `in no outbox`: there was no handler, and the event can't be sent again, because no outbox has it.
    */
   reason?: "condition" | "no handler" | "in no outbox" | null;
 }
 
-/** Entries of events that no handler has decided on. */
-export const SKIPPED: Filter<InboxEntry> = {
+/**
+ * Matches the entries of skipped events, which were ignored because there was no handler, and not because of a
+ * handler's `when`.
+ */
+export const SKIPPED_FILTER: Filter<InboxEntry> = {
   result: "ignored",
   reason: { $ne: "condition" },
 };
-/** Those of them that the relay may be able to send again. */
-export const RECOVERABLE: Filter<InboxEntry> = {
+/** Matches the entries of skipped events that may still be in an outbox, so that the relay can send them again. */
+export const RECOVERABLE_FILTER: Filter<InboxEntry> = {
   result: "ignored",
   reason: { $in: [null, "no handler"] },
 };
@@ -43,34 +49,45 @@ export const RECOVERABLE: Filter<InboxEntry> = {
 export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
-/** Sending them fails with a duplicate key if an event was already handled. */
-export function claim(db: Db, run: Run, entries: InboxEntry[]): void {
-  const inbox = ownCollection(db, INBOX);
+/**
+ * Adds the entries to the transaction's buffered writes. If an event was already handled, the transaction later fails
+ * with a duplicate key.
+ */
+export function addInboxEntries(db: Db, run: Run, entries: InboxEntry[]): void {
+  const inbox = libraryCollection(db, INBOX);
   for (const document of entries) run.add(inbox, { name: "insertOne", document });
 }
 
 /**
- * Returns the events that were already handled, as a majority knows it. The duplicate-key error alone does not say that:
- * if the primary dies, it may take the other transaction with it, and nobody would handle the event again.
- * @param wanted those that the caller has a handler for. They are not done if another node has skipped them meanwhile
+ * Returns the ids of the given events that the consumer has already processed, read with majority read concern. A
+ * duplicate-key error alone is no proof of that: a failover may roll back the other transaction, and the event would
+ * then be lost.
+ * @param handleableIds the events for which the caller has a handler. If another node has only skipped such an event,
+ * it does not count as processed
  */
-export async function doneOf(
+export async function findProcessedIds(
   db: Db,
   consumer: string,
   eventIds: readonly string[],
-  wanted: readonly string[] = [],
+  handleableIds: readonly string[] = [],
 ): Promise<Set<string>> {
   const keys = eventIds.map((eventId) => inboxKey(consumer, eventId));
-  const entries = await ownCollection<InboxEntry>(db, INBOX)
+  const entries = await libraryCollection<InboxEntry>(db, INBOX)
     .find(
-      { _id: { $in: keys }, $nor: [{ ...SKIPPED, eventId: { $in: wanted } }] },
+      {
+        _id: { $in: keys },
+        $nor: [{ ...SKIPPED_FILTER, eventId: { $in: handleableIds } }],
+      },
       { projection: { eventId: 1 } },
     )
     .toArray();
   return new Set(entries.map(({ eventId }) => eventId));
 }
 
-/** True only for duplicate keys of the inbox, not of other collections. */
-export const isAlreadyDone = (error: unknown, db: Db): boolean =>
+/**
+ * Whether the error is a duplicate key in the inbox, which means that the event was already processed. Other
+ * collections don't count.
+ */
+export const isInboxDuplicate = (error: unknown, db: Db): boolean =>
   isDuplicateKey(error) &&
-  error.message.includes(`${db.databaseName}.${ownName(db, INBOX)} `);
+  error.message.includes(`${db.databaseName}.${toPrefixedName(db, INBOX)} `);

@@ -1,74 +1,98 @@
 /**
- * An action may go on after its commit, and then answer with something else, or fail. Until it has ended, its stored
- * answer is provisional. The action counts heartbeats meanwhile, so that a repeat can tell it from a dead process without
- * comparing clocks.
+ * Tracks an idempotent action between its commit and its end. In that time the stored response is provisional, because
+ * the action may still return something else, or fail. The action increases a heartbeat counter meanwhile, so that a
+ * repeated call can tell a running action from a crashed one without comparing clocks.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
-import { type AnswerDoc, answers, ERASED_ANSWER, readAnswer } from "./answer.ts";
+import {
+  answerCollection,
+  ERASED_ANSWER,
+  type ResponseDoc,
+  readAnswer,
+} from "./answer.ts";
 import { KeyInUseError } from "./errors.ts";
 import { markFinished } from "./finished.ts";
 
 const HEARTBEAT_MS = 1_000;
 const POLL_MS = 50;
-/** Five heartbeats. Reads are counted instead of time, because an outage stops the heartbeats too. */
-const POLLS = 100;
+/**
+ * A repeated call polls this many times for a heartbeat, which takes about 5 seconds. Successful reads are counted
+ * instead of time, because an outage of MongoDB stops the heartbeats too.
+ */
+const MAX_POLLS = 100;
 
-/** The change is committed, so a failure to record the end must not look like a failure of the action. */
-const ignore = (): void => {};
+/**
+ * Failures to record the progress are ignored, because the action's change is already committed, so the action must not
+ * appear to have failed.
+ */
+const ignoreError = (): void => {};
 
-/** From the commit of an action to its end. Its methods never reject. */
-export class Progress {
+/**
+ * Sends heartbeats from an action's commit until its end, and then records how the action has ended. Its methods never
+ * reject.
+ */
+export class ActionProgress {
   readonly #db: Db;
   readonly #id: string;
-  readonly #stored: string;
+  readonly #storedJson: string;
   readonly #heartbeat: NodeJS.Timeout;
 
-  /** @param stored the JSON that the transaction has stored */
-  constructor(db: Db, _id: string, stored: string) {
+  /**
+   * Starts the heartbeats.
+   * @param storedJson the provisional response that the transaction has stored
+   */
+  constructor(db: Db, _id: string, storedJson: string) {
     this.#db = db;
     this.#id = _id;
-    this.#stored = stored;
-    const beat = (): unknown =>
-      answers(db)
+    this.#storedJson = storedJson;
+    const sendHeartbeat = (): unknown =>
+      answerCollection(db)
         .updateOne({ _id }, { $inc: { heartbeats: 1 } })
-        .catch(ignore);
-    this.#heartbeat = setInterval(beat, HEARTBEAT_MS).unref();
+        .catch(ignoreError);
+    this.#heartbeat = setInterval(sendHeartbeat, HEARTBEAT_MS).unref();
   }
 
-  /** An erased answer stays erased. */
+  /**
+   * Stores the final response, and marks the action as finished. If the response was erased meanwhile, it stays erased.
+   */
   async finish(answer: string): Promise<void> {
     clearInterval(this.#heartbeat);
-    if (answer === this.#stored) return markFinished(this.#db, this.#id);
-    const unlessErased = {
+    if (answer === this.#storedJson) return markFinished(this.#db, this.#id);
+    const answerUnlessErased = {
       $cond: [{ $eq: ["$answer", ERASED_ANSWER] }, "$answer", { $literal: answer }],
     };
-    await answers(this.#db)
+    await answerCollection(this.#db)
       .updateOne({ _id: this.#id }, [
-        { $set: { state: "finished", answer: unlessErased } },
+        { $set: { state: "finished", answer: answerUnlessErased } },
       ])
-      .catch(ignore);
+      .catch(ignoreError);
   }
 
   async fail(): Promise<void> {
     clearInterval(this.#heartbeat);
-    await answers(this.#db)
+    await answerCollection(this.#db)
       .updateOne({ _id: this.#id }, { $set: { state: "failed" } })
-      .catch(ignore);
+      .catch(ignoreError);
   }
 }
 
 /**
- * @returns the final answer. If the process has died, that is what its transaction returned
- * @throws KeyInUseError at a sign of life
+ * Waits for the first call with an idempotency key to end, and returns its stored response. If no heartbeat arrives for
+ * about 5 seconds, that call's process is assumed to have crashed, and the result of its transaction becomes the final
+ * response.
+ * @throws KeyInUseError if a heartbeat shows that the first call is still running
  */
-export async function waitForEnd(db: Db, first: AnswerDoc): Promise<AnswerDoc> {
-  for (let polls = 0; polls < POLLS; polls++) {
+export async function waitForFinalAnswer(
+  db: Db,
+  initialDoc: ResponseDoc,
+): Promise<ResponseDoc> {
+  for (let polls = 0; polls < MAX_POLLS; polls++) {
     await delay(POLL_MS);
-    const doc = (await readAnswer(db, first._id)) ?? first;
+    const doc = (await readAnswer(db, initialDoc._id)) ?? initialDoc;
     if (doc.state !== "running") return doc;
-    if (doc.heartbeats !== first.heartbeats) throw new KeyInUseError();
+    if (doc.heartbeats !== initialDoc.heartbeats) throw new KeyInUseError();
   }
-  markFinished(db, first._id);
-  return first;
+  markFinished(db, initialDoc._id);
+  return initialDoc;
 }

@@ -4,7 +4,7 @@
  */
 import type { Db, MongoClient } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { isUnauthorized } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -42,7 +42,7 @@ interface NodeContext {
  */
 export async function recordDatabase(node: NodeContext, service: string): Promise<void> {
   const relayDb = node.database("relay");
-  const services = ownCollection<ServiceDoc>(relayDb, SERVICES);
+  const services = libraryCollection<ServiceDoc>(relayDb, SERVICES);
   const [home, database] = [relayDb.databaseName, node.database(service).databaseName];
   const recordedDatabase = (await services.findOne({ _id: service, home }))?.database;
   if (recordedDatabase === database) return;
@@ -67,19 +67,19 @@ export async function recordService(
   _id: string,
   fields: Partial<ServiceDoc>,
 ): Promise<void> {
-  const services = ownCollection<ServiceDoc>(node.database("relay"), SERVICES);
+  const services = libraryCollection<ServiceDoc>(node.database("relay"), SERVICES);
   await services.updateOne({ _id }, { $set: fields });
 }
 
 export const readServices = (node: NodeContext): Promise<ServiceDoc[]> =>
-  ownCollection<ServiceDoc>(node.database("relay"), SERVICES)
+  libraryCollection<ServiceDoc>(node.database("relay"), SERVICES)
     .find({ _id: { $type: "string" } })
     .toArray();
 
 async function hasOutbox(db: Db): Promise<boolean> {
   try {
     return await db
-      .listCollections({ name: ownName(db, OUTBOX) }, { nameOnly: true })
+      .listCollections({ name: toPrefixedName(db, OUTBOX) }, { nameOnly: true })
       .hasNext();
   } catch (error) {
     if (isUnauthorized(error)) return true;

@@ -5,8 +5,8 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { ownCollection, ownName } from "../mongo/own-collection.ts";
-import { readMembers } from "../mongo/sharding.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { readClusterMembers } from "../mongo/sharding.ts";
 
 const IDENTITY_COLLECTION = "installation_identity";
 
@@ -25,22 +25,25 @@ export interface Identity {
  */
 export async function readIdentity(db: Db): Promise<Identity> {
   const _id = db.databaseName;
-  const { setName, hosts } = await readMembers(db);
-  const storedIdentity = await ownCollection<Identity>(db, IDENTITY_COLLECTION).findOne({
+  const { setName, hosts } = await readClusterMembers(db);
+  const storedIdentity = await libraryCollection<Identity>(
+    db,
+    IDENTITY_COLLECTION,
+  ).findOne({
     _id,
     hosts: { $in: hosts },
   });
   const location = JSON.stringify([
     setName,
     hosts.toSorted(),
-    ownName(db, IDENTITY_COLLECTION),
+    toPrefixedName(db, IDENTITY_COLLECTION),
   ]);
   const hash = createHash("sha256").update(location).digest("hex").slice(0, 8);
   return { _id, name: storedIdentity?.name ?? `${_id}-${hash}`, hosts };
 }
 
 export async function saveIdentity(db: Db, { _id, ...fields }: Identity): Promise<void> {
-  await ownCollection<Identity>(db, IDENTITY_COLLECTION).updateOne(
+  await libraryCollection<Identity>(db, IDENTITY_COLLECTION).updateOne(
     { _id },
     { $set: fields },
     { upsert: true },

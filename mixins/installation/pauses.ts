@@ -6,7 +6,7 @@
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import type { Activity } from "../util/process/activity.ts";
@@ -81,7 +81,7 @@ export class Pauses {
   }
 
   get #collection() {
-    return ownCollection<PauseDoc>(this.#db, PAUSES);
+    return libraryCollection<PauseDoc>(this.#db, PAUSES);
   }
 
   /** Returns the active pause of a consumer or job type, if there is one. It uses the result of the last `refresh`. */

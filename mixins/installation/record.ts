@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Settings } from "../options.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -46,7 +46,7 @@ const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
  */
 export const readReleases = (db: Db): Promise<Release[]> =>
   withDeadline(QUERY_TIMEOUT_MS, (deadline) =>
-    ownCollection(db, RELEASES)
+    libraryCollection(db, RELEASES)
       .aggregate<Release>([{ $set: { isRunning: IS_RUNNING } }], deadline)
       .toArray(),
   );
@@ -57,7 +57,7 @@ export const readReleases = (db: Db): Promise<Release[]> =>
  * @throws InvalidInputError if the service is still running
  */
 export async function retireService(db: Db, service: string): Promise<boolean> {
-  const releases = ownCollection<Release>(db, RELEASES);
+  const releases = libraryCollection<Release>(db, RELEASES);
   const runningRelease = await releases.findOne({ service, $expr: IS_RUNNING });
   if (runningRelease)
     throw new InvalidInputError(
@@ -81,7 +81,7 @@ export class InstallationRecord {
 
   constructor(db: Db, { exchange, queues, relay }: Settings, clock: Clock) {
     this.#db = db;
-    this.#collection = ownCollection(db, RELEASES);
+    this.#collection = libraryCollection(db, RELEASES);
     this.#naming = { home: db.databaseName, exchange, queuePrefix: queues.prefix };
     this.#clock = clock;
     this.#heartbeatMs = 2 * relay.leaseMs;

@@ -6,7 +6,7 @@
 import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Activity, RunnerReport, WorkerReport } from "../util/process/activity.ts";
 import type { Rate } from "../util/process/traffic.ts";
 import { DAY_MS } from "../util/time/clock.ts";
@@ -76,7 +76,7 @@ export class NodeReports {
     leaseMs: number,
   ) {
     this.#client = client;
-    this.#collection = ownCollection(db, REPORTS);
+    this.#collection = libraryCollection(db, REPORTS);
     this.#describe = describe;
     this.#activity = activity;
     this.#heartbeatMs = 2 * leaseMs;

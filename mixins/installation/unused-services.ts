@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import type { EventConnection } from "../amqp/connection.ts";
 import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { buildQueueSpecs } from "../amqp/topology.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Settings } from "../options.ts";
 import { SERVICES } from "./databases.ts";
@@ -24,7 +24,7 @@ export async function hasEverStarted(
   service: string,
 ): Promise<boolean> {
   const db = node.database("relay");
-  if (await ownCollection<Doc>(db, SERVICES).findOne({ _id: service })) return true;
+  if (await libraryCollection<Doc>(db, SERVICES).findOne({ _id: service })) return true;
   return (await readReleases(db)).some(
     (release) => release.service === service && release.handles,
   );

@@ -1,4 +1,7 @@
-/** Errors, ids, times and texts. It loads no driver, so worker threads and scripts can use it. */
+/**
+ * Helpers for errors, ids, times and strings. This module loads no database driver, so worker threads and scripts can
+ * import it.
+ */
 
 export { checkVersion } from "../util/errors/check-version.ts";
 export {

@@ -1,4 +1,4 @@
-/** Typed and validated events with versions, and the schemas that they are made of. */
+/** Exports the functions and schemas for declaring typed, validated and versioned events. */
 
 export {
   type ActionName,

@@ -1,4 +1,7 @@
-/** `#backbone`. This folder holds what the product of this repository imports; the package does not export it. */
+/**
+ * The module `#backbone`. The application in this repository imports the library through this folder, which the npm
+ * package does not export.
+ */
 
 export type { Envelope, EventMeta, IncomingEvent } from "../amqp/envelope.ts";
 export { backbone } from "../backbone.middleware.ts";

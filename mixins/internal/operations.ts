@@ -1,4 +1,4 @@
-/** For programs that operate a cluster: names of queues, and the schemas of the operators' actions. */
+/** Exports what operators' tools need, such as the names of queues and the schemas of the operators' actions. */
 
 export { type FoundQueue, findStaleTopology, readBindings } from "../amqp/bindings.ts";
 export { closeChannel } from "../amqp/close-channel.ts";
@@ -101,10 +101,10 @@ export {
   RepublishedSchema,
   RepublishParams,
 } from "../outbox/action-schemas.ts";
-export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
+export { OPEN_FAILURE_FILTER as FAILED_ROWS } from "../outbox/failed-rows.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";
 export { inTransaction } from "../outbox/join-or-begin.ts";
-export { publishedBefore } from "../outbox/retention.ts";
+export { countPublishedBefore } from "../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { FORGET_TOKEN_UPDATE, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/job-actions.ts";

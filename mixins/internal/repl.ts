@@ -1,4 +1,4 @@
-/** `replCommands()` for any Moleculer REPL, and the parts from which an application builds its own commands. */
+/** Exports `replCommands()` for a Moleculer REPL, and the helpers with which an application defines its own commands. */
 
 export { bulkCommands } from "../operations/repl/bulk.ts";
 export {

@@ -1,4 +1,7 @@
-/** For frameworks on top of the backbone: its parts for MongoDB, metrics, tracing, erasure and idempotent commands. */
+/**
+ * Exports lower-level helpers for frameworks on top of the library: for MongoDB, metrics, tracing, erasing personal
+ * data, and idempotent commands.
+ */
 
 export { destroyConnection } from "../amqp/deadlines.ts";
 export { probeMajority, repeatWhileOpen } from "../amqp/majority.ts";
@@ -28,7 +31,7 @@ export { matching, readTogether } from "../mongo/batching/read-together.ts";
 export { MAX_TIME_MS, WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { dropIndexes } from "../mongo/drop-indexes.ts";
 export { type FindPageOptions, findPage } from "../mongo/find-page.ts";
-export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
+export { MAX_TTL_SECONDS, makeIndexes, toTtlSeconds } from "../mongo/make-indexes.ts";
 export { type Migration, Migrations } from "../mongo/migrations.ts";
 export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 export { upgradeDocuments } from "../mongo/upgrade-documents.ts";
@@ -36,12 +39,12 @@ export { withTransaction } from "../mongo/with-transaction.ts";
 export {
   ERASED,
   type ErasedDoc,
+  findErasedIds,
   isErased,
-  whoHasLeft,
 } from "../outbox/erased-people.ts";
-export { toolsOf } from "../service/backbone-of-service.ts";
+export { createTools } from "../service/backbone-of-service.ts";
 export { startStep } from "../service/start-step.ts";
-export { orderedFault } from "../settings.ts";
+export { findOrderedProblem } from "../settings.ts";
 export {
   DURATION_BUCKETS,
   type MetricDef,

@@ -4,9 +4,9 @@
  */
 import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { whoHasLeft } from "../outbox/erased-people.ts";
-import { storedKind } from "../outbox/job-namespaces.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { findErasedIds } from "../outbox/erased-people.ts";
+import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
@@ -53,7 +53,7 @@ const ERASE: UpdateFilter<FailedJobDoc> = {
   $unset: { data: 1, mentions: 1, giveUpError: 1 },
 };
 
-const failedJobs = (tx: Tx) => ownCollection<FailedJobDoc>(tx, FAILED_JOBS);
+const failedJobs = (tx: Tx) => libraryCollection<FailedJobDoc>(tx, FAILED_JOBS);
 
 function listMentions(value: unknown): string[] {
   if (
@@ -84,7 +84,7 @@ export async function keepFailedJob(
   { service, job, failures, error, giveUpError }: Failure,
 ): Promise<void> {
   const { kind, lane, data, cause } = job;
-  const key = job._id.slice(storedKind(tx.db, kind).length + 1);
+  const key = job._id.slice(toStoredKind(tx.db, kind).length + 1);
   const mentions = [...new Set(listMentions([key, data]))].slice(0, MAX_MENTIONS);
   const _id = newId();
   failedJobs(tx).later.insertOne({
@@ -102,7 +102,7 @@ export async function keepFailedJob(
     failedAt: tx.now,
     status: "open",
   });
-  if ((await whoHasLeft(tx, mentions)).size > 0)
+  if ((await findErasedIds(tx, mentions)).size > 0)
     failedJobs(tx).later.updateOne({ _id }, ERASE);
 }
 
@@ -116,7 +116,7 @@ export async function listFailedJobs(
   service: string,
   { status = "open", kind, limit = 100 }: ListJobs,
 ): Promise<FailedJob[]> {
-  const found = await ownCollection<FailedJobDoc>(db, FAILED_JOBS)
+  const found = await libraryCollection<FailedJobDoc>(db, FAILED_JOBS)
     .find(
       { status, service, ...(kind && { kind }) },
       { sort: { _id: -1 }, limit, projection: { data: 0, mentions: 0 } },
@@ -154,7 +154,7 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
     throw new FailedJobStateError(
       "The job's data were erased with a person's, so it can only be discarded.",
     );
-  const _id = `${storedKind(tx.db, kind)}/${key}`;
+  const _id = `${toStoredKind(tx.db, kind)}/${key}`;
   const job = { kind, key, data: data as object, cause, ...(lane && { lane }) };
   if (key.startsWith(REPEAT_KEY)) {
     if (await requestRun(tx, job)) return;
@@ -162,7 +162,7 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
       "A later job of its schedule has not ended. Discard this one, or retry it when that has ended.",
     );
   }
-  if (await ownCollection<JobDoc>(tx, JOBS).findOne({ _id }))
+  if (await libraryCollection<JobDoc>(tx, JOBS).findOne({ _id }))
     throw new FailedJobStateError(
       "A new job has the same key. Discard this one, or retry it when that has ended.",
     );

@@ -3,7 +3,7 @@
  * clock. Providers count requests per account, not per process.
  */
 import type { Collection, Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const RATE_LIMITS = "backbone.rate_limits";
@@ -55,7 +55,7 @@ export class RateGate implements Gate {
 
   /** @param perSecond 0 or Infinity: no limit, only pauses */
   constructor(db: Db, name: string, perSecond: number, collection = "gates") {
-    this.#gates = ownCollection<GateDoc>(db, collection);
+    this.#gates = libraryCollection<GateDoc>(db, collection);
     this.#name = name;
     // Dates count whole milliseconds, and rounding down would exceed the limit.
     this.#intervalMs = perSecond === 0 ? 0 : Math.ceil(1_000 / perSecond);

@@ -10,8 +10,8 @@ import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Untyped } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { rejectNameCollisions, withoutField } from "../mongo/foreign-collections.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -131,12 +131,14 @@ export const untilDone = {
 
 /** @throws SetupError if the application has a collection with that name */
 export const checkJobsName = (db: Db): Promise<void> =>
-  refuseForeignCollections(db, { [JOBS]: lacking("leasedUntil") }, async () =>
-    (await ownCollection(db, JOBS).indexes()).some(({ key }) => key.lane && key.dueAt),
+  rejectNameCollisions(db, { [JOBS]: withoutField("leasedUntil") }, async () =>
+    (await libraryCollection(db, JOBS).indexes()).some(
+      ({ key }) => key.lane && key.dueAt,
+    ),
   );
 
 export async function ensureJobIndexes(db: Db): Promise<void> {
-  const jobs = ownCollection<JobDoc>(db, JOBS);
+  const jobs = libraryCollection<JobDoc>(db, JOBS);
   await jobs.createIndex({ lane: 1, kind: 1, dueAt: 1 });
   await dropIndexes(jobs, ["lane_1_dueAt_1"]);
 }

@@ -3,9 +3,9 @@
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { snapshot } from "../mongo/snapshot.ts";
-import type { Member } from "../outbox/batching/group-commit.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { deepCopy } from "../mongo/snapshot.ts";
+import type { SharedItem } from "../outbox/batching/group-commit.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { continueRequest } from "../telemetry/propagation.ts";
@@ -86,7 +86,7 @@ async function deleteClaimed<O extends string>(
   const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
     deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
   }));
-  const { deletedCount } = await ownCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
+  const { deletedCount } = await libraryCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
   if (deletedCount < jobs.length) throw new JobLostError();
 }
 
@@ -132,7 +132,7 @@ export class JobRun<O extends string> {
   }
 
   get #jobs(): Collection<JobDoc> {
-    return ownCollection<JobDoc>(this.#tools.store.db, JOBS);
+    return libraryCollection<JobDoc>(this.#tools.store.db, JOBS);
   }
 
   /** Aborts the signal of the work. That is no failure, and the job runs again. */
@@ -224,7 +224,7 @@ export class JobRun<O extends string> {
   #recordRun(tx: Tx<O>, result: "done" | "failed", failures = 0): void {
     if (!this.#schedule) return;
     const lastRun = { endedAt: tx.now, result };
-    ownCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
+    libraryCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
       { _id: this.#schedule },
       result === "done"
         ? { $set: { lastRun, failures: 0 } }
@@ -233,7 +233,7 @@ export class JobRun<O extends string> {
   }
 
   async #ask(program: (job: never) => unknown): Promise<Ending<O>> {
-    const own = snapshot(this.#job);
+    const own = deepCopy(this.#job);
     try {
       const end = await program(own as never);
       return { job: this.#job, end, checkpoint: new Checkpoint(own) };
@@ -255,7 +255,7 @@ export class JobRun<O extends string> {
             this.#kind,
             failures,
             error,
-            snapshot(job) as never,
+            deepCopy(job) as never,
             new Date(now),
           );
     if (retry === null) return this.#giveUp(failures, error);
@@ -315,8 +315,10 @@ export class JobRun<O extends string> {
   async #end(ending: Ending<O>): Promise<void> {
     const { store } = this.#tools;
     const { kind, endTogether } = this.#kind;
-    const endAll = async (members: readonly Member<O, Ending<O>>[]): Promise<void> => {
-      const [{ tx, item }] = members as [Member<O, Ending<O>>];
+    const endAll = async (
+      members: readonly SharedItem<O, Ending<O>>[],
+    ): Promise<void> => {
+      const [{ tx, item }] = members as [SharedItem<O, Ending<O>>];
       await deleteClaimed(
         tx,
         members.map(({ item }) => item.job),

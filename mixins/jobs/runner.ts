@@ -2,8 +2,8 @@
 
 import { recordService } from "../installation/databases.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { registerKinds, storedKind } from "../outbox/job-namespaces.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { registerKinds, toStoredKind } from "../outbox/job-namespaces.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { continueTrace } from "../telemetry/propagation.ts";
 import { inSpan } from "../telemetry/span.ts";
@@ -115,7 +115,7 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   get #jobs() {
-    return ownCollection<JobDoc>(this.#db, JOBS);
+    return libraryCollection<JobDoc>(this.#db, JOBS);
   }
 
   get #db() {
@@ -129,7 +129,7 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   #toStored(kinds: Iterable<string>): string[] {
-    return [...kinds].map((kind) => storedKind(this.#db, kind));
+    return [...kinds].map((kind) => toStoredKind(this.#db, kind));
   }
 
   #findPause(kind: string): PauseDoc | undefined {
@@ -149,7 +149,7 @@ export class JobRunner<O extends string> implements Worker {
 
   #findKind(stored: string): AnyJobKind<O> {
     const isIt = ({ kind }: AnyJobKind<O>): boolean =>
-      storedKind(this.#db, kind) === stored;
+      toStoredKind(this.#db, kind) === stored;
     return [...this.#kinds.values()].find(isIt) as AnyJobKind<O>;
   }
 

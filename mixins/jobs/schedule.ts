@@ -6,8 +6,8 @@
 import { Cron } from "croner";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { storedKind } from "../outbox/job-namespaces.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc, type NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
@@ -45,10 +45,10 @@ function parseRepeat(kind: string, repeat: Repeat): Cron {
  * @returns false if another job of the schedule has not ended
  */
 export async function requestRun(tx: Tx, job: NewJob): Promise<boolean> {
-  const _id = storedKind(tx.db, job.kind);
-  const jobs = ownCollection<JobDoc>(tx, JOBS);
+  const _id = toStoredKind(tx.db, job.kind);
+  const jobs = libraryCollection<JobDoc>(tx, JOBS);
   if (await jobs.findOne(selectRuns(_id))) return false;
-  ownCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
+  libraryCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
     { _id },
     { $inc: { retried: 1 } },
   );
@@ -128,8 +128,8 @@ export class Schedule {
     const isSame = { $eq: ["$expression", expression] };
     const doneUntil = { $cond: [isSame, "$doneUntil", { $max: ["$doneUntil", now] }] };
     const names = { service: this.#service, kind: { $literal: this.#kind } };
-    const stored = await ownCollection<ScheduleDoc>(db, SCHEDULES).findOneAndUpdate(
-      { _id: storedKind(db, this.#kind) },
+    const stored = await libraryCollection<ScheduleDoc>(db, SCHEDULES).findOneAndUpdate(
+      { _id: toStoredKind(db, this.#kind) },
       [{ $set: { ...names, expression, doneUntil } }, { $unset: "omittedAt" }],
       { upsert: true, returnDocument: "after" },
     );
@@ -142,12 +142,12 @@ export class Schedule {
     const cause = { actorId: `system:${this.#service}` };
     const store = this.#backbone.store<string>(this.#service, cause, null);
     this.#nextAt = await store.inTransaction(async (tx) => {
-      const schedules = ownCollection<ScheduleDoc>(tx, SCHEDULES);
-      const _id = storedKind(tx.db, this.#kind);
+      const schedules = libraryCollection<ScheduleDoc>(tx, SCHEDULES);
+      const _id = toStoredKind(tx.db, this.#kind);
       const stored = await schedules.findOne({ _id });
       const dueAt = stored ? this.#times.nextRun(stored.doneUntil) : this.#nextAt;
       if (!dueAt || dueAt > tx.now) return dueAt;
-      const last = await ownCollection<JobDoc>(tx, JOBS).findOne(selectRuns(_id));
+      const last = await libraryCollection<JobDoc>(tx, JOBS).findOne(selectRuns(_id));
       if (last && !this.#reuseOrEnd(tx, last)) return dueAt;
       if (!last)
         await tx.schedule({
@@ -180,7 +180,7 @@ export class Schedule {
     const isBad = hasFailedByItself(job);
     if (!isBad && (job.token || job.isRequested)) return false;
     if (isBad && job.isOvertaken && job.dueAt <= tx.now) return false;
-    ownCollection<JobDoc>(tx, JOBS).later.updateOne(
+    libraryCollection<JobDoc>(tx, JOBS).later.updateOne(
       { _id: job._id },
       { $min: { dueAt: tx.now }, $set: { isOvertaken: isBad } },
     );

@@ -1,8 +1,8 @@
 /** Statistics about a service's jobs by kind, for operators. */
 
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { readOthersKinds, storedKind } from "../outbox/job-namespaces.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { readKindsOfOtherServices, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";
 import { listLeftovers, type StoredSchedule } from "./stored-schedules.ts";
@@ -51,11 +51,11 @@ export async function jobsState(
   schedules: readonly StoredSchedule[] = [],
 ): Promise<JobsOfKind[]> {
   const isDue = { $lte: ["$dueAt", now] };
-  const found = await ownCollection<JobDoc>(db, JOBS)
+  const found = await libraryCollection<JobDoc>(db, JOBS)
     .aggregate<JobsOfKind & { _id: string }>([
       {
         $match: {
-          kind: { $nin: await readOthersKinds(db, service) },
+          kind: { $nin: await readKindsOfOtherServices(db, service) },
           _id: { $nin: listLeftovers(schedules) },
         },
       },
@@ -89,12 +89,12 @@ export async function jobsState(
   const states = new Map<string, JobsOfKind>(
     found.map(({ _id, ...state }) => [_id, { ...state, kind: _id, failed: 0 }]),
   );
-  const givenUp = ownCollection(db, FAILED_JOBS).aggregate<{
+  const givenUp = libraryCollection(db, FAILED_JOBS).aggregate<{
     _id: string;
     count: number;
   }>([{ $match: { status: "open", service } }, { $sortByCount: "$kind" }]);
   for await (const { _id, count } of givenUp) {
-    const kind = storedKind(db, _id);
+    const kind = toStoredKind(db, _id);
     states.set(kind, { ...(states.get(kind) ?? { ...NO_JOBS, kind }), failed: count });
   }
   for (const { _id: kind, state, cron, timeZone, nextAt, lastRun } of schedules) {

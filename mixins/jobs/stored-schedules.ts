@@ -1,8 +1,8 @@
 /** What is stored about the schedules of a service, and which of them a release has removed. */
 import { Cron } from "croner";
 import type { Db, Filter } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { listKinds, storedKind } from "../outbox/job-namespaces.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { listKinds, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import { later, MINUTE_MS } from "../util/time/clock.ts";
@@ -74,7 +74,7 @@ export async function readSchedules(
   reports: Reports,
   filter: Filter<ScheduleDoc>,
 ): Promise<StoredSchedule[]> {
-  const docs = await ownCollection<ScheduleDoc>(db, SCHEDULES).find(filter).toArray();
+  const docs = await libraryCollection<ScheduleDoc>(db, SCHEDULES).find(filter).toArray();
   const runners = docs.length > 0 ? await reports.readRunners(db.databaseName) : [];
   const complete = async (doc: ScheduleDoc): Promise<StoredSchedule> => {
     const gap = doc.expression.lastIndexOf(" ");
@@ -83,7 +83,7 @@ export async function readSchedules(
       doc.expression.slice(gap + 1),
     ];
     const nextAt = new Cron(cron, { timezone: timeZone }).nextRun(doc.doneUntil);
-    const job = await ownCollection<JobDoc>(db, JOBS).findOne(selectRuns(doc._id));
+    const job = await libraryCollection<JobDoc>(db, JOBS).findOne(selectRuns(doc._id));
     return { ...doc, cron, timeZone, nextAt, job, state: judge(doc, runners) };
   };
   return Promise.all(docs.map(complete));
@@ -99,11 +99,11 @@ export async function deleteSchedule(
   db: Db,
   { _id, doneUntil }: ScheduleDoc,
 ): Promise<void> {
-  await ownCollection<JobDoc>(db, JOBS).deleteMany({
+  await libraryCollection<JobDoc>(db, JOBS).deleteMany({
     ...selectRuns(_id),
     isRequested: { $ne: true },
   });
-  await ownCollection<ScheduleDoc>(db, SCHEDULES).deleteOne({ _id, doneUntil });
+  await libraryCollection<ScheduleDoc>(db, SCHEDULES).deleteOne({ _id, doneUntil });
 }
 
 /**
@@ -118,14 +118,14 @@ export async function noteRemovals(
   own: readonly string[],
   now: Date,
 ): Promise<void> {
-  const kinds = (await listKinds(db, service)).map((kind) => storedKind(db, kind));
+  const kinds = (await listKinds(db, service)).map((kind) => toStoredKind(db, kind));
   const isOld = (time?: Date | null): boolean => later(time ?? now, RELEASE_MS) < now;
   for (const one of await readSchedules(db, reports, { _id: { $in: kinds } })) {
     const { _id, state, omittedAt, job, nextAt } = one;
     if (state === "removed" && isOld(omittedAt) && isOld(job?.dueAt ?? nextAt))
       await deleteSchedule(db, one);
     else if (!own.includes(_id) && !isOmitted(one))
-      await ownCollection<ScheduleDoc>(db, SCHEDULES).updateOne(
+      await libraryCollection<ScheduleDoc>(db, SCHEDULES).updateOne(
         { _id },
         { $set: { omittedAt: now } },
       );

@@ -1,8 +1,8 @@
 /** Release 1.2.0 kept the jobs that were given up in `failed_jobs`, where the application may have documents of its own. */
 import type { Db } from "mongodb";
-import { TRANSACTION } from "../mongo/client.ts";
+import { TRANSACTION_OPTIONS } from "../mongo/client.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;
@@ -14,7 +14,7 @@ const OURS = { service: PRESENT, cause: PRESENT, failures: PRESENT, failedAt: PR
  * may still run. Idempotent, even if several nodes do it at once.
  */
 export async function moveFailedJobs(db: Db): Promise<void> {
-  const earlier = ownCollection<FailedJobDoc>(db, "failed_jobs");
+  const earlier = libraryCollection<FailedJobDoc>(db, "failed_jobs");
   const indexes = await earlier.indexes().catch((error: { code?: unknown }) => {
     if (error.code === NAMESPACE_NOT_FOUND) return [];
     throw error;
@@ -27,7 +27,9 @@ export async function moveFailedJobs(db: Db): Promise<void> {
       session.withTransaction(async () => {
         const job = await earlier.findOneAndDelete({ _id }, { session });
         if (job)
-          await ownCollection<FailedJobDoc>(db, FAILED_JOBS).insertOne(job, { session });
-      }, TRANSACTION),
+          await libraryCollection<FailedJobDoc>(db, FAILED_JOBS).insertOne(job, {
+            session,
+          });
+      }, TRANSACTION_OPTIONS),
     );
 }

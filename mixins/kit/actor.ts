@@ -1,2 +1,5 @@
-/** For domains that import this path; new ones use `#shared/actor`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#shared/actor`. This file is not part of the
+ * library.
+ */
 export * from "../../services/shared/actor.ts";

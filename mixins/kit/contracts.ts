@@ -1,4 +1,7 @@
-/** For domains that import this path; new ones use `#shared/contract`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#shared/contract`. This file is not part of the
+ * library.
+ */
 export * from "../../services/shared/contract.ts";
-// By name, because declarations can't be merged through `export *`.
+// These interfaces are exported by name, because TypeScript's declaration merging does not work through `export *`.
 export type { ActionTypes, EventTypes, ServiceDeps } from "../contracts/contract.ts";

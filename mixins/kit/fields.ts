@@ -1,2 +1,5 @@
-/** For domains that import this path; new ones use `#shared/fields`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#shared/fields`. This file is not part of the
+ * library.
+ */
 export * from "../../services/shared/fields.ts";

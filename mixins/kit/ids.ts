@@ -1,2 +1,5 @@
-/** For domains that import this path; new ones use `#backbone/basics`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#backbone/basics`. This file is not part of the
+ * library.
+ */
 export * from "../util/values/ids.ts";

@@ -1,12 +1,14 @@
 /**
- * Tells which collections are ordinary: neither a view, which shows the documents of others, nor under a collation, where
- * different ids can name the same document. An unknown collection counts as not ordinary, which only costs time.
+ * Caches which collections are ordinary, which means that they are not views and have no collation. Batching can track
+ * documents by `_id` only in such collections: a view shows documents of other collections, and with a collation
+ * different ids can match the same document. An unknown collection counts as not ordinary, which is safe but slower.
  */
 import type { Collection, CollectionInfo, Db, MongoClient } from "mongodb";
 
-/** The list is read again after this many milliseconds if it lacks the wanted name, and otherwise after `KNOWN_MS`. */
-const UNKNOWN_MS = 1_000;
-const KNOWN_MS = 60_000;
+/** If a requested collection is missing from the cached list, the list is refreshed once it is older than this. */
+const MAX_AGE_IF_MISSING_MS = 1_000;
+/** The cached list of collections is refreshed at its next use once it is older than this. */
+const MAX_AGE_MS = 60_000;
 
 interface Catalog {
   isOrdinary: ReadonlyMap<string, boolean>;
@@ -16,38 +18,42 @@ interface Catalog {
 const catalogs = new WeakMap<MongoClient, Map<string, Catalog>>();
 
 function getCatalog({ client, databaseName }: Db): Catalog {
-  const all = catalogs.get(client) ?? new Map<string, Catalog>();
-  const known = all.get(databaseName);
-  if (known) return known;
+  const catalogsByDatabase = catalogs.get(client) ?? new Map<string, Catalog>();
+  const cachedCatalog = catalogsByDatabase.get(databaseName);
+  if (cachedCatalog) return cachedCatalog;
   const catalog = { isOrdinary: new Map(), readAt: Number.NEGATIVE_INFINITY };
-  catalogs.set(client, all.set(databaseName, catalog));
+  catalogs.set(client, catalogsByDatabase.set(databaseName, catalog));
   return catalog;
 }
 
-/** Never rejects. */
-export async function readCatalog(db: Db): Promise<void> {
+/** Reads the database's list of collections into the cache. It never rejects. */
+export async function refreshCatalog(db: Db): Promise<void> {
   const catalog = getCatalog(db);
   catalog.readAt = performance.now();
-  const found = await db
+  const collections = await db
     .listCollections<CollectionInfo>()
     .toArray()
     .catch(() => []);
   catalog.isOrdinary = new Map(
-    found.map(({ name, type, options }) => [
+    collections.map(({ name, type, options }) => [
       name,
       type === "collection" && !options?.collation,
     ]),
   );
 }
 
-/** @param ifUnknown the answer for a collection that the list does not have yet */
+/**
+ * Whether the collection is neither a view nor has a collation, according to the cache.
+ * @param assumeOrdinary the result for a collection that is not in the cache yet
+ */
 export function isOrdinary(
   { db, collectionName }: Collection,
-  ifUnknown = false,
+  assumeOrdinary = false,
 ): boolean {
   const catalog = getCatalog(db);
-  const known = catalog.isOrdinary.get(collectionName);
+  const cachedResult = catalog.isOrdinary.get(collectionName);
   const age = performance.now() - catalog.readAt;
-  if (age > (known === undefined ? UNKNOWN_MS : KNOWN_MS)) void readCatalog(db);
-  return known ?? ifUnknown;
+  if (age > (cachedResult === undefined ? MAX_AGE_IF_MISSING_MS : MAX_AGE_MS))
+    void refreshCatalog(db);
+  return cachedResult ?? assumeOrdinary;
 }

@@ -1,13 +1,18 @@
-/** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
+/**
+ * Creates the node's MongoClient. Its writes wait for a majority and the journal, and its reads use majority read
+ * concern.
+ */
 import { randomBytes } from "node:crypto";
 import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
 import { loadMongoTlsFiles } from "../util/servers/server-urls.ts";
 import { chooseRuntimeOptions } from "./runtime.ts";
 
-/** Default deadline for reads of a service's database, in milliseconds of MongoDB's execution time. */
+/** The default time limit for reads of a service's database, in milliseconds of MongoDB's execution time. */
 export const MAX_TIME_MS = 10_000;
 
-/** For reads of complete collections, which can take any time. */
+/**
+ * The option that turns off the default time limit. Use it to read a whole collection, which can take arbitrarily long.
+ */
 export const WITHOUT_DEADLINE = { maxTimeMS: 0 } as const;
 
 const CONCERNS = {
@@ -18,61 +23,73 @@ const CONCERNS = {
   ignoreUndefined: true,
 } as const;
 
-/** MongoDB shows it with every session, which tells the backbone's transactions from those of other code. */
+/**
+ * The driver name that the library's client reports. MongoDB shows it for every session, which distinguishes the
+ * library's transactions from those of other code.
+ */
 export const DRIVER_NAME = "moleculer-backbone";
 
-/** Those that the URL does not set itself. */
-const DEFAULTS = {
+/** Client options that apply unless the connection string sets them. */
+const DEFAULT_OPTIONS = {
   maxPoolSize: 50,
-  // One connection stays open, because other nodes take a client without any for dead, and end its transactions (`orphans.ts`).
+  // One connection always stays open. Other nodes assume that a client without connections has crashed, and abort its
+  // transactions.
   minPoolSize: 1,
-  // Shorter than the deadline of HTTP requests, so that an outage causes a 503 instead of a time-out.
+  // This is shorter than the deadline of HTTP requests, so that an outage of MongoDB causes a 503 response instead of a
+  // time-out.
   serverSelectionTimeoutMS: 5_000,
   connectTimeoutMS: 5_000,
-  // A hanging server is detected after the sum of both, and pending operations fail.
+  // The driver detects a hanging server after `heartbeatFrequencyMS` plus `connectTimeoutMS`, and then fails the
+  // pending operations.
   heartbeatFrequencyMS: 5_000,
   socketTimeoutMS: 60_000,
 };
 
 export function createMongoClient(url: string, appName: string): MongoClient {
-  // The names of a URL's options are not case-sensitive.
-  const given = new URLSearchParams(url.toLowerCase().split("?")[1]);
-  const defaults = Object.entries(DEFAULTS).filter(
-    ([name]) => !given.has(name.toLowerCase()),
+  // The URL is converted to lower case, because the names of its options are not case-sensitive.
+  const urlOptions = new URLSearchParams(url.toLowerCase().split("?")[1]);
+  const defaults = Object.entries(DEFAULT_OPTIONS).filter(
+    ([name]) => !urlOptions.has(name.toLowerCase()),
   );
   return new MongoClient(url, {
     ...loadMongoTlsFiles(url),
     ...chooseRuntimeOptions(url),
     ...Object.fromEntries(defaults),
     appName,
-    // The version tells this client from an earlier one of the same node.
+    // The random version distinguishes this client from the client of an earlier process with the same node id.
     driverInfo: { name: DRIVER_NAME, version: randomBytes(6).toString("hex") },
     ...CONCERNS,
     retryWrites: true,
   });
 }
 
-/** A view of somebody else's client, whose databases have our concerns and which `close` leaves open. */
-export function borrowed(client: MongoClient): MongoClient {
-  return overlay(client, {
+/**
+ * Wraps a client that the application has created. The wrapper's databases use the library's read and write concerns,
+ * and its `close` leaves the client open.
+ */
+export function wrapExternalClient(client: MongoClient): MongoClient {
+  return overrideMembers(client, {
     db: (name, options) => client.db(name, { ...CONCERNS, ...options }),
     close: async () => {},
   });
 }
 
-/** A view of a client with some members replaced. */
-export function overlay(client: MongoClient, own: Partial<MongoClient>): MongoClient {
+/** Returns a proxy of the client in which the members of `overrides` replace the client's own. */
+export function overrideMembers(
+  client: MongoClient,
+  overrides: Partial<MongoClient>,
+): MongoClient {
   return new Proxy(client, {
     get(_, key) {
-      const value: unknown = Object.hasOwn(own, key)
-        ? Reflect.get(own, key)
+      const value: unknown = Object.hasOwn(overrides, key)
+        ? Reflect.get(overrides, key)
         : Reflect.get(client, key);
       return typeof value === "function" ? value.bind(client) : value;
     },
   });
 }
 
-export const TRANSACTION: TransactionOptions = {
+export const TRANSACTION_OPTIONS: TransactionOptions = {
   readConcern: { level: "snapshot" },
   writeConcern: { w: "majority", journal: true },
   readPreference: "primary",

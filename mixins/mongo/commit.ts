@@ -1,4 +1,7 @@
-/** A commit ends in one of three ways: committed, certainly not committed, or `CommitUnknownError`. */
+/**
+ * Commits a transaction. The commit either succeeds, certainly fails, or throws `CommitUnknownError` if its outcome
+ * can't be determined.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import {
   type ClientSession,
@@ -12,47 +15,67 @@ import { isTransient } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 
-/** With MongoDB's defaults, an election takes about 12 s, and the driver needs a few more to notice. Milliseconds. */
-const ELECTION_MS = 20_000;
-/** UnknownReplWriteConcern, UnsatisfiableWriteConcern: the replica set will never confirm. */
-const UNCONFIRMABLE: readonly unknown[] = [79, 100];
+/**
+ * How long a commit is retried. This outlasts an election, which takes about 12 s with MongoDB's defaults, plus a few
+ * seconds until the driver notices.
+ */
+const COMMIT_DEADLINE_MS = 20_000;
+/**
+ * The error codes UnknownReplWriteConcern and UnsatisfiableWriteConcern, which mean that the replica set will never
+ * confirm the commit.
+ */
+const WRITE_CONCERN_ERROR_CODES: readonly unknown[] = [79, 100];
 
-/** The attempt has left nothing behind, and another one may succeed. */
+/** Whether the error means that the transaction was rolled back completely, and that a retry may succeed. */
 export const isTransientTransactionError = (error: unknown): boolean =>
   error instanceof MongoError && error.hasErrorLabel("TransientTransactionError");
 
-/** An abort is certain only if a server reports it without a write concern error. Labels that the driver adds prove nothing. */
-const isAborted = (error: unknown): boolean =>
+/**
+ * Whether the error proves that the transaction was aborted. Only a server error that is not a write concern error
+ * proves that, because the driver also adds the "transient" label to errors of its own.
+ */
+const isCertainAbort = (error: unknown): boolean =>
   error instanceof MongoServerError &&
   !(error instanceof MongoWriteConcernError) &&
   isTransientTransactionError(error);
 
-const isHopeless = (error: unknown): boolean =>
+const isPermanentFailure = (error: unknown): boolean =>
   error instanceof MongoAPIError ||
-  (error instanceof MongoServerError && UNCONFIRMABLE.includes(error.code));
+  (error instanceof MongoServerError && WRITE_CONCERN_ERROR_CODES.includes(error.code));
 
 /**
- * Sending a commit again is how MongoDB is asked for its outcome.
- * @param signal ends the asking, but not a commit that is on its way
- * @throws CommitUnknownError; after any other error, nothing was committed
+ * Commits the session's transaction. If the outcome is unknown, the commit is sent again, which makes MongoDB report
+ * the outcome.
+ * @param signal stops further tries, but does not cancel a commit that has been sent
+ * @throws CommitUnknownError if the outcome stays unknown. After any other error, nothing was committed
  */
 export async function commit(
   session: ClientSession,
   signal?: AbortSignal,
 ): Promise<void> {
-  const deadline = performance.now() + ELECTION_MS;
-  const late = (): Error => new Error("MongoDB has not answered the commit.");
+  const deadline = performance.now() + COMMIT_DEADLINE_MS;
+  const createTimeoutError = (): Error =>
+    new Error("MongoDB has not answered the commit.");
   let cause: unknown;
   for (let tries = 0; ; tries++) {
     try {
-      const leftMs = Math.max(1, Math.ceil(deadline - performance.now()));
-      return await withTimeout(leftMs, session.commitTransaction(), late);
+      const remainingMs = Math.max(1, Math.ceil(deadline - performance.now()));
+      return await withTimeout(
+        remainingMs,
+        session.commitTransaction(),
+        createTimeoutError,
+      );
     } catch (error) {
       cause ??= error;
-      // If the first error was not transient, it is thrown instead of the abort: a retry would be refused for the same data.
-      if (isAborted(error)) throw isTransient(cause) ? error : cause;
+      // If the first commit failed with a permanent error, that error is thrown instead of the later abort. The abort
+      // would cause a retry of the transaction, which would fail in the same way.
+      if (isCertainAbort(error)) throw isTransient(cause) ? error : cause;
       const pauseMs = backOff(tries, 25, 500);
-      if (isHopeless(error) || signal?.aborted || performance.now() + pauseMs > deadline)
+      if (
+        isPermanentFailure(error) ||
+        signal?.aborted ||
+        performance.now() + pauseMs > deadline
+      )
         throw Object.assign(new CommitUnknownError(), { cause });
       await delay(pauseMs);
     }

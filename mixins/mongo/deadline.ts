@@ -1,11 +1,20 @@
-/** The driver ignores `timeoutMS`, and only a server that answers enforces `maxTimeMS`. So a deadline needs a timer too. */
+/**
+ * Limits the duration of a MongoDB operation with a local timer in addition to `maxTimeMS`. The timer is needed,
+ * because the driver ignores `timeoutMS`, and a server that hangs does not enforce `maxTimeMS`.
+ */
 import { MongoNetworkTimeoutError } from "mongodb";
 import { withTimeout } from "../util/time/in-time.ts";
 
-/** The server's own error should arrive first, because it also frees the connection. Milliseconds. */
+/**
+ * The local timer fires this much later than `maxTimeMS`. The server's own time-out should come first, because it also
+ * frees the connection.
+ */
 const GRACE_MS = 1_000;
 
-/** Ends in time even if the server is silent or no connection is free. A write may still take effect afterwards. */
+/**
+ * Runs an operation with a time limit that holds even if the server hangs or no connection is free. A write may still
+ * take effect after the time-out.
+ */
 export const withDeadline = <T>(
   ms: number,
   operation: (deadline: { maxTimeMS: number }) => Promise<T>,

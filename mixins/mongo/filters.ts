@@ -1,6 +1,7 @@
 /**
- * Our databases leave `undefined` out of what they send. That is right for documents, but a filter would lose a condition
- * and match other people's rows. So conditions get `null` instead, as they do with the driver's defaults.
+ * Replaces `undefined` with `null` in filters, as the driver does by default. The library sets `ignoreUndefined`, which
+ * omits such fields. That suits documents, but the filter `{ userId: undefined }` would become `{}`, and match the
+ * documents of all users.
  */
 import { warnOnce } from "../util/process/warnings.ts";
 import { getField } from "../util/values/part-of.ts";
@@ -18,15 +19,16 @@ function mapMembers<T>(value: T, rewrite: Rewrite): T {
       : value;
   let result = value;
   for (const [key, member] of Object.entries(value)) {
-    const next = rewrite(member, key);
-    if (!Object.is(next, member)) result = { ...result, [key]: next };
+    const rewritten = rewrite(member, key);
+    if (!Object.is(rewritten, member)) result = { ...result, [key]: rewritten };
   }
   return result;
 }
 
-export const keepConditions = <T>(filter: T, collection: string): T =>
+/** Replaces `undefined` with `null` at any depth of a filter, and prints a warning if it finds any. */
+export const normalizeFilter = <T>(filter: T, collection: string): T =>
   mapMembers(filter, (value, key) => {
-    if (value !== undefined) return keepConditions(value, collection);
+    if (value !== undefined) return normalizeFilter(value, collection);
     warnOnce(
       "BACKBONE_UNDEFINED_FILTER",
       `A filter on ${collection} has undefined for ${key}, which is compared as null; remedy: leave an optional condition out.`,
@@ -34,31 +36,34 @@ export const keepConditions = <T>(filter: T, collection: string): T =>
     return null;
   });
 
-/** For every `$match`, also in the pipelines of `$lookup`, `$facet` and `$unionWith`. */
-export const keepMatches = <T>(pipeline: T, collection: string): T =>
+/**
+ * Replaces `undefined` with `null` in every `$match` of a pipeline, including those inside `$lookup`, `$facet` and
+ * `$unionWith`.
+ */
+export const normalizePipeline = <T>(pipeline: T, collection: string): T =>
   mapMembers(pipeline, (value, key) =>
     key === "$match" || key === "restrictSearchWithMatch"
-      ? keepConditions(value, collection)
-      : keepMatches(value, collection),
+      ? normalizeFilter(value, collection)
+      : normalizePipeline(value, collection),
   );
 
-/** `$pull` removes the elements that match a condition. */
-export function keepPulls<T>(update: T, collection: string): T {
+/** Replaces `undefined` with `null` in an update's `$pull`, whose value is a filter for the array elements to remove. */
+export function normalizeUpdate<T>(update: T, collection: string): T {
   const pull = getField(update, "$pull");
-  return pull ? { ...update, $pull: keepConditions(pull, collection) } : update;
+  return pull ? { ...update, $pull: normalizeFilter(pull, collection) } : update;
 }
 
-/** For the options of an update, and for one write of a bulk. */
-export const keepFilters = <T>(write: T, collection: string): T =>
+/** Replaces `undefined` with `null` in all filters of one bulk operation, or of an update's options. */
+export const normalizeWrite = <T>(write: T, collection: string): T =>
   mapMembers(write, (value, key) => {
     if (key === "filter" || key === "arrayFilters")
-      return keepConditions(value, collection);
-    return key === "update" ? keepPulls(value, collection) : value;
+      return normalizeFilter(value, collection);
+    return key === "update" ? normalizeUpdate(value, collection) : value;
   });
 
-export const keepBulkFilters = <T>(operations: T, collection: string): T =>
+export const normalizeBulkWrites = <T>(operations: T, collection: string): T =>
   mapMembers(operations, (operation) =>
     mapMembers(operation, (write, name) =>
-      name === "insertOne" ? write : keepFilters(write, collection),
+      name === "insertOne" ? write : normalizeWrite(write, collection),
     ),
   );

@@ -1,4 +1,4 @@
-/** Reads one page of a collection by cursor. */
+/** Implements cursor-based pagination for a MongoDB collection. */
 import { createHash } from "node:crypto";
 import type { Collection, Document, Filter, FindOptions, Sort } from "mongodb";
 import {
@@ -12,77 +12,102 @@ import {
 } from "../contracts/schema/paging.ts";
 
 export interface FindPageOptions extends Pick<FindOptions, "projection"> {
-  /** By `_id`, which is a UUIDv7 and therefore sorts by time of creation. Default: newest first. */
+  /**
+   * The sort order. By default, the sort key is `_id`, a UUIDv7 that sorts by time of creation. Default: `newest`
+   * first.
+   */
   order?: "newest" | "oldest";
-  /** Another unique field to sort by. */
+  /** A unique field to sort by instead of `_id`. */
   key?: string;
-  /** Pattern of the keys, if they are not ids. Other cursors are refused. */
+  /** The pattern of the sort key's values, if they are not UUIDs. A cursor whose value does not match is rejected. */
   form?: RegExp;
 }
 
-type Readable<D extends Document> = Pick<Collection<D>, "find" | "namespace">;
+type ReadableCollection<D extends Document> = Pick<Collection<D>, "find" | "namespace">;
 
-/** Part of the cursors, because a cursor of another list would silently skip items. */
-const listOf = ({ namespace }: { namespace: string }): string =>
+/**
+ * Returns a short hash of the collection's name. It is added to each cursor, so that a cursor from another collection
+ * is rejected instead of silently skipping items.
+ */
+const computeCursorSuffix = ({ namespace }: { namespace: string }): string =>
   `.${createHash("sha256").update(namespace).digest("base64url").slice(0, 6)}`;
 
-/** Returns one page, ordered by key, or by time of change if `updatedSince` is set. */
+/**
+ * Returns one page of the matching documents, ordered by the sort key. If `updatedSince` is set, they are ordered by
+ * `updatedAt` instead.
+ */
 export async function findPage<D extends Document & { _id: string }, T>(
-  collection: Readable<D>,
+  collection: ReadableCollection<D>,
   filter: Filter<D>,
   request: PageRequest,
-  view: (row: D) => T,
-  { order = "newest", key = "_id", form, ...options }: FindPageOptions = {},
+  toView: (row: D) => T,
+  { order = "newest", key = "_id", form: keyPattern, ...options }: FindPageOptions = {},
 ): Promise<Page<T>> {
   const { updatedSince } = request;
   if (updatedSince !== undefined)
-    return findChanged(collection, filter, { ...request, updatedSince }, view, options);
+    return findChangedPage(
+      collection,
+      filter,
+      { ...request, updatedSince },
+      toView,
+      options,
+    );
   const limit = request.limit ?? DEFAULT_LIMIT;
-  const list = listOf(collection);
-  const past =
+  const cursorSuffix = computeCursorSuffix(collection);
+  const afterCursor =
     request.cursor === undefined
       ? {}
       : {
           [key]: {
             [order === "newest" ? "$lt" : "$gt"]: decodeCursor(
               request.cursor,
-              form,
-              list,
+              keyPattern,
+              cursorSuffix,
             ),
           },
         };
   const sort: Sort = { [key]: order === "newest" ? -1 : 1 };
   const rows = await collection
-    .find({ $and: [filter, past] } as Filter<D>, { ...options, sort, limit: limit + 1 })
-    .toArray();
-  return toPage(rows as unknown as D[], limit, view, key, list);
-}
-
-/** Ordered by `updatedAt`, oldest first, so that a client that reads to the end has missed nothing. */
-async function findChanged<D extends Document & { _id: string }, T>(
-  collection: Readable<D>,
-  filter: Filter<D>,
-  { updatedSince, cursor, limit = DEFAULT_LIMIT }: PageRequest & { updatedSince: string },
-  view: (row: D) => T,
-  options: Pick<FindOptions, "projection">,
-): Promise<Page<T>> {
-  const since = { updatedAt: { $gte: new Date(updatedSince) } };
-  const list = listOf(collection);
-  const place = cursor === undefined ? undefined : decodeChange(cursor, list);
-  const past = place && {
-    updatedAt: { $gte: place.at },
-    $or: [{ updatedAt: { $gt: place.at } }, { _id: { $gt: place.id } }],
-  };
-  const rows = (await collection
-    .find({ $and: [filter, since, ...(past ? [past] : [])] } as Filter<D>, {
+    .find({ $and: [filter, afterCursor] } as Filter<D>, {
       ...options,
-      sort: { updatedAt: 1, _id: 1 },
+      sort,
       limit: limit + 1,
     })
+    .toArray();
+  return toPage(rows as unknown as D[], limit, toView, key, cursorSuffix);
+}
+
+/**
+ * Returns one page of the documents that have changed since `updatedSince`. The oldest change comes first, so a client
+ * that reads all pages misses no change.
+ */
+async function findChangedPage<D extends Document & { _id: string }, T>(
+  collection: ReadableCollection<D>,
+  filter: Filter<D>,
+  { updatedSince, cursor, limit = DEFAULT_LIMIT }: PageRequest & { updatedSince: string },
+  toView: (row: D) => T,
+  options: Pick<FindOptions, "projection">,
+): Promise<Page<T>> {
+  const sinceFilter = { updatedAt: { $gte: new Date(updatedSince) } };
+  const cursorSuffix = computeCursorSuffix(collection);
+  const position = cursor === undefined ? undefined : decodeChange(cursor, cursorSuffix);
+  const afterCursor = position && {
+    updatedAt: { $gte: position.at },
+    $or: [{ updatedAt: { $gt: position.at } }, { _id: { $gt: position.id } }],
+  };
+  const rows = (await collection
+    .find(
+      { $and: [filter, sinceFilter, ...(afterCursor ? [afterCursor] : [])] } as Filter<D>,
+      {
+        ...options,
+        sort: { updatedAt: 1, _id: 1 },
+        limit: limit + 1,
+      },
+    )
     .toArray()) as unknown as (D & { updatedAt: Date })[];
-  const last = rows.length > limit ? rows[limit - 1] : undefined;
-  const nextCursor = last
-    ? encodeChange({ at: last.updatedAt, id: last._id }, list)
+  const lastRow = rows.length > limit ? rows[limit - 1] : undefined;
+  const nextCursor = lastRow
+    ? encodeChange({ at: lastRow.updatedAt, id: lastRow._id }, cursorSuffix)
     : null;
-  return { items: rows.slice(0, limit).map(view), nextCursor };
+  return { items: rows.slice(0, limit).map(toView), nextCursor };
 }

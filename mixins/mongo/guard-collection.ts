@@ -1,6 +1,7 @@
 /**
- * The driver's collection as services get it. Filters keep their conditions, and an operation with a transaction's
- * session goes through its queue. This is done here, because programs also pass `tx.session` themselves.
+ * Wraps the driver's collections for services. The wrapper replaces `undefined` in filters with `null`, and puts each
+ * operation that has a transaction's session into that transaction's queue. This happens at the driver's level, because
+ * applications can also pass `tx.session` to a collection themselves.
  */
 
 import type { AbstractCursor, Collection, Document } from "mongodb";
@@ -9,112 +10,137 @@ import { getField } from "../util/values/part-of.ts";
 import { rejectPromises } from "../util/values/promises.ts";
 import {
   type Batch,
-  type Ids,
+  type DocumentIds,
   listInsertedIds,
   listMatchedIds,
 } from "./batching/batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import {
-  keepBulkFilters,
-  keepConditions,
-  keepFilters,
-  keepMatches,
-  keepPulls,
+  normalizeBulkWrites,
+  normalizeFilter,
+  normalizePipeline,
+  normalizeUpdate,
+  normalizeWrite,
 } from "./filters.ts";
 import type { Run } from "./run.ts";
 import { findBatch, findRun } from "./scope.ts";
 
-/** This key in an operation's options names the `Run` that makes it. The session can't, because several runs may share it. */
+/**
+ * The option under which an operation carries its `Run`, the execution of a transaction's function that it belongs to.
+ * The session is not enough, because several runs may share one session.
+ */
 export const RUN = Symbol("run");
 
-type Prepare = (argument: unknown, collection: string) => unknown;
+type ArgumentPreparer = (argument: unknown, collection: string) => unknown;
 type Namespaces = readonly string[] | "all";
 type Method = (...args: unknown[]) => unknown;
 
-const identity: Prepare = (argument) => argument;
-const BY_FILTER = [keepConditions, identity];
-const UPDATE = [keepConditions, keepPulls, keepFilters];
-const REPLACE = [keepConditions, identity, identity];
+const identity: ArgumentPreparer = (argument) => argument;
+const FILTER_ARGUMENTS = [normalizeFilter, identity];
+const UPDATE_ARGUMENTS = [normalizeFilter, normalizeUpdate, normalizeWrite];
+const REPLACE_ARGUMENTS = [normalizeFilter, identity, identity];
 
-/** The arguments of each method. The last one is its options. */
-export const METHODS: Record<string, readonly Prepare[]> = {
-  aggregate: [keepMatches, identity],
-  bulkWrite: [keepBulkFilters, identity],
-  count: BY_FILTER,
-  countDocuments: BY_FILTER,
-  deleteMany: BY_FILTER,
-  deleteOne: BY_FILTER,
-  distinct: [identity, ...BY_FILTER],
-  find: BY_FILTER,
-  findOne: BY_FILTER,
-  findOneAndDelete: BY_FILTER,
-  findOneAndReplace: REPLACE,
-  findOneAndUpdate: UPDATE,
+/**
+ * For each collection method, one function per argument that prepares the argument for the driver. The last argument is
+ * always the options.
+ */
+export const METHOD_ARGUMENTS: Record<string, readonly ArgumentPreparer[]> = {
+  aggregate: [normalizePipeline, identity],
+  bulkWrite: [normalizeBulkWrites, identity],
+  count: FILTER_ARGUMENTS,
+  countDocuments: FILTER_ARGUMENTS,
+  deleteMany: FILTER_ARGUMENTS,
+  deleteOne: FILTER_ARGUMENTS,
+  distinct: [identity, ...FILTER_ARGUMENTS],
+  find: FILTER_ARGUMENTS,
+  findOne: FILTER_ARGUMENTS,
+  findOneAndDelete: FILTER_ARGUMENTS,
+  findOneAndReplace: REPLACE_ARGUMENTS,
+  findOneAndUpdate: UPDATE_ARGUMENTS,
   insertMany: [identity, identity],
   insertOne: [identity, identity],
-  replaceOne: REPLACE,
-  updateMany: UPDATE,
-  updateOne: UPDATE,
+  replaceOne: REPLACE_ARGUMENTS,
+  updateMany: UPDATE_ARGUMENTS,
+  updateOne: UPDATE_ARGUMENTS,
 };
-/** These methods return a cursor. Each maps to the cursor's method that can set a filter or add a stage, which is guarded too. */
-const CURSORS: Record<string, string> = { find: "filter", aggregate: "addStage" };
-const READS = ["aggregate", "count", "countDocuments", "distinct", "find", "findOne"];
+/**
+ * Maps each method that returns a cursor to the cursor's method that sets a filter or adds a stage. That cursor method
+ * is wrapped too.
+ */
+const CURSOR_METHODS: Record<string, string> = { find: "filter", aggregate: "addStage" };
+const READ_METHODS = [
+  "aggregate",
+  "count",
+  "countDocuments",
+  "distinct",
+  "find",
+  "findOne",
+];
 
-const guardedOnes = new WeakSet<object>();
+const guardedCollections = new WeakSet<object>();
 
 /** Returns a wrapper that inherits from the collection. The original is not patched, because its methods call each other. */
 export function guardCollection<T extends Document>(
   collection: Collection<T>,
 ): Collection<T> {
-  if (guardedOnes.has(collection)) return collection;
+  if (guardedCollections.has(collection)) return collection;
   const { namespace, collectionName } = collection;
   const guarded = Object.create(collection) as Collection<T>;
-  guardedOnes.add(guarded);
-  const own = [namespace];
-  for (const [name, prepare] of Object.entries(METHODS)) {
-    const builder = CURSORS[name];
-    const isRead = READS.includes(name);
-    // A pipeline and a view can read other collections.
-    const listRead = ({ attempt: { writes, batch } }: Run): Namespaces =>
+  guardedCollections.add(guarded);
+  const ownNamespaces = [namespace];
+  for (const [name, preparers] of Object.entries(METHOD_ARGUMENTS)) {
+    const builderName = CURSOR_METHODS[name];
+    const isRead = READ_METHODS.includes(name);
+    // An aggregation pipeline or a view can read any collection, so it counts as reading all of them.
+    const listReadNamespaces = ({ attempt: { writes, batch } }: Run): Namespaces =>
       name === "aggregate" ||
       (isRead && (batch || !writes.isEmpty) && !isOrdinary(collection as never))
         ? "all"
-        : own;
-    const seesWrites = ({ attempt }: Run, args: readonly unknown[]): boolean =>
-      name !== "findOne" || attempt.writes.mayChange(collection as never, listIds(args));
-    const admit = (run: Run, args: readonly unknown[]): void => {
-      for (const one of args.slice(0, prepare.length - 1))
-        rejectPromises(one, `${name} on ${collectionName}`);
-      if (isRead) return run.locks.noteRead(namespace, listIds(args));
-      // A lock must not refuse a program only because its collection is new.
-      run.noteWrite(namespace, () => listWritten(collection as never, name, args, true));
+        : ownNamespaces;
+    const needsBufferedWrites = ({ attempt }: Run, args: readonly unknown[]): boolean =>
+      name !== "findOne" ||
+      attempt.writes.mayChange(collection as never, listFilterIds(args));
+    const recordInRun = (run: Run, args: readonly unknown[]): void => {
+      for (const argument of args.slice(0, preparers.length - 1))
+        rejectPromises(argument, `${name} on ${collectionName}`);
+      if (isRead) return run.locks.noteRead(namespace, listFilterIds(args));
+      // For the lock check, an unknown collection is assumed to be ordinary (no view, no collation). Otherwise a
+      // transaction could fail that check only because its collection is new.
+      run.noteWrite(namespace, () =>
+        listAffectedIds(collection as never, name, args, true),
+      );
       if (name.startsWith("insert"))
         for (const document of [args[0]].flat() as Document[])
           run.noteTried(collection as never, { name: "insertOne", document });
       run.attempt.preloaded?.forget(
         namespace,
-        listWritten(collection as never, name, args),
+        listAffectedIds(collection as never, name, args),
       );
     };
-    /** @returns the batch that the operation belongs to */
-    const note = (run: Run | undefined, args: readonly unknown[]): Batch | undefined => {
+    /** Records the operation in the batch of event handlers that it belongs to, if any, and returns that batch. */
+    const findAndUpdateBatch = (
+      run: Run | undefined,
+      args: readonly unknown[],
+    ): Batch | undefined => {
       const batch = isRead && !run ? findBatch() : run?.attempt.batch;
-      if (batch) noteInBatch(batch, collection as never, name, args);
+      if (batch) recordInBatch(batch, collection as never, name, args);
       return batch;
     };
-    define(guarded, name, (...given) => {
-      const args = given.map((one, place) => prepare[place]?.(one, collectionName));
+    defineMethod(guarded, name, (...rawArgs) => {
+      const args = rawArgs.map((argument, position) =>
+        preparers[position]?.(argument, collectionName),
+      );
       const options: { [RUN]?: Run; session?: unknown } = Object(
-        args[prepare.length - 1],
+        args[preparers.length - 1],
       );
       const run = options[RUN] ?? findRun(options.session);
-      if (run) admit(run, args);
-      const batch = note(run, args);
+      if (run) recordInRun(run, args);
+      const batch = findAndUpdateBatch(run, args);
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
-      if (!builder)
+      if (!builderName)
         return run
           ? run.enqueue(
-              listRead(run),
+              listReadNamespaces(run),
               run.attempt.inserted?.watch(
                 collection as never,
                 name,
@@ -122,50 +148,52 @@ export function guardCollection<T extends Document>(
                 options,
                 call,
               ) ?? call,
-              seesWrites(run, args),
+              needsBufferedWrites(run, args),
             )
           : call<Promise<unknown>>().catch(rethrowFromBackbone);
       const cursor: AbstractCursor = call();
-      const build: Method = Reflect.get(cursor, builder);
-      define(cursor, builder, (one) => {
+      const build: Method = Reflect.get(cursor, builderName);
+      defineMethod(cursor, builderName, (argument) => {
         batch?.read(namespace);
         run?.locks.noteRead(namespace);
-        return build.call(cursor, prepare[0]?.(one, collectionName));
+        return build.call(cursor, preparers[0]?.(argument, collectionName));
       });
-      return run ? queueReads(cursor, run, () => listRead(run)) : noteOrigin(cursor);
+      return run
+        ? queueReads(cursor, run, () => listReadNamespaces(run))
+        : markErrorOrigin(cursor);
     });
   }
   return guarded;
 }
 
-const listIds = (args: readonly unknown[]): Ids =>
+const listFilterIds = (args: readonly unknown[]): DocumentIds =>
   getField(args.at(-1), "collation") ? undefined : listMatchedIds(args[0]);
 
-function listWritten(
+function listAffectedIds(
   collection: Collection,
   method: string,
   args: readonly unknown[],
-  ifUnknown = false,
-): Ids {
+  assumeOrdinary = false,
+): DocumentIds {
   if (method.startsWith("insert")) return listInsertedIds([args[0]].flat());
-  return isOrdinary(collection, ifUnknown) ? listIds(args) : undefined;
+  return isOrdinary(collection, assumeOrdinary) ? listFilterIds(args) : undefined;
 }
 
-function noteInBatch(
+function recordInBatch(
   batch: Batch,
   collection: Collection,
   method: string,
   args: readonly unknown[],
 ): void {
   const { namespace } = collection;
-  if (!READS.includes(method))
-    batch.write(namespace, listWritten(collection, method, args));
+  if (!READ_METHODS.includes(method))
+    batch.write(namespace, listAffectedIds(collection, method, args));
   else if (method !== "aggregate" && isOrdinary(collection))
-    batch.read(namespace, listIds(args));
+    batch.read(namespace, listFilterIds(args));
   else batch.readAnything();
 }
 
-function noteOrigin(cursor: AbstractCursor): AbstractCursor {
+function markErrorOrigin(cursor: AbstractCursor): AbstractCursor {
   const { hasNext, next } = cursor;
   return Object.assign(cursor, {
     hasNext: () => hasNext.call(cursor).catch(rethrowFromBackbone),
@@ -174,23 +202,24 @@ function noteOrigin(cursor: AbstractCursor): AbstractCursor {
 }
 
 /**
- * Each batch is one operation, so the body of a loop over the cursor can use the transaction. Only the first batch waits
- * for collected writes: a loop that collects a write for each document must not send each of them.
+ * Makes a cursor fetch through the transaction's queue. Each fetch is a separate operation, so the body of a loop over
+ * the cursor can use the transaction too. Only the first fetch sends the buffered writes first. Otherwise a loop that
+ * buffers a write for each document would keep sending small batches.
  */
 function queueReads(
   cursor: AbstractCursor,
   run: Run,
-  listRead: () => Namespaces,
+  listReadNamespaces: () => Namespaces,
 ): AbstractCursor {
   const { hasNext, next } = cursor;
   const fetch = async (): Promise<boolean> =>
     cursor.bufferedCount() > 0 ||
-    run.enqueue(cursor.id ? [] : listRead(), () => hasNext.call(cursor));
+    run.enqueue(cursor.id ? [] : listReadNamespaces(), () => hasNext.call(cursor));
   const read = async (): Promise<unknown> => ((await fetch()) ? next.call(cursor) : null);
-  // A cursor's other ways to read use these.
+  // The cursor's other read methods, such as `toArray`, call these three methods.
   return Object.assign(cursor, { hasNext: fetch, next: read, tryNext: read });
 }
 
-function define(target: object, name: string, value: Method): void {
+function defineMethod(target: object, name: string, value: Method): void {
   Object.defineProperty(target, name, { value, configurable: true, writable: true });
 }

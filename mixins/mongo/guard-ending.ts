@@ -1,11 +1,17 @@
-/** A function may end its transaction through the session, as it may in the driver's `withTransaction`. */
+/**
+ * Supports functions that commit or abort their transaction through `tx.session`, as the driver's `withTransaction`
+ * allows too.
+ */
 import type { ClientSession } from "mongodb";
 import { RunRepeated, type TransactionAttempt } from "./transaction-attempt.ts";
 
-const ABORTED =
+const ABORTED_MESSAGE =
   "The transaction was aborted through tx.session while other code still needed it; remedy: abort last, and in the outermost function, or throw an error instead.";
 
-/** The function has aborted its transaction, and then returned this result. Nothing was committed. */
+/**
+ * Thrown internally when the function has aborted its transaction and then returned normally. Nothing was committed,
+ * and the caller gets `result`.
+ */
 export class RolledBack extends Error {
   readonly result: unknown;
   constructor(result: unknown) {
@@ -15,22 +21,22 @@ export class RolledBack extends Error {
 }
 
 /**
- * Wraps the session's commit and abort, so that they also apply to the writes that are collected but not yet sent, and so that
- * one function can't commit a transaction that it shares with others.
+ * Wraps the session's `commitTransaction` and `abortTransaction`, so that they also apply to buffered writes that are
+ * not sent yet. The wrapper also keeps a function from committing a transaction that it shares with other functions.
  */
-export function guardEnding(
+export function guardSession(
   attempt: TransactionAttempt,
   onAbort: () => void,
 ): ClientSession {
   const { session, queue } = attempt;
-  const driver: ClientSession = Object.getPrototypeOf(session);
+  const sessionPrototype: ClientSession = Object.getPrototypeOf(session);
   session.abortTransaction = async (options) => {
     if (attempt.state === "open" && !queue.failure) {
-      queue.fail(new Error(ABORTED), true);
+      queue.fail(new Error(ABORTED_MESSAGE), true);
       onAbort();
     }
     await queue.idle;
-    await driver.abortTransaction.call(session, options);
+    await sessionPrototype.abortTransaction.call(session, options);
   };
   session.commitTransaction = async (options) => {
     if (attempt.state !== "committing") {
@@ -40,7 +46,7 @@ export function guardEnding(
       await attempt.send();
       await attempt.checkRows();
     }
-    await driver.commitTransaction.call(session, options);
+    await sessionPrototype.commitTransaction.call(session, options);
   };
   return session;
 }

@@ -1,145 +1,187 @@
 /**
- * Keeps a lock between the branches of one function, which MongoDB sees as one transaction. Inner transactions have an end,
- * so they take turns. Other branches have none, so the transaction fails if one of them writes after another holder of its
- * key has changed what it had read. Documents are told apart by their ids, where the filters name them.
+ * Enforces `tx.lock` between the concurrent branches of one function, such as those of a `Promise.all`. MongoDB can't
+ * separate the branches, because they share one transaction.
+ * - A branch that is a nested transaction has a known end, so other branches wait until it has released the key.
+ * - Other branches can't be made to wait. Instead, the transaction fails if a branch writes after another holder of
+ *   the same key has changed what the branch had read.
+ *
+ * Reads and writes are compared by document id if their filters contain ids, and otherwise by collection.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { LockSharedError } from "../util/errors/errors.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
-import type { Ids } from "./batching/batch.ts";
+import type { DocumentIds } from "./batching/batch.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 export const LOCKS = "backbone.locks";
 
-/** How many milliseconds a branch waits for an inner transaction, which may itself be waiting for that branch. */
-const TURN_MS = 5_000;
+/**
+ * How long a branch waits for a nested transaction to release a lock. The limit is needed, because that transaction may
+ * itself be waiting for the branch.
+ */
+const MAX_LOCK_WAIT_MS = 5_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** A document, or a part of a collection. A write affects a read if the two have a place in common. */
-type Place = string;
+/**
+ * Identifies what an operation reads or writes: one document, or unknown documents of a collection. A write affects a
+ * read if their lists of targets overlap.
+ */
+type Target = string;
 
-const listReadPlaces = (collection: string, ids: Ids): Place[] =>
+const listReadTargets = (collection: string, ids: DocumentIds): Target[] =>
   ids
     ? [`${collection}$unnamed`, ...ids.map((id) => `${collection}$id:${id}`)]
     : [`${collection}$any`];
 
-const listWrittenPlaces = (collection: string, ids: Ids): Place[] => [
+const listWrittenTargets = (collection: string, ids: DocumentIds): Target[] => [
   `${collection}$any`,
   ...(ids?.map((id) => `${collection}$id:${id}`) ?? [`${collection}$unnamed`]),
 ];
 
-/** One call of `tx.lock`. Its times come from a counter of the run's operations, not from a clock. */
+/**
+ * Represents one call of `tx.lock`. Its times are values of a counter that rises with each operation, and not clock
+ * times.
+ */
 export interface Hold {
   readonly key: string;
   readonly calledAt: number;
-  /** The earlier hold of this key by the calling code, if any. Both then belong to the same branch. */
+  /**
+   * The hold that the calling code already had on this key, if any. Both holds then belong to the same branch of the
+   * function.
+   */
   readonly within: Hold | undefined;
-  /** The time of its first read of each place. */
-  readonly reads: Map<Place, number>;
-  /** How many writes in the log of its key it has been checked against. */
+  /** For each target (a document or collection) that the holder has read since the lock, the time of its first read. */
+  readonly reads: Map<Target, number>;
+  /** The number of entries in the key's write log that this hold has already been checked against. */
   checked?: number;
   isGranted: boolean;
 }
 
-interface Inner {
-  readonly outer: Inner | undefined;
-  /** It is undefined after the end, when the keys have passed to the outer one. */
+interface NestedTransaction {
+  readonly outer: NestedTransaction | undefined;
+  /**
+   * Resolves when the nested transaction ends. It is undefined afterwards, and the outer transaction then owns the
+   * locked keys.
+   */
   running: Promise<void> | undefined;
-  /** It is set at the first lock. `wait` is undefined once the turn has come. */
+  /**
+   * Set once the transaction has joined the queue of nested transactions that lock. `wait` is undefined when the
+   * transaction may proceed.
+   */
   turn?: { wait?: Promise<void> | undefined };
-  /** Those whose keys it waits for, or one of its own inner transactions does. */
-  awaited?: Set<Inner>;
+  /** The transactions whose locks this transaction, or a transaction nested in it, is waiting for. */
+  awaited?: Set<NestedTransaction>;
 }
 
-/** The last write of a key's holders to a place. */
-interface Write {
-  readonly place: Place;
+/** The latest write to one document or collection by any holder of a lock's key. */
+interface HolderWrite {
+  readonly place: Target;
   readonly collection: string;
   by: Hold;
   at: number;
 }
 
-interface Key {
-  /** The inner transaction that took it last. */
-  taker?: Inner | undefined;
-  readonly writes: Map<Place, Write>;
-  readonly log: Write[];
+interface KeyState {
+  /** The nested transaction that has locked the key most recently. */
+  taker?: NestedTransaction | undefined;
+  readonly writes: Map<Target, HolderWrite>;
+  readonly log: HolderWrite[];
 }
 
+/**
+ * The state of one concurrent branch of a transaction's function: the locks that it holds, and the nested transaction
+ * that it is in.
+ */
 interface Branch {
   readonly of: HeldLocks;
   readonly holds?: ReadonlyMap<string, Hold>;
-  readonly inner?: Inner | undefined;
+  readonly inner?: NestedTransaction | undefined;
 }
 
 const branches = new AsyncLocalStorage<Branch>();
 
 export class HeldLocks {
   readonly #attempt: TransactionAttempt;
-  #now = 0;
-  /** The run's first read of each place, and the holds of its reader as long as it has only one. */
-  readonly #reads = new Map<Place, { at: number; holds: Branch["holds"] }>();
-  #keys: Map<string, Key> | undefined;
-  /** For each outer transaction, the last of its inner ones that has asked for a turn. */
-  #lastInLine: Map<Inner | undefined, Inner> | undefined;
-  /** The branch whose operation has ended in this turn of the event loop. */
-  #awake: Branch | undefined;
+  #sequence = 0;
+  /**
+   * For each document or collection, the time of its first read in this run, and the reader's locks. `holds` becomes
+   * undefined once a reader with other locks reads it too.
+   */
+  readonly #reads = new Map<Target, { at: number; holds: Branch["holds"] }>();
+  #keys: Map<string, KeyState> | undefined;
+  /** For each outer transaction, the nested transaction that is last in its queue for locks. */
+  #lastQueued: Map<NestedTransaction | undefined, NestedTransaction> | undefined;
+  /**
+   * The branch whose database operation has just completed, and whose code is therefore resuming. It is reset by
+   * `setImmediate`.
+   */
+  #resumedBranch: Branch | undefined;
 
   constructor(attempt: TransactionAttempt) {
     this.#attempt = attempt;
   }
 
   /**
-   * A lock taken in an async function is missing from its caller's context, so code that resumes after an operation inherits
-   * its holds.
+   * Returns the branch of the calling code. A lock that an async helper has taken is missing from its caller's async
+   * context. So code that resumes after a database operation also inherits the locks of the branch that issued the
+   * operation.
    */
   get #branch(): Branch {
-    const stored = branches.getStore();
-    const own = stored?.of === this ? stored : { of: this };
-    const awake = this.#awake;
-    if (!awake?.holds || awake === own || awake.inner !== own.inner) return own;
-    const added = [...awake.holds].filter(([key, hold]) => {
-      const held = own.holds?.get(key);
-      return !held || (hold !== held && isWithin(hold, held));
+    const storedBranch = branches.getStore();
+    const currentBranch = storedBranch?.of === this ? storedBranch : { of: this };
+    const resumedBranch = this.#resumedBranch;
+    if (
+      !resumedBranch?.holds ||
+      resumedBranch === currentBranch ||
+      resumedBranch.inner !== currentBranch.inner
+    )
+      return currentBranch;
+    const inheritedHolds = [...resumedBranch.holds].filter(([key, hold]) => {
+      const currentHold = currentBranch.holds?.get(key);
+      return !currentHold || (hold !== currentHold && isWithin(hold, currentHold));
     });
-    if (added.length === 0) return own;
-    const branch = { ...own, holds: new Map([...(own.holds ?? []), ...added]) };
+    if (inheritedHolds.length === 0) return currentBranch;
+    const branch = {
+      ...currentBranch,
+      holds: new Map([...(currentBranch.holds ?? []), ...inheritedHolds]),
+    };
     branches.enterWith(branch);
     return branch;
   }
 
-  /** Notes the end of the calling branch's operation. */
+  /** Wraps a database command, so that the calling branch is recorded as resuming when the command completes. */
   follow<T>(command: () => Promise<T>): () => Promise<T> {
     if (!this.#keys) return command;
     const branch = this.#branch;
     return () =>
       command().finally(() => {
-        this.#awake = branch;
+        this.#resumedBranch = branch;
         setImmediate(() => {
-          this.#awake = undefined;
+          this.#resumedBranch = undefined;
         });
       });
   }
 
   runInner<R>(work: () => Promise<R>): Promise<R> {
     const { promise, resolve } = deferred<void>();
-    const inner: Inner = { outer: this.#branch.inner, running: promise };
-    return branches.run({ ...this.#branch, inner }, work).finally(() => {
-      inner.running = undefined;
+    const nested: NestedTransaction = { outer: this.#branch.inner, running: promise };
+    return branches.run({ ...this.#branch, inner: nested }, work).finally(() => {
+      nested.running = undefined;
       resolve();
     });
   }
 
-  /** The calling code is a holder of the key from here on, also after its next `await`. */
+  /** Records that the calling code holds the key from now on, including after its next `await`. */
   hold(key: string): Hold {
     const branch = this.#branch;
-    const earlier = branch.holds?.get(key);
-    // A hold that is not granted yet may belong to another branch, so only the granted hold before it counts.
-    const within = earlier?.isGranted ? earlier : earlier?.within;
+    const earlierHold = branch.holds?.get(key);
+    // A hold that is not granted yet may belong to another branch. It is therefore skipped, and the granted hold before
+    // it is used.
+    const within = earlierHold?.isGranted ? earlierHold : earlierHold?.within;
     const hold = {
       key,
-      calledAt: ++this.#now,
+      calledAt: ++this.#sequence,
       within,
       reads: new Map(),
       checked: this.#keys?.get(key)?.log.length ?? 0,
@@ -151,115 +193,158 @@ export class HeldLocks {
     return hold;
   }
 
-  /** @returns undefined if the key is the caller's at once @throws LockSharedError */
+  /**
+   * Waits until no other nested transaction holds the key.
+   * @returns undefined if the caller gets the key without waiting
+   * @throws LockSharedError after a deadlock or a time-out
+   */
   takeTurn(key: string): Promise<void> | undefined {
-    const { inner } = this.#branch;
-    const take = (): Promise<void> | undefined => this.#takeKey(key, inner);
-    const inLine = this.#attempt.mode.hasOneLine ? this.#joinLine(inner) : undefined;
-    return inLine?.then(take) ?? take();
+    const { inner: nested } = this.#branch;
+    const take = (): Promise<void> | undefined => this.#takeKey(key, nested);
+    const queueTurn = this.#attempt.mode.hasOneLine ? this.#joinQueue(nested) : undefined;
+    return queueTurn?.then(take) ?? take();
   }
 
-  /** After a deadlock, such as A→B beside B→A, an inner transaction takes one turn for all its keys. */
-  #joinLine(inner: Inner | undefined): Promise<void> | undefined {
-    if (!inner || inner.turn) return inner?.turn?.wait;
-    this.#lastInLine ??= new Map();
-    const previous = this.#lastInLine.get(inner.outer);
-    this.#lastInLine.set(inner.outer, inner);
-    const earlier = this.#joinLine(previous ?? inner.outer);
+  /**
+   * Queues a nested transaction behind the earlier ones that lock any key, so that they run one after the other. This
+   * mode prevents deadlocks, such as when one transaction locks A and then B, while another locks B and then A.
+   */
+  #joinQueue(nested: NestedTransaction | undefined): Promise<void> | undefined {
+    if (!nested || nested.turn) return nested?.turn?.wait;
+    this.#lastQueued ??= new Map();
+    const predecessor = this.#lastQueued.get(nested.outer);
+    this.#lastQueued.set(nested.outer, nested);
+    const earlierTurn = this.#joinQueue(predecessor ?? nested.outer);
     const wait = async (): Promise<void> => {
-      await earlier;
-      // If that one takes too long, this one goes on, and each key still keeps its holders apart.
-      if (previous?.running)
-        await withTimeout(TURN_MS, previous.running, Error).catch(() => {});
-      inner.turn = {};
+      await earlierTurn;
+      // If the previous transaction takes too long, this one continues anyway. That is safe, because each key is still
+      // locked separately.
+      if (predecessor?.running)
+        await withTimeout(MAX_LOCK_WAIT_MS, predecessor.running, Error).catch(() => {});
+      nested.turn = {};
     };
-    inner.turn = { wait: earlier || previous?.running ? wait() : undefined };
-    return inner.turn.wait;
+    nested.turn = { wait: earlierTurn || predecessor?.running ? wait() : undefined };
+    return nested.turn.wait;
   }
 
-  #takeKey(key: string, inner: Inner | undefined): Promise<void> | undefined {
+  #takeKey(
+    key: string,
+    nested: NestedTransaction | undefined,
+  ): Promise<void> | undefined {
     const state = this.#keys?.get(key);
-    let taker = state?.taker;
-    while (taker && !taker.running) taker = taker.outer;
-    const own: Inner[] = [];
-    for (let one = inner; one; one = one.outer) own.push(one);
-    if (taker && !own.includes(taker))
-      return this.#waitFor(taker, own, key).then(() => this.#takeKey(key, inner));
-    if (state) state.taker = inner;
+    let owner = state?.taker;
+    while (owner && !owner.running) owner = owner.outer;
+    const callerChain: NestedTransaction[] = [];
+    for (let transaction = nested; transaction; transaction = transaction.outer)
+      callerChain.push(transaction);
+    if (owner && !callerChain.includes(owner))
+      return this.#waitFor(owner, callerChain, key).then(() =>
+        this.#takeKey(key, nested),
+      );
+    if (state) state.taker = nested;
     return undefined;
   }
 
-  /** @param own the inner transaction that waits, and those around it */
-  async #waitFor(taker: Inner, own: readonly Inner[], key: string): Promise<void> {
+  /**
+   * Waits until `owner`, the nested transaction that holds the key, has ended. If that would be a deadlock, the attempt
+   * is aborted and retried.
+   * @param callerChain the waiting nested transaction, and all transactions that enclose it
+   */
+  async #waitFor(
+    owner: NestedTransaction,
+    callerChain: readonly NestedTransaction[],
+    key: string,
+  ): Promise<void> {
     const attempt = this.#attempt;
-    if (!attempt.mode.hasOneLine && isWaitingFor(taker, own)) {
+    if (!attempt.mode.hasOneLine && isWaitingFor(owner, callerChain)) {
       attempt.hasDeadlock = attempt.mustRepeat = true;
       throw attempt.abort(new LockSharedError(key));
     }
-    for (const one of own) one.awaited = (one.awaited ?? new Set()).add(taker);
+    for (const transaction of callerChain)
+      transaction.awaited = (transaction.awaited ?? new Set()).add(owner);
     await withTimeout(
-      TURN_MS,
-      taker.running as Promise<void>,
+      MAX_LOCK_WAIT_MS,
+      owner.running as Promise<void>,
       () => new LockSharedError(key),
     );
-    for (const one of own) one.awaited?.delete(taker);
+    for (const transaction of callerChain) transaction.awaited?.delete(owner);
   }
 
-  noteRead(collection: string, ids?: Ids): void {
-    const at = ++this.#now;
+  noteRead(collection: string, ids?: DocumentIds): void {
+    const time = ++this.#sequence;
     const holds = this.#keys && this.#branch.holds;
-    for (const place of [collection, ...listReadPlaces(collection, ids)]) {
-      const first = this.#reads.get(place);
-      if (!first) this.#reads.set(place, { at, holds });
-      else if (first.holds !== holds) first.holds = undefined;
+    for (const target of [collection, ...listReadTargets(collection, ids)]) {
+      const firstRead = this.#reads.get(target);
+      if (!firstRead) this.#reads.set(target, { at: time, holds });
+      else if (firstRead.holds !== holds) firstRead.holds = undefined;
       for (const { reads } of holds?.values() ?? [])
-        if (!reads.has(place)) reads.set(place, at);
+        if (!reads.has(target)) reads.set(target, time);
     }
   }
 
-  /** @returns the error with which the transaction must fail instead */
-  noteWrite(collection: string, listIds?: () => Ids): Error | undefined {
-    // The write that takes a lock is not checked: it relies on no read, and its caller reads again afterwards.
+  /**
+   * Records a write of the calling branch.
+   * @returns a LockSharedError if another holder of the same key has changed data that this branch has read. The
+   * transaction must then fail
+   */
+  noteWrite(collection: string, listIds?: () => DocumentIds): Error | undefined {
+    // The write to the lock collection itself is not checked. It depends on no earlier read, and the caller reads its
+    // data after taking the lock.
     if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
-    const at = ++this.#now;
-    for (const by of this.#branch.holds?.values() ?? []) {
-      const { writes, log } = this.#keys.get(by.key) as Key;
-      const isMissed = (write: Write): boolean =>
-        write.at > this.#findRead(by, write) && !isWithin(write.by, by);
-      if (log.slice(by.checked).some(isMissed)) return new LockSharedError(by.key);
-      for (const place of listWrittenPlaces(collection, listIds?.())) {
-        const write = Object.assign(writes.get(place) ?? { place, collection }, {
-          by,
-          at,
+    const time = ++this.#sequence;
+    for (const hold of this.#branch.holds?.values() ?? []) {
+      const { writes, log } = this.#keys.get(hold.key) as KeyState;
+      const invalidatesRead = (write: HolderWrite): boolean =>
+        write.at > this.#findReadTime(hold, write) && !isWithin(write.by, hold);
+      if (log.slice(hold.checked).some(invalidatesRead))
+        return new LockSharedError(hold.key);
+      for (const target of listWrittenTargets(collection, listIds?.())) {
+        const write = Object.assign(writes.get(target) ?? { place: target, collection }, {
+          by: hold,
+          at: time,
         });
-        writes.set(place, write);
-        by.checked = log.push(write);
+        writes.set(target, write);
+        hold.checked = log.push(write);
       }
     }
     return undefined;
   }
 
-  /** Since when the holder may rely on what was in the written place. */
-  #findRead({ key, reads, calledAt }: Hold, { place, collection, by }: Write): number {
-    const first = this.#reads.get(place);
-    if (reads.has(place) || !first || first.at > calledAt)
-      return reads.get(place) ?? NEVER;
-    // A read before the lock may have been this branch's check, unless each branch has read its own documents.
+  /**
+   * Returns the time at which the lock's holder has read the target of another holder's write, or `NEVER` if it has not
+   * read that target. A write after this time makes the holder's read outdated.
+   */
+  #findReadTime(
+    { key, reads, calledAt }: Hold,
+    { place: target, collection, by: writer }: HolderWrite,
+  ): number {
+    const firstRead = this.#reads.get(target);
+    if (reads.has(target) || !firstRead || firstRead.at > calledAt)
+      return reads.get(target) ?? NEVER;
+    // Some branch has read the target before this lock was taken. That may have been this branch, so the read counts
+    // for it. The exception is if this branch has read other documents of the collection, and only the writer has read
+    // the target.
     if (!reads.has(collection)) return calledAt;
-    return first.holds?.get(key) === by ? NEVER : (reads.get(collection) as number);
+    return firstRead.holds?.get(key) === writer
+      ? NEVER
+      : (reads.get(collection) as number);
   }
 }
 
-/** Whether `inner` can't end before one of `others` has. */
-function isWaitingFor(inner: Inner, others: readonly Inner[]): boolean {
-  const reached = new Set([inner]);
-  for (const one of reached)
-    for (const next of one.awaited ?? []) if (next.running) reached.add(next);
-  return others.some((one) => reached.has(one));
+/** Whether `nested` waits, directly or indirectly, for one of `targets`, or is one of them. */
+function isWaitingFor(
+  nested: NestedTransaction,
+  targets: readonly NestedTransaction[],
+): boolean {
+  const reachable = new Set([nested]);
+  for (const transaction of reachable)
+    for (const awaitedTransaction of transaction.awaited ?? [])
+      if (awaitedTransaction.running) reachable.add(awaitedTransaction);
+  return targets.some((transaction) => reachable.has(transaction));
 }
 
 function isWithin(hold: Hold, outer: Hold): boolean {
-  let one: Hold | undefined = hold;
-  while (one && one !== outer) one = one.within;
-  return one !== undefined;
+  let ancestor: Hold | undefined = hold;
+  while (ancestor && ancestor !== outer) ancestor = ancestor.within;
+  return ancestor !== undefined;
 }

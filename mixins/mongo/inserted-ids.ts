@@ -1,29 +1,35 @@
-/** The ids of the documents that an attempt has inserted. After a rollback, they name nothing. */
+/**
+ * Records the ids of the documents that one attempt of a transaction has inserted. After a rollback, these ids refer to
+ * no document.
+ */
 import type { Collection } from "mongodb";
 import { getField } from "../util/values/part-of.ts";
-import { toKey } from "./batching/batch.ts";
+import { toIdKey } from "./batching/batch.ts";
 
-interface Inserted {
+interface InsertedDocument {
   readonly collection: Collection;
   readonly id: unknown;
-  /** The insert itself has made the id, so no code can have had it before. */
+  /** Whether the insert has generated the id. If so, no code can have known the id before the insert. */
   readonly isGenerated: boolean;
 }
 
 type Command = () => Promise<unknown>;
 
-const INSERTS = ["bulkWrite", "insertMany", "insertOne"];
+const INSERT_METHODS = ["bulkWrite", "insertMany", "insertOne"];
 
 export class InsertedIds {
-  /** Only a repeated run looks for an id, so they are indexed then. */
-  readonly #added: Inserted[] = [];
-  readonly #byKey = new Map<string | undefined, Inserted>();
+  /** New entries, which `find` moves into `#byKey`. They are indexed lazily, because only a retry looks up ids. */
+  readonly #unindexed: InsertedDocument[] = [];
+  readonly #byKey = new Map<string | undefined, InsertedDocument>();
 
   add(collection: Collection, id: unknown, isGenerated: boolean): void {
-    this.#added.push({ collection, id, isGenerated });
+    this.#unindexed.push({ collection, id, isGenerated });
   }
 
-  /** Notes the ids in the result of an insert or an upsert. `findOneAndUpdate` returns the document, which may be an old one. */
+  /**
+   * Wraps an insert or upsert command, so that the ids in its result are recorded. For `findOneAndUpdate` that is the
+   * id of the returned document, which may have existed before.
+   */
   watch(
     collection: Collection,
     method: string,
@@ -31,7 +37,7 @@ export class InsertedIds {
     options: object,
     command: Command,
   ): Command {
-    if (!INSERTS.includes(method) && !getField(options, "upsert")) return command;
+    if (!INSERT_METHODS.includes(method) && !getField(options, "upsert")) return command;
     return async () => {
       const isGenerated = method !== "bulkWrite" && !args.some(hasId);
       const result = await command();
@@ -46,26 +52,41 @@ export class InsertedIds {
     };
   }
 
-  /** @param value an id, or an ObjectId as a string */
+  /**
+   * Looks up an inserted document, and returns undefined if this attempt has inserted none with that id.
+   * @param value the id. An ObjectId may also be given as a string
+   */
   find(value: unknown): { isGenerated: boolean; exists(): Promise<boolean> } | undefined {
-    for (const one of this.#added.splice(0)) this.#byKey.set(toKey(one.id), one);
-    const key = toKey(value);
-    const found = key === undefined ? undefined : this.#byKey.get(key);
-    return found && { isGenerated: found.isGenerated, exists: () => exists(found) };
+    for (const document of this.#unindexed.splice(0))
+      this.#byKey.set(toIdKey(document.id), document);
+    const key = toIdKey(value);
+    const document = key === undefined ? undefined : this.#byKey.get(key);
+    return (
+      document && {
+        isGenerated: document.isGenerated,
+        exists: () => documentExists(document),
+      }
+    );
   }
 }
 
-/** @param part documents, a filter or an update, which may have the id inside an operator such as `$setOnInsert` */
-function hasId(part: unknown): boolean {
-  if (Array.isArray(part)) return part.some(hasId);
-  if (typeof part !== "object" || part === null) return false;
-  return Object.entries(part).some(
+/**
+ * Whether a document, list of documents, filter or update contains an `_id`, also inside an operator such as
+ * `$setOnInsert`.
+ */
+function hasId(argument: unknown): boolean {
+  if (Array.isArray(argument)) return argument.some(hasId);
+  if (typeof argument !== "object" || argument === null) return false;
+  return Object.entries(argument).some(
     ([key, value]) => key === "_id" || (key.startsWith("$") && hasId(value)),
   );
 }
 
-/** Reads outside of the transaction, and so finds what others have committed since it began. */
-async function exists({ collection, id }: Inserted): Promise<boolean> {
+/**
+ * Whether the document exists. The read runs outside the transaction, so it also finds what others have committed since
+ * the transaction began.
+ */
+async function documentExists({ collection, id }: InsertedDocument): Promise<boolean> {
   const options = { projection: { _id: 1 }, readConcern: "local" } as const;
   return (await collection.findOne({ _id: id as never }, options)) !== null;
 }

@@ -1,6 +1,6 @@
 /**
- * Creates indexes whose TTL may change, because of a setting or a release. MongoDB refuses to create an existing index
- * with other options (85), which would prevent the start, so the existing one is modified.
+ * Creates indexes whose TTL may change with a setting or a release. MongoDB rejects `createIndexes` if the index exists
+ * with other options, which would fail the start. So the TTL of the existing index is modified instead.
  */
 import type { Collection, Document, IndexDescription } from "mongodb";
 import { isUnauthorized } from "../util/errors/failure.ts";
@@ -8,42 +8,54 @@ import { DAY_S } from "../util/time/clock.ts";
 import { getField } from "../util/values/part-of.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
-/** IndexNotFound, IndexBuildAborted: another service or node replaces the same index. */
-const REPLACED_MEANWHILE: readonly unknown[] = [27, 276];
+/**
+ * The error codes IndexNotFound and IndexBuildAborted, which occur if another service or node is replacing the same
+ * index.
+ */
+const CONCURRENT_CHANGE_CODES: readonly unknown[] = [27, 276];
 const MAX_TRIES = 10;
-/** MongoDB's maximum, 68 years. */
-export const FOR_EVER_S = 2 ** 31 - 1;
+/** The largest TTL that MongoDB allows, about 68 years. */
+export const MAX_TTL_SECONDS = 2 ** 31 - 1;
 
-/** `expireAfterSeconds` for a setting in days. 0: for ever. The index exists even then, because previews use it. */
-export const lifeOf = (days: number): number => (days === 0 ? FOR_EVER_S : days * DAY_S);
+/**
+ * Converts a retention period in days to `expireAfterSeconds`. For 0 days, which means "for ever", it returns the
+ * largest TTL. The index is kept in that case, because the query that previews deletions uses it.
+ */
+export const toTtlSeconds = (days: number): number =>
+  days === 0 ? MAX_TTL_SECONDS : days * DAY_S;
 
-/** Creates all indexes of a collection with one command, because parallel builds wait for each other. Idempotent. */
+/**
+ * Creates a collection's indexes, and updates the TTL of existing ones. It is idempotent. It uses one command for all
+ * indexes, because parallel index builds wait for each other.
+ */
 export async function makeIndexes<T extends Document>(
   collection: Collection<T>,
   indexes: readonly IndexDescription[],
 ): Promise<void> {
   for (let tries = 1; ; tries++) {
     try {
-      if (tries > 1) await changeLives(collection, indexes);
+      if (tries > 1) await updateTtls(collection, indexes);
       await collection.createIndexes([...indexes]);
       return;
     } catch (error) {
       const code = getField(error, "code");
-      const mayPass =
-        code === INDEX_OPTIONS_CONFLICT || REPLACED_MEANWHILE.includes(code);
-      if (!mayPass || tries === MAX_TRIES) throw error;
+      const isRetryable =
+        code === INDEX_OPTIONS_CONFLICT || CONCURRENT_CHANGE_CODES.includes(code);
+      if (!isRetryable || tries === MAX_TRIES) throw error;
     }
   }
 }
 
-async function changeLives<T extends Document>(
+async function updateTtls<T extends Document>(
   collection: Collection<T>,
-  wanted: readonly IndexDescription[],
+  wantedIndexes: readonly IndexDescription[],
 ): Promise<void> {
-  const present = await collection.indexes();
-  for (const { key, name, expireAfterSeconds } of wanted) {
-    const index = present.find((one) =>
-      name ? one.name === name : patternOf(one.key) === patternOf(key),
+  const existingIndexes = await collection.indexes();
+  for (const { key, name, expireAfterSeconds } of wantedIndexes) {
+    const index = existingIndexes.find((existingIndex) =>
+      name
+        ? existingIndex.name === name
+        : formatKeyPattern(existingIndex.key) === formatKeyPattern(key),
     );
     if (
       !index ||
@@ -58,10 +70,11 @@ async function changeLives<T extends Document>(
       });
     } catch (error) {
       if (!isUnauthorized(error) || index.unique) throw error;
-      // `readWrite` does not allow collMod, but it allows making the index again.
+      // A MongoDB user with only `readWrite` may not run collMod. So the index is dropped, and the caller creates it
+      // again with the new TTL.
       await collection.dropIndex(String(index.name));
     }
   }
 }
 
-const patternOf = (key: IndexDescription["key"]): string => JSON.stringify(key);
+const formatKeyPattern = (key: IndexDescription["key"]): string => JSON.stringify(key);

@@ -1,67 +1,86 @@
 /**
- * Versioned migrations of a service's database: forward only, in order, by one node at a time. Nodes of an earlier
- * version keep writing old documents during an upgrade, so a migration runs twice: before the first new node serves,
- * and after the last old one has gone (docs/operators/upgrades.md).
+ * Runs the versioned migrations of a service's database. They run forward only, in order, and on one node at a time.
+ *
+ * During a rolling upgrade, old nodes keep writing documents in the old format. So each migration runs twice: before
+ * the first new node serves requests, and again after the last old node has stopped (docs/operators/upgrades.md).
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { newId } from "../util/values/ids.ts";
-import { ownCollection } from "./own-collection.ts";
+import { libraryCollection } from "./own-collection.ts";
 
 export const MIGRATIONS = "migrations";
 
-type Log = Pick<Logger, "info" | "warn">;
-/** Must change only documents that are still outdated: it is repeated after a crash, and runs while nodes serve. */
-export type Migration = (db: Db, logger: Log) => Promise<void>;
+type MigrationLogger = Pick<Logger, "info" | "warn">;
+/**
+ * A migration must change only documents that still have the old format, because it runs more than once, and also while
+ * nodes serve requests.
+ */
+export type Migration = (db: Db, logger: MigrationLogger) => Promise<void>;
 
-/** Stored with the data, so a restored or emptied database tells the truth about itself. */
+/**
+ * The progress of the migrations. It is stored in the service's own database, so it stays correct when that database is
+ * restored or emptied.
+ */
 export interface MigrationState {
   _id: "state";
-  /** Number of migrations that have run. */
+  /** The number of migrations that have had their first run. */
   version: number;
-  /** Number of migrations that have run again after the last node without them had gone. */
+  /**
+   * The number of migrations that have also had their second run, which follows when the last node of an older release
+   * has stopped.
+   */
   settled: number;
+  /** Identifies the holder of the lease, a lock that expires at `leasedUntil`. Only the holder runs a migration. */
   holder: string | null;
   leasedUntil: Date;
 }
-type Mark = "version" | "settled";
+type CounterName = "version" | "settled";
 
-const STATE = { _id: "state" } as const;
-const FREE = { holder: null, leasedUntil: new Date(0) };
-/** A killed holder delays the next start by this time at most. MongoDB's clock measures it. */
-const LEASE_MS = 3_000;
-const LEASED = { leasedUntil: { $add: ["$$NOW", LEASE_MS] } };
-const ASK_AGAIN_MS = 200;
-const LOOK_MS = 5_000;
+const STATE_FILTER = { _id: "state" } as const;
+const RELEASED_LEASE = { holder: null, leasedUntil: new Date(0) };
 /**
- * The second run waits for this many checks in a row without an old node, because a stopping node leaves Moleculer's registry
- * before it has finished its work.
+ * The duration of the migration lock (lease), by MongoDB's clock. If its holder crashes, other nodes wait at most this
+ * long.
  */
-const CALM_LOOKS = 6;
+const LEASE_MS = 3_000;
+const LEASE_EXTENSION = { leasedUntil: { $add: ["$$NOW", LEASE_MS] } };
+const LEASE_RETRY_MS = 200;
+const CHECK_INTERVAL_MS = 5_000;
+/**
+ * A migration's second run starts after this many consecutive checks have found no old node. One check is not enough,
+ * because a stopping node leaves Moleculer's registry before it has finished its work.
+ */
+const REQUIRED_CLEAN_CHECKS = 6;
 
 export class Migrations {
   readonly #states: Collection<MigrationState>;
-  readonly #list: readonly Migration[];
-  readonly #logger: Log;
+  readonly #migrations: readonly Migration[];
+  readonly #logger: MigrationLogger;
   readonly #stop = new AbortController();
   #watching: Promise<void> | undefined;
 
-  constructor(db: Db, list: readonly Migration[], logger: Log) {
-    this.#states = ownCollection(db, MIGRATIONS);
-    this.#list = list;
+  constructor(db: Db, migrations: readonly Migration[], logger: MigrationLogger) {
+    this.#states = libraryCollection(db, MIGRATIONS);
+    this.#migrations = migrations;
     this.#logger = logger;
   }
 
   /**
-   * Resolves when this node or another has run all migrations. If none is missing, it costs one read.
-   * @param oldest the smallest number of migrations that a running node of the service knows
+   * Runs the missing migrations, and resolves when this node or another node has run them all. If none is missing, it
+   * costs one read.
+   * @param getLowestVersion returns the number of migrations that the oldest running release of the service has
    */
-  async start(oldest: () => number, lookMs = LOOK_MS): Promise<void> {
-    const { settled } = await this.#advance("version");
-    if (settled > this.#list.length) await this.#unsettle(this.#list.length);
-    this.#watching = this.#watch(oldest, lookMs);
+  async start(
+    getLowestVersion: () => number,
+    checkIntervalMs = CHECK_INTERVAL_MS,
+  ): Promise<void> {
+    const { settled } = await this.#runPending("version");
+    if (settled > this.#migrations.length)
+      await this.#requireSecondRun(this.#migrations.length);
+    this.#watching = this.#watchForOldNodes(getLowestVersion, checkIntervalMs);
   }
 
   async stop(): Promise<void> {
@@ -69,58 +88,76 @@ export class Migrations {
     await this.#watching;
   }
 
-  async #watch(oldest: () => number, lookMs: number): Promise<void> {
-    const timer = { signal: this.#stop.signal, ref: false };
-    let calm = 0;
-    while (await delay(lookMs, true, timer).catch(() => false)) {
+  async #watchForOldNodes(
+    getLowestVersion: () => number,
+    checkIntervalMs: number,
+  ): Promise<void> {
+    const timerOptions = { signal: this.#stop.signal, ref: false };
+    let cleanChecks = 0;
+    while (await delay(checkIntervalMs, true, timerOptions).catch(() => false)) {
       try {
-        const known = oldest();
-        calm = known < this.#list.length ? 0 : calm + 1;
-        if (calm === 0) await this.#unsettle(known);
-        if (calm === CALM_LOOKS) await this.#advance("settled");
+        const lowestVersion = getLowestVersion();
+        cleanChecks = lowestVersion < this.#migrations.length ? 0 : cleanChecks + 1;
+        if (cleanChecks === 0) await this.#requireSecondRun(lowestVersion);
+        if (cleanChecks === REQUIRED_CLEAN_CHECKS) await this.#runPending("settled");
       } catch (error) {
-        calm = 0;
+        cleanChecks = 0;
         this.#logger.warn(`Migrations will be tried again: ${messageOfError(error)}`);
       }
     }
   }
 
-  async #unsettle(settled: number): Promise<void> {
-    await this.#states.updateOne(STATE, { $min: { settled } });
+  async #requireSecondRun(settled: number): Promise<void> {
+    await this.#states.updateOne(STATE_FILTER, { $min: { settled } });
   }
 
-  async #advance(mark: Mark): Promise<MigrationState> {
+  async #runPending(counter: CounterName): Promise<MigrationState> {
     for (;;) {
-      const state = await this.#read();
-      const next = this.#list[state[mark]];
-      if (!next || this.#stop.signal.aborted) return state;
-      if (!(await this.#runLeased(next, mark, state[mark]))) await delay(ASK_AGAIN_MS);
+      const state = await this.#loadState();
+      const migration = this.#migrations[state[counter]];
+      if (!migration || this.#stop.signal.aborted) return state;
+      if (!(await this.#runUnderLease(migration, counter, state[counter])))
+        await delay(LEASE_RETRY_MS);
     }
   }
 
-  async #read(): Promise<MigrationState> {
-    const state = await this.#states.findOne(STATE);
+  async #loadState(): Promise<MigrationState> {
+    const state = await this.#states.findOne(STATE_FILTER);
     if (state) return state;
-    const first = { version: 0, settled: 0, ...FREE };
-    await this.#states.updateOne(STATE, { $setOnInsert: first }, { upsert: true });
-    return { ...STATE, ...first };
+    const initialState = { version: 0, settled: 0, ...RELEASED_LEASE };
+    await this.#states.updateOne(
+      STATE_FILTER,
+      { $setOnInsert: initialState },
+      { upsert: true },
+    );
+    return { ...STATE_FILTER, ...initialState };
   }
 
-  /** @returns false if another node is running this migration, or has just done so */
-  async #runLeased(migration: Migration, mark: Mark, done: number): Promise<boolean> {
+  /**
+   * Takes the lease, runs one migration, and increases the counter.
+   * @returns false if another node is running this migration, or has just run it
+   */
+  async #runUnderLease(
+    migration: Migration,
+    counter: CounterName,
+    completedCount: number,
+  ): Promise<boolean> {
     const states = this.#states;
-    const due = { ...STATE, [mark]: done };
-    const held = { ...STATE, holder: newId() };
+    const pendingFilter = { ...STATE_FILTER, [counter]: completedCount };
+    const leaseFilter = { ...STATE_FILTER, holder: newId() };
     const { matchedCount } = await states.updateOne(
-      { ...due, $expr: { $lte: ["$leasedUntil", "$$NOW"] } },
-      [{ $set: { holder: held.holder, ...LEASED } }],
+      { ...pendingFilter, $expr: { $lte: ["$leasedUntil", "$$NOW"] } },
+      [{ $set: { holder: leaseFilter.holder, ...LEASE_EXTENSION } }],
     );
     if (matchedCount === 0) return false;
-    // A lost lease only means that another node does the same work.
-    const renew = () => states.updateOne(held, [{ $set: LEASED }]).catch(() => {});
+    // A failed renewal is ignored. If the lease expires, another node only repeats the migration, which is harmless.
+    const renew = () =>
+      states.updateOne(leaseFilter, [{ $set: LEASE_EXTENSION }]).catch(() => {});
     const renewals = setInterval(renew, LEASE_MS / 3);
     await migration(states.db, this.#logger).finally(() => clearInterval(renewals));
-    await states.updateOne(due, { $set: { [mark]: done + 1, ...FREE } });
+    await states.updateOne(pendingFilter, {
+      $set: { [counter]: completedCount + 1, ...RELEASED_LEASE },
+    });
     return true;
   }
 }

@@ -1,25 +1,31 @@
-/** Runs the operations of a transaction in the order of their calls, one at a time. After a failure, it sends nothing more. */
+/**
+ * Runs the database operations of a transaction one at a time, in the order in which they were called. After a failure,
+ * it sends no more operations.
+ */
 import { MongoInvalidArgumentError } from "mongodb";
 import { BookkeepingError, isDuplicateKey } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import {
   DeferralFailed,
-  isOfTheWork,
+  isCausedByFunction,
   type WriteBuffer,
 } from "./batching/write-buffer.ts";
 
-const CAUGHT =
+const CAUGHT_DUPLICATE_HINT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
 
-/** How long code that the function has not awaited may go on, in milliseconds. */
-const STRAY_MS = 1_000;
+/** How long a transaction waits for work that its function has started but not awaited. */
+const DRAIN_TIMEOUT_MS = 1_000;
 
-/** Resolves when all code has run that waits for nothing but settled promises. */
-export const settlePromises = (): Promise<void> =>
+/**
+ * Resolves after the pending microtasks have run, which means all code that waits only for promises that are already
+ * settled.
+ */
+export const flushMicrotasks = (): Promise<void> =>
   new Promise((resolve) => process.nextTick(resolve));
 
-/** The result of an operation, which knows whether any code waits for it. */
+/** A promise for the result of a database operation. It records whether any code has awaited it. */
 export class Operation<T> extends Promise<T> {
   static override readonly [Symbol.species] = Promise;
   isAwaited = false;
@@ -33,18 +39,24 @@ export class Operation<T> extends Promise<T> {
     return super.then(onValue, onError);
   }
 
-  /** The transaction reports the error, so it must not end the process as an unhandled one. */
+  /** Prevents an unhandled rejection, which would end the process. The transaction itself reports the error. */
   markHandled(): void {
     super.then(undefined, () => {});
   }
 }
 
 export class OperationQueue {
-  /** Resolves when no command is on its way. */
+  /** Resolves when all operations that are queued so far have completed. */
   idle: Promise<void> = Promise.resolve();
-  /** The first failure. `wasTold`: the transaction's function has received this error, and may throw one of its own instead. */
+  /**
+   * The transaction's first failure. `wasTold` is true if the transaction's function has received this error, and so
+   * may throw its own error instead.
+   */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
-  /** The function has received an error that does not end the transaction, so it may have handled it. */
+  /**
+   * Whether the function has received an error that does not abort the transaction, such as an invalid argument. It may
+   * have caught that error.
+   */
   hasHarmlessError = false;
   readonly #pending = new Set<Operation<unknown>>();
   readonly #tracked = new Set<Promise<unknown>>();
@@ -54,9 +66,12 @@ export class OperationQueue {
     this.#writes = writes;
   }
 
-  /** Whether code waits for an operation, as after `forEach(async …)`. */
+  /** Whether any code is still waiting for an operation, as happens after `forEach(async …)`. */
   get isAwaited(): boolean {
-    return this.#tracked.size > 0 || [...this.#pending].some((one) => one.isAwaited);
+    return (
+      this.#tracked.size > 0 ||
+      [...this.#pending].some((operation) => operation.isAwaited)
+    );
   }
 
   add<T>(command: () => Promise<T>): Promise<T> {
@@ -66,11 +81,13 @@ export class OperationQueue {
           this.throwFailure();
           resolve(await command().catch(rethrowFromBackbone));
         } catch (error) {
-          const wasTold = operation.isAwaited;
-          // The driver has sent nothing then, so a function that handles the error can go on.
-          const isHarmless = wasTold && error instanceof MongoInvalidArgumentError;
+          const reachedFunction = operation.isAwaited;
+          // The driver rejects an invalid argument before it sends anything, so the transaction can continue if the
+          // function catches the error.
+          const isHarmless =
+            reachedFunction && error instanceof MongoInvalidArgumentError;
           if (isHarmless) this.hasHarmlessError = true;
-          else this.failStep(error, wasTold);
+          else this.failStep(error, reachedFunction);
           operation.markHandled();
           reject(error);
         }
@@ -81,63 +98,75 @@ export class OperationQueue {
     return operation;
   }
 
-  /** Notes work that leads to operations. If nobody waits for it, its error is that of the transaction. */
+  /**
+   * Tracks work that will issue database operations later, such as a Mongoose `save`. If the work fails and no code
+   * awaits it, the transaction fails with its error.
+   */
   track<T>(work: Promise<T>): Promise<T> {
     const operation = new Operation<T>((resolve) => resolve(work));
     operation.markHandled();
-    const ended: Promise<unknown> = work
+    const completion: Promise<unknown> = work
       .catch(async (error: unknown) => {
-        // An `await` takes a moment to subscribe.
+        // Waits for one microtask, because `await` calls `then` on a promise subclass only in the next microtask.
         if (!operation.isAwaited) await Promise.resolve();
         if (!operation.isAwaited) this.failStep(error);
       })
-      .then(() => this.#tracked.delete(ended));
-    this.#tracked.add(ended);
+      .then(() => this.#tracked.delete(completion));
+    this.#tracked.add(completion);
     return operation;
   }
 
-  /** Gives all work a moment to end. */
+  /** Waits until all queued and tracked work has ended, but gives up after about `DRAIN_TIMEOUT_MS`. */
   async drain(): Promise<void> {
-    const deadline = performance.now() + STRAY_MS;
+    const deadline = performance.now() + DRAIN_TIMEOUT_MS;
     while (this.#pending.size + this.#tracked.size > 0 && performance.now() < deadline) {
       await this.idle;
-      await withTimeout(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
-      await settlePromises();
+      await withTimeout(DRAIN_TIMEOUT_MS, Promise.all(this.#tracked), Error).catch(
+        () => {},
+      );
+      await flushMicrotasks();
     }
   }
 
   /**
-   * A step of the function has failed. Had a deferred insert been immediate, it might have thrown before that step, so the
-   * function must then run again.
-   * @returns the error to report, which may be an earlier one
+   * Records that a step of the transaction's function has failed. If an awaited insert is still unconfirmed, the
+   * function must run again with immediate inserts, because that insert might have thrown before this step.
+   * @returns the error to report, which may be an earlier error
    */
-  failStep(error: unknown, wasTold = false): unknown {
+  failStep(error: unknown, reachedFunction = false): unknown {
     if (
       this.#writes.isSpeculative &&
-      isOfTheWork(error) &&
+      isCausedByFunction(error) &&
       !(error instanceof DeferralFailed)
     )
-      this.fail(new DeferralFailed({ cause: error }), wasTold);
-    return this.fail(error, wasTold);
+      this.fail(new DeferralFailed({ cause: error }), reachedFunction);
+    return this.fail(error, reachedFunction);
   }
 
-  /** @returns the error to report, which may be an earlier one */
-  fail(error: unknown, wasTold = false): unknown {
-    this.failure ??= { error, wasTold };
-    const first = this.failure.error;
-    if (!isOfTheWork(first)) return first;
+  /**
+   * Marks the transaction as failed, and returns the error to report. That is usually the first error. But if the
+   * function has received the first error, an error that it throws afterwards replaces it.
+   */
+  fail(error: unknown, reachedFunction = false): unknown {
+    this.failure ??= { error, wasTold: reachedFunction };
+    const firstError = this.failure.error;
+    if (!isCausedByFunction(firstError)) return firstError;
     if (error instanceof BookkeepingError) return error;
-    if (!this.failure.wasTold) return first;
-    if (!(first instanceof DeferralFailed)) return error;
-    if (!(error instanceof DeferralFailed)) first.cause = error;
-    return first;
+    if (!this.failure.wasTold) return firstError;
+    if (!(firstError instanceof DeferralFailed)) return error;
+    if (!(error instanceof DeferralFailed)) firstError.cause = error;
+    return firstError;
   }
 
   throwFailure(): void {
     if (!this.failure) return;
-    const { error, wasTold } = this.failure;
-    if (wasTold && isDuplicateKey(error) && !error.message.endsWith(CAUGHT))
-      error.message += CAUGHT;
+    const { error, wasTold: reachedFunction } = this.failure;
+    if (
+      reachedFunction &&
+      isDuplicateKey(error) &&
+      !error.message.endsWith(CAUGHT_DUPLICATE_HINT)
+    )
+      error.message += CAUGHT_DUPLICATE_HINT;
     throw error;
   }
 }

@@ -1,17 +1,18 @@
 /**
- * Aborts the backbone's transactions of dead processes. MongoDB keeps the transaction of a killed process for
- * `transactionLifetimeLimitSeconds` (60 s), and everybody who needs the same documents would get write conflicts for
- * that long (measured). No additional permission is needed to list and kill one's own sessions.
+ * Aborts the transactions that crashed processes of this library have left open. MongoDB would keep such a transaction
+ * for `transactionLifetimeLimitSeconds` (60 s), and all other writes to its documents would get write conflicts for
+ * that long. A MongoDB user needs no extra privilege to list and kill its own sessions.
  */
 import type { MongoClient } from "mongodb";
 import { DRIVER_NAME } from "./client.ts";
 
-/** Minimum interval between checks, in milliseconds. */
-const EVERY_MS = 250;
+/** The minimum time between two searches for orphaned transactions. */
+const MIN_CHECK_INTERVAL_MS = 250;
 
-export interface Operation {
+/** The fields of an entry in MongoDB's `$currentOp` output that are needed here. */
+export interface CurrentOperation {
   type?: string;
-  /** A UUID in the driver's form. */
+  /** The id of the session. `id` is the driver's UUID object. */
   lsid?: { id: unknown };
   active?: boolean;
   clientMetadata?: { driver?: { name?: string } };
@@ -19,32 +20,45 @@ export interface Operation {
 }
 
 /**
- * Sessions with an idle transaction whose client has no connection left. A handler may wait for a long time, and a pool
- * may close the connection that it has used, so neither proves that a process has died.
+ * Returns the sessions that have an idle transaction, and whose client has no connection to the server at all. Being
+ * idle does not prove a crash, because a handler may wait for a long time. Nor does one closed connection, because the
+ * pool may have closed it.
  */
-export function orphansAmong(operations: readonly Operation[]): { id: unknown }[] {
-  const identify = ({ clientMetadata }: Operation): string =>
+export function selectOrphanedSessions(
+  operations: readonly CurrentOperation[],
+): { id: unknown }[] {
+  const toClientKey = ({ clientMetadata }: CurrentOperation): string =>
     JSON.stringify(clientMetadata);
-  const connected = new Set(operations.filter(({ type }) => type === "op").map(identify));
+  const connectedClients = new Set(
+    operations.filter(({ type }) => type === "op").map(toClientKey),
+  );
   return operations.flatMap((operation) => {
     const { type, lsid, transaction, active, clientMetadata } = operation;
     if (type !== "idleSession" || active || !lsid || !transaction) return [];
     if (!clientMetadata?.driver?.name?.includes(DRIVER_NAME)) return [];
-    return connected.has(identify(operation)) ? [] : [{ id: lsid.id }];
+    return connectedClients.has(toClientKey(operation)) ? [] : [{ id: lsid.id }];
   });
 }
 
-const lastLook = new WeakMap<MongoClient, number>();
+const lastCheckTimes = new WeakMap<MongoClient, number>();
 
-/** Never rejects. Without permission (shared clusters, sessions of other users), the server's own limit applies. */
-export async function endOrphans(client: MongoClient): Promise<number> {
+/**
+ * Aborts the open transactions of crashed processes, and returns their number. It never rejects. If the MongoDB user
+ * may not see or kill those sessions, they stay open until MongoDB's own time limit.
+ */
+export async function abortOrphanedTransactions(client: MongoClient): Promise<number> {
   const now = performance.now();
-  if (now - (lastLook.get(client) ?? Number.NEGATIVE_INFINITY) < EVERY_MS) return 0;
-  lastLook.set(client, now);
+  if (
+    now - (lastCheckTimes.get(client) ?? Number.NEGATIVE_INFINITY) <
+    MIN_CHECK_INTERVAL_MS
+  )
+    return 0;
+  lastCheckTimes.set(client, now);
   try {
     const admin = client.db("admin");
     const pipeline = [
-      // A router must list its own connections: those of the shards outlive a client.
+      // `localOps` makes a mongos router list its own connections. The router's connections to the shards stay open
+      // after a client has crashed.
       {
         $currentOp: {
           allUsers: false,
@@ -54,10 +68,12 @@ export async function endOrphans(client: MongoClient): Promise<number> {
         },
       },
     ];
-    // This command does not support majority reads.
+    // The read concern is "local", because `$currentOp` does not support majority reads.
     const options = { maxTimeMS: 2_000, readConcern: { level: "local" as const } };
-    const operations = await admin.aggregate<Operation>(pipeline, options).toArray();
-    const orphans = orphansAmong(operations);
+    const operations = await admin
+      .aggregate<CurrentOperation>(pipeline, options)
+      .toArray();
+    const orphans = selectOrphanedSessions(operations);
     if (orphans.length > 0) await admin.command({ killSessions: orphans });
     return orphans.length;
   } catch {

@@ -1,14 +1,17 @@
-/** One run of a function in an attempt of a transaction. It ends with that function, even if others go on in the attempt. */
+/**
+ * Represents one execution of a transaction's function. Several runs can share one attempt of a MongoDB transaction. A
+ * run ends when its own function returns, even if the other runs continue.
+ */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
-import { BatchEnded, type Ids } from "./batching/batch.ts";
+import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
-import { guardEnding, RolledBack } from "./guard-ending.ts";
+import { guardSession, RolledBack } from "./guard-ending.ts";
 import { HeldLocks } from "./held-locks.ts";
-import { Operation, settlePromises } from "./operation-queue.ts";
-import { noteNamespaces } from "./sharding.ts";
-import { snapshot } from "./snapshot.ts";
+import { flushMicrotasks, Operation } from "./operation-queue.ts";
+import { recordNamespaces } from "./sharding.ts";
+import { deepCopy } from "./snapshot.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 export class Run {
@@ -16,7 +19,7 @@ export class Run {
   readonly locks: HeldLocks;
   /** The number of writes that this run has made. */
   writes = 0;
-  readonly #nested = new Set<Promise<unknown>>();
+  readonly #nestedTransactions = new Set<Promise<unknown>>();
   #hasEnded = false;
   #hasAborted = false;
 
@@ -25,7 +28,7 @@ export class Run {
     this.locks = new HeldLocks(attempt);
   }
 
-  /** Its function has returned, and nothing has failed. */
+  /** Whether the function has returned, and no operation of the transaction has failed. */
   get hasSucceeded(): boolean {
     return this.#hasEnded && !this.attempt.queue.failure;
   }
@@ -34,7 +37,10 @@ export class Run {
     return !this.#hasEnded && this.attempt.state === "open";
   }
 
-  /** @throws TransactionEndedError, which also prevents the commit unless that has begun */
+  /**
+   * Checks that the function may still use its transaction.
+   * @throws TransactionEndedError if the run has ended. This also aborts the transaction, unless its commit has begun
+   */
   assertOpen(): void {
     if (this.#isOpen) return;
     const error = new TransactionEndedError();
@@ -43,19 +49,20 @@ export class Run {
   }
 
   /**
-   * The function has returned. An operation that nobody waits for still becomes part of the transaction. If code waits for
-   * one, the rest of that code would come too late, so nothing is committed.
-   * @throws RolledBack, or the attempt's first failure
+   * Ends the run. Call it when the function has returned. An operation that no code awaits still becomes part of the
+   * transaction. But if some code still awaits an operation, as with `forEach(async …)`, the transaction fails, because
+   * the rest of that code would run too late.
+   * @throws RolledBack if the function has aborted the transaction, or else the attempt's first failure
    */
   async end<R>(result: R): Promise<R> {
     const { queue } = this.attempt;
     if (this.#hasEnded) return result;
-    await settlePromises();
-    while (this.#nested.size > 0)
-      await Promise.allSettled(this.#nested).then(settlePromises);
+    await flushMicrotasks();
+    while (this.#nestedTransactions.size > 0)
+      await Promise.allSettled(this.#nestedTransactions).then(flushMicrotasks);
     if (queue.isAwaited) {
-      // That code may finish before the rollback, because it would otherwise get an error that nobody catches, ending the
-      // process.
+      // The unawaited code gets time to finish before the rollback. Otherwise it would get an error that nobody
+      // catches, which would end the process.
       await queue.drain();
       this.attempt.abort(queue.failStep(new TransactionEndedError()));
     }
@@ -66,53 +73,60 @@ export class Run {
   }
 
   /**
-   * The function is about to call an action, whose effect no rollback undoes. So deferred inserts must succeed first, and the
-   * call is refused in a run that batching or deferring may repeat.
-   * @returns what the call must wait for; it rejects if the call must not be made
+   * Call it before the function calls an action, whose effects a rollback can't undo. Awaited inserts that are still
+   * buffered must succeed first. The call is rejected if batching or a buffered insert may cause this run to be
+   * repeated.
+   * @returns a promise that the call must wait for, if any. It rejects if the call must not be made
    */
   prepareCall(): Promise<void> | undefined {
     const { attempt } = this;
-    const given = attempt.queue.failure?.error;
-    if (given instanceof DeferralFailed || given instanceof BatchEnded)
-      return Promise.reject(given);
+    const firstError = attempt.queue.failure?.error;
+    if (firstError instanceof DeferralFailed || firstError instanceof BatchEnded)
+      return Promise.reject(firstError);
     if (!this.#isOpen) return undefined;
-    // The first run has failed before any call, so this run must fail before one too.
+    // This run only reproduces the error of the first run, which failed before it called any action. So this run must
+    // not make the call either.
     if (attempt.onlyDeliversError)
       return attempt.send().then(
         () => Promise.reject(attempt.abort(attempt.mode.failedBefore?.cause)),
         () => {},
       );
-    const refusal = attempt.batch?.refuseCall();
-    if (refusal) return Promise.reject(attempt.abort(refusal));
+    const error = attempt.batch?.refuseCall();
+    if (error) return Promise.reject(attempt.abort(error));
     attempt.writes.mayDefer = false;
     return attempt.writes.isSpeculative ? attempt.send() : undefined;
   }
 
   /**
-   * Hands out the session. We may not see what is done with it, so the optimisations that track operations are turned off.
-   * @param isQueued the session is used only on guarded collections, whose operations wait in the queue for deferred inserts
+   * Returns the session for direct use, and turns off the optimisations that need to see every operation of the
+   * transaction.
+   * @param usesQueue true if the session is used only on wrapped collections, whose operations are queued behind
+   * buffered inserts
    */
-  lendSession(isQueued = false): ClientSession {
+  lendSession(usesQueue = false): ClientSession {
     const { attempt } = this;
     this.assertOpen();
-    if (isQueued && attempt.writes.hasDeferred) attempt.flush();
+    if (usesQueue && attempt.writes.hasDeferred) attempt.flush();
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
     if (!attempt.writes.stopDeferring()) throw attempt.abort(new DeferralFailed());
-    return guardEnding(attempt, () => {
+    return guardSession(attempt, () => {
       this.#hasAborted = true;
     });
   }
 
-  /** @throws LockSharedError, which also prevents the commit */
-  noteWrite(namespace: string, listIds?: () => Ids): void {
-    const refusal = this.locks.noteWrite(namespace, listIds);
-    if (refusal) throw this.attempt.abort(this.attempt.queue.failStep(refusal));
+  /**
+   * Counts a write, and checks it against the locks that the function holds.
+   * @throws LockSharedError if parallel branches of the function have bypassed a lock. This also aborts the transaction
+   */
+  noteWrite(namespace: string, listIds?: () => DocumentIds): void {
+    const error = this.locks.noteWrite(namespace, listIds);
+    if (error) throw this.attempt.abort(this.attempt.queue.failStep(error));
     this.writes++;
   }
 
-  /** Collects a write, which must not be changed afterwards. */
+  /** Adds a write to the transaction's buffer. The caller must not change the write afterwards. */
   add(collection: Collection, write: Write, hasGeneratedId = false): void {
     const { batch, inserted, preloaded, writes } = this.attempt;
     this.assertOpen();
@@ -125,16 +139,20 @@ export class Run {
     this.noteTried(collection, write, hasGeneratedId);
   }
 
-  /** Remembers a write for `rejectLostRows`. Call it before the driver gives the document an id. */
+  /**
+   * Remembers a write, so that `rejectLostRows` can check a retry against it. Call it before the driver adds an `_id`
+   * to the document.
+   */
   noteTried(collection: Collection, write: Write, hasGeneratedId = false): void {
     hasGeneratedId ||= write.name === "insertOne" && write.document?._id == null;
-    const { mode, tried } = this.attempt;
-    if (mode.mayDefer) tried.push({ collection, write, hasGeneratedId });
+    const { mode, tried: attemptedWrites } = this.attempt;
+    if (mode.mayDefer) attemptedWrites.push({ collection, write, hasGeneratedId });
   }
 
   /**
-   * Collects inserts that the function awaits. As with the driver, a document without an id gets one.
-   * @returns undefined if they must be sent at once
+   * Buffers an insert that the function awaits, and returns its expected result. Documents without an `_id` get one, as
+   * with the driver.
+   * @returns undefined if the insert can't be buffered, and must be sent immediately
    */
   defer<T>(
     collection: Collection,
@@ -147,69 +165,75 @@ export class Run {
     for (const document of documents) {
       const hasGeneratedId = document._id == null;
       document._id ??= client.options.pkFactory.createPk();
-      const copy = snapshot(document) as Document;
+      const copy = deepCopy(document) as Document;
       this.add(collection, { name: "insertOne", document: copy, method }, hasGeneratedId);
     }
     const result = toResult();
-    // This resolves later than the pause in `end`, so that `end` notices unawaited code that still waits for the insert.
+    // The result is delayed by two ticks, while `end` waits for one. So `end` still sees the insert as pending if the
+    // function has returned while other code awaits the insert.
     const pause = (): Promise<T> =>
-      settlePromises()
-        .then(settlePromises)
+      flushMicrotasks()
+        .then(flushMicrotasks)
         .then(() => result);
     return queue.add(this.locks.follow(pause));
   }
 
   /**
-   * Runs an operation after all earlier ones.
-   * @param namespaces the collections that it uses
-   * @param seesWrites false: it reads other documents than those of the collected writes, which can go on waiting
+   * Queues a database operation, which runs after all earlier operations of the transaction.
+   * @param namespaces the collections that the operation uses. If one of them has buffered writes, the buffer is sent
+   * first
+   * @param needsBufferedWrites false if the operation reads only documents that the buffered writes don't change
    */
   enqueue<T>(
     namespaces: readonly string[] | "all",
     command: () => Promise<T>,
-    seesWrites = true,
+    needsBufferedWrites = true,
   ): Promise<T> {
     const { attempt } = this;
     try {
       this.assertOpen();
     } catch (error) {
-      const refused = new Operation<T>((_, reject) => reject(error));
-      if (attempt.state !== "committing") refused.markHandled();
-      return refused;
+      const rejection = new Operation<T>((_, reject) => reject(error));
+      if (attempt.state !== "committing") rejection.markHandled();
+      return rejection;
     }
     attempt.isWriteOnly = false;
-    if (namespaces !== "all") noteNamespaces(attempt.client, attempt.session, namespaces);
+    if (namespaces !== "all")
+      recordNamespaces(attempt.client, attempt.session, namespaces);
     if (
       namespaces === "all" ||
-      (seesWrites && namespaces.some((name) => attempt.writes.has(name)))
+      (needsBufferedWrites && namespaces.some((name) => attempt.writes.has(name)))
     )
       attempt.flush();
     return attempt.queue.add(this.locks.follow(command));
   }
 
-  /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */
+  /**
+   * Tracks asynchronous work that belongs to the transaction, such as a Mongoose `save`. If the function returns before
+   * the work has ended, nothing is committed.
+   */
   track<T>(work: Promise<T>): Promise<T> {
     return this.attempt.state === "committing" ? work : this.attempt.queue.track(work);
   }
 
   /**
-   * Runs an inner transaction as a part of this one, which waits for it even if the function does not. MongoDB has no
-   * savepoints, so if it fails after a write, or aborts, the whole attempt has failed.
+   * Runs a nested transaction as part of this transaction, which waits for it even if the outer function does not.
+   * MongoDB has no savepoints, so the whole transaction fails if the nested function aborts, or throws after a write.
    */
   nest<T>(work: () => Promise<T>): Promise<T> {
     const { queue } = this.attempt;
-    const before = this.writes;
-    const inner = this.locks
+    const writesBefore = this.writes;
+    const nestedResult = this.locks
       .runInner(work)
       .catch((error: unknown) => {
-        if (this.writes > before) queue.failStep(error, true);
+        if (this.writes > writesBefore) queue.failStep(error, true);
         throw error;
       })
       .finally(() => {
         this.#hasAborted = false;
-        this.#nested.delete(inner);
+        this.#nestedTransactions.delete(nestedResult);
       });
-    this.#nested.add(inner);
-    return this.track(inner);
+    this.#nestedTransactions.add(nestedResult);
+    return this.track(nestedResult);
   }
 }

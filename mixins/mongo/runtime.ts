@@ -1,7 +1,12 @@
-/** The driver loads `node:os` with `import()`, which fails in jest's CommonJS mode. MongoDB then refuses its handshake. */
+/**
+ * Passes `node:os` to the MongoDB driver. The driver would otherwise load it with `import()`, which fails in Jest's
+ * CommonJS mode, and MongoDB would then reject the handshake.
+ */
 import os from "node:os";
 import { MongoClient, type MongoClientOptions } from "mongodb";
 
-/** Driver 7.0 needs no such option, and refuses it. */
+/**
+ * Returns the option `runtimeAdapters` if the driver supports it. Driver 7.0 does not need the option, and rejects it.
+ */
 export const chooseRuntimeOptions = (url: string): MongoClientOptions =>
   "runtime" in new MongoClient(url).options ? { runtimeAdapters: { os } } : {};

@@ -1,4 +1,7 @@
-/** The running call and transaction, for code that is given neither: an inner transaction, a data layer, or a call. */
+/**
+ * Keeps the current Moleculer call and the current transaction in an AsyncLocalStorage. Code that gets neither as an
+ * argument finds them here, such as nested transactions, Mongoose models, and calls of actions.
+ */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
@@ -9,57 +12,78 @@ import type { Run } from "./run.ts";
 export interface Scope {
   readonly ctx?: Context | null | undefined;
   readonly run?: Run | undefined;
-  /** The `tx` that the function was given. The backbone's own transactions have none. */
+  /** The `tx` that was passed to the transaction's function. It is undefined in the library's internal transactions. */
   readonly tx?: object | undefined;
-  /** The function that has called this action. A call never joins its transaction, because a remote one could not. */
+  /**
+   * The run of the transaction's function that has called the current action. The action is never part of that
+   * transaction, because an action on another node could not be.
+   */
   readonly caller?: Run | undefined;
 }
 
-const NONE: Scope = {};
+const EMPTY_SCOPE: Scope = {};
 const storage = new AsyncLocalStorage<Scope>();
-const calls = new WeakSet<Context>();
+const callContexts = new WeakSet<Context>();
 const runs = createHiddenField<object, Run>();
 
-export const getScope = (): Scope => storage.getStore() ?? NONE;
+export const getScope = (): Scope => storage.getStore() ?? EMPTY_SCOPE;
 
-/** The result is awaited in the scope, because a query of Mongoose begins only then. */
-export const inScope = <R>(scope: Scope, work: () => R): Promise<Awaited<R>> =>
+/**
+ * Runs `work` in the given scope. Its result is awaited inside the scope too, because a Mongoose query starts only when
+ * it is awaited.
+ */
+export const runInScope = <R>(scope: Scope, work: () => R): Promise<Awaited<R>> =>
   storage.run(scope, async (): Promise<Awaited<R>> => await work());
 
 export const leaveScope = <R>(work: () => R): R =>
-  getScope().run ? storage.run(NONE, work) : work();
+  getScope().run ? storage.run(EMPTY_SCOPE, work) : work();
 
-/** Runs an action or a listener of Moleculer. */
+/** Runs a Moleculer action or event listener in a new scope, outside any transaction of its caller. */
 export function enterCall<R>(ctx: Context, next: (ctx: Context) => R): R {
   const { run, caller } = getScope();
-  calls.add(ctx);
+  callContexts.add(ctx);
   return storage.run({ ctx, caller: run ?? caller }, next, ctx);
 }
 
-/** False for a context that the program has made itself. */
-export const isCall = (ctx: Context): boolean => calls.has(ctx);
+/**
+ * Whether Moleculer has passed this context to an action or listener. It is false for a context that the application
+ * has created itself.
+ */
+export const isCallContext = (ctx: Context): boolean => callContexts.has(ctx);
 
-/** @param handle a session or a `tx` */
+/** Links a session or a `tx` object to its run, so that `findRun` can find the run. */
 export const registerRun = (handle: object, run: Run): void => runs.set(handle, run);
 
-/** The run behind a session or a `tx`, if that is one of ours. It may have ended. */
+/**
+ * Returns the run of the transaction's function that a session or a `tx` belongs to. That run may have ended. Returns
+ * undefined for a session that the library has not created.
+ */
 export function findRun(handle: unknown): Run | undefined {
   const { run } = getScope();
   // The current run is preferred, because several runs may share one session.
   return run && run.attempt.session === handle ? run : runs.get(handle);
 }
 
-/** Finds the running handler's batch through the async context, because a read without `tx` has no session to find it by. */
+/**
+ * Returns the batch of event handlers that the calling code runs in. It uses the async context, because a read outside
+ * `tx` has no session that would lead to the batch.
+ */
 export function findBatch(): Batch | undefined {
   const { run, caller } = getScope();
   return run?.attempt.batch ?? caller?.attempt.batch;
 }
 
-/** The clients in whose transactions the models of Mongoose take part. */
-export const ambientClients = new WeakSet<MongoClient>();
+/**
+ * The library's clients for which `mongooseTransactions()` is installed. Mongoose models take part in the transactions
+ * of these clients.
+ */
+export const mongooseEnabledClients = new WeakSet<MongoClient>();
 
-/** The run that a model's operation belongs to: that of its session, or else the one in whose function it is made. */
-export function findAmbient(session?: unknown): Run | undefined {
+/**
+ * Returns the transaction run that a Mongoose operation belongs to. That is the run of `session` if a session is given,
+ * and otherwise the run inside which the operation is called.
+ */
+export function findMongooseRun(session?: unknown): Run | undefined {
   const run = session ? findRun(session) : getScope().run;
-  return run && ambientClients.has(run.attempt.client) ? run : undefined;
+  return run && mongooseEnabledClients.has(run.attempt.client) ? run : undefined;
 }

@@ -1,4 +1,7 @@
-/** A collection bound to a transaction's session, so that no write can forget the session. */
+/**
+ * Defines the collection that `tx.collection(name)` returns. It adds the transaction's session to every operation, so
+ * that no caller can forget the session.
+ */
 import type {
   AggregateOptions,
   AggregationCursor,
@@ -32,20 +35,27 @@ import { guardCollection, RUN } from "./guard-collection.ts";
 import type { Run } from "./run.ts";
 import { findRun } from "./scope.ts";
 
-/** A document with a string as `_id`, usually a UUIDv7. */
+/** A document whose `_id` is a string, usually a UUIDv7. */
 export interface Doc {
   _id: string;
 }
 
-const AFTER = { returnDocument: "after" } as const;
+const RETURN_NEW_DOCUMENT = { returnDocument: "after" } as const;
 
+/**
+ * A collection with the MongoDB driver's methods for reading and writing. All its operations are part of one
+ * transaction, so you don't pass them a session.
+ */
 export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #isShared: boolean;
   readonly #run: Run | undefined;
-  /** Adds the transaction to an operation's options. */
-  readonly #bind: <O extends object>(options?: O) => O;
-  /** @param isShared several tasks share the transaction; if it fails, each runs again in its own */
+  /** Returns an operation's options with the transaction's session added. */
+  readonly #withSession: <O extends object>(options?: O) => O;
+  /**
+   * Binds a collection to a transaction's session.
+   * @param isShared whether several functions share the transaction. If it fails, they are retried separately
+   */
   constructor(
     collection: Collection<T>,
     session: ClientSession,
@@ -54,11 +64,14 @@ export class SessionCollection<T extends Document> {
   ) {
     this.#collection = guardCollection(collection);
     this.#run = run;
-    this.#bind = (options) => ({ ...options, session, [RUN]: run }) as never;
+    this.#withSession = (options) => ({ ...options, session, [RUN]: run }) as never;
     this.#isShared = isShared;
   }
 
-  /** For writes whose result is not needed. They cost no command of their own. */
+  /**
+   * Write methods that return no result and need no `await`, as in `later.updateOne(…)`. Their writes are sent
+   * together, which saves round trips to MongoDB.
+   */
   get later(): Later<T> {
     return new Later(this.#collection, this.#run);
   }
@@ -67,7 +80,10 @@ export class SessionCollection<T extends Document> {
     const toResult = () => ({ acknowledged: true, insertedId: document._id });
     return (
       this.#run?.defer(this.#collection as never, "insertOne", [document], toResult) ??
-      this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, this.#bind())
+      this.#collection.insertOne(
+        document as OptionalUnlessRequiredId<T>,
+        this.#withSession(),
+      )
     );
   }
   insertMany(documents: T[], options?: BulkWriteOptions): Promise<InsertManyResult<T>> {
@@ -81,14 +97,17 @@ export class SessionCollection<T extends Document> {
         this.#run?.defer(this.#collection as never, "insertMany", documents, toResult)) ||
       this.#collection.insertMany(
         documents as OptionalUnlessRequiredId<T>[],
-        this.#bind(options),
+        this.#withSession(options),
       )
     );
   }
   /**
-   * Inserts the missing documents with one command and leaves existing ones unchanged. In a shared transaction all are
-   * expected to be new, because an insert costs MongoDB half as much as an upsert.
-   * @returns the inserted documents. A shared transaction fails with a duplicate key if one of them exists
+   * Inserts the documents whose `_id` does not exist yet, and leaves existing documents unchanged.
+   *
+   * If several functions share the transaction, plain inserts are used, because they cost MongoDB half as much as
+   * upserts. If a document exists, that transaction fails with a duplicate key, and its functions are retried
+   * separately.
+   * @returns the documents that were inserted
    */
   async insertMissing(documents: readonly T[]): Promise<T[]> {
     if (documents.length === 0) return [];
@@ -105,71 +124,76 @@ export class SessionCollection<T extends Document> {
     );
     return documents.filter((_, index) => index in upsertedIds);
   }
-  /** Returns the ids that exist. */
+  /** Returns those of the given ids for which a document exists. */
   async idsAmong(ids: readonly string[]): Promise<Set<string>> {
     if (ids.length === 0) return new Set();
     const filter = { _id: { $in: [...new Set(ids)] } } as Document as Filter<T>;
-    const found = await this.find(filter, {
+    const documents = await this.find(filter, {
       projection: { _id: 1 },
-      // The batch has room for one more, so MongoDB closes the cursor with its first reply, which saves a `getMore`.
+      // The batch size is one more than the number of ids, so MongoDB closes the cursor with its first reply, which
+      // saves a `getMore`.
       batchSize: ids.length + 1,
     }).toArray();
-    return new Set(found.map(({ _id }) => String(_id)));
+    return new Set(documents.map(({ _id }) => String(_id)));
   }
-  /** Ordered by default, with one command. */
+  /** Runs several writes with the driver's `bulkWrite`. By default, they run in the given order. */
   bulkWrite(operations: AnyBulkWriteOperation<T>[], options?: BulkWriteOptions) {
-    return this.#collection.bulkWrite(operations, this.#bind(options));
+    return this.#collection.bulkWrite(operations, this.#withSession(options));
   }
   findOne(filter: Filter<T>, options?: FindOptions): Promise<WithId<T> | null> {
     const run = this.#run;
-    const known =
+    const preloadedDoc =
       !options && run?.attempt.preloaded?.take(this.#collection.namespace, filter);
-    if (known) run?.locks.noteRead(this.#collection.namespace, listMatchedIds(filter));
-    return run && known
-      ? run.enqueue([], async () => known as WithId<T>)
-      : this.#collection.findOne(filter, this.#bind(options));
+    if (preloadedDoc)
+      run?.locks.noteRead(this.#collection.namespace, listMatchedIds(filter));
+    return run && preloadedDoc
+      ? run.enqueue([], async () => preloadedDoc as WithId<T>)
+      : this.#collection.findOne(filter, this.#withSession(options));
   }
   find(filter: Filter<T>, options?: FindOptions): FindCursor<WithId<T>> {
-    return this.#collection.find(filter, this.#bind(options));
+    return this.#collection.find(filter, this.#withSession(options));
   }
   countDocuments(filter: Filter<T>, options?: CountDocumentsOptions) {
-    return this.#collection.countDocuments(filter, this.#bind(options));
+    return this.#collection.countDocuments(filter, this.#withSession(options));
   }
   aggregate<R extends Document>(
     pipeline: Document[],
     options?: AggregateOptions,
   ): AggregationCursor<R> {
-    return this.#collection.aggregate<R>(pipeline, this.#bind(options));
+    return this.#collection.aggregate<R>(pipeline, this.#withSession(options));
   }
   distinct(
     key: string,
     filter: Filter<T> = {},
     options?: DistinctOptions,
   ): Promise<unknown[]> {
-    return this.#collection.distinct(key, filter, this.#bind(options));
+    return this.#collection.distinct(key, filter, this.#withSession(options));
   }
   replaceOne(
     filter: Filter<T>,
     document: WithoutId<T>,
     options?: ReplaceOptions,
   ): Promise<UpdateResult<T>> {
-    return this.#collection.replaceOne(filter, document, this.#bind(options));
+    return this.#collection.replaceOne(filter, document, this.#withSession(options));
   }
   updateOne(
     filter: Filter<T>,
     update: UpdateFilter<T> | UpdateFilter<T>[],
     options?: UpdateOptions,
   ) {
-    return this.#collection.updateOne(filter, update, this.#bind(options));
+    return this.#collection.updateOne(filter, update, this.#withSession(options));
   }
   updateMany(
     filter: Filter<T>,
     update: UpdateFilter<T> | UpdateFilter<T>[],
     options?: UpdateOptions,
   ) {
-    return this.#collection.updateMany(filter, update, this.#bind(options));
+    return this.#collection.updateMany(filter, update, this.#withSession(options));
   }
-  /** Returns the document after the change by default, or null. */
+  /**
+   * Updates one document, and returns it, or null if none matches. Unlike the driver, it returns the document as it is
+   * after the update by default.
+   */
   findOneAndUpdate(
     filter: Filter<T>,
     update: UpdateFilter<T>,
@@ -178,10 +202,13 @@ export class SessionCollection<T extends Document> {
     return this.#collection.findOneAndUpdate(
       filter,
       update,
-      this.#bind({ ...AFTER, ...options }),
+      this.#withSession({ ...RETURN_NEW_DOCUMENT, ...options }),
     );
   }
-  /** Returns the new document by default, or null. */
+  /**
+   * Replaces one document, and returns it, or null if none matches. Unlike the driver, it returns the new document by
+   * default.
+   */
   findOneAndReplace(
     filter: Filter<T>,
     document: WithoutId<T>,
@@ -190,19 +217,19 @@ export class SessionCollection<T extends Document> {
     return this.#collection.findOneAndReplace(
       filter,
       document,
-      this.#bind({ ...AFTER, ...options }),
+      this.#withSession({ ...RETURN_NEW_DOCUMENT, ...options }),
     );
   }
   findOneAndDelete(
     filter: Filter<T>,
     options?: FindOneAndDeleteOptions,
   ): Promise<WithId<T> | null> {
-    return this.#collection.findOneAndDelete(filter, this.#bind(options));
+    return this.#collection.findOneAndDelete(filter, this.#withSession(options));
   }
   deleteOne(filter: Filter<T>, options?: DeleteOptions) {
-    return this.#collection.deleteOne(filter, this.#bind(options));
+    return this.#collection.deleteOne(filter, this.#withSession(options));
   }
   deleteMany(filter: Filter<T>, options?: DeleteOptions) {
-    return this.#collection.deleteMany(filter, this.#bind(options));
+    return this.#collection.deleteMany(filter, this.#withSession(options));
   }
 }

@@ -1,8 +1,8 @@
-/** Copies of what a transaction sends later, and of what a program is handed. */
+/** Makes deep copies of buffered writes, and of values that the library passes to application code. */
 import { isPlainObject } from "../util/values/checkpoint.ts";
 import { getField } from "../util/values/part-of.ts";
 
-const IMMUTABLE: readonly unknown[] = [
+const IMMUTABLE_BSON_TYPES: readonly unknown[] = [
   "ObjectId",
   "Decimal128",
   "Long",
@@ -12,18 +12,18 @@ const IMMUTABLE: readonly unknown[] = [
 const MAX_DEPTH = 32;
 
 /**
- * Makes a deep copy, because the caller may change its objects before they are sent. Instances of classes other than Date,
- * Buffer, Set and Map, such as ids, are not copied.
+ * Returns a deep copy, so that later changes to the original don't affect it. Instances of classes other than Date,
+ * Buffer, Set and Map, such as ObjectIds, are not copied.
  */
-export function snapshot(value: unknown): unknown {
+export function deepCopy(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(snapshot);
+  if (Array.isArray(value)) return value.map(deepCopy);
   if (value instanceof Date) return new Date(value.getTime());
   if (!isPlainObject(value)) return copyContainer(value);
   const copy: Record<string, unknown> = { ...value };
   for (const key in copy) {
     const member = copy[key];
-    if (typeof member === "object") copy[key] = snapshot(member);
+    if (typeof member === "object") copy[key] = deepCopy(member);
   }
   return copy;
 }
@@ -31,23 +31,25 @@ export function snapshot(value: unknown): unknown {
 function copyContainer(value: object): unknown {
   if (Buffer.isBuffer(value)) return Buffer.from(value);
   if (value.constructor === Set)
-    return new Set([...(value as Set<unknown>)].map(snapshot));
+    return new Set([...(value as Set<unknown>)].map(deepCopy));
   return value.constructor === Map
     ? new Map(
-        [...(value as Map<unknown, unknown>)].map(([key, one]) => [key, snapshot(one)]),
+        [...(value as Map<unknown, unknown>)].map(([key, item]) => [key, deepCopy(item)]),
       )
     : value;
 }
 
 /**
- * Whether the value consists only of plain data, dates and immutable BSON values, so that no later change can reach its snapshot.
- * A Buffer or an instance of another class does not count, because it can change.
+ * Whether the value consists only of plain data, dates and immutable BSON values, so that `deepCopy` protects it from
+ * later changes. It is false for a Buffer, and for instances of other classes.
  */
 export function isCopyable(value: unknown, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return typeof value !== "function";
   if (!Array.isArray(value) && !isPlainObject(value))
-    return value instanceof Date || IMMUTABLE.includes(getField(value, "_bsontype"));
+    return (
+      value instanceof Date || IMMUTABLE_BSON_TYPES.includes(getField(value, "_bsontype"))
+    );
   return (
-    depth < MAX_DEPTH && Object.values(value).every((one) => isCopyable(one, depth + 1))
+    depth < MAX_DEPTH && Object.values(value).every((item) => isCopyable(item, depth + 1))
   );
 }

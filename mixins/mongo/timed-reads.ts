@@ -1,38 +1,47 @@
 /**
- * Adds the default deadline to every read of a database, unless the read sets its own `maxTimeMS`. Reads in a
- * transaction end with it, after a minute at most. Only the relay reads without a deadline, because it may have to
- * process a long backlog.
+ * Adds a default time limit to every read of a database, unless the read sets its own `maxTimeMS`. Reads in a
+ * transaction are left alone, because MongoDB ends a transaction after a minute by default. Only the relay reads
+ * without a limit, because it may have to process a long backlog.
  */
 import type { Collection, CollectionOptions, Db } from "mongodb";
 import { MAX_TIME_MS } from "./client.ts";
 import { guardCollection } from "./guard-collection.ts";
 
-/** Position of the options in each method. `findOne` and `countDocuments` use the first two methods. */
-const READS = { find: 1, aggregate: 1, distinct: 2, estimatedDocumentCount: 0 } as const;
+/**
+ * The position of the options argument in each read method. `findOne` and `countDocuments` are not listed, because they
+ * call `find` and `aggregate`.
+ */
+const OPTIONS_POSITIONS = {
+  find: 1,
+  aggregate: 1,
+  distinct: 2,
+  estimatedDocumentCount: 0,
+} as const;
 
 export function withTimedReads(db: Db): Db {
-  const make = db.collection.bind(db);
-  // Cached, because creating a collection object parses its options again.
-  const known = new Map<string, Collection>();
+  const createCollection = db.collection.bind(db);
+  // The collection objects are cached, because creating one parses its options again.
+  const cache = new Map<string, Collection>();
   const collection = (name: string, options?: CollectionOptions): Collection => {
-    if (options) return guardCollection(timed(make(name, options)));
-    const found = known.get(name) ?? guardCollection(timed(make(name)));
-    known.set(name, found);
-    return found;
+    if (options) return guardCollection(addTimeLimit(createCollection(name, options)));
+    const guarded =
+      cache.get(name) ?? guardCollection(addTimeLimit(createCollection(name)));
+    cache.set(name, guarded);
+    return guarded;
   };
   return Object.defineProperty(db, "collection", { value: collection });
 }
 
-function timed(collection: Collection): Collection {
-  for (const [name, place] of Object.entries(READS)) {
+function addTimeLimit(collection: Collection): Collection {
+  for (const [name, position] of Object.entries(OPTIONS_POSITIONS)) {
     const read: unknown = Reflect.get(collection, name);
     if (typeof read !== "function") throw new Error(`The driver no longer has ${name}.`);
-    const value = (...args: unknown[]): unknown => {
-      const options: { session?: unknown } = Object(args[place]);
-      if (!options.session) args[place] = { maxTimeMS: MAX_TIME_MS, ...options };
+    const timedRead = (...args: unknown[]): unknown => {
+      const options: { session?: unknown } = Object(args[position]);
+      if (!options.session) args[position] = { maxTimeMS: MAX_TIME_MS, ...options };
       return Reflect.apply(read, collection, args);
     };
-    Object.defineProperty(collection, name, { value, configurable: true });
+    Object.defineProperty(collection, name, { value: timedRead, configurable: true });
   }
   return collection;
 }

@@ -1,23 +1,28 @@
-/** Converts documents in batches, for a migration (migrations.ts). `write` must change only outdated documents. */
+/** A helper for migrations that convert the documents of an earlier release. */
 import type { FindCursor } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { inPages } from "../util/time/turns.ts";
 
-const BATCH = 1_000;
+const BATCH_SIZE = 1_000;
 
-/** @param old read only once, so that a document that can't be converted does not block the start */
+/**
+ * Passes the outdated documents to `write` in batches, and logs their number.
+ * @param outdatedDocuments a cursor that is read only once, so that a document that can't be converted does not block
+ * the start
+ * @param write converts a batch. It must change only documents that are still outdated
+ */
 export async function upgradeDocuments<D>(
-  old: FindCursor<D>,
+  outdatedDocuments: FindCursor<D>,
   write: (batch: readonly D[]) => Promise<unknown>,
   logger: Pick<Logger, "info">,
 ): Promise<void> {
-  let upgraded = 0;
-  for await (const batch of inPages(old, BATCH)) {
+  let upgradedCount = 0;
+  for await (const batch of inPages(outdatedDocuments, BATCH_SIZE)) {
     await write(batch);
-    upgraded += batch.length;
+    upgradedCount += batch.length;
   }
-  if (upgraded > 0)
+  if (upgradedCount > 0)
     logger.info(
-      `${old.namespace}: ${upgraded} documents of an earlier version converted`,
+      `${outdatedDocuments.namespace}: ${upgradedCount} documents of an earlier version converted`,
     );
 }

@@ -3,33 +3,35 @@ import type { Document, MongoClient, ServerHeartbeatSucceededEvent } from "mongo
 import type { Logger } from "../contracts/tools.ts";
 import { isAuthFailure, messageOfError } from "../util/errors/failure.ts";
 import { explainTlsError, MONGO_TLS } from "../util/servers/tls-fault.ts";
-import { isRouter, noteSharded } from "./sharding.ts";
+import { isRouter, markSharded } from "./sharding.ts";
 
 const RETRY_MS = 2_000;
 
 /**
- * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and
- * for a standalone server, and when the signal ends the wait.
+ * Connects to MongoDB, and retries until a primary responds.
+ * @throws immediately if the login is rejected, a certificate is invalid, the server is standalone, or `signal` is
+ * aborted
  */
 export async function waitForMongo(
   client: MongoClient,
   logger: Logger,
   signal?: AbortSignal,
 ): Promise<void> {
-  // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
-  let foreign: Error | undefined;
-  const look = ({ reply }: ServerHeartbeatSucceededEvent): void => {
-    foreign = refusalOf(reply, client) ?? foreign;
+  // The heartbeats are inspected to detect a standalone server or a mongos. If the URL has `replicaSet`, the driver
+  // ignores such a server, and reports only that it has found no primary.
+  let topologyError: Error | undefined;
+  const onHeartbeat = ({ reply }: ServerHeartbeatSucceededEvent): void => {
+    topologyError = findTopologyError(reply, client) ?? topologyError;
   };
-  client.on("serverHeartbeatSucceeded", look);
+  client.on("serverHeartbeatSucceeded", onHeartbeat);
   try {
     for (;;) {
       try {
         return await findPrimary(client);
       } catch (error) {
         signal?.throwIfAborted();
-        const final = foreign ?? finalErrorOf(error);
-        if (final) throw final;
+        const fatalError = topologyError ?? toFatalError(error);
+        if (fatalError) throw fatalError;
         logger.warn(`MongoDB is not ready (${messageOfError(error)}); trying again.`);
         await delay(RETRY_MS, undefined, { signal }).catch(() =>
           signal?.throwIfAborted(),
@@ -37,7 +39,7 @@ export async function waitForMongo(
       }
     }
   } finally {
-    client.off("serverHeartbeatSucceeded", look);
+    client.off("serverHeartbeatSucceeded", onHeartbeat);
   }
 }
 
@@ -45,20 +47,26 @@ async function findPrimary(client: MongoClient): Promise<void> {
   await client.connect();
   const hello = await client.db("admin").command({ hello: 1 });
   if (hello.setName) return;
-  if (isRouter(hello)) return noteSharded(client);
-  throw refusalOf(hello, client) ?? new Error("its replica set waits for rs.initiate()");
+  if (isRouter(hello)) return markSharded(client);
+  throw (
+    findTopologyError(hello, client) ??
+    new Error("its replica set waits for rs.initiate()")
+  );
 }
 
-/** `isreplicaset`: the server waits for rs.initiate(). */
-function refusalOf(hello: Document, { options }: MongoClient): Error | undefined {
+/**
+ * Returns an error if the server is standalone, or is a mongos although the URL names a replica set. A server that
+ * reports `isreplicaset` is accepted, because it only waits for `rs.initiate()`.
+ */
+function findTopologyError(hello: Document, { options }: MongoClient): Error | undefined {
   const isUsable = isRouter(hello)
     ? !options.replicaSet
     : hello.setName || hello.isreplicaset;
   return isUsable ? undefined : new MongoNotReplicaSetError(isRouter(hello));
 }
 
-/** The error to throw if waiting can't help. */
-function finalErrorOf(error: unknown): Error | undefined {
+/** Returns the error to throw if retrying can't help, or undefined if the connection should be tried again. */
+function toFatalError(error: unknown): Error | undefined {
   if (error instanceof MongoNotReplicaSetError) return error;
   if (isAuthFailure(error)) return error;
   const fault = explainTlsError(error, "MONGO_URL", MONGO_TLS);

@@ -1,6 +1,7 @@
 /**
- * The transaction runner, through which actions, handlers, jobs and the backbone's own bookkeeping commit. The driver's
- * `withTransaction` shares one session between attempts, retries for 120 s, and does not always tell an unknown outcome.
+ * Runs and retries all transactions: those of actions, event handlers, jobs and the library itself. The driver's
+ * `withTransaction` is not used, because it reuses one session for all attempts, retries for 120 s, and does not always
+ * report an unknown commit outcome.
  */
 
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,12 +12,12 @@ import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import { DeferralFailed, type SendWrites } from "./batching/write-buffer.ts";
-import { TRANSACTION } from "./client.ts";
+import { TRANSACTION_OPTIONS } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
 import { RolledBack } from "./guard-ending.ts";
-import { endOrphans } from "./orphans.ts";
+import { abortOrphanedTransactions } from "./orphans.ts";
 import { Run } from "./run.ts";
-import { getScope, inScope, registerRun } from "./scope.ts";
+import { getScope, registerRun, runInScope } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
 import {
   type AttemptMode,
@@ -24,34 +25,52 @@ import {
   TransactionAttempt,
 } from "./transaction-attempt.ts";
 
-export const DEADLINE_MS = 5_000;
-/** After conflicts for this many milliseconds, we look for transactions of dead processes: a live one would have committed. */
-const CONFLICT_MS = 100;
+export const RETRY_DEADLINE_MS = 5_000;
+/**
+ * If write conflicts last longer than this, the transactions of crashed processes are looked up and aborted. A live
+ * process would normally have committed by then.
+ */
+const ORPHAN_CHECK_AFTER_MS = 100;
 
 type Work<R> = (session: ClientSession, run: Run) => Promise<R>;
 
 export interface RunOptions {
-  /** No new attempt starts after this many milliseconds. Default: 5,000. */
+  /** How long the transaction is retried, in milliseconds. No new attempt starts afterwards. Default: 5,000. */
   deadlineMs?: number;
-  /** The same after a write conflict. Default: `deadlineMs`. */
+  /** How long the transaction is retried after write conflicts, in milliseconds. Default: `deadlineMs`. */
   conflictMs?: number;
-  /** Ends the transaction with the signal's reason, also while `work` hangs. A commit that has begun goes on. */
+  /**
+   * Aborts the transaction with the signal's reason, even while `work` hangs. A commit that has begun is not cancelled.
+   */
   signal?: AbortSignal | undefined;
-  /** Commits the transactions that consist of nothing but collected writes. */
+  /**
+   * If the transaction has only buffered writes, this function commits them, possibly together with those of other
+   * transactions.
+   */
   writeOnlyCommits?: SendWrites | undefined;
-  /** Awaited inserts are sent at once. */
+  /** If true, awaited inserts are sent immediately instead of being buffered. */
   isPlain?: boolean | undefined;
-  /** The first run is thrown away. */
+  /**
+   * If true, `work` runs twice, and the first run is rolled back. Tests use this to find code that is not safe to
+   * retry.
+   */
   isStrict?: boolean | undefined;
-  /** `work` is never repeated, so a conflict is thrown. It needs `isPlain`, and excludes `isStrict`. */
+  /**
+   * If true, `work` is never retried, so a write conflict is thrown to the caller. It requires `isPlain`, and can't be
+   * combined with `isStrict`.
+   */
   runsOnce?: boolean | undefined;
-  /** Reached when everything is sent, and nothing committed. */
+  /**
+   * The name of the point just before the commit, after all writes are sent. Fault tests can crash the process at that
+   * point.
+   */
   beforeCommit?: CrashPoint;
 }
 
 /**
- * `work` may run several times, unless `runsOnce` is set.
- * @throws CommitUnknownError; after any other error, nothing was committed
+ * Runs `work` in a transaction, and retries it after transient errors. `work` may therefore run several times, unless
+ * `runsOnce` is set.
+ * @throws CommitUnknownError if the commit's outcome is unknown. After any other error, nothing was committed
  */
 export async function withTransaction<R>(
   client: MongoClient,
@@ -59,45 +78,46 @@ export async function withTransaction<R>(
   options: RunOptions = {},
 ): Promise<R> {
   const { signal, isStrict, runsOnce = false } = options;
-  if (isStrict) return rehearse(client, work, { ...options, isStrict: false });
-  const since = performance.now();
-  let seen: Timestamp | undefined;
-  // With `runsOnce`, inner transactions that lock take turns from the start, because only another run could solve a deadlock.
+  if (isStrict) return runTwice(client, work, { ...options, isStrict: false });
+  const startedAt = performance.now();
+  let lastOperationTime: Timestamp | undefined;
+  // With `runsOnce`, nested transactions that take locks run one after the other from the start (`hasOneLine`), because
+  // a deadlock could only be resolved by a retry.
   let mode: AttemptMode = { mayDefer: !options.isPlain, hasOneLine: runsOnce };
-  let mayCreate = true;
+  let mayCreateCollections = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
-    const session = startSession(client, seen);
+    const session = startSession(client, lastOperationTime);
     const attempt = new TransactionAttempt(client, session, mode);
     try {
       return await runAttempt(attempt, work, options);
     } catch (thrown) {
-      const repeat = planRepeat(attempt, thrown, mode);
-      if (repeat) {
-        mode = repeat;
+      const nextMode = planImmediateRetry(attempt, thrown, mode);
+      if (nextMode) {
+        mode = nextMode;
         continue;
       }
       const error = chooseError(attempt, thrown);
       if (
-        mayCreate &&
+        mayCreateCollections &&
         (await createMissingCollections(client, session, error)) &&
         !runsOnce
       ) {
-        mayCreate = false;
+        mayCreateCollections = false;
         mode = { ...mode, failedBefore: undefined };
         continue;
       }
-      const spent = performance.now() - since;
-      if (!mayRetry(error, spent, options))
-        return rethrowFromBackbone(explain(error, attempt));
-      seen = session.operationTime;
-      await prepareRetry(client, error, tries, spent);
+      const elapsedMs = performance.now() - startedAt;
+      if (!mayRetry(error, elapsedMs, options))
+        return rethrowFromBackbone(detectSelfConflict(error, attempt));
+      lastOperationTime = session.operationTime;
+      await prepareRetry(client, error, tries, elapsedMs);
     }
   }
 }
 
-/** Runs `work` up to its commit, rolls that back, and runs it again. */
-function rehearse<R>(
+/** Runs `work` up to its commit, rolls it back, and then runs it again normally. This implements the option `strict`. */
+function runTwice<R>(
   client: MongoClient,
   work: Work<R>,
   options: RunOptions,
@@ -114,25 +134,31 @@ function rehearse<R>(
   );
 }
 
-/** @returns the mode of the next attempt, if that follows at once */
-function planRepeat(
+/**
+ * Returns the settings for the next attempt if the function must run again immediately, such as after a failed buffered
+ * insert. Otherwise it returns undefined.
+ */
+function planImmediateRetry(
   attempt: TransactionAttempt,
   thrown: unknown,
   mode: AttemptMode,
 ): AttemptMode | undefined {
-  const next = {
+  const nextMode = {
     ...mode,
     mayDefer: false,
     hasOneLine: mode.hasOneLine || attempt.hasDeadlock,
   };
-  if (attempt.mustRepeat) return next;
+  if (attempt.mustRepeat) return nextMode;
   if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
-  if ("cause" in thrown) return { ...next, failedBefore: thrown };
+  if ("cause" in thrown) return { ...nextMode, failedBefore: thrown };
   const error = thrown.duplicate;
-  return { ...next, duplicate: error && { error, tried: attempt.tried } };
+  return { ...nextMode, duplicate: error && { error, tried: attempt.tried } };
 }
 
-/** If a run that was to deliver an error has ended without one, the caller gets that of the run before. */
+/**
+ * Returns the error for the caller. If this attempt was only meant to reproduce an earlier attempt's error, but the
+ * function has not thrown, that earlier error is returned.
+ */
 const chooseError = (attempt: TransactionAttempt, thrown: unknown): unknown =>
   attempt.onlyDeliversError &&
   (thrown instanceof RunRepeated || thrown instanceof RolledBack)
@@ -141,26 +167,34 @@ const chooseError = (attempt: TransactionAttempt, thrown: unknown): unknown =>
 
 const mayRetry = (
   error: unknown,
-  spentMs: number,
-  { deadlineMs = DEADLINE_MS, conflictMs = deadlineMs, runsOnce }: RunOptions,
+  elapsedMs: number,
+  { deadlineMs = RETRY_DEADLINE_MS, conflictMs = deadlineMs, runsOnce }: RunOptions,
 ): boolean =>
   !runsOnce &&
   isTransientTransactionError(error) &&
-  spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
+  elapsedMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
 
 /**
- * The transaction may be conflicting with an action that it calls itself, and would then do so in every attempt. Unlike a
- * conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day.
+ * Replaces a write conflict with a SelfConflictError if the function has called an action that has committed. The
+ * transaction probably conflicts with that action, and would do so in every attempt. Handlers and jobs count this error
+ * as a failure, whereas they would retry a normal conflict for a day.
  */
-const explain = (error: unknown, attempt: TransactionAttempt): unknown =>
+const detectSelfConflict = (error: unknown, attempt: TransactionAttempt): unknown =>
   isWriteConflict(error) && attempt.hasCalleeCommit
     ? Object.assign(new SelfConflictError(), { cause: error })
     : error;
 
-/** @param seen the snapshot must include what the last attempt has conflicted with */
-function startSession(client: MongoClient, seen: Timestamp | undefined): ClientSession {
+/**
+ * Starts a session for a new attempt.
+ * @param lastOperationTime the previous attempt's time, so that the new snapshot includes the write that caused its
+ * conflict
+ */
+function startSession(
+  client: MongoClient,
+  lastOperationTime: Timestamp | undefined,
+): ClientSession {
   const session = client.startSession();
-  if (seen) session.advanceOperationTime(seen);
+  if (lastOperationTime) session.advanceOperationTime(lastOperationTime);
   return session;
 }
 
@@ -168,9 +202,10 @@ async function prepareRetry(
   client: MongoClient,
   error: unknown,
   tries: number,
-  spentMs: number,
+  elapsedMs: number,
 ): Promise<void> {
-  if (isWriteConflict(error) && spentMs > CONFLICT_MS) await endOrphans(client);
+  if (isWriteConflict(error) && elapsedMs > ORPHAN_CHECK_AFTER_MS)
+    await abortOrphanedTransactions(client);
   await delay(Math.random() * Math.min(500, 5 * 1.5 ** tries));
 }
 
@@ -182,33 +217,38 @@ async function runAttempt<R>(
   const { session } = attempt;
   const run = new Run(attempt);
   registerRun(session, run);
-  session.startTransaction(TRANSACTION);
+  session.startTransaction(TRANSACTION_OPTIONS);
   try {
-    const working = inScope({ ...getScope(), run }, () => work(session, run)).catch(
+    const workResult = runInScope({ ...getScope(), run }, () => work(session, run)).catch(
       async (error: unknown) => {
-        // Deferred inserts are still sent: had they been immediate, one of them might have thrown before this error.
-        const isOwn = !(error instanceof RunRepeated) && !attempt.queue.failure;
-        if (isOwn && attempt.writes.hasDeferred) await attempt.send();
+        // The buffered inserts are sent even though the function has thrown. If one of them fails, its error would have
+        // come first without buffering.
+        const isFunctionError = !(error instanceof RunRepeated) && !attempt.queue.failure;
+        if (isFunctionError && attempt.writes.hasDeferred) await attempt.send();
         throw error;
       },
     );
-    const result = await abortable(run.end(await abortable(working, signal)), signal);
+    const result = await abortable(run.end(await abortable(workResult, signal)), signal);
     if (attempt.mode.duplicate) await abortable(attempt.checkRows(), signal);
-    const writeOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
+    const commitWriteOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
     await abortable(attempt.send(), signal);
-    if (beforeCommit && !writeOnly) crashPoint(beforeCommit);
+    if (beforeCommit && !commitWriteOnly) crashPoint(beforeCommit);
     attempt.beginCommit();
-    if (writeOnly) await writeOnly();
-    // A function may end the transaction itself, as with the driver's `withTransaction`.
+    if (commitWriteOnly) await commitWriteOnly();
+    // The function may already have committed or aborted through the session, as the driver's `withTransaction` allows
+    // too.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();
     return result;
   } catch (thrown) {
     const error = attempt.abort(thrown);
-    // An abort must not overtake the command that begins the transaction.
-    const released = attempt.queue.idle.then(() => session.endSession()).catch(() => {});
+    // The session is ended only after the queued operations, because the abort must not overtake the command that
+    // starts the transaction.
+    const sessionEnded = attempt.queue.idle
+      .then(() => session.endSession())
+      .catch(() => {});
     if (!signal?.aborted && !(error instanceof CommitUnknownError)) {
-      await released;
+      await sessionEnded;
       await attempt.queue.drain();
       for (const hook of attempt.rollbackHooks.toReversed()) hook();
     }

@@ -4,13 +4,13 @@
  */
 
 import type {
-  DiscardFailed,
+  DiscardFailedRequest,
   FailedRow,
-  ListFailed,
-  OneFailed,
+  ListFailedRequest,
   OutboxState,
-  Republish,
   Republished,
+  RepublishRequest,
+  RetryFailedRequest,
 } from "../outbox/action-schemas.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { groupBy } from "../util/values/tables.ts";
@@ -62,7 +62,7 @@ export class ClusterOutboxes {
   }
 
   async republish(
-    params: Omit<Republish, "to"> & { to?: string; service?: string },
+    params: Omit<RepublishRequest, "to"> & { to?: string; service?: string },
     now: Date,
   ) {
     const { service, to = now.toISOString(), ...rest } = params;
@@ -82,7 +82,7 @@ export class ClusterOutboxes {
     };
   }
 
-  async listFailed({ service, ...rest }: ListFailed & { service?: string }) {
+  async listFailed({ service, ...rest }: ListFailedRequest & { service?: string }) {
     const { answers, unavailable } = await this.#gather<{ items: FailedRow[] }>(
       service,
       "failedRows.list",
@@ -94,7 +94,7 @@ export class ClusterOutboxes {
   async retryFailed({
     service,
     ...rest
-  }: OneFailed & { service: string }): Promise<FailedRow> {
+  }: RetryFailedRequest & { service: string }): Promise<FailedRow> {
     const row = await this.#callService<FailedRow>(service, "failedRows.retry", rest);
     await this.#requestSweep();
     return row;
@@ -103,7 +103,7 @@ export class ClusterOutboxes {
   discardFailed({
     service,
     ...rest
-  }: DiscardFailed & { service: string }): Promise<FailedRow> {
+  }: DiscardFailedRequest & { service: string }): Promise<FailedRow> {
     return this.#callService(service, "failedRows.discard", rest);
   }
 

@@ -13,7 +13,7 @@ import {
 import { closed } from "../contracts/schema/fields.ts";
 import { checkHealth } from "../health/health.ts";
 import { jobsMixin } from "../jobs.mixin.ts";
-import { backboneOf } from "../service/backbone-of-service.ts";
+import { getBackbone } from "../service/backbone-of-service.ts";
 import { startStep } from "../service/start-step.ts";
 import { asMixin, asServiceSchema } from "../util/process/moleculer.ts";
 import { createCall, createDeadLetterClient } from "./ask.ts";
@@ -25,7 +25,7 @@ import { findStaleBindings } from "./stale-bindings.ts";
 
 const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
   checkedAction(Type.Object(params, closed), ({ self, service, params, ctx }) => {
-    const { store, clock } = backboneOf(self);
+    const { store, clock } = getBackbone(self);
     const actorId = requireOperator(ctx, "Bulk operations require an actor.");
     return run({
       params: params as never,
@@ -62,7 +62,7 @@ const brokerAsDeps = asMixin({
 const createBindingsAction = (remove: boolean): ActionSchema =>
   checkedAction(Type.Object({}, closed), async ({ self, ctx }) => {
     const actorId = requireOperator(ctx, "Steps on bindings require an actor.");
-    const items = await findStaleBindings(backboneOf(self), remove);
+    const items = await findStaleBindings(getBackbone(self), remove);
     for (const { queue, pattern } of remove ? items : [])
       self.logger.info(`${actorId} has removed the binding ${pattern} of ${queue}.`);
     return { items };
@@ -86,7 +86,7 @@ export const operationsService = (): ServiceSchema =>
     },
     started(this: Service) {
       return startStep(this.broker, () =>
-        ensureBulkIndexes(backboneOf(this).database(normalizeServiceName(this))),
+        ensureBulkIndexes(getBackbone(this).database(normalizeServiceName(this))),
       );
     },
   });

@@ -1,14 +1,14 @@
 /**
- * Schemas of the actions on an outbox, used by the owners' internal action (`{service}.republishOutbox`) and by
- * those who call them.
+ * The schemas of the operators' actions on an outbox, such as `{service}.republishOutbox`. Both the actions and their
+ * callers use them.
  */
 import Type, { type Static } from "typebox";
 import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
 
-/** Counting stops here. */
+/** `republishOutbox` stops counting the matching events at this number. */
 export const MAX_COUNT = 1_000_000;
 
-const interval = {
+const republishFields = {
   from: Type.String({
     format: "date-time",
     description: "Start of the publication period, inclusive",
@@ -23,18 +23,21 @@ const interval = {
   ),
   dryRun: Type.Optional(Type.Boolean({ description: "Only count" })),
 };
-export const RepublishParams = Type.Object(interval, closed);
+export const RepublishParams = Type.Object(republishFields, closed);
 export const RepublishedSchema = Type.Object({
   service: Type.String(),
   found: Type.Integer({ description: `At most ${MAX_COUNT}` }),
-  /** Number of those that will be sent now. */
+  /** The number of matching events that this call has marked to be sent again. */
   republished: Type.Integer(),
 });
 
-export type Republish = Static<typeof RepublishParams>;
+export type RepublishRequest = Static<typeof RepublishParams>;
 export type Republished = Static<typeof RepublishedSchema>;
 
-/** These parameters address one service. An action that can ask several services adds a field for the service's name. */
+/**
+ * The parameters for listing the failed outbox rows of one service. An action that queries several services adds a
+ * field for the service's name.
+ */
 export const listFailedFields = {
   state: Type.Optional(oneOf("failed", "discarded")),
   limit: Type.Optional(
@@ -45,10 +48,10 @@ export const listFailedFields = {
     }),
   ),
 };
-const one = { id: Id };
-export const discardFields = { ...one, reason: text(500) };
+const idField = { id: Id };
+export const discardFields = { ...idField, reason: text(500) };
 export const ListFailedParams = Type.Object(listFailedFields, closed);
-export const OneFailedParams = Type.Object(one, closed);
+export const RetryFailedParams = Type.Object(idField, closed);
 export const DiscardFailedParams = Type.Object(discardFields, closed);
 export const FailedRowSchema = Type.Object({
   service: Type.String(),
@@ -68,19 +71,24 @@ export const FailedRowSchema = Type.Object({
   ),
 });
 
-export type ListFailed = Static<typeof ListFailedParams>;
-export type OneFailed = Static<typeof OneFailedParams>;
-export type DiscardFailed = Static<typeof DiscardFailedParams>;
+export type ListFailedRequest = Static<typeof ListFailedParams>;
+export type RetryFailedRequest = Static<typeof RetryFailedParams>;
+export type DiscardFailedRequest = Static<typeof DiscardFailedParams>;
 export type FailedRow = Static<typeof FailedRowSchema>;
 
-/** The state of a service's outbox. */
+/** The counts and times that describe a service's outbox. */
 export interface OutboxState {
   service: string;
-  /** Nodes of 1.0.0 do not name it. */
+  /** The name of the service's database. Nodes of release 1.0.0 don't report it. */
   database?: string;
-  /** Unconfirmed rows, including unroutable ones, and rows that can't be sent at all. */
+  /**
+   * The number of rows that wait to be published, including rows for which no queue is bound. Failed rows are not
+   * included.
+   */
   pending: number;
+  /** The number of pending rows for which no queue was bound at the last attempt. */
   unroutable: number;
+  /** The number of rows that can't be published, and wait for an operator's decision. */
   failed: number;
   oldestPendingAt: Date | null;
   lastPublishedAt: Date | null;

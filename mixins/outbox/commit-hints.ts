@@ -1,24 +1,29 @@
 /**
- * On a sharded cluster, a change stream holds an event back until every shard has passed its time, which an idle shard does only
- * every 10 s. So a node sends the relay a hint with the ids of the rows that it has committed. A hint may be lost, because the
- * stream still brings every row.
+ * Tells the relay of newly committed outbox rows on a sharded cluster, so that it need not wait for its change stream.
+ * There, the stream delays a change until every shard has passed the change's time, which an idle shard does only every
+ * 10 s. A lost hint does no harm, because the stream still delivers every row.
  */
 import type { ServiceBroker } from "moleculer";
-import { oncePerTurn } from "../mongo/batching/once-per-turn.ts";
+import { batchPerTick } from "../mongo/batching/once-per-turn.ts";
 
 export const HINT_EVENT = "relay.committed";
-/** Hints go to this Moleculer group only, so that services which listen to all events do not receive them. */
+/**
+ * The Moleculer group that receives the hints. They go only to this group, so that services which listen to all events
+ * don't get them.
+ */
 export const HINT_GROUP = "backbone-relay";
 
 export interface Hint {
   database: string;
-  /** Of outbox rows, in the order of their commits. */
+  /** The ids of the new outbox rows, in the order of their commits. */
   ids: string[];
 }
 
-/** Rows that are committed together share a hint. */
+/**
+ * Returns a function that tells the relay of a committed row. Rows that are committed together are sent in one message.
+ */
 export const createHintSender = (broker: ServiceBroker) =>
-  oncePerTurn(({ databaseName: database }, ids: string[]) =>
+  batchPerTick(({ databaseName: database }, ids: string[]) =>
     broker
       .broadcast(HINT_EVENT, { database, ids } satisfies Hint, { groups: [HINT_GROUP] })
       .catch(() => {}),

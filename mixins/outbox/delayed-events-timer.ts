@@ -1,74 +1,86 @@
-/** Moves delayed events into the outbox when they are due. The transaction lets only one node move each. */
+/**
+ * Moves delayed events into the outbox when they are due. The move is a transaction, so only one node moves each event.
+ */
 
 import type { Logger } from "../contracts/tools.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import type { Activity, Worker } from "../util/process/activity.ts";
 import { runDetached } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
-import { DELAYED, type DelayedRow, delayWakers } from "./delayed-events.ts";
-import { ON_ARRIVAL } from "./row.ts";
+import {
+  DELAYED_EVENTS,
+  type DelayedRow,
+  delayedEventListeners,
+} from "./delayed-events.ts";
+import { SET_BY_SERVER } from "./row.ts";
 import type { Store } from "./store.ts";
 import type { Tx } from "./tx.ts";
 
-/** Events of other nodes are noticed after this time at the latest. */
+/** The interval at which a node looks for delayed events that other nodes have stored. */
 const POLL_MS = 10_000;
-const BATCH = 50;
+const BATCH_SIZE = 50;
 
-async function releaseDue(tx: Tx): Promise<void> {
-  const delayed = ownCollection<DelayedRow>(tx, DELAYED);
-  const due = await delayed
+async function releaseDueEvents(tx: Tx): Promise<void> {
+  const delayedEvents = libraryCollection<DelayedRow>(tx, DELAYED_EVENTS);
+  const dueEvents = await delayedEvents
     .find(
       { _id: { $lt: `${tx.now.toISOString()}/~` } },
-      { sort: { _id: 1 }, limit: BATCH },
+      { sort: { _id: 1 }, limit: BATCH_SIZE },
     )
     .toArray();
-  await delayed.deleteMany({ _id: { $in: due.map(({ _id }) => _id) } });
-  for (const { row } of due) tx.enqueue({ ...row, arrived: ON_ARRIVAL });
+  await delayedEvents.deleteMany({ _id: { $in: dueEvents.map(({ _id }) => _id) } });
+  for (const { row } of dueEvents) tx.enqueue({ ...row, arrived: SET_BY_SERVER });
 }
 
-/** @returns a function that stops it */
+/**
+ * Starts the timer that moves a service's due events into its outbox.
+ * @returns a function that stops the timer
+ */
 export function startDelayedEventsTimer(
   service: string,
   store: Store<string>,
   { clock, activity }: { clock: Clock; activity: Activity },
   logger: Logger,
 ): () => void {
-  const delayed = ownCollection<DelayedRow>(store.db, DELAYED);
+  const delayedEvents = libraryCollection<DelayedRow>(store.db, DELAYED_EVENTS);
   let timer: NodeJS.Timeout | undefined;
-  let nextAt = Number.POSITIVE_INFINITY;
-  let turn = Promise.resolve();
+  let nextCheckAt = Number.POSITIVE_INFINITY;
+  let currentCheck = Promise.resolve();
   let isStopped = false;
   let isReleasing = false;
-  /** Whether the service has had a delayed event. If not, `settled()` need not read the collection. */
-  let isUsed = false;
+  /**
+   * Whether the service has had any delayed event. If it has not, the test helper `settled()` need not read the
+   * collection.
+   */
+  let hasHadDelayedEvents = false;
 
-  const findFirst = () =>
-    delayed.findOne({}, { sort: { _id: 1 }, projection: { dueAt: 1 } });
-  const wake = (dueAt?: Date): void => {
-    isUsed ||= dueAt !== undefined;
-    const left = dueAt ? dueAt.getTime() - clock().getTime() : POLL_MS;
-    const inMs = Math.max(0, Math.min(left, POLL_MS));
-    if (isStopped || performance.now() + inMs >= nextAt) return;
-    nextAt = performance.now() + inMs;
+  const findEarliest = () =>
+    delayedEvents.findOne({}, { sort: { _id: 1 }, projection: { dueAt: 1 } });
+  const scheduleCheck = (dueAt?: Date): void => {
+    hasHadDelayedEvents ||= dueAt !== undefined;
+    const untilDueMs = dueAt ? dueAt.getTime() - clock().getTime() : POLL_MS;
+    const delayMs = Math.max(0, Math.min(untilDueMs, POLL_MS));
+    if (isStopped || performance.now() + delayMs >= nextCheckAt) return;
+    nextCheckAt = performance.now() + delayMs;
     clearTimeout(timer);
     timer = setTimeout(() => {
-      turn = turn.then(look);
-    }, inMs).unref();
+      currentCheck = currentCheck.then(checkForDueEvents);
+    }, delayMs).unref();
   };
-  const look = async (): Promise<void> => {
+  const checkForDueEvents = async (): Promise<void> => {
     if (isStopped) return;
-    nextAt = Number.POSITIVE_INFINITY;
+    nextCheckAt = Number.POSITIVE_INFINITY;
     try {
-      const first = await findFirst();
-      isReleasing = first !== null && first.dueAt <= clock() && !isStopped;
-      if (isReleasing) await store.inTransaction(releaseDue);
-      wake(first?.dueAt);
+      const earliest = await findEarliest();
+      isReleasing = earliest !== null && earliest.dueAt <= clock() && !isStopped;
+      if (isReleasing) await store.inTransaction(releaseDueEvents);
+      scheduleCheck(earliest?.dueAt);
     } catch (error) {
-      // The relay and the consumers report an outage of MongoDB.
+      // Transient errors are not logged, because the relay and the consumers already report an outage of MongoDB.
       if (!isStopped && !isTransient(error))
         logger.warn(`Delayed events wait for another try (${messageOfError(error)}).`);
-      wake();
+      scheduleCheck();
     } finally {
       isReleasing = false;
     }
@@ -77,17 +89,17 @@ export function startDelayedEventsTimer(
   const worker: Worker = {
     busy: () => (isReleasing ? `${service} publishes delayed events` : undefined),
     async waiting() {
-      await turn;
-      const first = isUsed && (await findFirst());
-      if (!first || first.dueAt > clock()) return undefined;
-      wake(first.dueAt);
+      await currentCheck;
+      const earliest = hasHadDelayedEvents && (await findEarliest());
+      if (!earliest || earliest.dueAt > clock()) return undefined;
+      scheduleCheck(earliest.dueAt);
       return `${service} has delayed events that are due`;
     },
   };
 
   activity.workers.add(worker);
-  delayWakers.set(store.db, (dueAt) => runDetached(() => wake(dueAt)));
-  turn = look();
+  delayedEventListeners.set(store.db, (dueAt) => runDetached(() => scheduleCheck(dueAt)));
+  currentCheck = checkForDueEvents();
   return () => {
     isStopped = true;
     activity.workers.delete(worker);

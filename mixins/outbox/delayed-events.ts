@@ -1,24 +1,31 @@
 /**
- * Events for a later time. They wait outside the outbox, and a node of their service moves them in when they are due. So
- * the relay of any release publishes them, and none does so early.
+ * Defines how events with a future `dueAt` are stored. They wait in a separate collection, and a node of their service
+ * moves them into the outbox when they are due. So the relay needs no support for delays, and a relay of an earlier
+ * release can't publish them too early.
  */
 import type { Db } from "mongodb";
 import type { OutboxRow } from "./row.ts";
 
-export const DELAYED = "outbox_delayed";
+export const DELAYED_EVENTS = "outbox_delayed";
 
 export interface DelayedRow {
-  /** `{dueAt}/{eventId}`, so that the collection needs no index, and exists only where it is used. */
+  /**
+   * The id has the form `{dueAt}/{eventId}`, so it sorts by due time. The collection therefore needs no other index,
+   * and is created only when it is first used.
+   */
   _id: string;
   dueAt: Date;
   row: OutboxRow;
 }
 
-export const toDelayed = (row: OutboxRow, dueAt: Date): DelayedRow => ({
+export const toDelayedRow = (row: OutboxRow, dueAt: Date): DelayedRow => ({
   _id: `${dueAt.toISOString()}/${row._id}`,
   dueAt: new Date(dueAt),
   row,
 });
 
-/** These functions tell a service's timer on this node of a new event. The key is the `Db` object, which no services share. */
-export const delayWakers = new WeakMap<Db, (dueAt: Date) => void>();
+/**
+ * For each service, the function that tells its timer on this node of a new delayed event. Every service has its own
+ * `Db` object, which serves as the key.
+ */
+export const delayedEventListeners = new WeakMap<Db, (dueAt: Date) => void>();

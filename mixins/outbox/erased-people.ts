@@ -1,69 +1,97 @@
 /**
- * Ids of deleted accounts. Events can arrive late or out of order, so services check this list before they store
- * personal data.
+ * Keeps the ids of people whose accounts were deleted. Events can arrive late or out of order, so services check this
+ * list before they store personal data.
  */
 import type { ClientSession, Db, UpdateFilter } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "./tx.ts";
 
 export const ERASED = "erased_people";
 export interface ErasedDoc {
   _id: string;
-  /** Used by the TTL index. */
+  /** When the entry was written. A TTL index on this field deletes old entries. */
   at: Date;
-  /** Stored responses may still name the person. Absent: none does. */
+  /**
+   * Set while stored responses of idempotent calls may still mention the person. It is removed once those responses are
+   * erased.
+   */
   answersWait?: true;
-  /** Other texts than the id by which those responses are recognised. Removed with `answersWait`. */
+  /**
+   * Strings other than the id, such as an e-mail address, that identify the person in stored responses. It is removed
+   * together with `answersWait`.
+   */
   naming?: string[];
-  /** Only the documents of `meetingPoint` have this. It counts their writes, so that each write changes the document. */
+  /**
+   * A write counter, which only the documents of `conflictDocFilter` have. It makes every update change the document,
+   * and so cause a write conflict.
+   */
   met?: number;
 }
 
 /**
- * Erasing a person and storing their data both write to this document. If they happen at the same time, one transaction
- * conflicts, starts again and sees the result of the other. Reading alone would not cause a conflict.
+ * Selects a document that is written both when a person is erased and when their data is stored. If both happen at
+ * once, one transaction gets a write conflict, is retried, and sees the other's result. A read alone would cause no
+ * conflict.
  */
-const meetingPoint = (personId: string) => ({ _id: `meeting:${personId}` });
-const met = (at: Date): UpdateFilter<ErasedDoc> => ({ $set: { at }, $inc: { met: 1 } });
+const conflictDocFilter = (personId: string) => ({ _id: `meeting:${personId}` });
+const conflictDocUpdate = (now: Date): UpdateFilter<ErasedDoc> => ({
+  $set: { at: now },
+  $inc: { met: 1 },
+});
 
-/** Call it in the transaction that erases the person. */
+/** Adds a person to the list of erased people. Call it in the transaction that erases the person's data. */
 export async function rememberErased(
   tx: Pick<Tx, "collection" | "now">,
   personId: string,
 ): Promise<void> {
-  const erased = ownCollection<ErasedDoc>(tx, ERASED);
-  const waiting = { $setOnInsert: { at: tx.now }, $set: { answersWait: true as const } };
-  await erased.updateOne({ _id: personId }, waiting, { upsert: true });
-  await erased.updateOne(meetingPoint(personId), met(tx.now), { upsert: true });
+  const erasedPeople = libraryCollection<ErasedDoc>(tx, ERASED);
+  const update = { $setOnInsert: { at: tx.now }, $set: { answersWait: true as const } };
+  await erasedPeople.updateOne({ _id: personId }, update, { upsert: true });
+  await erasedPeople.updateOne(conflictDocFilter(personId), conflictDocUpdate(tx.now), {
+    upsert: true,
+  });
 }
 
-/** Returns the deleted accounts among them. The deletion may have been processed before the event. */
-export const whoHasLeft = (
+/**
+ * Returns those of the given ids whose accounts were deleted. Handlers need this, because a deletion may be processed
+ * before an older event about the person.
+ */
+export const findErasedIds = (
   tx: Pick<Tx, "collection">,
   personIds: readonly string[],
-): Promise<Set<string>> => ownCollection<ErasedDoc>(tx, ERASED).idsAmong(personIds);
+): Promise<Set<string>> => libraryCollection<ErasedDoc>(tx, ERASED).idsAmong(personIds);
 
-/** Without a transaction, so the person may be erased at the same moment. */
+/**
+ * Whether the person's account was deleted. This is only a read, so it does not protect against an erasure at the same
+ * moment.
+ */
 export const isErased = async (
   db: Db,
   personId: string,
   session?: ClientSession,
 ): Promise<boolean> =>
-  (await ownCollection<ErasedDoc>(db, ERASED).findOne(
+  (await libraryCollection<ErasedDoc>(db, ERASED).findOne(
     { _id: personId },
     { projection: { _id: 1 }, ...(session && { session }) },
   )) !== null;
 
-/** Call it in the transaction that stores the person's data, before the write. */
-export async function wasErased(
+/**
+ * Returns whether the person's account was deleted, and makes the transaction conflict with a simultaneous erasure.
+ * Call it in the transaction that stores the person's data, before the write.
+ */
+export async function checkErasedInTransaction(
   db: Db,
   session: ClientSession,
   personId: string,
   now: Date,
 ): Promise<boolean> {
-  await ownCollection<ErasedDoc>(db, ERASED).updateOne(meetingPoint(personId), met(now), {
-    upsert: true,
-    session,
-  });
+  await libraryCollection<ErasedDoc>(db, ERASED).updateOne(
+    conflictDocFilter(personId),
+    conflictDocUpdate(now),
+    {
+      upsert: true,
+      session,
+    },
+  );
   return isErased(db, personId, session);
 }

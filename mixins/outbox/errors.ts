@@ -1,28 +1,32 @@
 import { conflict, errorsOf, tooLarge } from "../util/errors/errors.ts";
 
 /**
- * The payload does not match the event's contract. This is a bug in the publisher, detected before anything is written.
+ * Thrown if an event or its payload does not match the event's contract. This is a bug in the publisher, and is
+ * detected before the event is stored.
  */
 export const ContractViolatedError = errorsOf(500)(
   "CONTRACT_VIOLATED",
   (message: string) => message,
 );
-/** The payload exceeds the size limit of events. */
+/** Thrown if a payload exceeds the size limit of events. */
 export const PayloadTooLargeError = tooLarge(
   "PAYLOAD_TOO_LARGE",
   (message: string) => message,
 );
-/** A service has tried to publish another service's event. */
+/** Thrown if a service tries to publish an event that its contract does not declare, such as another service's event. */
 export const NotOwnerError = errorsOf(500)(
   "NOT_EVENT_OWNER",
   (message: string) => message,
 );
-/** The row was published, is waiting, or was already discarded. */
+/** Thrown if an operator retries or discards an outbox row that has not failed, or discards a row twice. */
 export const OutboxRowStateError = conflict(
   "OUTBOX_ROW_STATE",
   (message: string) => message,
 );
-/** A function must run again, but its change of the call's input can't be taken back. Nothing was committed. */
+/**
+ * Thrown if a transaction must be retried, but its function's change to `ctx.params`, `ctx.meta` or `ctx.locals` can't
+ * be undone. Nothing was committed.
+ */
 export const InputChangedError = errorsOf(500)(
   "TRANSACTION_INPUT_CHANGED",
   (field: string) =>

@@ -1,4 +1,7 @@
-/** The actions `{service}.failedRows.<verb>`, for outbox rows that can't be published. */
+/**
+ * Defines the actions `{service}.failedRows.list`, `.retry` and `.discard`, with which operators handle outbox rows
+ * that can't be published.
+ */
 import {
   type ActionCall,
   type Actions,
@@ -8,34 +11,38 @@ import {
 import {
   DiscardFailedParams,
   ListFailedParams,
-  OneFailedParams,
+  RetryFailedParams,
 } from "./action-schemas.ts";
-import { listFailed, type RowStep, takeStep } from "./failed-rows.ts";
+import { applyDecision, listFailedRows, type RowDecision } from "./failed-rows.ts";
 
 export const failedRowActions: Actions = {
   "failedRows.list": checkedAction(
     ListFailedParams,
     async ({ self, service, params }) => ({
-      items: await listFailed(self.broker.backbone.database(service), service, params),
+      items: await listFailedRows(
+        self.broker.backbone.database(service),
+        service,
+        params,
+      ),
     }),
   ),
-  "failedRows.retry": checkedAction(OneFailedParams, (called) =>
-    stepOf(called, "retried"),
+  "failedRows.retry": checkedAction(RetryFailedParams, (actionCall) =>
+    handleDecision(actionCall, "retried"),
   ),
-  "failedRows.discard": checkedAction(DiscardFailedParams, (called) =>
-    stepOf(called, "discarded"),
+  "failedRows.discard": checkedAction(DiscardFailedParams, (actionCall) =>
+    handleDecision(actionCall, "discarded"),
   ),
 };
 
-async function stepOf(
+async function handleDecision(
   { self, service, ctx, params }: ActionCall<{ id: string; reason?: string }>,
-  step: RowStep["step"],
+  step: RowDecision["step"],
 ) {
   const { id, reason = null } = params;
   const actorId = requireOperator(ctx, "Steps on failed rows require an actor.");
   const { client, clock, database } = self.broker.backbone;
-  const taken = { id, step, reason, actorId, now: clock() };
-  const row = await takeStep(client, database(service), service, taken);
+  const decision = { id, step, reason, actorId, now: clock() };
+  const row = await applyDecision(client, database(service), service, decision);
   self.logger.info(`${actorId}: ${step} of the failed row ${id} (${row.eventType}).`);
   return row;
 }

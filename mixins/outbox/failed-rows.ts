@@ -1,17 +1,17 @@
 /**
- * Rows that can't be published (`failed`). Operators can list them, send them again after fixing the cause, or discard
- * them with a reason. Each step and its audit entry share a transaction.
+ * Lets operators handle outbox rows that can't be published. They can list these rows, send them again after fixing the
+ * cause, or discard them with a reason. Each decision is stored in one transaction with its audit entry.
  */
 import type { Db, Filter, MongoClient } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";
-import type { FailedRow, ListFailed } from "./action-schemas.ts";
+import type { FailedRow, ListFailedRequest } from "./action-schemas.ts";
 import { OutboxRowStateError } from "./errors.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
-/** Append-only record of who did what to which failed row. */
+/** The collection that logs which operator has retried or discarded which failed row. Entries are only ever added. */
 export const OUTBOX_AUDIT = "outbox_audit";
 const DEFAULT_LIMIT = 50;
 
@@ -22,13 +22,13 @@ export interface OutboxAuditEntry {
   step: "retried" | "discarded";
   at: Date;
   actorId: string;
-  /** Why the row had failed. */
+  /** The reason why the row could not be published. */
   failure: string;
-  /** Set for discards. */
+  /** The operator's reason for discarding the row. It is null for a retry. */
   reason: string | null;
 }
 
-export interface RowStep {
+export interface RowDecision {
   id: string;
   step: OutboxAuditEntry["step"];
   reason: string | null;
@@ -36,77 +36,94 @@ export interface RowStep {
   now: Date;
 }
 
-/** Rows that need a decision. */
-export const OPEN: Filter<OutboxRow> = {
+/** Matches the failed rows that an operator has neither retried nor discarded yet. */
+export const OPEN_FAILURE_FILTER: Filter<OutboxRow> = {
   failed: { $exists: true },
   discarded: { $exists: false },
 };
-const DISCARDED: Filter<OutboxRow> = {
+const DISCARDED_FILTER: Filter<OutboxRow> = {
   failed: { $exists: true },
   discarded: { $exists: true },
 };
 
-/** Oldest first. */
-export async function listFailed(
+/** Returns a service's failed outbox rows, oldest first. */
+export async function listFailedRows(
   db: Db,
   service: string,
-  { state, limit }: ListFailed,
+  { state, limit }: ListFailedRequest,
 ): Promise<FailedRow[]> {
-  const filter = state === "discarded" ? DISCARDED : OPEN;
-  const rows = await ownCollection<OutboxRow>(db, OUTBOX)
+  const filter = state === "discarded" ? DISCARDED_FILTER : OPEN_FAILURE_FILTER;
+  const rows = await libraryCollection<OutboxRow>(db, OUTBOX)
     .find(filter, { projection: { body: 0 } })
     .sort({ _id: 1 })
     .limit(limit ?? DEFAULT_LIMIT)
     .toArray();
-  return rows.map((row) => view(service, row));
+  return rows.map((row) => toFailedRow(service, row));
 }
 
-/** @throws NotFoundError, OutboxRowStateError */
-export async function takeStep(
+/**
+ * Retries or discards a failed row, and writes the audit entry.
+ * @throws NotFoundError if the row does not exist
+ * @throws OutboxRowStateError if the row's state does not allow the decision
+ */
+export async function applyDecision(
   client: MongoClient,
   db: Db,
   service: string,
-  taken: RowStep,
+  decision: RowDecision,
 ): Promise<FailedRow> {
   return withTransaction(client, async (session) => {
-    const outbox = ownCollection<OutboxRow>(db, OUTBOX);
-    const before = await outbox.findOne(
-      { _id: taken.id },
+    const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
+    const rowBefore = await outbox.findOne(
+      { _id: decision.id },
       { session, projection: { body: 0 } },
     );
-    if (!before)
-      throw new NotFoundError(`The row ${taken.id} in the outbox of ${service}`);
-    checkStep(before, taken.step);
-    const at = taken.now;
-    const by = taken.actorId;
+    if (!rowBefore)
+      throw new NotFoundError(`The row ${decision.id} in the outbox of ${service}`);
+    checkDecision(rowBefore, decision.step);
+    const at = decision.now;
+    const by = decision.actorId;
     const change =
-      taken.step === "retried"
+      decision.step === "retried"
         ? {
             $unset: { failed: "" as const, discarded: "" as const },
             $set: { waits: at, republish: { at, by } },
           }
-        : { $set: { discarded: { at, by, reason: taken.reason ?? "" } } };
-    const asIs = { session, projection: { body: 0 }, returnDocument: "after" } as const;
-    const after = await outbox.findOneAndUpdate({ _id: taken.id }, change, asIs);
+        : { $set: { discarded: { at, by, reason: decision.reason ?? "" } } };
+    const updateOptions = {
+      session,
+      projection: { body: 0 },
+      returnDocument: "after",
+    } as const;
+    const rowAfter = await outbox.findOneAndUpdate(
+      { _id: decision.id },
+      change,
+      updateOptions,
+    );
     const entry: OutboxAuditEntry = {
       _id: newId(),
-      rowId: taken.id,
-      eventType: before.eventType,
-      step: taken.step,
+      rowId: decision.id,
+      eventType: rowBefore.eventType,
+      step: decision.step,
       at,
       actorId: by,
-      failure: before.failed?.reason ?? "",
-      reason: taken.reason,
+      failure: rowBefore.failed?.reason ?? "",
+      reason: decision.reason,
     };
-    await ownCollection<OutboxAuditEntry>(db, OUTBOX_AUDIT).insertOne(entry, { session });
-    return view(service, after ?? before);
+    await libraryCollection<OutboxAuditEntry>(db, OUTBOX_AUDIT).insertOne(entry, {
+      session,
+    });
+    return toFailedRow(service, rowAfter ?? rowBefore);
   });
 }
 
-/** Discarded rows can still be sent again. @throws OutboxRowStateError */
-export function checkStep(
+/**
+ * Checks that a row may be retried or discarded. A discarded row can still be retried.
+ * @throws OutboxRowStateError if the row has not failed, or would be discarded twice
+ */
+export function checkDecision(
   row: Pick<OutboxRow, "failed" | "discarded">,
-  step: RowStep["step"],
+  step: RowDecision["step"],
 ): void {
   if (!row.failed)
     throw new OutboxRowStateError(
@@ -118,7 +135,7 @@ export function checkStep(
     );
 }
 
-const view = (service: string, row: Omit<OutboxRow, "body">): FailedRow => ({
+const toFailedRow = (service: string, row: Omit<OutboxRow, "body">): FailedRow => ({
   service,
   id: row._id,
   eventId: row.eventId,

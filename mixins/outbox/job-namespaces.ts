@@ -1,26 +1,32 @@
 /**
- * Keeps apart the jobs of services that share a database. The first service with a kind stores its jobs under that name;
- * every other one with the same kind stores them as `{service}:{kind}`.
+ * Keeps the jobs of services that share a database apart. The first service that declares a job type (kind), such as
+ * `mail`, stores its jobs under that name. Any other service with the same kind stores them as `{service}:mail`.
  */
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 
 export const JOB_KINDS = "job_kinds";
 
 interface KindDoc {
   _id: string;
-  /** In the order of their first start. */
+  /** The services that have declared this job type, in the order of their first start. */
   services: string[];
 }
 
-/** Maps each service's kinds to their stored names. The key is its `Db` object, which is its own even in a shared database. */
+/**
+ * For each service, a map from its job types to the names under which they are stored. Every service has its own `Db`
+ * object, even in a shared database, so that object serves as the key.
+ */
 const storedKinds = new WeakMap<Db, ReadonlyMap<string, string>>();
 
-export const storedKind = (db: Db, kind: string): string =>
+export const toStoredKind = (db: Db, kind: string): string =>
   storedKinds.get(db)?.get(kind) ?? kind;
 
-/** An unknown kind causes only a warning, because a node that runs it may start later. */
+/**
+ * Prints a warning if no service has declared this job type. It does not throw, because a node that runs the type may
+ * start later.
+ */
 export function warnOfUnknownKind(db: Db, kind: string): void {
   if (storedKinds.get(db)?.has(kind) === false)
     warnOnce(
@@ -30,52 +36,67 @@ export function warnOfUnknownKind(db: Db, kind: string): void {
 }
 
 const readKinds = (db: Db): Promise<KindDoc[]> =>
-  ownCollection<KindDoc>(db, JOB_KINDS).find().sort({ _id: 1 }).toArray();
+  libraryCollection<KindDoc>(db, JOB_KINDS).find().sort({ _id: 1 }).toArray();
 
-const nameFor = ({ _id, services }: KindDoc, service: string): string =>
+const buildStoredName = ({ _id, services }: KindDoc, service: string): string =>
   services.indexOf(service) > 0 ? `${service}:${_id}` : _id;
 
-/** Call it before the service schedules or runs a job. @param kinds those that this node runs */
+/**
+ * Registers a service's job types, and loads the names under which its jobs are stored. Call it before the service
+ * schedules or runs a job.
+ * @param kinds the job types that this node runs
+ */
 export async function registerKinds(
   db: Db,
   service: string,
   kinds: readonly string[] = [],
 ): Promise<void> {
-  let known = await readKinds(db);
-  const added = kinds.filter(
+  let kindDocs = await readKinds(db);
+  const newKinds = kinds.filter(
     (kind) =>
-      !known.some(({ _id, services }) => _id === kind && services.includes(service)),
+      !kindDocs.some(({ _id, services }) => _id === kind && services.includes(service)),
   );
-  if (added.length > 0) {
+  if (newKinds.length > 0) {
     const update = { $addToSet: { services: service } };
-    await ownCollection<KindDoc>(db, JOB_KINDS).bulkWrite(
-      added.map((_id) => ({ updateOne: { filter: { _id }, update, upsert: true } })),
+    await libraryCollection<KindDoc>(db, JOB_KINDS).bulkWrite(
+      newKinds.map((_id) => ({ updateOne: { filter: { _id }, update, upsert: true } })),
     );
-    known = await readKinds(db);
+    kindDocs = await readKinds(db);
   }
-  storedKinds.set(db, new Map(known.map((doc) => [doc._id, nameFor(doc, service)])));
+  storedKinds.set(
+    db,
+    new Map(kindDocs.map((doc) => [doc._id, buildStoredName(doc, service)])),
+  );
 }
 
-/** Lists all kinds that the service has ever declared, without the prefix `{service}:`. */
+/** Returns all job types that the service has ever declared, without the prefix `{service}:`. */
 export const listKinds = async (db: Db, service: string): Promise<string[]> =>
   (await readKinds(db)).flatMap(({ _id, services }) =>
     services.includes(service) ? _id : [],
   );
 
-/** Returns the names under which these services store jobs of these kinds. */
+/**
+ * Returns the stored name of each given job type, which has the prefix `{service}:` if another service declared the
+ * type first.
+ */
 export async function listStoredKinds(
   db: Db,
-  wanted: readonly { service: string; kind: string | null }[],
+  serviceKinds: readonly { service: string; kind: string | null }[],
 ): Promise<string[]> {
-  const known = wanted.length > 0 ? await readKinds(db) : [];
-  return wanted.flatMap(({ service, kind }) =>
-    known.flatMap((doc) => (doc._id === kind ? nameFor(doc, service) : [])),
+  const kindDocs = serviceKinds.length > 0 ? await readKinds(db) : [];
+  return serviceKinds.flatMap(({ service, kind }) =>
+    kindDocs.flatMap((doc) => (doc._id === kind ? buildStoredName(doc, service) : [])),
   );
 }
 
-/** The stored kinds that belong to the other services of the database. */
-export async function readOthersKinds(db: Db, service: string): Promise<string[]> {
+/** Returns the stored names of the job types that belong to other services in the same database. */
+export async function readKindsOfOtherServices(
+  db: Db,
+  service: string,
+): Promise<string[]> {
   return (await readKinds(db)).flatMap((doc) =>
-    doc.services.filter((other) => other !== service).map((other) => nameFor(doc, other)),
+    doc.services
+      .filter((otherService) => otherService !== service)
+      .map((otherService) => buildStoredName(doc, otherService)),
   );
 }

@@ -1,84 +1,116 @@
 /**
- * The row of a job: work outside MongoDB, or a timer, written in the transaction of the change that needs it.
- * `mixins/jobs` claims and runs these rows.
+ * Defines how background jobs are stored, and writes them in the transaction that schedules them. The code in
+ * `mixins/jobs` claims and runs the stored jobs.
  */
 
 import type { Db, Document } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { storedKind, warnOfUnknownKind } from "./job-namespaces.ts";
+import { toStoredKind, warnOfUnknownKind } from "./job-namespaces.ts";
 
 export const JOBS = "jobs";
 export const DEFAULT_LANE = "default";
 
 export interface JobDoc<D extends object = object> extends Doc {
-  /** `{kind}/{key}`. A key can be scheduled only once at a time. */
+  /** The id has the form `{kind}/{key}`, so only one job of a kind can have a given key at a time. */
   _id: string;
   kind: string;
-  /** Absent: the default lane. */
+  /** The waiting line (lane) in which the job is queued. If it is absent, the job is in the default lane. */
   lane?: string;
   data: D;
-  /** Earliest start. */
+  /** The earliest time at which the job may start. */
   dueAt: Date;
-  /** Number of started runs. */
+  /** The number of runs that have been started. */
   attempts: number;
   /**
-   * Number of failures caused by the job itself, without runs whose process died. Absent in rows of earlier versions.
+   * The number of failures that the job itself has caused. Runs whose process has crashed don't count. It is absent in
+   * jobs of earlier releases.
    */
   failures?: number;
-  /** Number of expired leases, because the process died or hung. Absent in rows of earlier versions. */
+  /**
+   * The number of runs whose lease has expired, because their process crashed or hung. It is absent in jobs of earlier
+   * releases.
+   */
   lapses?: number;
-  /** No other node may claim it until then (server time). */
+  /** The end of the job's lease, by MongoDB's clock. No other node may claim the job before this time. */
   leasedUntil: Date;
-  /** Fencing token of the current claim. */
+  /**
+   * The fencing token of the run that has claimed the job. A run can store its result only while this is still its
+   * token.
+   */
   token: string | null;
-  /** The token of the last run that was in progress when the job was replaced. That run keeps the lease until it ends. */
+  /**
+   * The token of the run that was in progress when the job was last rescheduled. That run keeps the job's lease until
+   * it ends.
+   */
   replacedToken?: string | null;
-  /** It was scheduled for a later time, so its runs get their own trace. Absent in rows of earlier versions. */
+  /**
+   * Whether the job was scheduled for a later time. If so, its runs start a new trace. It is absent in jobs of earlier
+   * releases.
+   */
   isTimer?: boolean;
-  /** Metadata of the change that scheduled it, passed on to the events it publishes. */
+  /** The request id, user and trace of the transaction that scheduled the job. The job's events carry them too. */
   cause: EventMeta;
   lastError: { code: string; message: string; place?: string; at: Date } | null;
-  /** The time since which every run has failed because of an outage. It is absent if the last run met no outage. */
+  /**
+   * The time since which every run has failed because a server or service was unavailable. It is absent if the last run
+   * met no outage.
+   */
   awaySince?: Date;
-  /** How often it was scheduled while it existed. */
+  /** Counts how often a job with this key was scheduled while this document existed. */
   asked?: number;
-  /** An operator has asked for this run of a schedule, so it stands for no further due time. */
+  /**
+   * Set if an operator has started this run of a recurring job manually. Such a run does not replace the next regular
+   * run.
+   */
   isRequested?: true;
-  /** This run of a schedule has failed, and the next one is due, so it is given up. */
+  /**
+   * Whether this run of a recurring job has failed, and the next run is already due. This run is then not retried, but
+   * fails permanently.
+   */
   isOvertaken?: boolean;
 }
 
 export interface NewJob<D extends object = object> {
+  /** The job's type, which decides which function runs it. */
   kind: string;
+  /** Identifies the job among the jobs of its type. Only one job can have this key at a time. */
   key: string;
   data: D;
-  /** Default: now. */
+  /** The earliest time at which the job may start. Default: now. */
   dueAt?: Date;
-  /** A lane of one of the service's pools. Default: the default lane. */
+  /** The waiting line (lane) for the job. It must belong to one of the service's pools. Default: the default lane. */
   lane?: string;
-  /** Default: the cause of the transaction. */
+  /** The request id, user and trace that the job's events carry. Default: those of the transaction. */
   cause?: EventMeta;
-  /** The key contains an id that this transaction has made, so the job is inserted without looking for it first. */
+  /**
+   * Set it if the key contains an id that this transaction has generated. The key can't exist yet, so a plain insert is
+   * used instead of an upsert.
+   */
   hasNewKey?: true;
 }
 
-/** A job as an application may give it. `check-job.ts` makes a `NewJob` of it. */
+/**
+ * A job as you pass it to `tx.schedule`. Unlike in `NewJob`, `key` and `data` are optional, and `dueAt` need not be a
+ * `Date`.
+ */
 export interface JobRequest extends Omit<NewJob, "key" | "data" | "dueAt"> {
-  /** Only one job of a kind can have a key at a time. Default: a new id. */
+  /**
+   * Identifies the job among the jobs of its type. Only one job can have this key at a time. Default: a new unique id.
+   */
   key?: string | number | { toHexString(): string } | undefined;
   data?: object | undefined;
-  /** A `Date`, an ISO 8601 string, or milliseconds since 1970. Default: now. */
+  /** The earliest start, as a `Date`, an ISO 8601 string, or milliseconds since 1970. Default: now. */
   dueAt?: Date | string | number | undefined;
 }
 
 export type KeyedJobRequest = JobRequest & { key: NonNullable<JobRequest["key"]> };
 
-/** The identity of a job. */
+/** The two fields that identify a job. */
 export type JobKey = Pick<NewJob, "kind" | "key">;
 
-/** The part of a transaction that is needed. */
+/** The members of a transaction that are needed to write jobs. */
 export interface JobWriter {
   readonly db: Db;
   readonly now: Date;
@@ -86,13 +118,13 @@ export interface JobWriter {
   collection<T extends Document>(name: string): SessionCollection<T>;
 }
 
-function jobDoc(
+function buildJobDoc(
   tx: JobWriter,
   { kind: name, key, data, lane, dueAt = tx.now, cause = tx.cause }: NewJob,
 ): JobDoc {
   warnOfUnknownKind(tx.db, name);
-  const kind = storedKind(tx.db, name);
-  const place = { _id: `${kind}/${key}`, kind, ...(lane !== undefined && { lane }) };
+  const kind = toStoredKind(tx.db, name);
+  const identity = { _id: `${kind}/${key}`, kind, ...(lane !== undefined && { lane }) };
   const state = {
     attempts: 0,
     failures: 0,
@@ -102,35 +134,36 @@ function jobDoc(
     lastError: null,
     isTimer: dueAt > tx.now,
   };
-  return { ...place, data, dueAt, ...state, cause };
+  return { ...identity, data, dueAt, ...state, cause };
 }
 
 /**
- * If a job with the same key exists, it is left unchanged but counted. This write makes the transaction conflict with
- * the claim or end of the job, so that nobody relies on a job that has just ended.
+ * Inserts the jobs. If a job with the same key exists, only its counter `asked` is increased. That write makes this
+ * transaction conflict with a runner that is claiming or finishing the job, so the caller never relies on a job that
+ * has just ended.
  */
 export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
-  const { later } = ownCollection<JobDoc>(tx, JOBS);
+  const { later } = libraryCollection<JobDoc>(tx, JOBS);
   if (jobs.every(({ hasNewKey }) => hasNewKey))
-    return later.insertMany(jobs.map((job) => jobDoc(tx, job)));
+    return later.insertMany(jobs.map((job) => buildJobDoc(tx, job)));
   for (const job of jobs) {
-    const { _id, ...fields } = jobDoc(tx, job);
+    const { _id, ...fields } = buildJobDoc(tx, job);
     const update = { $setOnInsert: fields, $inc: { asked: 1 } };
     later.updateOne({ _id }, update, { upsert: true });
   }
 }
 
 /**
- * Replaces the job with that key. A run in progress loses its token, and so can't store its results. It keeps the lease, so
- * that the new job can't be claimed before that run has ended.
+ * Inserts the job, or replaces the job with the same key. A run in progress loses its token, so it can't store its
+ * result. The lease is kept, so that no node can claim the new job before that run has ended.
  */
 export function replaceJob(tx: JobWriter, job: NewJob): void {
-  const { _id, ...fields } = jobDoc(tx, job);
+  const { _id, ...fields } = buildJobDoc(tx, job);
   const lease = {
     leasedUntil: { $ifNull: ["$leasedUntil", fields.leasedUntil] },
     replacedToken: { $ifNull: ["$token", "$replacedToken"] },
   };
-  ownCollection<JobDoc>(tx, JOBS).later.updateOne(
+  libraryCollection<JobDoc>(tx, JOBS).later.updateOne(
     { _id },
     [{ $replaceWith: { $mergeObjects: ["$$ROOT", { $literal: fields }, lease] } }],
     { upsert: true },
@@ -138,7 +171,7 @@ export function replaceJob(tx: JobWriter, job: NewJob): void {
 }
 
 export function deleteJob(tx: JobWriter, { kind, key }: JobKey): void {
-  ownCollection<JobDoc>(tx, JOBS).later.deleteOne({
-    _id: `${storedKind(tx.db, kind)}/${key}`,
+  libraryCollection<JobDoc>(tx, JOBS).later.deleteOne({
+    _id: `${toStoredKind(tx.db, kind)}/${key}`,
   });
 }

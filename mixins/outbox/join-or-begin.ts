@@ -1,6 +1,7 @@
 /**
- * The one way into a transaction that commits business data and outbox rows together: inside another one it joins, and
- * otherwise it begins its own. The function may run several times, so it must have no effects outside MongoDB.
+ * The entry point for all transactions that commit application data together with events. Inside another transaction,
+ * the function joins that transaction, and otherwise a new one begins. The function may run several times, so it must
+ * have no effects outside MongoDB.
  */
 
 import type { Context } from "moleculer";
@@ -8,7 +9,13 @@ import type { Db } from "mongodb";
 import type { RunFunction } from "../compat/restore-input/input-restorer.ts";
 import { RolledBack } from "../mongo/guard-ending.ts";
 import type { Run } from "../mongo/run.ts";
-import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
+import {
+  findRun,
+  getScope,
+  isCallContext,
+  runInScope,
+  type Scope,
+} from "../mongo/scope.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
@@ -17,13 +24,19 @@ import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 type Work<R> = (tx: Tx) => Promise<R>;
 
-/** The transaction that work on this database is a part of, if any. @param ctx the call that the work belongs to */
+/**
+ * Returns the running transaction that new work on this database should join, or undefined if the work needs its own
+ * transaction.
+ * @param ctx the call that the new work belongs to
+ */
 export function findOuterTx(db: Db, ctx?: Context | null): Tx | undefined {
-  const { tx, ctx: running } = getScope() as Scope & { tx?: Tx };
-  // Code that outlives a failed attempt still joins it and fails. Otherwise it would commit what the next attempt repeats.
+  const { tx, ctx: currentCtx } = getScope() as Scope & { tx?: Tx };
+  // Code that is still running after its attempt has failed joins that attempt, and fails with it. With its own
+  // transaction, it would commit writes that the retry makes again.
   if (!tx || findRun(tx)?.hasSucceeded) return undefined;
-  // A queue or a lock of the application may run one call's code in the scope of another.
-  const isOtherCall = ctx && ctx !== running && isCall(ctx);
+  // The contexts are compared, because an application's queue or mutex may run one call's code in the async context of
+  // another call.
+  const isOtherCall = ctx && ctx !== currentCtx && isCallContext(ctx);
   if (!isOtherCall && tx.db.client === db.client) return tx;
   warnOnce(
     "BACKBONE_SEPARATE_TRANSACTION",
@@ -32,82 +45,107 @@ export function findOuterTx(db: Db, ctx?: Context | null): Tx | undefined {
   return undefined;
 }
 
-/** @param begin runs the function in a new transaction, maybe several times */
+/**
+ * Runs `work` as part of the enclosing transaction if there is one, and otherwise in a new transaction.
+ * @param begin runs a function in a new transaction, possibly several times
+ */
 export function joinOrBegin<R>(
   options: TransactionOptions,
   ctx: Context | null | undefined,
   work: Work<R>,
   begin: (work: Work<R>) => Promise<R>,
 ): Promise<R> {
-  const outer = findOuterTx(options.db, ctx);
-  return outer ? join(outer, options, work) : runOwn(options, ctx, work, begin);
+  const outerTx = findOuterTx(options.db, ctx);
+  return outerTx
+    ? runNested(outerTx, options, work)
+    : runInNewTransaction(options, ctx, work, begin);
 }
 
-async function runOwn<R>(
+async function runInNewTransaction<R>(
   { inputRestorer }: TransactionOptions,
   ctx: Context | null | undefined,
   work: Work<R>,
   begin: (work: Work<R>) => Promise<R>,
 ): Promise<R> {
-  const { ctx: running, caller } = getScope();
-  const call = ctx ?? running;
-  let last: Run | undefined;
+  const { ctx: currentCtx, caller } = getScope();
+  const callCtx = ctx ?? currentCtx;
+  let lastRun: Run | undefined;
   const transact = (runFunction: RunFunction<R>): Promise<R> =>
     begin((tx) => {
       const run = findRun(tx) as Run;
-      const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
-      last = run;
-      return runFunction(run.attempt, enter).catch(rethrowFromApplication);
+      const runWork = () => runInScope({ ctx: callCtx, tx, run }, () => work(tx));
+      lastRun = run;
+      return runFunction(run.attempt, runWork).catch(rethrowFromApplication);
     });
-  const result = await (call && inputRestorer
-    ? inputRestorer.watchTransaction(call, transact)
-    : transact((_, enter) => enter()));
-  if (last?.hasSucceeded && last.writes > 0) {
+  const result = await (callCtx && inputRestorer
+    ? inputRestorer.watchTransaction(callCtx, transact)
+    : transact((_, runWork) => runWork()));
+  if (lastRun?.hasSucceeded && lastRun.writes > 0) {
     if (caller) caller.attempt.hasCalleeCommit = true;
-    noteCommit(call);
+    recordCommitInMeta(callCtx);
   }
   return result;
 }
 
-function join<R>(outer: Tx, options: TransactionOptions, work: Work<R>): Promise<R> {
-  const run = findRun(outer) as Run;
-  const enter = (tx: Tx): Promise<R> =>
-    inScope({ ...getScope(), tx, run }, () => work(tx));
+function runNested<R>(
+  outerTx: Tx,
+  options: TransactionOptions,
+  work: Work<R>,
+): Promise<R> {
+  const run = findRun(outerTx) as Run;
+  const runWork = (tx: Tx): Promise<R> =>
+    runInScope({ ...getScope(), tx, run }, () => work(tx));
   return run.nest(async () => {
-    if (outer.db === options.db) return enter(outer);
-    // Another service has its own database, outbox and jobs.
-    const { tx, committed } = openTx({ ...options, cause: outer.cause }, run);
-    outer.afterCommit(committed);
-    return enter(tx);
+    if (outerTx.db === options.db) return runWork(outerTx);
+    // The nested transaction belongs to another service, so it gets its own `tx` for that service's database, outbox
+    // and jobs.
+    const { tx, committed: runCommitHooks } = openTx(
+      { ...options, cause: outerTx.cause },
+      run,
+    );
+    outerTx.afterCommit(runCommitHooks);
+    return runWork(tx);
   });
 }
 
-/** What an action with an idempotency key has put into the `meta` of its calls. */
+/**
+ * The internal fields that an action with an idempotency key adds to `ctx.meta`. The actions that it calls inherit
+ * them.
+ */
 export interface KeyedMeta {
-  /** This names the action that owns the key, so that the actions it calls do not take the inherited key for their own. */
+  /**
+   * The action that was called with the key. Other actions inherit the key through `meta`, and this field tells them to
+   * ignore it.
+   */
   $idempotencyOf?: { action: string; key: string };
-  /** A transaction sets this to the key after its commit, so the key's owner knows that a second run would repeat an effect. */
+  /**
+   * Set to the key after any commit during the call. It tells the action with the key that running again would repeat a
+   * change.
+   */
   $idempotencyCommitted?: string;
 }
 
-/** Moleculer returns `meta` to the caller, so this also reaches an action with a key on another node. */
-function noteCommit(ctx: Context | null | undefined): void {
+/**
+ * Records in `ctx.meta` that a call with an idempotency key has committed a change. Moleculer copies `meta` back to the
+ * caller, so the record also reaches a calling action on another node.
+ */
+function recordCommitInMeta(ctx: Context | null | undefined): void {
   const meta: KeyedMeta | undefined = ctx?.meta;
   if (meta?.$idempotencyOf) meta.$idempotencyCommitted = meta.$idempotencyOf.key;
 }
 
-/** Runs `work` in a transaction with majority and journaled writes. */
+/** Runs `work` in a new transaction, whose commit waits for a majority and the journal. */
 export function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
   const { client, isPlain, isStrict, runsOnce } = options;
   const writeOnlyCommits = isPlain ? undefined : options.writeOnlyCommits;
-  const committing = withTransaction(
+  const commitResult = withTransaction(
     client,
     async (_, run) => {
-      const { tx, committed } = openTx<O>(options, run);
-      return { result: await run.end(await work(tx)), committed };
+      const { tx, committed: runCommitHooks } = openTx<O>(options, run);
+      return { result: await run.end(await work(tx)), committed: runCommitHooks };
     },
     {
       writeOnlyCommits,
@@ -117,19 +155,22 @@ export function inTransaction<O extends string, R>(
       beforeCommit: "service.in-transaction",
     },
   );
-  return finish(committing);
+  return finishCommit(commitResult);
 }
 
-export interface Committed extends Pick<OpenTx<string>, "committed"> {
+export interface CommitResult extends Pick<OpenTx<string>, "committed"> {
   readonly result?: unknown;
 }
 
-/** Runs the hooks, in the caller's async context. @returns the function's result, also if it has aborted */
-export function finish<R>(committing: Promise<Committed>): Promise<R> {
-  return committing.then(
-    ({ result, committed }) => {
+/**
+ * Waits for the commit, and then runs the `afterCommit` hooks in the caller's async context.
+ * @returns the result of the transaction's function, even if the function has aborted the transaction
+ */
+export function finishCommit<R>(commitResult: Promise<CommitResult>): Promise<R> {
+  return commitResult.then(
+    ({ result, committed: runCommitHooks }) => {
       crashPoint("service.after-commit");
-      committed();
+      runCommitHooks();
       return result as R;
     },
     (error: unknown) =>

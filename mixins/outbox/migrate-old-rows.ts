@@ -1,16 +1,17 @@
 /**
- * Outboxes of earlier versions, which marked each published row in a field `publishedAt`. Marked rows expire by their
- * own TTL index, as before. Unmarked ones get a time of arrival, by which the sweep finds them.
+ * Migrates the outboxes of earlier releases, which marked each published row with `publishedAt`. Published rows still
+ * expire through their old TTL index. Unpublished rows get the field `arrived`, which the relay's periodic sweep needs
+ * to find them.
  */
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 const OLD_INDEX = "publishedAt_1";
 
-/** Idempotent, also while nodes of the earlier version are running. */
+/** Migrates one outbox. It is idempotent, and safe while nodes of the earlier release are still running. */
 export async function migrateOldRows(db: Db): Promise<void> {
-  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
+  const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
   if (!(await outbox.indexExists(OLD_INDEX))) return;
   await outbox.updateMany(
     {
@@ -21,6 +22,6 @@ export async function migrateOldRows(db: Db): Promise<void> {
     },
     { $currentDate: { arrived: { $type: "timestamp" } } },
   );
-  const isMarked = await outbox.findOne({ publishedAt: { $gt: new Date(0) } });
-  if (!isMarked) await outbox.dropIndex(OLD_INDEX);
+  const publishedRow = await outbox.findOne({ publishedAt: { $gt: new Date(0) } });
+  if (!publishedRow) await outbox.dropIndex(OLD_INDEX);
 }

@@ -1,4 +1,7 @@
-/** The options of `tx.publish`. They are checked at the call, because the relay could only fail long after the commit. */
+/**
+ * Defines and validates the options of `tx.publish`. They are validated at the call, because an invalid value would
+ * otherwise fail only in the relay, long after the commit.
+ */
 import { isDate } from "node:util/types";
 import {
   isSendableNumber,
@@ -12,23 +15,32 @@ import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
 export interface PublishOptions {
-  /** Consumers get a number or an ObjectId as a string. This id and the actor's id may have at most 36 KiB together. */
+  /**
+   * The id of the thing that the event is about, such as an order. Consumers always get it as a string. This id and the
+   * user's id may have at most 36 KiB together.
+   */
   aggregateId?: string | number | { toHexString(): string };
-  /** Version of the aggregate after the change. A text of digits and a Date arrive as numbers. */
+  /**
+   * A number that rises with each change of the aggregate, so that handlers can recognise outdated events. A string of
+   * digits or a `Date` arrives as a number.
+   */
   aggregateVersion?: number;
-  /** When it happened. Default: the transaction's clock, or a later `dueAt`. */
+  /** When the event happened. Default: the start of the transaction, or `dueAt` if that is later. */
   timestamp?: Date;
-  /** For events without a contract. Default: `v1`. */
+  /** The version of the payload's format, for events that no contract declares. Default: `v1`. */
   version?: Version;
-  /** It may have no consumer: once no queue has been bound for its type for an hour, it counts as published. */
+  /**
+   * Set it if the event needs no consumer. Once its type has had no consumer for an hour, the event is marked as
+   * published instead of waiting.
+   */
   optional?: boolean;
-  /** AMQP headers of your own. Handlers find them in `event.meta.headers`. */
+  /** Your own AMQP headers. Handlers find them in `event.meta.headers`. */
   headers?: Readonly<Record<string, string | number | boolean | undefined>>;
-  /** It is not published before this time. */
+  /** Delays the event, so that it is not published before this time. */
   dueAt?: Date;
 }
 
-const NAMES: readonly (keyof PublishOptions)[] = [
+const OPTION_NAMES: readonly (keyof PublishOptions)[] = [
   "aggregateId",
   "aggregateVersion",
   "timestamp",
@@ -38,78 +50,102 @@ const NAMES: readonly (keyof PublishOptions)[] = [
   "dueAt",
 ];
 
-/** Years after 9999 are refused, because ISO 8601 writes them in another form. */
-const isTime = (value: unknown): boolean =>
+/**
+ * Whether the value is a valid `Date`. Years after 9999 are rejected, because their ISO 8601 strings have a different
+ * format.
+ */
+const isValidDate = (value: unknown): boolean =>
   isDate(value) && value.getUTCFullYear() <= 9999;
 
-/** A promise or a Mongoose document can be turned into a string too, but that string is no id, so they are refused. */
+/**
+ * Whether the value can serve as an id. A promise or a Mongoose document is rejected, because its string form, such as
+ * `[object Promise]`, is not an id.
+ */
 const isAggregateId = (value: unknown): boolean =>
   typeof value === "string" ||
   (!Number.isNaN(value) && !/^(\{|\[object )/.test(formatId(value) ?? "{"));
 
-type Refuse = (name: string, fault: string) => never;
+type RejectOption = (name: string, problem: string) => never;
 
-/** With the other headers of a retry, this stays below the 64 KiB that amqplib can encode. */
+/**
+ * The size limit for the aggregate's id and the user's id together. With the other headers of a retried message, this
+ * stays below the 64 KiB that amqplib can encode.
+ */
 const MAX_ID_BYTES = 36 * 1024;
 
-const NO_VERSION: readonly unknown[] = [undefined, null, false, ""];
+const EMPTY_VALUES: readonly unknown[] = [undefined, null, false, ""];
 
-function readVersion(given: unknown, refuse: Refuse): number | undefined {
-  if (NO_VERSION.includes(given)) return undefined;
-  // Even an integer above 2^53, such as a time in nanoseconds, passes: it is rounded already, and consumers get it unchanged.
-  if (Number.isInteger(given)) return given as number;
-  const text = isDate(given)
-    ? given.getTime()
-    : typeof given === "number"
-      ? given
-      : formatId(given);
+function parseAggregateVersion(
+  rawVersion: unknown,
+  reject: RejectOption,
+): number | undefined {
+  if (EMPTY_VALUES.includes(rawVersion)) return undefined;
+  // Even an integer above 2^53, such as a time in nanoseconds, is accepted. It has already been rounded, and consumers
+  // get the same value.
+  if (Number.isInteger(rawVersion)) return rawVersion as number;
+  const numberOrString = isDate(rawVersion)
+    ? rawVersion.getTime()
+    : typeof rawVersion === "number"
+      ? rawVersion
+      : formatId(rawVersion);
   const version =
-    Array.isArray(given) || !String(text).trim() ? Number.NaN : Number(text);
+    Array.isArray(rawVersion) || !String(numberOrString).trim()
+      ? Number.NaN
+      : Number(numberOrString);
   return isSendableNumber(version)
     ? version
-    : refuse(
+    : reject(
         "aggregateVersion",
-        `must be a number up to 2^53, but is ${String(given).slice(0, 40)}`,
+        `must be a number up to 2^53, but is ${String(rawVersion).slice(0, 40)}`,
       );
 }
 
-function checkValues(options: PublishOptions, refuse: Refuse): void {
+function checkValues(options: PublishOptions, reject: RejectOption): void {
   if (!isAggregateId(options.aggregateId ?? ""))
-    refuse("aggregateId", "must be a text, a number or an ObjectId, such as order._id");
-  if (options.dueAt !== undefined && options.dueAt !== null && !isTime(options.dueAt))
-    refuse("dueAt", "must be a valid Date, such as new Date(Date.now() + 60_000)");
-  if (options.timestamp && !isTime(options.timestamp))
-    refuse("timestamp", "must be a valid Date");
+    reject("aggregateId", "must be a text, a number or an ObjectId, such as order._id");
+  if (
+    options.dueAt !== undefined &&
+    options.dueAt !== null &&
+    !isValidDate(options.dueAt)
+  )
+    reject("dueAt", "must be a valid Date, such as new Date(Date.now() + 60_000)");
+  if (options.timestamp && !isValidDate(options.timestamp))
+    reject("timestamp", "must be a valid Date");
 }
 
-/** @returns the event's metadata @throws ContractViolatedError */
+/**
+ * Validates the options of `tx.publish`, and returns the event's metadata.
+ * @throws ContractViolatedError if an option is invalid
+ */
 export function checkPublishOptions(
   eventType: string,
   options: PublishOptions,
   cause: EventMeta,
 ): EventMeta {
-  const refuse = (name: string, fault: string): never => {
-    throw new ContractViolatedError(`The ${name} of ${eventType} ${fault}.`);
+  const reject = (name: string, problem: string): never => {
+    throw new ContractViolatedError(`The ${name} of ${eventType} ${problem}.`);
   };
-  warnOfUnknownOptions(`tx.publish("${eventType}")`, options, NAMES);
-  checkValues(options, refuse);
-  const aggregateVersion = readVersion(options.aggregateVersion, refuse);
+  warnOfUnknownOptions(`tx.publish("${eventType}")`, options, OPTION_NAMES);
+  checkValues(options, reject);
+  const aggregateVersion = parseAggregateVersion(options.aggregateVersion, reject);
   if (
     cause.context &&
     Buffer.byteLength(JSON.stringify(cause.context)) > MAX_HEADER_BYTES
   )
-    refuse(
+    reject(
       "metaKeys",
       `have more than ${MAX_HEADER_BYTES} bytes in ctx.meta; let ids travel instead of documents`,
     );
   if (options.headers && Symbol.iterator in Object(options.headers))
-    refuse("headers", 'must be a plain object, such as { region: "north" }');
+    reject("headers", 'must be a plain object, such as { region: "north" }');
   const headers =
     options.headers &&
-    pickCustomHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
+    pickCustomHeaders(options.headers, (name, problem) =>
+      reject(`header ${name}`, problem),
+    );
   const aggregateId = formatId(options.aggregateId);
   if (Buffer.byteLength(`${aggregateId ?? ""}${cause.actorId ?? ""}`) > MAX_ID_BYTES)
-    refuse("aggregateId and actor", `have more than ${MAX_ID_BYTES} bytes; shorten them`);
+    reject("aggregateId and actor", `have more than ${MAX_ID_BYTES} bytes; shorten them`);
   return {
     ...cause,
     ...(aggregateId !== undefined && { aggregateId }),

@@ -1,45 +1,51 @@
 /**
- * The relay's receipts: which rows the broker has confirmed and routed. A receipt covers a whole batch, because updating each row
- * would cost MongoDB three times as much as inserting it (measured with 8.0).
+ * Defines receipts, the documents in which the relay lists the outbox rows that RabbitMQ has confirmed and routed. One
+ * receipt covers a whole batch, because updating each row would cost MongoDB three times as much as inserting the row
+ * (measured with 8.0).
  */
 import type { Db, Timestamp } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 
 export const RECEIPTS = "outbox_receipts";
 
-/** The events of a receipt for which a service was bound. */
-export interface Expected {
+/** The events of one receipt that a service should receive, because its queue was bound to their types. */
+export interface ExpectedDelivery {
   service: string;
   eventIds: string[];
 }
 
 export interface Receipt {
   _id: string;
-  /** When the relay wrote it (server time). */
+  /** When the relay wrote the receipt, by MongoDB's clock. */
   at: Date;
-  /** Lease epoch of that relay. */
+  /** The epoch of the relay that wrote the receipt. The epoch increases whenever a relay takes over as the active one. */
   epoch: number;
-  /** Ids of the rows. */
+  /** The ids of the published outbox rows. */
   rows: string[];
-  /** Latest arrival among them. */
+  /** The latest insertion time (`arrived`) among the receipt's rows. */
   upTo: Timestamp;
-  /** A service is removed when the relay has checked that it got them. */
-  expected?: Expected[];
+  /**
+   * The services that should receive the events. The relay removes a service from this list after checking that the
+   * service has got them.
+   */
+  expected?: ExpectedDelivery[];
 }
 
-/** @returns row id -> when it was last published; rows without a receipt are missing */
-export async function publicationTimes(
+/**
+ * Returns a map from each row's id to the time of its latest publication. Rows that have no receipt are not in the map.
+ */
+export async function readPublicationTimes(
   db: Db,
   ids: readonly string[],
 ): Promise<Map<string, Date>> {
-  const receipts = ownCollection<Receipt>(db, RECEIPTS).find(
+  const receipts = libraryCollection<Receipt>(db, RECEIPTS).find(
     { rows: { $in: [...ids] } },
     { projection: { at: 1, rows: 1 } },
   );
-  const wanted = new Set(ids);
+  const requestedIds = new Set(ids);
   const times = new Map<string, Date>();
   for await (const { at, rows } of receipts)
     for (const id of rows)
-      if (wanted.has(id) && at > (times.get(id) ?? 0)) times.set(id, at);
+      if (requestedIds.has(id) && at > (times.get(id) ?? 0)) times.set(id, at);
   return times;
 }

@@ -1,71 +1,83 @@
 /**
- * Publishes events again, after the broker has lost its data or a service was restored from a backup. Their receipts are
- * taken back, and the relay's sweep sends them. Consumers recognise what they have handled by their inbox.
+ * Publishes events again, after RabbitMQ has lost its data or a service was restored from a backup. The rows are
+ * removed from their receipts (the records of their publication), so the relay's periodic sweep sends them again.
+ * Consumers use their inbox to ignore the events that they have already handled.
  */
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
 import { DAY_MS } from "../util/time/clock.ts";
-import { MAX_COUNT, type Republish, type Republished } from "./action-schemas.ts";
+import { MAX_COUNT, type Republished, type RepublishRequest } from "./action-schemas.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
-/** About the maximum number of rows of one service per call, to keep it short. Callers repeat it. */
-const AT_ONCE = 10_000;
 /**
- * Tolerates a caller's clock that is ahead. Events republished within that time may be sent twice, which is harmless.
+ * One call marks about this many rows at most, so that it stays short. Callers repeat the call for the remaining rows.
  */
-const CLOCKS_DIFFER_MS = 10_000;
+const MAX_ROWS_PER_CALL = 10_000;
+/**
+ * The end of the period may be this far in the future, because the caller's clock may be ahead. Events that are
+ * republished within that time may be sent twice, which is harmless.
+ */
+const CLOCK_SKEW_MS = 10_000;
 
-/** @throws InvalidInputError */
+/**
+ * Validates the period whose events are to be published again.
+ * @throws InvalidInputError if the period is empty, ends in the future, or begins before the oldest time that the
+ * inboxes remember
+ */
 export function checkInterval(
-  { from, to }: Republish,
+  { from, to }: RepublishRequest,
   now: Date,
   inboxRetentionDays: number,
 ): void {
   const [begin, end] = [new Date(from), new Date(to)];
-  if (begin >= end) throw refused("/from", "from must be before to.");
-  if (end.getTime() > now.getTime() + CLOCKS_DIFFER_MS)
-    throw refused(
+  if (begin >= end) throw createInputError("/from", "from must be before to.");
+  if (end.getTime() > now.getTime() + CLOCK_SKEW_MS)
+    throw createInputError(
       "/to",
       "to must not be in the future, because events sent again would be found again.",
     );
   if (now.getTime() - begin.getTime() > inboxRetentionDays * DAY_MS) {
-    const reach = `the inboxes cover ${inboxRetentionDays} days (INBOX_RETENTION_DAYS)`;
-    throw refused(
+    const retentionNote = `the inboxes cover ${inboxRetentionDays} days (INBOX_RETENTION_DAYS)`;
+    throw createInputError(
       "/from",
-      `from is too long ago: ${reach}, and older events would take effect a second time.`,
+      `from is too long ago: ${retentionNote}, and older events would take effect a second time.`,
     );
   }
 }
 
-const refused = (path: string, message: string): AppError =>
+const createInputError = (path: string, message: string): AppError =>
   new InvalidInputError(message, { errors: [{ path, message }] });
 
-/** Oldest first, events and replays alike. @param by the operator, recorded in the row */
+/**
+ * Marks the outbox rows that were published in the period to be sent again, oldest first. This includes replays of dead
+ * letters.
+ * @param operatorId the operator's id, which is recorded in each row
+ */
 export async function republish(
   db: Db,
-  { from, to, eventType, dryRun = false }: Republish,
-  by: string,
+  { from, to, eventType, dryRun = false }: RepublishRequest,
+  operatorId: string,
   now: Date,
 ): Promise<Omit<Republished, "service">> {
-  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
-  const receipts = ownCollection<Receipt>(db, RECEIPTS);
-  const period = { at: { $gte: new Date(from), $lt: new Date(to) } };
+  const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
+  const receipts = libraryCollection<Receipt>(db, RECEIPTS);
+  const periodFilter = { at: { $gte: new Date(from), $lt: new Date(to) } };
   let found = 0;
   let republished = 0;
-  for await (const { _id, rows } of receipts.find(period).sort({ at: 1 })) {
+  for await (const { _id, rows } of receipts.find(periodFilter).sort({ at: 1 })) {
     const ids =
       eventType === undefined
         ? rows
         : await outbox.distinct("_id", { _id: { $in: rows }, eventType });
     found += ids.length;
     if (found >= MAX_COUNT) break;
-    if (dryRun || republished >= AT_ONCE || ids.length === 0) continue;
-    const request = { $set: { waits: now, republish: { at: now, by } } };
-    const { modifiedCount } = await outbox.updateMany({ _id: { $in: ids } }, request);
-    // The rows leave the receipt last. Otherwise a crash could leave rows with neither receipt nor `waits`, which the sweep may
-    // overlook.
+    if (dryRun || republished >= MAX_ROWS_PER_CALL || ids.length === 0) continue;
+    const update = { $set: { waits: now, republish: { at: now, by: operatorId } } };
+    const { modifiedCount } = await outbox.updateMany({ _id: { $in: ids } }, update);
+    // The rows are marked (`waits`) before they are removed from the receipt. In the other order, a crash could leave
+    // rows with neither a mark nor a receipt, which the relay might never send.
     await receipts.updateOne({ _id }, { $pull: { rows: { $in: ids } } });
     republished += modifiedCount;
   }

@@ -1,52 +1,61 @@
-/** Published events are kept for `OUTBOX_RETENTION_DAYS`. Those without a receipt are never deleted. */
+/**
+ * Deletes published events from the outbox after the retention period (`retention.outboxDays`). Unpublished events are
+ * never deleted.
+ */
 import type { Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
-/** Receipts per round; each covers up to 1,000 rows. */
-const ROUND = 20;
+/** The number of receipts that are processed at a time. Each receipt lists up to 1,000 published rows. */
+const RECEIPTS_PER_BATCH = 20;
 
-/** Deletes what was published before this time: the rows first, so that none loses its receipt. */
-export async function expirePublished(
+/**
+ * Deletes the rows that were published before `cutoff`, and then their receipts. In the other order, a crash could
+ * leave rows without a receipt, which would look unpublished.
+ */
+export async function deleteExpiredRows(
   db: Db,
-  before: Date,
-  mayGoOn: () => boolean,
+  cutoff: Date,
+  shouldContinue: () => boolean,
 ): Promise<void> {
-  const receipts = ownCollection<Receipt>(db, RECEIPTS);
-  while (mayGoOn()) {
-    const expired = await receipts
-      .find({ at: { $lt: before } }, { projection: { rows: 1 } })
+  const receipts = libraryCollection<Receipt>(db, RECEIPTS);
+  while (shouldContinue()) {
+    const expiredReceipts = await receipts
+      .find({ at: { $lt: cutoff } }, { projection: { rows: 1 } })
       .sort({ at: 1 })
-      .limit(ROUND)
+      .limit(RECEIPTS_PER_BATCH)
       .toArray();
-    if (expired.length === 0) return;
-    const rows = expired.flatMap(({ rows }) => rows);
-    await ownCollection<OutboxRow>(db, OUTBOX).deleteMany({
-      _id: { $in: rows },
+    if (expiredReceipts.length === 0) return;
+    const rowIds = expiredReceipts.flatMap(({ rows: rowIds }) => rowIds);
+    await libraryCollection<OutboxRow>(db, OUTBOX).deleteMany({
+      _id: { $in: rowIds },
       waits: { $exists: false },
     });
-    await receipts.deleteMany({ _id: { $in: expired.map(({ _id }) => _id) } });
+    await receipts.deleteMany({ _id: { $in: expiredReceipts.map(({ _id }) => _id) } });
   }
 }
 
-export interface Published {
-  /** Number of published rows before the given time. */
+export interface PublishedRowStats {
+  /** The number of rows that were published before the given time. */
   count: number;
   oldestAt: Date | null;
 }
 
-/** What `expirePublished` would delete. */
-export async function publishedBefore(db: Db, before: Date): Promise<Published> {
-  const receipts = ownCollection<Receipt>(db, RECEIPTS);
-  const [sum, oldest] = await Promise.all([
+/** Counts the rows that `deleteExpiredRows` would delete for this cutoff, and returns the time of the oldest receipt. */
+export async function countPublishedBefore(
+  db: Db,
+  cutoff: Date,
+): Promise<PublishedRowStats> {
+  const receipts = libraryCollection<Receipt>(db, RECEIPTS);
+  const [sum, oldestReceipt] = await Promise.all([
     receipts
       .aggregate<{ count: number }>([
-        { $match: { at: { $lt: before } } },
+        { $match: { at: { $lt: cutoff } } },
         { $group: { _id: null, count: { $sum: { $size: "$rows" } } } },
       ])
       .next(),
     receipts.findOne({}, { sort: { at: 1 }, projection: { at: 1 } }),
   ]);
-  return { count: sum?.count ?? 0, oldestAt: oldest?.at ?? null };
+  return { count: sum?.count ?? 0, oldestAt: oldestReceipt?.at ?? null };
 }

@@ -1,6 +1,6 @@
 /**
- * A row of a service's `outbox`: an event or a replay to publish. Normally nobody changes it; that it was published is
- * said by a receipt (`receipts.ts`).
+ * Defines the rows of a service's `outbox` collection. A row is an event to publish, or the replay of a failed event. A
+ * row normally never changes, because the relay records its publication in a separate document, a receipt.
  */
 import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
@@ -15,74 +15,95 @@ import { checkPublishOptions, type PublishOptions } from "./publish-options.ts";
 export const OUTBOX = "outbox";
 
 export interface OutboxRow extends SendableRow {
-  /** For an event, this is the `eventId`. A replay has its own id. */
+  /** For a new event, this is the `eventId`. The replay of a failed event has its own id. */
   _id: string;
   version: Version;
-  /** The cluster's time when it was inserted, set by MongoDB. It orders rows without relying on the nodes' clocks. */
+  /** The cluster time at which MongoDB inserted the row. It orders the rows without relying on the nodes' clocks. */
   arrived: Timestamp;
-  /** When the row began to wait for the sweep: no queue was bound for it, one refused it, or an operator requested it again. */
+  /**
+   * The time since which the row has waited for the relay's periodic sweep to send it again. It is set if no queue was
+   * bound for the row, a queue rejected it, or an operator requested it again.
+   */
   waits?: Date;
-  /** There was no queue for it at the last attempt. The sweep tries again. */
+  /** Set if no queue was bound for the event at the last attempt. The relay's periodic sweep tries again. */
   unroutable?: { since: Date; lastTriedAt: Date; count: number };
-  /** See `PublishOptions`. */
+  /** Set if the event needs no consumer. It is then marked as published once its type has had no consumer for an hour. */
   optional?: true;
-  /** A queue did not take it at the last attempt; other queues may have it. The sweep tries again. */
+  /**
+   * Set if a queue rejected the message at the last attempt, although other queues may have accepted it. The relay's
+   * periodic sweep tries again.
+   */
   refused?: { routingKey: string; lastTriedAt: Date; count: number };
-  /** It can't be published; shown to operators. */
+  /** Set if the row can't be published at all. Operators see such rows, and can retry or discard them. */
   failed?: { at: Date; reason: string };
-  /** Discarded by an operator, with a reason. It can still be sent again. */
+  /** Set if an operator has discarded the failed row. The row can still be sent again. */
   discarded?: { at: Date; by: string; reason: string };
-  /** An operator has requested it again, after it was published or had failed. */
+  /** Set if an operator has requested to send the row again, after it was published or had failed. */
   republish?: { at: Date; by: string };
-  /** The person whose data are in the payload, if the contract declares one. Indexed, for erasing them. */
+  /**
+   * The id of the person whose data is in the payload, if the contract declares one. It is indexed, so that the
+   * person's data can be erased.
+   */
   person?: string;
-  /** Earlier versions marked the row itself when it was published. */
+  /** The time of publication. Only earlier releases set it, because they marked each row instead of writing receipts. */
   publishedAt?: Date | null;
 }
 
-/** MongoDB replaces an empty timestamp with the cluster's time when it inserts the document. */
-export const ON_ARRIVAL = new Timestamp({ t: 0, i: 0 });
+/** An empty timestamp, which MongoDB replaces with the cluster time when it inserts the document. */
+export const SET_BY_SERVER = new Timestamp({ t: 0, i: 0 });
 
-/** Matches the rows that the change stream brings to the relay, published or not. Only a receipt tells those apart. */
-export const NEW: Filter<OutboxRow> = {
+/**
+ * Matches the rows that reach the relay through the change stream, which excludes failed rows and rows that wait for a
+ * retry. It also matches published rows, because only their receipts show that they are published.
+ */
+export const STREAMED_ROWS: Filter<OutboxRow> = {
   waits: { $exists: false },
   failed: { $exists: false },
   publishedAt: null,
 };
-/** Rows that wait for the sweep, whether they have a receipt or not. */
-export const LEFT_TO_SWEEP: Filter<OutboxRow> = {
+/**
+ * Matches the rows that wait for the relay's periodic sweep to send them again, even if they have been published
+ * before.
+ */
+export const WAITING_ROWS: Filter<OutboxRow> = {
   waits: { $exists: true },
   failed: { $exists: false },
 };
-/** Those for which no queue was bound at the last attempt. */
-export const RETURNED: Filter<OutboxRow> = {
-  ...LEFT_TO_SWEEP,
+/** Matches the waiting rows for which no queue was bound at the last attempt. */
+export const UNROUTABLE_ROWS: Filter<OutboxRow> = {
+  ...WAITING_ROWS,
   unroutable: { $exists: true },
 };
-/** Those that a queue refused at the last attempt. */
-export const REFUSED: Filter<OutboxRow> = {
-  ...LEFT_TO_SWEEP,
+/** Matches the waiting rows that a queue rejected at the last attempt. */
+export const REJECTED_ROWS: Filter<OutboxRow> = {
+  ...WAITING_ROWS,
   refused: { $exists: true },
 };
-/** The others, which an operator has requested again. */
-export const REQUESTED: Filter<OutboxRow> = {
-  ...LEFT_TO_SWEEP,
+/** Matches the rows that wait only because an operator has requested to send them again. */
+export const REPUBLISHED_ROWS: Filter<OutboxRow> = {
+  ...WAITING_ROWS,
   unroutable: { $exists: false },
   refused: { $exists: false },
 };
 
-/** More than a transaction lasts, and more than the clocks of a node and of MongoDB differ. */
-const BACKDATED_MS = 10 * 60_000;
+/**
+ * An event counts as backdated if its timestamp is more than this before its insert. The value exceeds the duration of
+ * a transaction, and the clock skew between a node and MongoDB.
+ */
+const BACKDATED_AFTER_MS = 10 * 60_000;
 
-/** Since when it should have been published. An event with a time in the past has only waited since it was written. */
-export function waitsSince({
+/**
+ * Returns the time since which a row has been waiting to be published. For an event that was given a timestamp in the
+ * past, that is the time of its insert.
+ */
+export function getWaitStart({
   timestamp,
   arrived,
   waits,
 }: Pick<OutboxRow, "timestamp" | "waits"> & Partial<Pick<OutboxRow, "arrived">>): Date {
-  const written = (arrived?.t ?? 0) * 1_000;
-  const isBackdated = written - timestamp.getTime() > BACKDATED_MS;
-  return waits ?? (isBackdated ? new Date(written) : timestamp);
+  const writtenAtMs = (arrived?.t ?? 0) * 1_000;
+  const isBackdated = writtenAtMs - timestamp.getTime() > BACKDATED_AFTER_MS;
+  return waits ?? (isBackdated ? new Date(writtenAtMs) : timestamp);
 }
 
 export type { PublishOptions };
@@ -93,11 +114,17 @@ export interface NewEvent {
   options: PublishOptions;
 }
 
-/** At most 255 bytes, the limit of a routing key. */
+/**
+ * Matches a valid event type, such as `order.placed`. It may have at most 255 bytes, which is the limit of an AMQP
+ * routing key.
+ */
 const EVENT_TYPE = /^(?=.{1,255}$)[\w-]+(\.[\w-]+)*$/;
 
-/** Checks what a contract would guarantee. @throws ContractViolatedError */
-function undeclaredVersion({
+/**
+ * Validates the type, payload and version of an event that no contract declares, and returns its version.
+ * @throws ContractViolatedError if the event is invalid
+ */
+function checkUndeclaredEvent({
   eventType,
   payload,
   options: { version = "v1" },
@@ -115,8 +142,11 @@ function undeclaredVersion({
   return version;
 }
 
-/** Creates the outbox row of an event. Throws if it is invalid. */
-export function outboxRow(
+/**
+ * Validates an event, and builds its outbox row.
+ * @throws NotOwnerError, ContractViolatedError or PayloadTooLargeError if the event is invalid
+ */
+export function buildOutboxRow(
   event: NewEvent,
   service: string,
   now: Date,
@@ -124,16 +154,22 @@ export function outboxRow(
   registry: Registry,
 ): OutboxRow {
   const { eventType, payload, options } = event;
-  const known = registry.event(eventType);
-  if (!known || (known.owner !== "" && known.owner !== service)) {
+  const registeredEvent = registry.event(eventType);
+  if (
+    !registeredEvent ||
+    (registeredEvent.owner !== "" && registeredEvent.owner !== service)
+  ) {
     throw new NotOwnerError(
-      `${service} may not publish ${eventType}: ${known ? `${known.owner} owns it` : "no contract declares it"}.`,
+      `${service} may not publish ${eventType}: ${registeredEvent ? `${registeredEvent.owner} owns it` : "no contract declares it"}.`,
     );
   }
-  const version = known.owner === "" ? undeclaredVersion(event) : known.def.current;
+  const version =
+    registeredEvent.owner === ""
+      ? checkUndeclaredEvent(event)
+      : registeredEvent.def.current;
   const json = JSON.stringify(payload);
   // An ObjectId or a Date passes the check for an object, but its JSON is a string, so the JSON is checked too.
-  if (json?.[0] !== "{" && known.owner === "")
+  if (json?.[0] !== "{" && registeredEvent.owner === "")
     throw new ContractViolatedError(
       `The payload of ${eventType} must be an object, such as { orderId }.`,
     );
@@ -143,21 +179,22 @@ export function outboxRow(
       `The payload of ${eventType} has ${bytes} bytes; the limit is ${MAX_PAYLOAD_BYTES}.`,
     );
   }
-  const reading = known.read(version, payload);
-  if (!reading.ok) throw new ContractViolatedError(reading.message);
+  const validation = registeredEvent.read(version, payload);
+  if (!validation.ok) throw new ContractViolatedError(validation.message);
   const eventId = newId();
   const meta = { ...checkPublishOptions(eventType, options, cause), producer: service };
   const { dueAt = now } = options;
-  // Lag and the age of waiting rows are measured from the timestamp.
+  // A delayed event gets its due time as its timestamp. Lag is measured from the timestamp, so the delay would
+  // otherwise count as lag.
   const timestamp = options.timestamp ?? (dueAt > now ? new Date(dueAt) : now);
-  const head = JSON.stringify({
+  const envelopeJson = JSON.stringify({
     eventId,
     version,
     eventType,
     timestamp: timestamp.toISOString(),
   });
-  const body = `${head.slice(0, -1)},"payload":${json}}`;
-  const person = findPersonId(known.def, payload);
+  const body = `${envelopeJson.slice(0, -1)},"payload":${json}}`;
+  const person = findPersonId(registeredEvent.def, payload);
   const row: OutboxRow = {
     _id: eventId,
     eventId,
@@ -166,7 +203,7 @@ export function outboxRow(
     timestamp,
     body,
     meta,
-    arrived: ON_ARRIVAL,
+    arrived: SET_BY_SERVER,
     ...(options.optional && { optional: true }),
   };
   return person === undefined ? row : { ...row, person };

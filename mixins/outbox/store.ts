@@ -1,55 +1,75 @@
-/** A service's own database, through which actions, handlers and jobs read, and begin their transactions. */
+/** Defines the store, through which a service's actions, handlers and jobs read its database and begin transactions. */
 
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import type { Preload } from "../mongo/batching/preloaded.ts";
-import { getScope, inScope } from "../mongo/scope.ts";
+import { getScope, runInScope } from "../mongo/scope.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import type { GroupCommit, Member } from "./batching/group-commit.ts";
+import type { GroupCommit, SharedItem } from "./batching/group-commit.ts";
 import { findOuterTx, inTransaction, joinOrBegin } from "./join-or-begin.ts";
 import type { TransactionOptions, Tx } from "./tx.ts";
 
 export interface GroupOptions {
-  /** Tasks with the same group run one after the other within a process, and share a commit if several are waiting. */
+  /**
+   * Transactions with the same group name run one after the other on a node. If several are waiting, they share a
+   * commit.
+   */
   group?: string;
   /**
-   * For work that nobody waits for: how long the first of a group waits for others, in milliseconds. It then waits for
-   * one of the node's slots.
+   * For background work: how long the first transaction of a group waits for others to join it, in milliseconds. It
+   * then also waits for a free slot of the node's limit on background transactions.
    */
   lingerMs?: number;
-  /** The documents that the task will read by `_id`. A group reads those of all its tasks at once. */
+  /**
+   * The ids of the documents that the function will read, by collection. Transactions that share a commit read all
+   * these documents at once.
+   */
   preload?: Preload;
-  /** false: the function runs at most once, and a conflict is thrown. It can't be nested, or combined with `group`. */
+  /**
+   * With `false`, the function runs at most once, and a write conflict is thrown. Such a transaction can't be nested,
+   * or have a `group`.
+   */
   retry?: boolean;
 }
 
 export interface Store<O extends string> {
   readonly db: Db;
   /**
-   * May run `work` several times, so it must have no effects outside MongoDB. Use groups for small transactions that
-   * write to the same document.
+   * Runs `work` in a transaction. It may run several times, so it must have no effects outside MongoDB. Use the option
+   * `group` for small transactions that write to the same document.
    */
   inTransaction<R>(work: (tx: Tx<O>) => Promise<R>, options?: GroupOptions): Promise<R>;
 }
 
-/** For background work. */
+/** A store for background work, which can also write the items of many callers in one transaction. */
 export interface BackgroundStore<O extends string> extends Store<O> {
   /**
-   * Like `inTransaction`, for items that are written together: `all` gets all items of the group that share a
-   * transaction.
+   * Writes `item` in a transaction that it shares with other items of the same group. `writeAll` is called with all
+   * items of that transaction, and may run several times.
    */
   inSharedTransaction<I>(
     item: I,
-    all: (members: readonly Member<O, I>[]) => Promise<void>,
+    writeAll: (members: readonly SharedItem<O, I>[]) => Promise<void>,
     options: Required<Pick<GroupOptions, "group" | "lingerMs">>,
   ): Promise<void>;
 }
 
-/** Turns off everything that can run a function again. Without a second run, the call's input needs no watching either. */
-const ONCE = { runsOnce: true, isPlain: true, isStrict: false, inputRestorer: undefined };
+/**
+ * The options for `retry: false`. They turn off everything that can run a function again, so the call's input needs no
+ * restoring either.
+ */
+const NO_RETRY_OPTIONS = {
+  runsOnce: true,
+  isPlain: true,
+  isStrict: false,
+  inputRestorer: undefined,
+};
 
-/** @param getOptions is called for each transaction, because the options contain the present time */
+/**
+ * Creates the store for a service's database.
+ * @param getOptions is called for each transaction, because the options contain the current time
+ */
 export function openStore<O extends string>(
   db: Db,
   getOptions: () => TransactionOptions,
@@ -67,26 +87,35 @@ export function openStore<O extends string>(
           "begin it outside of other transactions, such as in an action or a job, and without a group",
         ),
       );
-    const options = retry === false ? { ...getOptions(), ...ONCE } : getOptions();
-    return joinOrBegin(options, ctx, work as (tx: Tx) => Promise<R>, (run) =>
+    const options =
+      retry === false ? { ...getOptions(), ...NO_RETRY_OPTIONS } : getOptions();
+    return joinOrBegin(options, ctx, work as (tx: Tx) => Promise<R>, (wrappedWork) =>
       group === undefined
-        ? inTransaction(options, run)
-        : groups.run(`${options.service}/${group}`, options, run, lingerMs, preload),
+        ? inTransaction(options, wrappedWork)
+        : groups.run(
+            `${options.service}/${group}`,
+            options,
+            wrappedWork,
+            lingerMs,
+            preload,
+          ),
     );
   };
   return {
     db,
     inTransaction: transact,
-    inSharedTransaction(item, all, { group, lingerMs }) {
-      if (findOuterTx(db, ctx)) return transact((tx) => all([{ tx, item }]));
+    inSharedTransaction(item, writeAll, { group, lingerMs }) {
+      if (findOuterTx(db, ctx)) return transact((tx) => writeAll([{ tx, item }]));
       const options = getOptions();
-      const run = (members: readonly Member<O, typeof item>[]): Promise<void> =>
-        inScope({ ...getScope(), tx: members[0]?.tx }, () => all(members)).catch(
+      const writeAllInScope = (
+        members: readonly SharedItem<O, typeof item>[],
+      ): Promise<void> =>
+        runInScope({ ...getScope(), tx: members[0]?.tx }, () => writeAll(members)).catch(
           rethrowFromApplication,
         );
       return groups.add(
         `${options.service}/${group}`,
-        { options, item, all: run },
+        { options, item, all: writeAllInScope },
         lingerMs,
       );
     },

@@ -1,2 +1,4 @@
-/** For domains that import this path; new ones use `#backbone`. It is no part of the library. */
+/**
+ * Keeps this import path working for existing code. New code imports `#backbone`. This file is not part of the library.
+ */
 export type { Tx } from "./tx.ts";

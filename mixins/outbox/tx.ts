@@ -1,4 +1,7 @@
-/** `tx`, which the function of a transaction gets. `tx.publish` adds an outbox row to the writes of the transaction. */
+/**
+ * Defines `tx`, the object that a transaction's function gets. `tx.publish` adds an outbox row to the transaction's
+ * writes.
+ */
 
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
@@ -9,7 +12,7 @@ import type { SendWrites } from "../mongo/batching/write-buffer.ts";
 import type { Run } from "../mongo/run.ts";
 import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { snapshot } from "../mongo/snapshot.ts";
+import { deepCopy } from "../mongo/snapshot.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
 import {
@@ -25,35 +28,43 @@ import {
 } from "./job-row.ts";
 import { lock } from "./lock.ts";
 import type { OutboxRow, PublishOptions } from "./row.ts";
-import { type OpenTransaction, writeEvent, writeRow } from "./write-event.ts";
+import { type TransactionContext, writeEvent, writeRow } from "./write-event.ts";
 
 /**
- * Gives a method two types for its job. A caller gets the type parameter's default, and may pass any `JobRequest`. An
- * application that wraps or mocks the method gets the constraint, and may read `job.key` as a string.
+ * A helper type that gives the job methods two parameter types. A normal caller gets the default of the type parameter,
+ * and may pass any `JobRequest`. Code that wraps or mocks the method gets the constraint, and may read `job.key` as a
+ * string.
  */
-type Takes<Job> = (job: Job) => void;
+type JobConsumer<Job> = (job: Job) => void;
 
-/** A transaction of service `O`. */
+/**
+ * An open transaction, through which you read, write, publish events and schedule jobs. `O` is the name of the service.
+ */
 export interface Tx<O extends string = string> {
-  /** For operations that `collection` does not offer. Pass it to every one of them. */
+  /** The MongoDB driver's session. Pass it to every operation on `tx.db` that should be part of the transaction. */
   readonly session: ClientSession;
   readonly db: Db;
-  /** The same time throughout the transaction. */
+  /** The time at which the transaction began. It does not change while the transaction runs. */
   readonly now: Date;
+  /** The request id, user and trace that are copied to the transaction's events and jobs. */
   readonly cause: EventMeta;
-  /** In a service with a contract, `T` defaults to a document whose `_id` is a string. */
+  /**
+   * Returns a collection of the service's database, whose reads and writes are part of the transaction. In a service
+   * with a contract, `T` defaults to a document whose `_id` is a string.
+   */
   collection<T extends Document = string extends O ? Document : Doc>(
     name: string,
   ): SessionCollection<T>;
   /**
-   * Of simultaneous transactions that lock the same key in this database, one commits and the others run again, on any node.
-   * So what this one has read, or will read, includes all that the others have written.
+   * Makes transactions that lock the same key in this database take effect one after the other, on all nodes. If
+   * several lock the key at once, one commits, and the others run again and see its changes. The lock ends with the
+   * transaction.
    */
   lock(key: string | number | { toHexString(): string }): Promise<unknown>;
   /**
-   * Writes an event to the outbox. The relay publishes it after the commit.
-   * @returns its eventId
-   * @throws NotOwnerError, ContractViolatedError, PayloadTooLargeError
+   * Stores an event in the outbox, as part of this transaction. The event is sent to RabbitMQ after the commit.
+   * @returns the event's id
+   * @throws NotOwnerError, ContractViolatedError or PayloadTooLargeError if the event is invalid
    */
   publish<K extends OwnEvent<O>>(
     eventType: K,
@@ -61,24 +72,27 @@ export interface Tx<O extends string = string> {
     options?: PublishOptions,
   ): string;
   /**
-   * Schedules jobs. They exist only if this transaction commits, and start afterwards or when they
-   * are due. An existing job with the same key is left unchanged.
-   * @throws Error if no pool of the service has the lane
+   * Schedules background jobs. They are stored only if this transaction commits, and start after the commit or at their
+   * `dueAt`. If a job with the same kind and key exists, it is left unchanged.
+   * @throws Error if a job names a lane that none of the service's pools has
    */
-  schedule<F extends Takes<NewJob> = Takes<JobRequest>>(
+  schedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
     ...jobs: readonly (NewJob | Parameters<F>[0])[]
   ): Promise<void>;
-  /** The same, but replaces an existing job with the same key. */
-  reschedule<F extends Takes<NewJob> = Takes<JobRequest>>(
+  /** Schedules a background job, and replaces any existing job with the same kind and key. */
+  reschedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
     job: NewJob | (Parameters<F>[0] & KeyedJobRequest),
   ): Promise<void>;
-  /** Cancels the job with that key, if it exists. */
-  unschedule<F extends Takes<NewJob> = Takes<JobRequest>>(
+  /** Cancels the job with this kind and key, if it exists. */
+  unschedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
     job: JobKey | { kind: string; key: NonNullable<Parameters<F>[0]["key"]> },
   ): Promise<void>;
-  /** Writes a prepared row, for replays. */
+  /** Inserts a complete row into the outbox. The library uses it for replays of failed events, and for delayed events. */
   enqueue(row: OutboxRow): void;
-  /** Runs after the commit, unless the process dies. Use it only for optimisations. Must not throw. */
+  /**
+   * Calls `hook` after the commit. If the process crashes first, the hook is never called, so use it only for
+   * optimisations. The hook should not throw.
+   */
   afterCommit(hook: () => void): void;
 }
 
@@ -88,46 +102,60 @@ export interface TransactionOptions {
   service: string;
   registry: Registry;
   now: Date;
-  /** Correlation, causation, actor and trace of the current work, copied to every event. */
+  /** The correlation id, causation id, user and trace of the current work. They are copied to every event. */
   cause: EventMeta;
-  /** Provides the function that wakes the service's job runner in this process. */
-  wakerOf?: WakerOf;
-  /** Lets the write-only transactions of `db` share a commit. If it is absent, every transaction commits by itself. */
+  /** Returns the function that wakes this node's job runner for a lane, so that a new job starts without polling. */
+  wakerOf?: WakerFinder;
+  /**
+   * Commits transactions that only write, possibly several in one commit. If it is absent, every transaction commits
+   * separately.
+   */
   writeOnlyCommits?: SendWrites;
-  /** The option `plain`: no commit is shared, and no awaited insert is deferred. */
+  /** The option `plain`. If it is true, transactions share no commit, and awaited inserts are sent immediately. */
   isPlain?: boolean | undefined;
-  /** The option `strict`: the function runs twice. */
+  /** The option `strict`. If it is true, the function runs twice, and only the second run is committed. */
   isStrict?: boolean | undefined;
-  /** The option `retry: false` of one transaction. */
+  /** True if the transaction has the option `retry: false`, so that its function runs at most once. */
   runsOnce?: boolean | undefined;
   inputRestorer?: InputRestorer | undefined;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;
 }
 
-/** Returns a function that tells the runner of a job in this lane, or undefined if the lane does not exist. */
-export type WakerOf = (
+/**
+ * Returns a function that tells this node's job runner of a new job in the lane. Returns undefined if the runner has no
+ * such lane.
+ */
+export type WakerFinder = (
   lane: string,
   kind?: string,
 ) => ((dueAt: Date, isDue: boolean) => void) | undefined;
 
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
-  /** Runs the hooks. Call it after the commit. */
+  /** Runs the `afterCommit` hooks. Call it after the commit. */
   committed: () => void;
 }
 
 /**
- * Creates the transaction object for a run. Events and jobs join the collected writes. Programs spread it and take it
- * apart, so all its members are its own, and no method uses `this`.
+ * Creates the `tx` object for one run of a transaction's function. Applications may spread or destructure `tx`, so all
+ * its members are own properties, and no method uses `this`.
  */
 export function openTx<O extends string>(
-  { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
+  {
+    db,
+    service,
+    registry,
+    now,
+    cause,
+    wakerOf: findWaker,
+    onCommitted,
+  }: TransactionOptions,
   run: Run,
 ): OpenTx<O> {
   const { session, isShared } = run.attempt;
   const hooks: (() => void)[] = [];
-  const open: OpenTransaction = {
+  const context: TransactionContext = {
     run,
     db,
     service,
@@ -139,7 +167,7 @@ export function openTx<O extends string>(
   };
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
-  /** An invalid job fails the transaction, even if the caller has forgotten the `await`. */
+  /** Runs `write`. If a job is invalid, the transaction fails, even if the caller has forgotten to await the result. */
   const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
     try {
       return Promise.resolve(write({ db, now, cause, collection }));
@@ -147,30 +175,36 @@ export function openTx<O extends string>(
       return run.track(Promise.reject(error));
     }
   };
-  /** Tells this node's runner of the job after the commit. */
-  const announce = (job: NewJob): NewJob => {
+  /** Adds a hook that tells this node's job runner of the job after the commit, and returns the job. */
+  const wakeRunnerAfterCommit = (job: NewJob): NewJob => {
     const { kind, lane = DEFAULT_LANE, dueAt = now } = job;
-    const wake = wakerOf?.(lane, kind);
+    const wake = findWaker?.(lane, kind);
     if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
     return job;
   };
   const tx = addSession<O>(run, {
     db,
-    // The function gets copies, because it might change them, and other transactions and later runs use the originals.
+    // The function gets copies of `now` and `cause`, because it might change them, while retries and other transactions
+    // use the originals.
     now: new Date(now.getTime()),
-    cause: snapshot(cause) as EventMeta,
+    cause: deepCopy(cause) as EventMeta,
     collection,
     lock: (key) => lock(run, db, key),
     publish: (eventType, payload, options = {}) =>
-      writeEvent(open, { eventType, payload: payload as object, options }),
+      writeEvent(context, { eventType, payload: payload as object, options }),
     schedule: (...jobs) =>
-      writeJobs((writer) => insertJobs(writer, jobs.map(checkJob).map(announce))),
+      writeJobs((writer) =>
+        insertJobs(writer, jobs.map(checkJob).map(wakeRunnerAfterCommit)),
+      ),
     reschedule: (job) =>
       writeJobs((writer) =>
-        replaceJob(writer, announce(checkJob({ ...job, ...checkJobKey(job) }))),
+        replaceJob(
+          writer,
+          wakeRunnerAfterCommit(checkJob({ ...job, ...checkJobKey(job) })),
+        ),
       ),
     unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
-    enqueue: (row) => writeRow(open, row),
+    enqueue: (row) => writeRow(context, row),
     afterCommit(hook) {
       run.assertOpen();
       hooks.push(hook);
@@ -181,7 +215,7 @@ export function openTx<O extends string>(
 }
 
 const RUN = Symbol("run");
-const SESSION: PropertyDescriptor = {
+const SESSION_PROPERTY: PropertyDescriptor = {
   get(this: { [RUN]: Run }): ClientSession {
     return this[RUN].lendSession();
   },
@@ -189,13 +223,19 @@ const SESSION: PropertyDescriptor = {
   configurable: true,
 };
 
-/** All share one getter, because V8 keeps an object's own getter, and so the whole transaction, until a full collection. */
+/**
+ * Adds the getter `session` to a `tx` object. All `tx` objects share one getter function. V8 would keep a per-object
+ * getter, and with it the whole transaction, in memory until a full garbage collection.
+ */
 function addSession<O extends string>(run: Run, members: Omit<Tx<O>, "session">): Tx<O> {
   Object.defineProperty(members, RUN, { value: run, configurable: true });
-  return Object.defineProperty(members, "session", SESSION) as Tx<O>;
+  return Object.defineProperty(members, "session", SESSION_PROPERTY) as Tx<O>;
 }
 
-/** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
+/**
+ * Runs an `afterCommit` hook, and turns its error into a warning. Otherwise the caller would take the committed
+ * transaction for failed, and might repeat it.
+ */
 function runHook(hook: () => unknown): void {
   const warn = (error: unknown): void =>
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);

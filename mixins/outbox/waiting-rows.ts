@@ -1,47 +1,65 @@
 /**
- * Rows that wait for the relay: those that arrived after the last published one, and those left to the sweep. Finding
- * them costs no more when the outbox is large. A single row that the relay has missed is not counted; its next sweep
- * publishes it.
+ * Finds the outbox rows that wait to be published, for metrics and health checks. These are the rows that were inserted
+ * after the last published row, and the rows that are marked for a retry. The queries stay cheap in a large outbox. The
+ * price is that an older row which the relay has missed is not counted, but the relay's next sweep publishes it.
  */
 import type { Db, Filter } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
-import { LEFT_TO_SWEEP, NEW, OUTBOX, type OutboxRow, waitsSince } from "./row.ts";
+import {
+  getWaitStart,
+  OUTBOX,
+  type OutboxRow,
+  STREAMED_ROWS,
+  WAITING_ROWS,
+} from "./row.ts";
 
-/** @param limit counting stops there @param left which of the rows left to the sweep count */
-export async function countWaiting(
+/**
+ * Counts the outbox rows that wait to be published.
+ * @param limit the number at which counting stops, separately for new rows and for rows that wait for a retry
+ * @param retryFilter selects which of the rows that wait for a retry are counted
+ */
+export async function countPendingRows(
   db: Db,
   limit?: number,
-  left = LEFT_TO_SWEEP,
+  retryFilter = WAITING_ROWS,
 ): Promise<number> {
   const options = limit === undefined ? {} : { limit };
   const counts = await Promise.all(
-    [await newRows(db), left].map((group) =>
-      ownCollection<OutboxRow>(db, OUTBOX).countDocuments(group, options),
+    [await loadNewRowsFilter(db), retryFilter].map((filter) =>
+      libraryCollection<OutboxRow>(db, OUTBOX).countDocuments(filter, options),
     ),
   );
   return counts.reduce((sum, count) => sum + count);
 }
 
-/** Since when the oldest of them has waited. @param left which of the rows left to the sweep are considered */
-export async function oldestWaiting(db: Db, left = LEFT_TO_SWEEP): Promise<Date | null> {
-  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
+/**
+ * Returns the time since which the oldest unpublished row has waited, or null if no row waits.
+ * @param retryFilter selects which of the rows that wait for a retry are considered
+ */
+export async function findOldestPendingTime(
+  db: Db,
+  retryFilter = WAITING_ROWS,
+): Promise<Date | null> {
+  const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
   const projection = { timestamp: 1, arrived: 1, waits: 1 };
-  const found = await Promise.all([
-    outbox.findOne(await newRows(db), { sort: { arrived: 1 }, projection }),
-    outbox.findOne(left, { sort: { waits: 1 }, projection }),
+  const oldestRows = await Promise.all([
+    outbox.findOne(await loadNewRowsFilter(db), { sort: { arrived: 1 }, projection }),
+    outbox.findOne(retryFilter, { sort: { waits: 1 }, projection }),
   ]);
-  const times = found.flatMap((row) => (row ? waitsSince(row).getTime() : []));
+  const times = oldestRows.flatMap((row) => (row ? getWaitStart(row).getTime() : []));
   return times.length > 0 ? new Date(Math.min(...times)) : null;
 }
 
-async function newRows(db: Db): Promise<Filter<OutboxRow>> {
-  const last = await ownCollection<Receipt>(db, RECEIPTS).findOne(
+async function loadNewRowsFilter(db: Db): Promise<Filter<OutboxRow>> {
+  const latestReceipt = await libraryCollection<Receipt>(db, RECEIPTS).findOne(
     {},
     { sort: { upTo: -1 }, projection: { upTo: 1 } },
   );
-  return last ? { ...NEW, arrived: { $gt: last.upTo } } : { ...NEW, ...ARRIVED };
+  return latestReceipt
+    ? { ...STREAMED_ROWS, arrived: { $gt: latestReceipt.upTo } }
+    : { ...STREAMED_ROWS, ...HAS_ARRIVAL_TIME };
 }
 
-/** Rows of earlier versions have no time of arrival. */
-const ARRIVED: Filter<OutboxRow> = { arrived: { $exists: true } };
+/** Excludes the rows of earlier releases, which have no insertion time (`arrived`). */
+const HAS_ARRIVAL_TIME: Filter<OutboxRow> = { arrived: { $exists: true } };

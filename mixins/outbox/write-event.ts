@@ -1,55 +1,59 @@
 /**
- * The rule of the outbox, first half. `tx.publish` sends nothing to RabbitMQ: it inserts the event as a row, in the transaction of
- * the change. So both are committed, or neither. `relay/row-publisher.ts` publishes the row afterwards.
+ * The first half of the outbox pattern. `tx.publish` sends nothing to RabbitMQ, but inserts the event as a row in the
+ * same transaction as the application's changes. So either both are committed, or neither is. `relay/row-publisher.ts`
+ * publishes the row afterwards.
  */
 import type { Db } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { rejectLossyValues } from "../util/values/losses.ts";
-import { DELAYED, delayWakers, toDelayed } from "./delayed-events.ts";
-import { type NewEvent, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
+import { DELAYED_EVENTS, delayedEventListeners, toDelayedRow } from "./delayed-events.ts";
+import { buildOutboxRow, type NewEvent, OUTBOX, type OutboxRow } from "./row.ts";
 
-/** @returns the new eventId @throws if the event is invalid, which rolls the change back too */
-export function writeEvent(open: OpenTransaction, event: NewEvent): string {
-  const { service, now, cause, registry } = open;
+/**
+ * Adds an event to the transaction, and returns the event's id.
+ * @throws if the event is invalid. Unless the caller catches the error, the transaction is rolled back
+ */
+export function writeEvent(context: TransactionContext, event: NewEvent): string {
+  const { service, now, cause, registry } = context;
   rejectLossyValues(event.payload, "JSON", `The payload of ${event.eventType}`);
-  const row = outboxRow(event, service, now, cause, registry);
+  const row = buildOutboxRow(event, service, now, cause, registry);
   const { dueAt } = event.options;
-  if (dueAt && dueAt > now) writeDelayed(open, row, dueAt);
-  else writeRow(open, row);
+  if (dueAt && dueAt > now) writeDelayed(context, row, dueAt);
+  else writeRow(context, row);
   return row.eventId;
 }
 
 export function writeRow(
-  { run, db, hooks, onCommitted }: OpenTransaction,
+  { run, db, hooks, onCommitted }: TransactionContext,
   row: OutboxRow,
 ): void {
-  // This adds the insert to the transaction's writes, which are sent before its commit.
-  run.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+  // The insert is buffered, and is sent with the transaction's other writes before the commit.
+  run.add(libraryCollection(db, OUTBOX), { name: "insertOne", document: row });
   hooks.push(() => onCommitted?.(row));
 }
 
-/** An event for a later time waits in another collection, until a timer moves it into the outbox. */
+/** Stores an event with a future `dueAt` in a separate collection. A timer moves it into the outbox when it is due. */
 function writeDelayed(
-  { run, db, hooks }: OpenTransaction,
+  { run, db, hooks }: TransactionContext,
   row: OutboxRow,
   dueAt: Date,
 ): void {
-  const document = toDelayed(row, dueAt);
-  run.add(ownCollection(db, DELAYED), { name: "insertOne", document });
-  hooks.push(() => delayWakers.get(db)?.(document.dueAt));
+  const document = toDelayedRow(row, dueAt);
+  run.add(libraryCollection(db, DELAYED_EVENTS), { name: "insertOne", document });
+  hooks.push(() => delayedEventListeners.get(db)?.(document.dueAt));
 }
 
-export interface OpenTransaction {
+export interface TransactionContext {
   run: Run;
   db: Db;
   service: string;
   registry: Registry;
   now: Date;
   cause: EventMeta;
-  /** These run after the commit. */
+  /** The functions to call after the commit. */
   hooks: (() => void)[];
   onCommitted: ((row: OutboxRow) => void) | undefined;
 }

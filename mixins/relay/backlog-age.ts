@@ -3,8 +3,8 @@
  * stalled relay.
  */
 import type { MongoClient } from "mongodb";
-import { REQUESTED } from "../outbox/row.ts";
-import { oldestWaiting } from "../outbox/waiting-rows.ts";
+import { REPUBLISHED_ROWS } from "../outbox/row.ts";
+import { findOldestPendingTime } from "../outbox/waiting-rows.ts";
 import type { Clock } from "../util/time/clock.ts";
 
 /**
@@ -80,7 +80,10 @@ export class BacklogAge {
       // The database counts as active until its outbox is found empty, so that it is read again if this read fails or
       // hangs.
       this.#activeDatabases.add(database);
-      const waitingSince = await oldestWaiting(client.db(database), REQUESTED);
+      const waitingSince = await findOldestPendingTime(
+        client.db(database),
+        REPUBLISHED_ROWS,
+      );
       if (waitingSince === null && !this.#activeSinceRefresh.has(database))
         this.#activeDatabases.delete(database);
       return waitingSince;

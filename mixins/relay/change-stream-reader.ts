@@ -12,7 +12,7 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { ownName } from "../mongo/own-collection.ts";
+import { toPrefixedName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
@@ -210,7 +210,7 @@ export class ChangeStreamReader {
 
   async #readStream(): Promise<void> {
     const { shouldContinue, client, databases } = this.#options;
-    const outbox = ownName(client.db("admin"), OUTBOX);
+    const outbox = toPrefixedName(client.db("admin"), OUTBOX);
     const stream = this.#watch();
     this.#stream = stream;
     try {

@@ -20,9 +20,14 @@ import {
   type AttemptsEntry,
   DEAD_LETTERS,
 } from "../dead-letters/dead-letter.ts";
-import { doneOf, INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+import {
+  findProcessedIds,
+  INBOX,
+  type InboxEntry,
+  inboxKey,
+} from "../idempotency/inbox.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
@@ -44,7 +49,7 @@ const RECEIPTS_PER_PAGE = 20;
 export function listExpectedEvents(
   subscribers: readonly Subscriber[],
   rows: readonly Pick<OutboxRow, "_id" | "eventType" | "target">[],
-): Expected[] {
+): ExpectedDelivery[] {
   const events = rows.filter(({ target }) => !target);
   const types = [...new Set(events.map(({ eventType }) => eventType))];
   return subscribers.flatMap(({ service, consumes }) => {
@@ -63,14 +68,14 @@ async function findMissing(
 ): Promise<string[]> {
   // The inbox (the consumer's record of handled events) nearly always has all the events. A count shows that without
   // reading documents.
-  const count = await ownCollection<InboxEntry>(db, INBOX).countDocuments({
+  const count = await libraryCollection<InboxEntry>(db, INBOX).countDocuments({
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
   });
   if (count === eventIds.length) return [];
-  const processedIds = await doneOf(db, consumer, eventIds);
+  const processedIds = await findProcessedIds(db, consumer, eventIds);
   const unprocessedIds = eventIds.filter((eventId) => !processedIds.has(eventId));
   const deadLetterIds = new Set<unknown>(
-    await ownCollection(db, DEAD_LETTERS).distinct("eventId", {
+    await libraryCollection(db, DEAD_LETTERS).distinct("eventId", {
       eventId: { $in: unprocessedIds },
       consumer,
     }),
@@ -89,7 +94,7 @@ async function findRetrying(
   since: Date,
 ): Promise<string[]> {
   if (eventIds.length === 0) return [];
-  return ownCollection<AttemptsEntry>(db, ATTEMPTS).distinct("eventId", {
+  return libraryCollection<AttemptsEntry>(db, ATTEMPTS).distinct("eventId", {
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
     $expr: { $gte: [{ $ifNull: ["$seenAt", "$at"] }, since] },
   });
@@ -116,7 +121,7 @@ export class DeliveryCheck {
     const filter = { "expected.service": { $in: backbone.record.consumers } };
     const receipts = await Promise.all(
       databases.map((name) =>
-        ownCollection(backbone.client.db(name), RECEIPTS)
+        libraryCollection(backbone.client.db(name), RECEIPTS)
           .findOne(filter, { projection: { _id: 1 } })
           .catch(onError),
       ),
@@ -215,7 +220,7 @@ export class DeliveryCheck {
   ): Promise<number> {
     const { backbone, shouldContinue } = this.#options;
     const { client, connection, settings, declarations } = backbone;
-    const receipts = ownCollection<Receipt>(client.db(outbox), RECEIPTS);
+    const receipts = libraryCollection<Receipt>(client.db(outbox), RECEIPTS);
     // The inbox forgets handled events after its retention period, so resending an old event could make it take effect
     // twice. Events that were published more than half that period ago, as in an old backup, are therefore not checked.
     const oldestAllowed = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;

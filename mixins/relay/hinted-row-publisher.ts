@@ -6,9 +6,9 @@
  */
 import type { Backbone } from "../backbone.ts";
 import { matchesAny } from "../consumer/handler.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
-import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 
 /** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */
 const ROWS_PER_READ = 100;
@@ -82,8 +82,8 @@ export class HintedRowPublisher {
 
   async #loadRows(database: string, ids: string[]): Promise<OutboxRow[]> {
     const { client, record, settings } = this.#options.backbone;
-    const rows = await ownCollection<OutboxRow>(client.db(database), OUTBOX)
-      .find({ _id: { $in: ids }, ...NEW })
+    const rows = await libraryCollection<OutboxRow>(client.db(database), OUTBOX)
+      .find({ _id: { $in: ids }, ...STREAMED_ROWS })
       .toArray();
     rows.sort((a, b) => a.arrived.compare(b.arrived));
     if (settings.ordered.length === 0) return rows;

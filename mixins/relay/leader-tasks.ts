@@ -4,7 +4,7 @@
  */
 
 import { refuseSharded } from "../mongo/refuse-sharded.ts";
-import { expirePublished } from "../outbox/retention.ts";
+import { deleteExpiredRows } from "../outbox/retention.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
@@ -49,7 +49,7 @@ async function deleteExpiredEvents({
   const { client, clock, settings } = backbone;
   const before = new Date(clock().getTime() - settings.retention.outboxDays * DAY_MS);
   for (const name of databases)
-    await expirePublished(client.db(name), before, shouldContinue).catch(
+    await deleteExpiredRows(client.db(name), before, shouldContinue).catch(
       (error: unknown) =>
         logger.warn(
           `Relay: expired events of ${name} are deleted later (${messageOfError(error)}).`,

@@ -15,7 +15,7 @@ import type {
   UpdateResult,
 } from "mongodb";
 import { withDeadline } from "../mongo/deadline.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import {
   acquireFilter,
@@ -52,7 +52,7 @@ export class Lease {
   constructor(options: LeaseOptions) {
     this.#options = options;
     this.#length = new LeaseLength(options.leaseMs);
-    this.#collection = ownCollection<LeaseDoc>(
+    this.#collection = libraryCollection<LeaseDoc>(
       options.client.db(options.database),
       "leases",
     );

@@ -5,9 +5,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
-import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+import { OUTBOX, type OutboxRow, SET_BY_SERVER } from "../outbox/row.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
@@ -62,7 +62,7 @@ export interface ReceiptWriterOptions {
    * Returns the services that should receive these rows. The list is stored, so that the relay can later detect lost
    * messages.
    */
-  listExpectedEvents?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
+  listExpectedEvents?: (rows: readonly ReceiptRow[]) => Promise<ExpectedDelivery[]>;
   /** Called when the writes to a database start to fail, and then once a minute while they keep failing. */
   onError: (error: unknown, database: string) => void;
 }
@@ -154,7 +154,7 @@ export class ReceiptBatches {
       ),
     ];
     if (changes.length > 0)
-      await ownCollection<OutboxRow>(this.#db, OUTBOX).bulkWrite(
+      await libraryCollection<OutboxRow>(this.#db, OUTBOX).bulkWrite(
         changes.map((updateOne) => ({ updateOne })),
         { ordered: false },
       );
@@ -170,7 +170,7 @@ export class ReceiptBatches {
     };
     // This is an upsert instead of an insert, because only an update can set a field to the server's time
     // (`$currentDate`).
-    await ownCollection<Receipt>(this.#db, RECEIPTS).updateOne(
+    await libraryCollection<Receipt>(this.#db, RECEIPTS).updateOne(
       { _id: newId() },
       { $set: fields, $currentDate: { at: true } },
       { upsert: true },
@@ -185,5 +185,5 @@ export class ReceiptBatches {
 const computeLatestArrival = (rows: readonly ReceiptRow[]): Timestamp =>
   rows.reduce(
     (latest, { arrived }) => (arrived?.greaterThan(latest) ? arrived : latest),
-    ON_ARRIVAL,
+    SET_BY_SERVER,
   );

@@ -3,7 +3,7 @@ import { toAmqpMessage } from "../amqp/message.ts";
 import type { ConfirmedPublisher } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
 /** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */
@@ -40,7 +40,10 @@ export async function resendToQueue(
   };
   for (const database of databases)
     for (let offset = 0; offset < eventIds.length; offset += ROWS_PER_READ) {
-      const rows = await ownCollection<OutboxRow>(backbone.client.db(database), OUTBOX)
+      const rows = await libraryCollection<OutboxRow>(
+        backbone.client.db(database),
+        OUTBOX,
+      )
         .find({ _id: { $in: eventIds.slice(offset, offset + ROWS_PER_READ) } })
         .toArray();
       if (!shouldContinue()) throw new Error("the term ended");

@@ -4,9 +4,9 @@
  */
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/receipts.ts";
-import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { readPublicationTimes } from "../outbox/receipts.ts";
+import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { inPages } from "../util/time/turns.ts";
 import type { ScanRange, ScanResult, SweepPosition } from "./sweep.ts";
@@ -41,9 +41,11 @@ export async function readClusterTime(client: MongoClient): Promise<bigint> {
 }
 
 export async function readPosition(db: Db): Promise<SweepPosition> {
-  const position = await ownCollection<PositionDoc>(db, POSITIONS_COLLECTION).findOne({
-    _id: POSITION_ID,
-  });
+  const position = await libraryCollection<PositionDoc>(db, POSITIONS_COLLECTION).findOne(
+    {
+      _id: POSITION_ID,
+    },
+  );
   return {
     verified: position?.verified?.toBigInt() ?? 0n,
     read: position?.read?.toBigInt() ?? 0n,
@@ -61,7 +63,7 @@ export async function savePosition(
   const times = Object.fromEntries(
     Object.entries(position).map(([name, time]) => [name, new Timestamp(time)]),
   );
-  await ownCollection<PositionDoc>(db, POSITIONS_COLLECTION)
+  await libraryCollection<PositionDoc>(db, POSITIONS_COLLECTION)
     .updateOne({ _id: POSITION_ID }, { $set: times }, { upsert: true })
     .catch(() => {});
 }
@@ -74,7 +76,7 @@ export async function scanOutbox(
     $gt: new Timestamp(after),
     ...(until !== undefined && { $lte: new Timestamp(until) }),
   };
-  const rows = ownCollection<OutboxRow>(db, OUTBOX)
+  const rows = libraryCollection<OutboxRow>(db, OUTBOX)
     .find<RowKey>(
       { arrived: arrivalRange },
       { projection: { arrived: 1 }, batchSize: PAGE_SIZE },
@@ -105,15 +107,15 @@ async function findUnfinished(
   db: Db,
   page: readonly RowKey[],
 ): Promise<ReadonlySet<string>> {
-  const publishedAt = await publicationTimes(
+  const publishedAt = await readPublicationTimes(
     db,
     page.map(({ _id }) => _id),
   );
   const idsWithoutReceipt = page.flatMap(({ _id }) => (publishedAt.has(_id) ? [] : _id));
   if (idsWithoutReceipt.length === 0) return new Set();
-  const filter = { _id: { $in: idsWithoutReceipt }, ...NEW };
+  const filter = { _id: { $in: idsWithoutReceipt }, ...STREAMED_ROWS };
   const unfinishedIds = new Set(
-    await ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", filter),
+    await libraryCollection<OutboxRow>(db, OUTBOX).distinct("_id", filter),
   );
   return new Set(idsWithoutReceipt.filter((id) => unfinishedIds.has(id)));
 }

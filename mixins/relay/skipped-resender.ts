@@ -9,10 +9,10 @@
 import type { Collection, Db, Filter } from "mongodb";
 import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { matches } from "../consumer/handler.ts";
-import { INBOX, type InboxEntry, RECOVERABLE } from "../idempotency/inbox.ts";
+import { INBOX, type InboxEntry, RECOVERABLE_FILTER } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { findHandledPatterns } from "../installation/releases.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { inPages } from "../util/time/turns.ts";
 import { groupBy } from "../util/values/tables.ts";
@@ -47,7 +47,7 @@ async function* readSkipped(
   )) {
     const patterns = group.map(([pattern]) => pattern);
     const filter: Filter<InboxEntry> = {
-      ...RECOVERABLE,
+      ...RECOVERABLE_FILTER,
       consumer,
       eventType: { $in: patterns.map(toTypeFilter) },
       at: { $gte: new Date(since - MAX_CLOCK_SKEW_MS) },
@@ -95,7 +95,7 @@ export class SkippedResender {
   async #resendSkipped(service: string, db: Db, databases: string[]): Promise<void> {
     const { backbone, logger, shouldContinue } = this.#options;
     const { record, settings } = backbone;
-    const inbox = ownCollection<InboxEntry>(db, INBOX);
+    const inbox = libraryCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);
     const skippedEntries = readSkipped(
       inbox,
@@ -143,7 +143,7 @@ export class SkippedResender {
     if (entries.length === 0) return;
     const keys = entries.map(({ _id }) => _id);
     await inbox.updateMany(
-      { _id: { $in: keys }, ...RECOVERABLE },
+      { _id: { $in: keys }, ...RECOVERABLE_FILTER },
       { $set: { reason: "in no outbox" } },
     );
     this.#options.logger.warn(

@@ -4,9 +4,9 @@
  */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/receipts.ts";
-import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { readPublicationTimes } from "../outbox/receipts.ts";
+import { OUTBOX, type OutboxRow, REJECTED_ROWS } from "../outbox/row.ts";
 import { newId } from "../util/values/ids.ts";
 import {
   readClusterTime,
@@ -85,7 +85,7 @@ export class SweepRunner {
       case "types":
         return this.#outbox(step.database).distinct("eventType", step.filter);
       case "refused keys":
-        return this.#outbox(step.database).distinct("refused.routingKey", REFUSED);
+        return this.#outbox(step.database).distinct("refused.routingKey", REJECTED_ROWS);
       case "now":
         return Date.now();
       case "barrier":
@@ -109,7 +109,7 @@ export class SweepRunner {
     const barrierRead = waitForBarrier(id);
     // Prevents an unhandled rejection, because the promise is never awaited if one of the writes below fails.
     barrierRead.catch(() => {});
-    const barriers = ownCollection<BarrierRow>(client.db(relayDatabase), OUTBOX);
+    const barriers = libraryCollection<BarrierRow>(client.db(relayDatabase), OUTBOX);
     // Deletes the previous barrier, a marker row with `fence: true`. It is not needed any more, even if the change
     // stream has not read it.
     await barriers.deleteMany({ fence: true });
@@ -127,7 +127,7 @@ export class SweepRunner {
       .find({ _id: { $in: [...ids] }, failed: { $exists: false } })
       .sort({ _id: 1 })
       .toArray();
-    const publishedAt = await publicationTimes(this.#db(database), ids);
+    const publishedAt = await readPublicationTimes(this.#db(database), ids);
     return rows.filter(({ _id, waits }) => waits !== undefined || !publishedAt.has(_id));
   }
 
@@ -157,6 +157,6 @@ export class SweepRunner {
     return this.#options.client.db(name);
   }
   #outbox(database: string) {
-    return ownCollection<OutboxRow>(this.#db(database), OUTBOX);
+    return libraryCollection<OutboxRow>(this.#db(database), OUTBOX);
   }
 }

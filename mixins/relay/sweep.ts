@@ -11,11 +11,11 @@
 import type { Filter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import {
-  LEFT_TO_SWEEP,
   type OutboxRow,
-  REFUSED,
-  REQUESTED,
-  RETURNED,
+  REJECTED_ROWS,
+  REPUBLISHED_ROWS,
+  UNROUTABLE_ROWS,
+  WAITING_ROWS,
 } from "../outbox/row.ts";
 import {
   computeBackoffMs,
@@ -211,7 +211,7 @@ function* findCandidates({
     const requestedIds = yield* runStep<"ids">({
       do: "ids",
       database,
-      filter: REQUESTED,
+      filter: REPUBLISHED_ROWS,
       limit: MAX_CANDIDATES,
     });
     const missedIds = yield* findMissedRows(range, database, time, horizon);
@@ -283,7 +283,7 @@ function* findDatabasesToRetry({
     const ids = yield* runStep<"ids">({
       do: "ids",
       database,
-      filter: LEFT_TO_SWEEP,
+      filter: WAITING_ROWS,
       limit: 1,
     });
     if (ids.length > 0) databasesToRetry.push(database);
@@ -298,10 +298,14 @@ function* findDatabasesToRetry({
 function* retryReturned(context: SweepContext): Generator<SweepStep, number, unknown> {
   let publishedCount = 0;
   for (const database of context.databases) {
-    const types = yield* runStep<"types">({ do: "types", database, filter: RETURNED });
+    const types = yield* runStep<"types">({
+      do: "types",
+      database,
+      filter: UNROUTABLE_ROWS,
+    });
     for (const eventType of types)
       publishedCount += yield* retryEventType(context, database, {
-        ...RETURNED,
+        ...UNROUTABLE_ROWS,
         eventType,
       });
   }
@@ -340,7 +344,7 @@ function* retryRefused(
   database: string,
   routingKey: string,
 ): Generator<SweepStep, { published: number; waitMs?: number }, unknown> {
-  const filter = { ...REFUSED, "refused.routingKey": routingKey };
+  const filter = { ...REJECTED_ROWS, "refused.routingKey": routingKey };
   let publishedCount = 0;
   for (let burstRemaining = 0; ; ) {
     const row = yield* runStep<"next">({ do: "next", database, filter });

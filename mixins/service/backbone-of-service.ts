@@ -1,4 +1,7 @@
-/** How a Moleculer service reaches the backbone of its broker. */
+/**
+ * Helpers with which a Moleculer service gets `broker.backbone`, the library's shared state, and what is derived from
+ * it.
+ */
 import type { Context, Service } from "moleculer";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Backbone } from "../backbone.ts";
@@ -10,8 +13,11 @@ import { SetupError } from "../util/errors/setup-error.ts";
 import { formatId } from "../util/values/ids.ts";
 import { getField } from "../util/values/part-of.ts";
 
-/** @throws SetupError without the middleware */
-export function backboneOf({ broker, name }: Service): Backbone {
+/**
+ * Returns the `broker.backbone` of a service.
+ * @throws SetupError if the broker lacks the `backbone()` middleware
+ */
+export function getBackbone({ broker, name }: Service): Backbone {
   if (broker.backbone) return broker.backbone;
   throw new SetupError(
     `The service ${name} has a mixin of the backbone, but its broker has no backbone`,
@@ -19,28 +25,35 @@ export function backboneOf({ broker, name }: Service): Backbone {
   );
 }
 
-/** What handlers and jobs get. `deps` is the service's field of that name. */
-export const toolsOf = (service: Service): Tools<never> => ({
+/**
+ * Creates the helpers that a service's event handlers and jobs get as an argument. `deps` is taken from `service.deps`.
+ */
+export const createTools = (service: Service): Tools<never> => ({
   call: createCall(service.broker),
-  registry: backboneOf(service).registry,
+  registry: getBackbone(service).registry,
   logger: service.logger,
   deps: getField(service, "deps") as never,
 });
 
-/** The metadata of the events that a call publishes. Without a call, the service itself acts. */
-export function causeOf(service: Service, ctx: Context | null | undefined): EventMeta {
-  const itself = `system:${normalizeServiceName(service)}`;
-  const { actorOf, metaKeys, openTelemetry } = backboneOf(service).settings;
+/**
+ * Builds the metadata for the events that a call publishes: its request id, user and trace. Without a call or a user,
+ * the user is `system:{service}`.
+ */
+export function buildCause(service: Service, ctx: Context | null | undefined): EventMeta {
+  const serviceActorId = `system:${normalizeServiceName(service)}`;
+  const { actorOf, metaKeys, openTelemetry } = getBackbone(service).settings;
   const traceparent =
-    readTraceparent(openTelemetry) ?? header(getField(ctx?.meta, "traceparent"));
-  if (!ctx) return { actorId: itself, ...(traceparent && { traceparent }) };
+    readTraceparent(openTelemetry) ?? toHeaderValue(getField(ctx?.meta, "traceparent"));
+  if (!ctx) return { actorId: serviceActorId, ...(traceparent && { traceparent }) };
   const { span, meta, requestID } = ctx;
   const context = pickContext(meta, metaKeys);
-  const traceID = header(span?.traceID);
+  const traceID = toHeaderValue(span?.traceID);
   return {
     correlationId:
-      header(formatId(getField(meta, "correlationId"))) ?? header(requestID) ?? ctx.id,
-    actorId: actorOf(ctx) ?? itself,
+      toHeaderValue(formatId(getField(meta, "correlationId"))) ??
+      toHeaderValue(requestID) ??
+      ctx.id,
+    actorId: actorOf(ctx) ?? serviceActorId,
     ...(traceparent && { traceparent }),
     ...(context && { context }),
     ...(span &&
@@ -48,8 +61,11 @@ export function causeOf(service: Service, ctx: Context | null | undefined): Even
   };
 }
 
-/** Callers choose these values, and AMQP refuses a message whose correlation id is not a text of at most 255 bytes. */
-const header = (value: unknown): string | undefined =>
+/**
+ * Returns the value if it is a non-empty string of at most 255 bytes, and otherwise undefined. Callers choose these
+ * values, and AMQP would reject a message with a longer correlation id.
+ */
+const toHeaderValue = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" && Buffer.byteLength(value) <= 255
     ? value
     : undefined;

@@ -1,18 +1,28 @@
-/** What the middleware does around the calls of actions, for the transaction in whose function they are made. */
+/**
+ * Middleware hooks for actions that are called from inside a transaction. They send the transaction's buffered inserts
+ * before the call, and run the called action outside the transaction.
+ */
 import type { CallingOptions, Context } from "moleculer";
 import { enterCall, findRun, getScope } from "../mongo/scope.ts";
 import { isServiceUnavailable } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
-/** `ctx.call` reads the `meta` of the callee from `ctx`. */
-type Calling = Promise<unknown> & { ctx?: Context | undefined };
-export type Call = (action: string, params: unknown, options?: CallingOptions) => Calling;
+/**
+ * The promise of a call. It carries the called action's context, from which Moleculer's `ctx.call` copies `meta` back
+ * to the caller.
+ */
+type CallPromise = Promise<unknown> & { ctx?: Context | undefined };
+export type Call = (
+  action: string,
+  params: unknown,
+  options?: CallingOptions,
+) => CallPromise;
 
 const prepareCall = (): Promise<void> | undefined =>
   findRun(getScope().tx)?.prepareCall();
 
-function noteOrigin(error: unknown): never {
+function markErrorOrigin(error: unknown): never {
   if (isServiceUnavailable(error)) rethrowFromBackbone(error);
   throw error;
 }
@@ -20,25 +30,28 @@ function noteOrigin(error: unknown): never {
 export const guardCalls =
   (next: Call): Call =>
   (action, params, options) => {
-    const call = (): Calling => {
-      const calling = next(action, params, options);
-      return Object.assign(calling.catch(noteOrigin), { ctx: calling.ctx });
+    const call = (): CallPromise => {
+      const callPromise = next(action, params, options);
+      return Object.assign(callPromise.catch(markErrorOrigin), { ctx: callPromise.ctx });
     };
-    const later: Calling | undefined = prepareCall()?.then(() => {
-      const calling = call();
-      (later as Calling).ctx = calling.ctx;
-      return calling;
+    const delayedCall: CallPromise | undefined = prepareCall()?.then(() => {
+      const callPromise = call();
+      (delayedCall as CallPromise).ctx = callPromise.ctx;
+      return callPromise;
     });
-    return later ?? call();
+    return delayedCall ?? call();
   };
 
-/** `this.actions.name()` does not pass `guardCalls`. */
-export const scopeAction =
+/**
+ * Runs a local action outside its caller's transaction. It also calls `prepareCall`, because `this.actions.name()`
+ * bypasses the broker's `call` hook.
+ */
+export const wrapAction =
   (next: Handler): Handler =>
   (ctx) =>
     prepareCall()?.then(() => enterCall(ctx, next)) ?? enterCall(ctx, next);
 
-export const scopeListener =
+export const wrapListener =
   (next: Handler): Handler =>
   (ctx) =>
     enterCall(ctx, next);

@@ -1,4 +1,6 @@
-/** `consumes` in the schema of a service: handlers by event type or pattern. */
+/**
+ * Defines and reads `consumes`, the property of a service's schema that maps event types or patterns to their handlers.
+ */
 import type { Service } from "moleculer";
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import {
@@ -17,9 +19,12 @@ import type { Tx } from "../outbox/tx.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { getField } from "../util/values/part-of.ts";
-import { backboneOf } from "./backbone-of-service.ts";
+import { getBackbone } from "./backbone-of-service.ts";
 
-/** Runs in the transaction of the inbox entry, and maybe several times. It must write through `tx` only. */
+/**
+ * An event handler. It runs in the same transaction that records the event as handled. It may run several times, so it
+ * must write only through `tx`.
+ */
 export type Consume<K extends EventName = EventName, This = Service> = (
   this: This,
   event: IncomingEvent<K>,
@@ -27,14 +32,17 @@ export type Consume<K extends EventName = EventName, This = Service> = (
   tools: HandlerTools,
 ) => unknown;
 
-/** Gets consecutive events in one call. It reads through any `tx`, and publishes through that of the causing event. */
+/**
+ * A handler that gets several consecutive events in one call, each with its own `tx`. You can read through any `tx`,
+ * but publish each new event through the `tx` of the event that caused it.
+ */
 export type ConsumeAll<K extends EventName = EventName, This = Service> = (
   this: This,
   arrivals: readonly [Arrival<K, string>, ...Arrival<K, string>[]],
   tools: HandlerTools,
 ) => unknown;
 
-type Options<K extends EventName, This> = Omit<
+type HandlerOptions<K extends EventName, This> = Omit<
   EventHandler<K>,
   "handle" | "handleAll" | "onDeadLetter"
 > & {
@@ -46,21 +54,30 @@ type Options<K extends EventName, This> = Omit<
   ): unknown;
 };
 
-type Entry<K extends EventName, This> =
+type ConsumesEntry<K extends EventName, This> =
   | Consume<K, This>
-  | (Options<K, This> & { handle: Consume<K, This>; handleAll?: ConsumeAll<K, This> })
-  | (Options<K, This> & { handleAll: ConsumeAll<K, This> } & WithoutHandle);
+  | (HandlerOptions<K, This> & {
+      handle: Consume<K, This>;
+      handleAll?: ConsumeAll<K, This>;
+    })
+  | (HandlerOptions<K, This> & { handleAll: ConsumeAll<K, This> } & WithoutHandle);
 
-/** Keys are event types, or patterns with `*` for one word and `#` for any number. The most specific one handles an event. */
-export type Consumes<This = Service> = { [K in EventName]?: Entry<K, This> } & {
-  [pattern: `${string}*${string}` | `${string}#${string}`]: Entry<EventName, This>;
+/**
+ * A service's event handlers. Each key is an event type, or a pattern in which `*` matches one word and `#` any number
+ * of words. If several keys match an event, the most specific one handles it.
+ */
+export type Consumes<This = Service> = { [K in EventName]?: ConsumesEntry<K, This> } & {
+  [pattern: `${string}*${string}` | `${string}#${string}`]: ConsumesEntry<
+    EventName,
+    This
+  >;
 };
 
 const PATTERN = /^(?=.{1,255}$)([\w-]+|[*#])(\.([\w-]+|[*#]))*$/;
 
 /**
- * Moleculer merges only the keys of a schema that it knows. As with actions, the service's own entry replaces that of a
- * mixin, and an earlier mixin's that of a later one.
+ * Merges the `consumes` of a schema and its mixins, because Moleculer merges only the schema keys that it knows. As
+ * with actions, the service's own handler overrides a mixin's, and an earlier mixin overrides a later one.
  */
 function mergeConsumes(schema: unknown, service: string): Record<string, unknown> {
   const merged: Record<string, unknown> = {};
@@ -73,14 +90,18 @@ function mergeConsumes(schema: unknown, service: string): Record<string, unknown
         );
       merged[pattern] = entry;
     }
-  const own = getField(schema, "consumes");
-  return typeof own === "object" ? { ...merged, ...own } : merged;
+  const ownConsumes = getField(schema, "consumes");
+  return typeof ownConsumes === "object" ? { ...merged, ...ownConsumes } : merged;
 }
 
-/** The handlers, with the service as `this`. @throws SetupError */
-export function handlersOf(service: Service): Handlers {
-  const contract = backboneOf(service).registry.contract(normalizeServiceName(service));
-  // The hook `merged` may have changed the latter.
+/**
+ * Validates a service's `consumes`, and returns its handlers, bound to the service as `this`.
+ * @throws SetupError if the service consumes nothing, or a pattern or handler is invalid
+ */
+export function buildHandlers(service: Service): Handlers {
+  const contract = getBackbone(service).registry.contract(normalizeServiceName(service));
+  // The mixins come from the original schema, but `consumes` comes from the merged schema, because a `merged` hook may
+  // have changed it.
   const schema = {
     ...service.originalSchema,
     consumes: getField(service.schema, "consumes"),
@@ -95,43 +116,44 @@ export function handlersOf(service: Service): Handlers {
     );
   return Object.fromEntries(
     entries.map(([pattern, entry]) => {
-      const about = `consumes["${pattern}"] of ${service.name}`;
+      const subject = `consumes["${pattern}"] of ${service.name}`;
       if (!PATTERN.test(pattern))
         throw new SetupError(
-          `${about} names no event`,
+          `${subject} names no event`,
           "use words, * and # with dots between them, such as order.*",
         );
       if (
         contract &&
         !contract.consumes.some(
-          (bound) => matches(bound, pattern) || matches(pattern, bound),
+          (contractPattern) =>
+            matches(contractPattern, pattern) || matches(pattern, contractPattern),
         )
       )
         throw new SetupError(
-          `${about} would never be called`,
+          `${subject} would never be called`,
           `add ${pattern} to the contract's \`consumes\``,
         );
-      return [pattern, bound(service, entry, about)];
+      return [pattern, bindHandler(service, entry, subject)];
     }),
   );
 }
 
-function bound(service: Service, entry: unknown, about: string): EventHandler {
+function bindHandler(service: Service, entry: unknown, subject: string): EventHandler {
   const handler = (
     typeof entry === "function" ? { handle: entry } : entry
   ) as EventHandler;
   const handle: unknown = getField(handler, "handle");
   if (typeof (handle ?? getField(handler, "handleAll")) !== "function")
     throw new SetupError(
-      `${about} is no function`,
+      `${subject} is no function`,
       "make it async (event, tx) => { … }, or an object with `handle` or `handleAll`",
     );
-  const isOrdered = backboneOf(service).settings.ordered.includes(
+  const isOrdered = getBackbone(service).settings.ordered.includes(
     normalizeServiceName(service),
   );
-  checkHandlerOptions(handler, about, isOrdered);
+  checkHandlerOptions(handler, subject, isOrdered);
   const { onDeadLetter } = handler;
-  const handleAll = handler.handleAll && bindAll(service, handler.handleAll);
+  const handleAll = handler.handleAll && bindHandleAll(service, handler.handleAll);
   return {
     ...handler,
     handle: async (event, tx, tools) =>
@@ -144,12 +166,16 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
 }
 
 type HandleAll = NonNullable<EventHandler["handleAll"]>;
-const boundByService = new WeakMap<Service, Map<HandleAll, HandleAll>>();
+const boundHandlersByService = new WeakMap<Service, Map<HandleAll, HandleAll>>();
 
-/** Events of several types go into one call if their handlers have the same function, so it is bound once. */
-function bindAll(service: Service, handleAll: HandleAll): HandleAll {
-  const known = boundByService.get(service) ?? new Map<HandleAll, HandleAll>();
-  const own = known.get(handleAll) ?? handleAll.bind(service);
-  boundByService.set(service, known.set(handleAll, own));
-  return own;
+/**
+ * Binds a `handleAll` function to the service, and caches the result. Events of several types are batched into one call
+ * only if their handlers are the same function object.
+ */
+function bindHandleAll(service: Service, handleAll: HandleAll): HandleAll {
+  const boundHandlers =
+    boundHandlersByService.get(service) ?? new Map<HandleAll, HandleAll>();
+  const boundHandler = boundHandlers.get(handleAll) ?? handleAll.bind(service);
+  boundHandlersByService.set(service, boundHandlers.set(handleAll, boundHandler));
+  return boundHandler;
 }

@@ -1,34 +1,46 @@
-/** Finds the ways to MongoDB whose writes would survive a rollback, or whose errors the library would not recognise. */
+/**
+ * Detects setups in which a service writes to MongoDB outside the library's transactions, or gets errors that the
+ * library can't recognise.
+ */
 import { createRequire } from "node:module";
 import type { Service, ServiceBroker } from "moleculer";
 import { BSON, MongoClient } from "mongodb";
-import { ambientClients } from "../mongo/scope.ts";
+import { mongooseEnabledClients } from "../mongo/scope.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { getField } from "../util/values/part-of.ts";
 
-const ADD_MIDDLEWARE =
+const MONGOOSE_REMEDY =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';
 
-/** @throws SetupError */
+/**
+ * Checks a service that uses moleculer-db, and logs a warning for one that uses `@moleculer/database`.
+ * @throws SetupError if moleculer-db has an adapter that publishes no events
+ */
 export function checkDataLayer(service: Service): void {
-  const has = (method: string): boolean =>
+  const hasMethod = (method: string): boolean =>
     typeof getField(service, method) === "function";
-  if (has("_create") && !getField(getField(service.schema, "adapter"), "writesEvents"))
+  if (
+    hasMethod("_create") &&
+    !getField(getField(service.schema, "adapter"), "writesEvents")
+  )
     throw new SetupError(
       `With its adapter, moleculer-db would change the entities of ${service.name} without events`,
       getField(service.schema, "model")
         ? 'set adapter: new MongooseOutboxAdapter(uri), from "@residents/backbone/mongoose"'
         : 'set adapter: new OutboxAdapter(), from "@residents/backbone/db"',
     );
-  if (has("createEntity") && has("getAdapter"))
+  if (hasMethod("createEntity") && hasMethod("getAdapter"))
     service.logger.warn(
       `${service.name} uses @moleculer/database, which does not join transactions: its writes survive a rollback, and a handler may repeat them. Remedy: write through tx.collection() in transactions and handlers.`,
     );
 }
 
-/** Any module may use a model, so the only sign is that Mongoose is loaded. */
+/**
+ * Logs a warning if Mongoose is loaded, but `mongooseTransactions()` is missing. It checks the module cache, because
+ * any module may use a model without the service showing it.
+ */
 export function checkMongoose(broker: ServiceBroker): void {
-  if (ambientClients.has(broker.backbone.client)) return;
+  if (mongooseEnabledClients.has(broker.backbone.client)) return;
   const files = Object.keys(createRequire(process.execPath).cache);
   if (
     files.some((file) =>
@@ -36,15 +48,18 @@ export function checkMongoose(broker: ServiceBroker): void {
     )
   )
     broker.logger.warn(
-      `Mongoose is loaded, but its models do not join transactions: their writes survive a rollback, and a handler may repeat them. Remedy: ${ADD_MIDDLEWARE}.`,
+      `Mongoose is loaded, but its models do not join transactions: their writes survive a rollback, and a handler may repeat them. Remedy: ${MONGOOSE_REMEDY}.`,
     );
 }
 
-/** @throws SetupError if the client can't send the values of our copy of the driver */
+/**
+ * Checks the option `mongoClient`, and logs a warning if the client comes from another copy of the MongoDB driver.
+ * @throws SetupError if that copy's BSON values are incompatible with those of the library's driver
+ */
 export function checkClient(broker: ServiceBroker, client: MongoClient): void {
   const pkFactory = client.options?.pkFactory;
   if (client instanceof MongoClient) return;
-  const remedy = `give mongoUrl instead; for Mongoose, also ${ADD_MIDDLEWARE}`;
+  const remedy = `give mongoUrl instead; for Mongoose, also ${MONGOOSE_REMEDY}`;
   try {
     BSON.serialize({ id: pkFactory?.createPk() });
   } catch {

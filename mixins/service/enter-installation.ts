@@ -1,4 +1,4 @@
-/** What a node checks and records before it connects to RabbitMQ. */
+/** The checks and registrations that a node makes in MongoDB before it connects to RabbitMQ. */
 
 import type { Service } from "moleculer";
 import type { Backbone } from "../backbone.ts";
@@ -7,28 +7,30 @@ import { SERVICES } from "../installation/databases.ts";
 import { readIdentity, saveIdentity } from "../installation/identity.ts";
 import { checkJobsName } from "../jobs/job.ts";
 import { JobRunner } from "../jobs/runner.ts";
-import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { rejectNameCollisions, withoutField } from "../mongo/foreign-collections.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import { UNSHARDED_COLLECTIONS } from "../relay/unsharded-collections.ts";
 import { getField } from "../util/values/part-of.ts";
-import { backboneOf } from "./backbone-of-service.ts";
+import { getBackbone } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
 
-const FOREIGN = {
-  [SERVICES]: { ...lacking("home"), $jsonSchema: { minProperties: 2 } },
-  [OUTBOX]: lacking("eventId"),
-  leases: lacking("epoch"),
+const APPLICATION_DOCUMENTS = {
+  [SERVICES]: { ...withoutField("home"), $jsonSchema: { minProperties: 2 } },
+  [OUTBOX]: withoutField("eventId"),
+  leases: withoutField("epoch"),
 };
 
 /**
- * Runs before the node marks any queue, because the remedy changes the installation's name; and at the start of the service,
- * which may have been created later.
- * @throws SetupError
+ * Checks that the service's library collections are not sharded, and don't collide with the application's collections.
+ *
+ * This runs before the node marks any queue with the installation's name, because the fix, a `collectionPrefix`,
+ * changes that name. For a service that is created later, it runs when the service starts.
+ * @throws SetupError if a check fails
  */
 export async function checkCollections(service: Service): Promise<void> {
-  const { database, refuseSharded } = backboneOf(service);
+  const { database, refuseSharded } = getBackbone(service);
   const db = database(normalizeServiceName(service));
   await checkCollectionNames(db);
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.service);
@@ -37,13 +39,17 @@ export async function checkCollections(service: Service): Promise<void> {
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.jobs);
 }
 
-/** @throws SetupError */
-export async function enterInstallation(backbone: Backbone): Promise<void> {
+/**
+ * Runs the start checks, and then loads and saves the identity of the installation, which is the set of nodes that
+ * share the relay's database.
+ * @throws SetupError if a check fails
+ */
+export async function joinInstallation(backbone: Backbone): Promise<void> {
   for (const check of backbone.startChecks) await check();
   const db = backbone.database("relay");
   const hasLease = async (): Promise<boolean> =>
-    (await ownCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
-  await refuseForeignCollections(db, FOREIGN, hasLease);
+    (await libraryCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
+  await rejectNameCollisions(db, APPLICATION_DOCUMENTS, hasLease);
   await backbone.refuseSharded("relay", UNSHARDED_COLLECTIONS.relay);
   if (!backbone.settings.hasAmqp || !backbone.declarations.hasServices) return;
   const identity = await readIdentity(db);

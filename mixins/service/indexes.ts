@@ -1,4 +1,4 @@
-/** Collections and indexes that the backbone needs in every service's database. Idempotent. */
+/** Creates the collections and indexes that the library needs in every service's database. All steps are idempotent. */
 
 import type { Collection, Db, IndexDescription } from "mongodb";
 import {
@@ -12,9 +12,9 @@ import { INBOX } from "../idempotency/inbox.ts";
 import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
-import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { rejectNameCollisions, withoutField } from "../mongo/foreign-collections.ts";
+import { makeIndexes, toTtlSeconds } from "../mongo/make-indexes.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
 import { ERASED } from "../outbox/erased-people.ts";
@@ -23,47 +23,57 @@ import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { DAY_S } from "../util/time/clock.ts";
 
-/** The names that an application is likely to have. */
-const FOREIGN = {
-  [OUTBOX]: lacking("eventId"),
-  [INBOX]: lacking("consumer"),
-  [ATTEMPTS]: lacking("consumer"),
-  [DEAD_LETTERS]: lacking("fingerprint"),
-  [IDEMPOTENCY]: lacking("hash"),
+/**
+ * The library's collection names that an application may also use. Each filter matches documents that the library has
+ * not written.
+ */
+const APPLICATION_DOCUMENTS = {
+  [OUTBOX]: withoutField("eventId"),
+  [INBOX]: withoutField("consumer"),
+  [ATTEMPTS]: withoutField("consumer"),
+  [DEAD_LETTERS]: withoutField("fingerprint"),
+  [IDEMPOTENCY]: withoutField("hash"),
 };
 
-/** Expires only the documents with a field of ours, in case the application writes to a collection of this name too. */
-const expiry = (field: string, seconds: number): IndexDescription => ({
+/**
+ * Builds a TTL index that expires only documents with the library's `field`, in case the application writes to the same
+ * collection.
+ */
+const buildTtlIndex = (field: string, seconds: number): IndexDescription => ({
   key: { at: 1 },
   name: "expiry",
   partialFilterExpression: { [field]: { $exists: true } },
   expireAfterSeconds: seconds,
 });
 
-/** The index of 1.0.0, which expires every document. */
+/** Drops the TTL index of release 1.0.0, which has no filter, and so would expire the application's documents too. */
 async function dropUnfilteredExpiry(collection: Collection<Doc>): Promise<void> {
-  const found = (await collection.indexes()).find(({ name }) => name === "at_1");
-  if (found?.expireAfterSeconds !== undefined && !found.partialFilterExpression)
+  const oldIndex = (await collection.indexes()).find(({ name }) => name === "at_1");
+  if (oldIndex?.expireAfterSeconds !== undefined && !oldIndex.partialFilterExpression)
     await dropIndexes(collection, ["at_1"]);
 }
 
-/** @throws SetupError if the application has collections with these names */
+/**
+ * Checks that the application does not use the names of the library's collections.
+ * @throws SetupError if it does
+ */
 export const checkCollectionNames = (db: Db): Promise<void> =>
-  refuseForeignCollections(db, FOREIGN, (exists) => exists(DEAD_LETTER_AUDIT));
+  rejectNameCollisions(db, APPLICATION_DOCUMENTS, (exists) => exists(DEAD_LETTER_AUDIT));
 
 export async function ensureBackboneIndexes(
   db: Db,
   { inboxDays, deadLetterDays }: Retention,
 ): Promise<void> {
   await Promise.all([
-    makeIndexes(ownCollection(db, OUTBOX), [
-      // The sweep and the metrics read new rows in this order.
+    makeIndexes(libraryCollection(db, OUTBOX), [
+      // The relay's search for unpublished rows and the metrics read rows in the order of their insertion.
       { key: { arrived: 1 } },
       ...(["waits", "failed"] as const).map((field) => ({
         key: { [field]: 1 },
         partialFilterExpression: { [field]: { $exists: true } },
       })),
-      // Only for replays: the row of a normal event has the event id as its _id.
+      // This index covers only replays of failed events. The row of a normal event is found by `_id`, which is its
+      // event id.
       {
         key: { eventId: 1 },
         name: "replays",
@@ -71,7 +81,7 @@ export async function ensureBackboneIndexes(
       },
       { key: { person: 1 }, partialFilterExpression: { person: { $exists: true } } },
     ]),
-    makeIndexes(ownCollection(db, RECEIPTS), [
+    makeIndexes(libraryCollection(db, RECEIPTS), [
       { key: { rows: 1 } },
       { key: { upTo: 1 } },
       {
@@ -80,20 +90,22 @@ export async function ensureBackboneIndexes(
       },
       { key: { at: 1 } },
     ]),
-    makeIndexes(ownCollection(db, ERASED), [
+    makeIndexes(libraryCollection(db, ERASED), [
       { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
-    makeIndexes(ownCollection(db, IDEMPOTENCY), [expiry("hash", DAY_S)]),
-    makeIndexes(ownCollection(db, INBOX), [
-      expiry("consumer", inboxDays * DAY_S),
-      // For the recovery of skipped events.
+    makeIndexes(libraryCollection(db, IDEMPOTENCY), [buildTtlIndex("hash", DAY_S)]),
+    makeIndexes(libraryCollection(db, INBOX), [
+      buildTtlIndex("consumer", inboxDays * DAY_S),
+      // The relay uses this index to find events that were skipped for lack of a handler, and to send them again.
       {
         key: { reason: 1, eventType: 1, at: 1 },
         partialFilterExpression: { result: "ignored" },
       },
     ]),
-    makeIndexes(ownCollection(db, ATTEMPTS), [expiry("consumer", inboxDays * DAY_S)]),
-    makeIndexes(ownCollection(db, DEAD_LETTERS), [
+    makeIndexes(libraryCollection(db, ATTEMPTS), [
+      buildTtlIndex("consumer", inboxDays * DAY_S),
+    ]),
+    makeIndexes(libraryCollection(db, DEAD_LETTERS), [
       { key: { status: 1, consumer: 1, eventType: 1, _id: 1 } },
       { key: { fingerprint: 1, status: 1 } },
       { key: { eventId: 1 } },
@@ -102,32 +114,32 @@ export async function ensureBackboneIndexes(
         key: { operationId: 1, status: 1 },
         partialFilterExpression: { operationId: { $exists: true } },
       },
-      // For lists, newest first.
+      // This index serves the list of dead letters, which shows the newest first.
       { key: { deadAt: -1, _id: -1 } },
       {
         key: { updatedAt: 1 },
         partialFilterExpression: { status: { $in: ["resolved", "discarded"] } },
-        expireAfterSeconds: lifeOf(deadLetterDays),
+        expireAfterSeconds: toTtlSeconds(deadLetterDays),
       },
     ]),
-    makeIndexes(ownCollection(db, FAILED_JOBS), [
+    makeIndexes(libraryCollection(db, FAILED_JOBS), [
       { key: { status: 1, service: 1, _id: 1 } },
       {
         key: { closedAt: 1 },
         partialFilterExpression: { closedBy: { $exists: true } },
-        expireAfterSeconds: lifeOf(deadLetterDays),
+        expireAfterSeconds: toTtlSeconds(deadLetterDays),
       },
     ]),
-    makeIndexes(ownCollection(db, DEAD_LETTER_CHUNKS), [
+    makeIndexes(libraryCollection(db, DEAD_LETTER_CHUNKS), [
       { key: { deadLetterId: 1, index: 1 } },
     ]),
-    makeIndexes(ownCollection(db, DEAD_LETTER_AUDIT), [
+    makeIndexes(libraryCollection(db, DEAD_LETTER_AUDIT), [
       { key: { deadLetterId: 1, at: 1 } },
     ]),
   ]);
   await Promise.all(
     [IDEMPOTENCY, INBOX, ATTEMPTS].map((name) =>
-      dropUnfilteredExpiry(ownCollection<Doc>(db, name)),
+      dropUnfilteredExpiry(libraryCollection<Doc>(db, name)),
     ),
   );
   await Promise.all([migrateOldRows(db), moveFailedJobs(db)]);

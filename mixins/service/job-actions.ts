@@ -1,4 +1,7 @@
-/** The actions `{service}.jobsState`, `.jobsRunNow` and `.failedJobs.<verb>`, with which operators reach the jobs of a service. */
+/**
+ * Defines the actions with which operators manage a service's jobs: `{service}.jobsState`, `.jobsRunNow`, and
+ * `.failedJobs.list`, `.retry` and `.discard`.
+ */
 
 import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
@@ -19,10 +22,10 @@ import { jobsState } from "../jobs/state.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { getField } from "../util/values/part-of.ts";
-import { backboneOf } from "./backbone-of-service.ts";
+import { getBackbone } from "./backbone-of-service.ts";
 import { jobsRunNow } from "./schedule-actions.ts";
 
-async function close(
+async function retryOrDiscard(
   {
     self,
     service,
@@ -31,47 +34,63 @@ async function close(
   }: ActionCall<{ id: string; reason?: string }>,
   status: "retried" | "discarded",
 ): Promise<FailedJob> {
-  const by = requireOperator(ctx, "Steps on failed jobs require an actor.");
-  const job = await backboneOf(self)
-    .store(service, { actorId: by })
-    .inTransaction((tx) => closeFailedJob(tx, { service, id, status, by, reason }));
-  self.logger.info(`${by} has ${status} the failed job ${id} (${job.kind}).`);
+  const operatorId = requireOperator(ctx, "Steps on failed jobs require an actor.");
+  const job = await getBackbone(self)
+    .store(service, { actorId: operatorId })
+    .inTransaction((tx) =>
+      closeFailedJob(tx, { service, id, status, by: operatorId, reason }),
+    );
+  self.logger.info(`${operatorId} has ${status} the failed job ${id} (${job.kind}).`);
   return job;
 }
 
 export const jobActions: Actions = {
   jobsState: checkedAction(Type.Object({}), async ({ self, service }) => {
-    const { database, clock, reports } = backboneOf(self);
+    const { database, clock, reports } = getBackbone(self);
     const db = database(service);
     return jobsState(db, service, clock(), await readSchedules(db, reports, { service }));
   }),
   jobsRunNow,
   "failedJobs.list": checkedAction(ListJobsParams, async ({ self, service, params }) => {
-    const db = backboneOf(self).database(service);
-    // A node of 1.2.0 may have given up a job after this one has started.
+    const db = getBackbone(self).database(service);
+    // A node of release 1.2.0 stores failed jobs elsewhere, and may have added one since this node started. So they are
+    // moved again first.
     await moveFailedJobs(db);
     return { items: await listFailedJobs(db, service, params) };
   }),
-  "failedJobs.retry": checkedAction(RetryJobParams, (called) => close(called, "retried")),
-  "failedJobs.discard": checkedAction(DiscardJobParams, (called) =>
-    close(called, "discarded"),
+  "failedJobs.retry": checkedAction(RetryJobParams, (actionCall) =>
+    retryOrDiscard(actionCall, "retried"),
+  ),
+  "failedJobs.discard": checkedAction(DiscardJobParams, (actionCall) =>
+    retryOrDiscard(actionCall, "discarded"),
   ),
 };
 
-/** The action with this name and a handler that is not ours, in a schema or its mixins. */
-function findOwnAction(schema: unknown, name: string): unknown {
+/**
+ * Returns the application's own action with this name from a schema or its mixins, or undefined if only the library
+ * defines the action.
+ */
+function findApplicationAction(schema: unknown, name: string): unknown {
   const action = getField(getField(schema, "actions"), name);
   const handler = getField(action, "handler") ?? action;
   if (typeof handler === "function" && handler !== getField(jobActions[name], "handler"))
     return action;
   const mixins = [getField(schema, "mixins") ?? []].flat();
-  return mixins.map((mixin) => findOwnAction(mixin, name)).find(Boolean);
+  return mixins.map((mixin) => findApplicationAction(mixin, name)).find(Boolean);
 }
 
-/** For the hook `merged`. Moleculer would give an application's own `failedJobs.list` our visibility, or replace it. */
-export function keepOwnActions(this: Service, { actions = {} }: ServiceSchema): void {
+/**
+ * A `merged` hook that restores an application's own action if it has the same name as a job action, such as
+ * `failedJobs.list`. Moleculer's merge would otherwise replace that action, or give it the library's visibility.
+ */
+export function keepApplicationActions(
+  this: Service,
+  { actions = {} }: ServiceSchema,
+): void {
   for (const name of Object.keys(jobActions)) {
-    const own = name !== "jobsState" && findOwnAction(this.originalSchema, name);
-    if (own && actions[name]) Object.assign(actions, { [name]: own });
+    const applicationAction =
+      name !== "jobsState" && findApplicationAction(this.originalSchema, name);
+    if (applicationAction && actions[name])
+      Object.assign(actions, { [name]: applicationAction });
   }
 }

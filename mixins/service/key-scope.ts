@@ -1,25 +1,31 @@
-/** Keeps an idempotency key with the call that it was given to. */
+/** Keeps an idempotency key that was passed to one call from leaking into the caller's later calls. */
 import type { Middleware } from "moleculer";
 import type { IdempotencyMeta } from "../idempotency.mixin.ts";
 import { asMiddleware } from "../util/process/moleculer.ts";
 import type { Call } from "./calls.ts";
 
-/** `ctx.call` merges the `meta` of a finished call into the caller's, whose next call would then have the same key. */
-export const scopeKeys =
+/**
+ * Removes the idempotency key from the `meta` of a finished call. Moleculer merges that `meta` into the caller's, so
+ * the caller's next call would otherwise send the same key.
+ */
+export const scopeIdempotencyKeys =
   (next: Call): Call =>
   (action, params, options) => {
     const call = next(action, params, options);
     const { ctx } = call;
     if (ctx && options?.parentCtx && options.meta && "idempotencyKey" in options.meta) {
       const removeKey = (): void => {
-        const { idempotencyKey: _, ...others }: IdempotencyMeta = ctx.meta;
-        ctx.meta = others;
+        const { idempotencyKey: _, ...metaWithoutKey }: IdempotencyMeta = ctx.meta;
+        ctx.meta = metaWithoutKey;
       };
       call.then(removeKey, removeKey);
     }
     return call;
   };
 
-/** For a node without `backbone()` whose actions pass keys to `ctx.call`. `backbone()` includes it. */
+/**
+ * Creates a middleware that keeps an idempotency key passed to `ctx.call` from leaking into later calls. Add it to a
+ * node without `backbone()`, such as a gateway. `backbone()` already includes it.
+ */
 export const idempotencyKeys = (): Middleware =>
-  asMiddleware({ name: "IdempotencyKeys", call: scopeKeys });
+  asMiddleware({ name: "IdempotencyKeys", call: scopeIdempotencyKeys });

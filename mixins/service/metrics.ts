@@ -1,90 +1,96 @@
-/** Metrics of every service: outbox, queues, dead letters, schedules. */
+/** Samples the metrics that every service has, for its outbox, queues, dead letters and recurring jobs. */
 
 import type { Channel } from "amqplib";
 import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
 
-/** Counting stops here, to limit its cost. */
+/** The count of pending outbox rows stops at this number, to limit the cost of the query. */
 const MAX_COUNT = 100_000;
-/** While a node is idle, only one of so many samples asks for a queue that was empty. */
-const IDLE_SAMPLES = 6;
+/** While the node is idle and its queue was empty, only one in this many samples queries RabbitMQ. */
+const IDLE_SAMPLE_RATIO = 6;
 
-/** @returns a function that stops it */
-export function sampleService(
+/**
+ * Starts sampling a service's metrics.
+ * @returns a function that stops the sampling
+ */
+export function startServiceMetrics(
   backbone: Backbone,
   service: string,
-  consumes: boolean,
+  hasConsumer: boolean,
 ): () => void {
   const { metrics } = backbone;
-  const ends = [metrics.sampleForReaders(() => sampleOutbox(backbone, service))];
-  if (consumes) {
+  const stopFunctions = [metrics.sampleForReaders(() => sampleOutbox(backbone, service))];
+  if (hasConsumer) {
     const { queues } = backbone.settings;
-    const retries = backbone.declarations
+    const retryQueues = backbone.declarations
       .listDelays(service)
       .map((seconds) => queues.retry(service, seconds));
-    const all = [
+    const queueNames = [
       queues.main(service),
-      ...retries,
+      ...retryQueues,
       queues.deadLetters(service),
       queues.parked,
     ];
-    ends.push(
+    stopFunctions.push(
       sampleBacklog(backbone, queues.main(service)),
-      metrics.sampleForReaders(() => sampleQueues(backbone, all)),
+      metrics.sampleForReaders(() => sampleQueues(backbone, queueNames)),
       metrics.sampleForReaders(() => sampleDeadLetters(backbone, service)),
     );
   }
   return () => {
-    for (const end of ends) end();
+    for (const stop of stopFunctions) stop();
   };
 }
 
 async function sampleOutbox(backbone: Backbone, service: string): Promise<void> {
   const { metrics, database, clock } = backbone;
   const [db, now] = [database(service), clock()];
-  const [count, oldest] = await Promise.all([
-    countWaiting(db, MAX_COUNT),
-    oldestWaiting(db),
+  const [count, oldestPendingAt] = await Promise.all([
+    countPendingRows(db, MAX_COUNT),
+    findOldestPendingTime(db),
   ]);
   metrics.set("outbox.pending", count, { service });
-  const age = oldest ? Math.max(0, now.getTime() - oldest.getTime()) / 1000 : 0;
+  const age = oldestPendingAt
+    ? Math.max(0, now.getTime() - oldestPendingAt.getTime()) / 1000
+    : 0;
   metrics.set("outbox.oldest.seconds", age, { service });
 }
 
 /**
- * The service's own queue is sampled all the time, for those who keep its history. The channel stays open, because
- * opening it costs more than the question.
+ * Samples the length of the service's main queue continuously, and not only when metrics are read, so that its history
+ * can be recorded. The channel stays open between samples, because opening it costs more than the query.
  */
 function sampleBacklog(
   { connection, metrics, activity }: Backbone,
   queue: string,
 ): () => void {
-  let open: Channel | undefined;
-  let hasEnded = false;
-  let emptyAtStep: number | undefined;
-  let samples = 0;
-  const close = (): void => void open?.close().catch(() => {});
-  const end = metrics.sample(async () => {
+  let channel: Channel | undefined;
+  let isStopped = false;
+  let activityWhenEmpty: number | undefined;
+  let sampleCount = 0;
+  const close = (): void => void channel?.close().catch(() => {});
+  const stop = metrics.sample(async () => {
     if (!connection.connected) return;
-    const { steps } = activity;
-    if (++samples % IDLE_SAMPLES > 0 && steps === emptyAtStep) return;
-    open ??= (await connection.createChannel())
+    const { steps: activityCount } = activity;
+    if (++sampleCount % IDLE_SAMPLE_RATIO > 0 && activityCount === activityWhenEmpty)
+      return;
+    channel ??= (await connection.createChannel())
       .on("error", () => {})
       .once("close", () => {
-        open = undefined;
+        channel = undefined;
       });
-    if (hasEnded) return close();
-    const { messageCount } = await open.checkQueue(queue);
-    emptyAtStep = messageCount === 0 ? steps : undefined;
+    if (isStopped) return close();
+    const { messageCount } = await channel.checkQueue(queue);
+    activityWhenEmpty = messageCount === 0 ? activityCount : undefined;
     metrics.set("queue.messages", messageCount, { queue });
   });
   return () => {
-    hasEnded = true;
-    end();
+    isStopped = true;
+    stop();
     close();
   };
 }
@@ -94,28 +100,31 @@ async function sampleQueues(
   queues: readonly string[],
 ): Promise<void> {
   if (!connection.connected) return;
-  const held = await heldMessages();
-  // A missing queue closes the channel. The next sample opens a new one.
+  const heldCounts = await heldMessages();
+  // A temporary channel is used, because RabbitMQ closes the channel if a queue is missing. The next sample opens a new
+  // channel.
   await withTemporaryChannel(connection, async (channel) => {
     for (const queue of queues) {
       const { messageCount } = await channel.checkQueue(queue);
-      metrics.set("queue.messages", messageCount + (held.get(queue) ?? 0), { queue });
+      metrics.set("queue.messages", messageCount + (heldCounts.get(queue) ?? 0), {
+        queue,
+      });
     }
   });
 }
 
 async function sampleDeadLetters(backbone: Backbone, consumer: string): Promise<void> {
-  const letters = ownCollection(backbone.database(consumer), DEAD_LETTERS);
-  const open = await letters.countDocuments({ status: "open", consumer });
-  backbone.metrics.set("deadletters.open", open, { consumer });
+  const deadLetters = libraryCollection(backbone.database(consumer), DEAD_LETTERS);
+  const openCount = await deadLetters.countDocuments({ status: "open", consumer });
+  backbone.metrics.set("deadletters.open", openCount, { consumer });
 }
 
 export async function sampleSchedules(
   { database, reports, metrics }: Backbone,
   service: string,
 ): Promise<void> {
-  for (const one of await readSchedules(database(service), reports, { service })) {
-    const { kind = "", expression, state, nextAt, lastRun } = one;
+  for (const schedule of await readSchedules(database(service), reports, { service })) {
+    const { kind = "", expression, state, nextAt, lastRun } = schedule;
     if (state === "removed") continue;
     const labels = { service, kind };
     metrics.set("schedule.next.timestamp.seconds", Number(nextAt) / 1000, {

@@ -1,4 +1,4 @@
-/** Actions with which operators look into the outbox of a service, and follow an event through it. */
+/** Defines the actions with which operators inspect a service's outbox, publish its events again, and trace an event. */
 import type { Db } from "mongodb";
 import Type from "typebox";
 import {
@@ -17,26 +17,26 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveById } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import {
   type OutboxState,
-  type Republish,
   type Republished,
   RepublishParams,
+  type RepublishRequest,
 } from "../outbox/action-schemas.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
-import { OPEN } from "../outbox/failed-rows.ts";
-import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+import { OPEN_FAILURE_FILTER } from "../outbox/failed-rows.ts";
+import { RECEIPTS, type Receipt, readPublicationTimes } from "../outbox/receipts.ts";
 import { checkInterval, republish } from "../outbox/republish.ts";
-import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
-import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
+import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
 
-/** An outbox row with the time of its publication. */
+/** An outbox row together with the time at which it was published, or null if it still waits. */
 export type TracedRow = Omit<OutboxRow, "arrived" | "publishedAt"> & {
   publishedAt: Date | null;
 };
 
-/** What one service knows about the history of an event. */
+/** Everything that one service has stored about an event. */
 export interface EventTrace {
   service: string;
   outbox: TracedRow[];
@@ -48,32 +48,37 @@ export interface EventTrace {
 
 export const outboxActions: Actions = {
   ...failedRowActions,
-  /** Returns what this service knows about an event: committed, published, handled, failed, dead, edited, replayed. */
+  /**
+   * Returns what this service has stored about an event: its outbox rows, inbox entry, failed attempts, dead letter and
+   * audit entries.
+   */
   traceEvent: checkedAction(Type.Object({ eventId: Type.String() }), traceEvent),
-  outboxState: checkedAction(Type.Object({}), outboxState),
-  republishOutbox: checkedAction(RepublishParams, republishOf),
+  outboxState: checkedAction(Type.Object({}), readOutboxState),
+  republishOutbox: checkedAction(RepublishParams, republishOutbox),
 };
 
-async function traceEvent(called: ActionCall<{ eventId: string }>): Promise<EventTrace> {
-  const { self, service, params } = called;
+async function traceEvent(
+  actionCall: ActionCall<{ eventId: string }>,
+): Promise<EventTrace> {
+  const { self, service, params } = actionCall;
   const { eventId } = params;
   const { backbone } = self.broker;
   const db = backbone.database(service);
   const key = inboxKey(service, eventId);
-  const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
-  const found = await letters.findOne(
+  const deadLetters = libraryCollection<DeadLetter>(db, DEAD_LETTERS);
+  const deadLetterRef = await deadLetters.findOne(
     { consumer: service, $or: [{ eventId }, { replayedAs: eventId }] },
     { projection: { _id: 1 } },
   );
-  if (found) await resolveById({ backbone, db, service }, found._id);
+  if (deadLetterRef) await resolveById({ backbone, db, service }, deadLetterRef._id);
   const [outbox, inbox, attempts, deadLetter, audit] = await Promise.all([
-    traceRows(db, eventId),
-    ownCollection<InboxEntry>(db, INBOX).findOne({ _id: key }),
-    ownCollection<AttemptsEntry>(db, ATTEMPTS).findOne({ _id: key }),
-    found ? letters.findOne({ _id: found._id }) : null,
-    found
-      ? ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
-          .find({ deadLetterId: found._id })
+    loadTracedRows(db, eventId),
+    libraryCollection<InboxEntry>(db, INBOX).findOne({ _id: key }),
+    libraryCollection<AttemptsEntry>(db, ATTEMPTS).findOne({ _id: key }),
+    deadLetterRef ? deadLetters.findOne({ _id: deadLetterRef._id }) : null,
+    deadLetterRef
+      ? libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
+          .find({ deadLetterId: deadLetterRef._id })
           .sort({ _id: 1 })
           .limit(100)
           .toArray()
@@ -89,54 +94,64 @@ async function traceEvent(called: ActionCall<{ eventId: string }>): Promise<Even
   };
 }
 
-async function traceRows(db: Db, eventId: string): Promise<TracedRow[]> {
-  const rows = await ownCollection<OutboxRow>(db, OUTBOX)
+async function loadTracedRows(db: Db, eventId: string): Promise<TracedRow[]> {
+  const rows = await libraryCollection<OutboxRow>(db, OUTBOX)
     .find({ $or: [{ _id: eventId }, { eventId, target: { $exists: true } }] })
     .sort({ _id: 1 })
     .limit(100)
     .toArray();
-  const times = await publicationTimes(
+  const times = await readPublicationTimes(
     db,
     rows.map(({ _id }) => _id),
   );
   return rows.map(({ arrived: _, publishedAt = null, ...row }) => ({
     ...row,
-    // Requested again, it waits as if it had never been published.
+    // A row that waits to be sent again is shown as unpublished, even if it was published before.
     publishedAt: row.waits ? null : (times.get(row._id) ?? publishedAt),
   }));
 }
 
-async function republishOf(called: ActionCall<Republish>): Promise<Republished> {
-  const { self, service, params, ctx } = called;
-  const by = requireOperator(ctx, "Republishing requires an actor, who is recorded.");
+async function republishOutbox(
+  actionCall: ActionCall<RepublishRequest>,
+): Promise<Republished> {
+  const { self, service, params, ctx } = actionCall;
+  const operatorId = requireOperator(
+    ctx,
+    "Republishing requires an actor, who is recorded.",
+  );
   const { backbone } = self.broker;
   const now = backbone.clock();
   checkInterval(params, now, backbone.settings.retention.inboxDays);
-  const answer = {
+  const result = {
     service,
-    ...(await republish(backbone.database(service), params, by, now)),
+    ...(await republish(backbone.database(service), params, operatorId, now)),
   };
   const { from, to, eventType = "any event" } = params;
-  if (answer.republished > 0)
+  if (result.republished > 0)
     self.logger.info(
-      `${by} sends again ${answer.republished} of ${answer.found} rows (${eventType}, ${from} to ${to}).`,
+      `${operatorId} sends again ${result.republished} of ${result.found} rows (${eventType}, ${from} to ${to}).`,
     );
-  return answer;
+  return result;
 }
 
-async function outboxState({ self, service }: ActionCall<unknown>): Promise<OutboxState> {
+async function readOutboxState({
+  self,
+  service,
+}: ActionCall<unknown>): Promise<OutboxState> {
   const db = self.broker.backbone.database(service);
-  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
-  const [pending, unroutable, failed, oldestPendingAt, last] = await Promise.all([
-    countWaiting(db),
-    outbox.countDocuments(RETURNED),
-    outbox.countDocuments(OPEN),
-    oldestWaiting(db),
-    ownCollection<Receipt>(db, RECEIPTS).findOne(
-      {},
-      { sort: { at: -1 }, projection: { at: 1 } },
-    ),
-  ]);
+  const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
+  const [pending, unroutable, failed, oldestPendingAt, latestReceipt] = await Promise.all(
+    [
+      countPendingRows(db),
+      outbox.countDocuments(UNROUTABLE_ROWS),
+      outbox.countDocuments(OPEN_FAILURE_FILTER),
+      findOldestPendingTime(db),
+      libraryCollection<Receipt>(db, RECEIPTS).findOne(
+        {},
+        { sort: { at: -1 }, projection: { at: 1 } },
+      ),
+    ],
+  );
   return {
     service,
     database: db.databaseName,
@@ -144,6 +159,6 @@ async function outboxState({ self, service }: ActionCall<unknown>): Promise<Outb
     unroutable,
     failed,
     oldestPendingAt,
-    lastPublishedAt: last?.at ?? null,
+    lastPublishedAt: latestReceipt?.at ?? null,
   };
 }

@@ -1,4 +1,7 @@
-/** The actions `relay.pause`, `relay.resume` and `relay.pauses`. They are the relay's, so they also work for a service that is down. */
+/**
+ * Defines the actions `relay.pause`, `relay.resume` and `relay.pauses`, which pause consumers and job types. They
+ * belong to the relay, so they also work for a service that is down.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import Type, { type Static } from "typebox";
@@ -22,11 +25,11 @@ import { InvalidInputError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";
 
 const Name = Type.String({ minLength: 1, maxLength: 200 });
-const target = { service: Name, kind: Type.Optional(Name) };
+const targetFields = { service: Name, kind: Type.Optional(Name) };
 
-export const PauseParams = Type.Object({ ...target, reason: text(500) }, closed);
+export const PauseParams = Type.Object({ ...targetFields, reason: text(500) }, closed);
 export const ResumeParams = Type.Object(
-  { ...target, reason: Type.Optional(text(500)) },
+  { ...targetFields, reason: Type.Optional(text(500)) },
   closed,
 );
 export const ListPausesParams = Type.Object(
@@ -67,12 +70,13 @@ export const pauseActions: Actions = {
       pausedAt: clock(),
     });
     logger.info(`${describeTarget(params)} is paused by ${pausedBy}.`);
-    for (let looks = 1; ; looks++) {
-      // By then, every node that reaches MongoDB has read it, unless it is very busy.
-      await delay(looks === 1 ? POLL_INTERVAL_MS + 250 : 1_250);
-      const unable = await findUnable(broker, params);
-      if (!unable.warning || unable.unableNodes.length > 0 || looks === 3)
-        return { ...toView(pause), ...unable };
+    for (let checkCount = 1; ; checkCount++) {
+      // Waits until the nodes have polled the new pause from MongoDB. A very busy node may take longer, so the check
+      // runs up to three times.
+      await delay(checkCount === 1 ? POLL_INTERVAL_MS + 250 : 1_250);
+      const pauseCheck = await findNodesIgnoringPause(broker, params);
+      if (!pauseCheck.warning || pauseCheck.unableNodes.length > 0 || checkCount === 3)
+        return { ...toView(pause), ...pauseCheck };
     }
   }),
   resume: checkedAction(
@@ -86,11 +90,11 @@ export const pauseActions: Actions = {
         resumeReason: params.reason,
       });
       if (!pause) {
-        const names = (await pauses.refresh()).map(({ service, kind }) =>
+        const pausedNames = (await pauses.refresh()).map(({ service, kind }) =>
           kind ? `${service} ${kind}` : service,
         );
         throw new InvalidInputError(
-          `${describeTarget(params)} is not paused. Paused: ${names.join(", ") || "nothing"}.`,
+          `${describeTarget(params)} is not paused. Paused: ${pausedNames.join(", ") || "nothing"}.`,
         );
       }
       logger.info(`${describeTarget(params)} is resumed by ${resumedBy}.`);
@@ -106,74 +110,83 @@ export const pauseActions: Actions = {
       effects: (await readServices(backbone)).flatMap(
         ({ _id: service, whilePaused, pauseEffects = [] }) => [
           ...(whilePaused ? [{ service, kind: null, effect: whilePaused }] : []),
-          ...pauseEffects.map((one) => ({ service, ...one })),
+          ...pauseEffects.map((effect) => ({ service, ...effect })),
         ],
       ),
     };
   }),
 };
 
-/** A misspelt name would pause nothing. @throws InvalidInputError */
+/**
+ * Checks that the consumer or job type to pause exists, because a misspelt name would silently pause nothing.
+ * @throws InvalidInputError that lists the valid names
+ */
 async function checkTarget(
   { backbone }: ServiceBroker,
   { service, kind }: PauseTarget,
 ): Promise<void> {
-  const refuse = (what: string, known: readonly string[]): never => {
+  const reject = (problem: string, validNames: readonly string[]): never => {
     throw new InvalidInputError(
-      `${what}; there are: ${known.toSorted().join(", ") || "none"}.`,
+      `${problem}; there are: ${validNames.toSorted().join(", ") || "none"}.`,
     );
   };
   if (!kind) {
     await backbone.record.refresh();
-    const consumers = backbone.record.subscribers.flatMap((one) =>
-      one.consumes.length > 0 ? one.service : [],
+    const consumers = backbone.record.subscribers.flatMap((subscriber) =>
+      subscriber.consumes.length > 0 ? subscriber.service : [],
     );
-    if (!consumers.includes(service)) refuse(`${service} is no consumer`, consumers);
+    if (!consumers.includes(service)) reject(`${service} is no consumer`, consumers);
     return;
   }
   const databases = await readDatabases(backbone);
   const database =
-    databases.get(service) ?? refuse(`${service} is no service`, [...databases.keys()]);
+    databases.get(service) ?? reject(`${service} is no service`, [...databases.keys()]);
   const kinds = await listKinds(backbone.client.db(database), service);
-  if (!kinds.includes(kind)) refuse(`${service} has no kind of job ${kind}`, kinds);
+  if (!kinds.includes(kind)) reject(`${service} has no kind of job ${kind}`, kinds);
 }
 
-/** The nodes of releases before 1.4.0 that run the service. */
-async function findUnable(
+/**
+ * Finds the nodes that run the paused consumer or job type, but can't pause because their release is older than 1.4.0.
+ * It also returns a warning if there are such nodes, or if the queue still has an unknown consumer.
+ */
+async function findNodesIgnoringPause(
   broker: ServiceBroker,
   { service, kind }: PauseTarget,
 ): Promise<{ unableNodes: string[]; warning: string | null }> {
   const { reports, connection, settings } = broker.backbone;
   const database = (await readDatabases(broker.backbone)).get(service);
-  const all = await reports.read();
-  const older = all.filter(
+  const nodeReports = await reports.read();
+  const oldNodeReports = nodeReports.filter(
     ({ canPause, workers }) =>
       !canPause &&
-      workers.some((one) =>
-        "consumer" in one
-          ? !kind && one.consumer === service
+      workers.some((worker) =>
+        "consumer" in worker
+          ? !kind && worker.consumer === service
           : kind &&
-            one.database === database &&
-            one.kinds.some((name) => [kind, `${service}:${kind}`].includes(name)),
+            worker.database === database &&
+            worker.kinds.some((name) => [kind, `${service}:${kind}`].includes(name)),
       ),
   );
   const unableNodes = [
-    ...older.map(({ node }) => node),
-    ...listUnreportingNodes(broker, all, service),
+    ...oldNodeReports.map(({ node }) => node),
+    ...listUnreportingNodes(broker, nodeReports, service),
   ];
-  // An ordered service stays subscribed while it holds messages.
+  // The queue's consumers are not counted for an ordered service, because it stays subscribed while it holds messages.
   const [queue] =
     kind || settings.ordered.includes(service)
       ? []
       : await queueDepths(connection, [settings.queues.main(service)]).catch(() => []);
-  // RabbitMQ counts a consumer that has cancelled for as long as it holds messages.
-  const holding = all
+  // RabbitMQ still counts a cancelled consumer while that consumer has unacknowledged messages. So these consumers
+  // cause no warning.
+  const drainingConsumers = nodeReports
     .flatMap(({ workers }) => workers)
-    .filter((one) => "consumer" in one && one.consumer === service && one.held);
+    .filter(
+      (worker) => "consumer" in worker && worker.consumer === service && worker.held,
+    );
   const warning =
     unableNodes.length > 0
       ? `${unableNodes.join(", ")} can't pause, because of an older release, and will go on; remedy: stop or upgrade these nodes.`
-      : queue && (queue.consumers ?? 0) > holding.length
+      : queue && (queue.consumers ?? 0) > drainingConsumers.length
         ? `${queue.name} still has a consumer, of an older release or cut off from MongoDB; remedy: find it with rabbitmqctl list_consumers, and stop it.`
         : null;
   return { unableNodes, warning };

@@ -1,4 +1,4 @@
-/** An operator's steps on a schedule: running it now, and ending one that no node has any more. */
+/** Lets operators run a recurring job (a schedule) immediately, and delete a schedule that no node declares any more. */
 import type { ActionSchema } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { checkedAction, requireOperator } from "../contracts/schema/checked-action.ts";
@@ -9,13 +9,13 @@ import { ScheduleBusyError } from "../jobs/errors.ts";
 import { requestRun } from "../jobs/schedule.ts";
 import { deleteSchedule, REPEAT_KEY, readSchedules } from "../jobs/stored-schedules.ts";
 import { InvalidInputError, NotFoundError } from "../util/errors/errors.ts";
-import { backboneOf } from "./backbone-of-service.ts";
+import { getBackbone } from "./backbone-of-service.ts";
 
 export const jobsRunNow: ActionSchema = checkedAction(
   RunNowParams,
   async ({ self, service, ctx, params: { kind } }) => {
     const actorId = requireOperator(ctx, "Running a schedule requires an actor.");
-    const { database, reports, pauses, store, clock } = backboneOf(self);
+    const { database, reports, pauses, store, clock } = getBackbone(self);
     const [schedule] = await readSchedules(database(service), reports, { service, kind });
     if (!schedule || schedule.state === "removed")
       throw new NotFoundError(`The schedule ${kind} of ${service}`);
@@ -33,7 +33,11 @@ export const jobsRunNow: ActionSchema = checkedAction(
   },
 );
 
-/** @returns whether there was any @throws InvalidInputError while a node has one of them */
+/**
+ * Deletes the stored schedules of a service, or only the schedule of one job type.
+ * @returns whether any schedule was deleted
+ * @throws InvalidInputError if a running node still declares one of the schedules
+ */
 export async function retireSchedules(
   backbone: Backbone,
   service: string,
@@ -42,15 +46,15 @@ export async function retireSchedules(
   const database = (await readDatabases(backbone)).get(service);
   if (!database) return false;
   const db = backbone.client.db(database);
-  const found = await readSchedules(db, backbone.reports, {
+  const schedules = await readSchedules(db, backbone.reports, {
     service,
     ...(kind && { kind }),
   });
-  const active = found.find(({ state }) => state === "active");
-  if (active)
+  const activeSchedule = schedules.find(({ state }) => state === "active");
+  if (activeSchedule)
     throw new InvalidInputError(
-      `A node still has the schedule ${active.kind} of ${service}. Stop it, and try again.`,
+      `A node still has the schedule ${activeSchedule.kind} of ${service}. Stop it, and try again.`,
     );
-  for (const one of found) await deleteSchedule(db, one);
-  return found.length > 0;
+  for (const schedule of schedules) await deleteSchedule(db, schedule);
+  return schedules.length > 0;
 }

@@ -1,10 +1,13 @@
-/** Types for services with `consumes` and `this.transaction`. They fit Moleculer 0.14 and 0.15, whose own types differ. */
+/**
+ * Types for services that use `consumes` and `this.transaction`. They work with both Moleculer 0.14 and 0.15, whose own
+ * types differ.
+ */
 import type { Context, Service } from "moleculer";
 import type { Untyped } from "../contracts/contract.ts";
 import type { OutboxMethods } from "../outbox.mixin.ts";
 import type { Consumes } from "./consumes.ts";
 
-/** `this` in a service with one of the mixins. */
+/** The type of `this` in a service that has one of the library's mixins. */
 export type BackboneService = Service<Untyped> & OutboxMethods & Untyped;
 
 // biome-ignore lint/suspicious/noExplicitAny: as in Moleculer's own handlers
@@ -14,7 +17,10 @@ type Handlers = Record<
   Handler | boolean | { handler?: Handler; [option: string]: unknown }
 >;
 
-/** The schema of such a service, for those that are declared apart from `createService`. */
+/**
+ * The schema of a service with the library's mixins. Use this type for a schema that you declare outside the call of
+ * `createService`.
+ */
 export type BackboneSchema = {
   name: string;
   mixins: object[];
@@ -30,7 +36,10 @@ type Hook = (this: BackboneService, ctx: Context<any, any>, result: any) => unkn
 
 declare module "moleculer" {
   interface ServiceBroker {
-    /** Moleculer's own signature leaves `this.transaction` and the handlers without types. */
+    /**
+     * Creates a service. This overload adds the types of `this.transaction` and `consumes`, which Moleculer's own
+     * signature lacks.
+     */
     createService(schema: BackboneSchema): Service;
   }
 }

@@ -1,4 +1,7 @@
-/** Tests a service by itself, with MongoDB but without RabbitMQ: deliver events to it, and see what it publishes. */
+/**
+ * Starts one service for a test, with MongoDB but without RabbitMQ. The test can deliver events to the service, and
+ * inspect the events that it publishes.
+ */
 import {
   type BrokerOptions,
   type CallingOptions,
@@ -13,27 +16,27 @@ import { handleEvents } from "../consumer/handle-events.ts";
 import { acceptsEvent, findHandler, matches } from "../consumer/handler.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
-import { isAlreadyDone } from "../idempotency/inbox.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { isInboxDuplicate } from "../idempotency/inbox.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
 import type { BackboneOptions } from "../options.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-import { toolsOf } from "../service/backbone-of-service.ts";
-import { handlersOf } from "../service/consumes.ts";
+import { createTools } from "../service/backbone-of-service.ts";
+import { buildHandlers } from "../service/consumes.ts";
 import type { BackboneSchema } from "../service/schema-types.ts";
 import { newId } from "../util/values/ids.ts";
-import { jobsSettled, type SettleOptions } from "./settled.ts";
+import { type SettleOptions, waitForJobs } from "./settled.ts";
 
 export interface IsolateOptions
   extends Omit<BackboneOptions, "amqpUrl" | "database" | "relay"> {
-  /** What the service needs of its broker, such as a validator or middlewares. */
+  /** Options for the Moleculer broker that runs the service, such as a validator or middlewares. */
   broker?: BrokerOptions | undefined;
 }
 
-type Sent = Partial<Pick<Envelope, "eventId" | "version">>;
-type Result = "handled" | "ignored" | "duplicate";
+type DeliverOptions = Partial<Pick<Envelope, "eventId" | "version">>;
+type DeliveryResult = "handled" | "ignored" | "duplicate";
 
 export interface Isolated {
-  /** Create stand-ins for the services that it calls here. */
+  /** The service's broker. If the service calls other services, create fake versions of them on this broker. */
   readonly broker: ServiceBroker;
   /** The service's database, which is new and empty. */
   readonly db: Db;
@@ -43,25 +46,37 @@ export interface Isolated {
     options?: CallingOptions,
   ): Promise<R>;
   /**
-   * Runs the handler once, in a transaction with the inbox. Repeat an `eventId` to deliver a duplicate.
-   * @throws what the handler throws, or if the queue would not get the event or would refuse it
+   * Runs the service's handler for an event once, without retries. To test a duplicate, deliver the same `eventId`
+   * twice.
+   * @throws the handler's error, or an error if the service does not consume this event type or the event is invalid
    */
-  deliver(eventType: string, payload: object, options?: Sent): Promise<Result>;
-  /** All events that it has committed, oldest first. */
+  deliver(
+    eventType: string,
+    payload: object,
+    options?: DeliverOptions,
+  ): Promise<DeliveryResult>;
+  /** Returns all events that the service has published, oldest first. */
   published(): Promise<Envelope<Untyped>[]>;
-  /** Waits until none of its jobs runs or is due. @throws NotSettledError at the deadline */
+  /**
+   * Waits until the service has no job that is running or due.
+   * @throws NotSettledError if that takes longer than the deadline
+   */
   settled(options?: SettleOptions): Promise<void>;
   /** Stops the broker and drops the databases. */
   stop(): Promise<void>;
 }
 
+/** Starts a service on its own broker, with a new, empty database. It needs MongoDB, but not RabbitMQ. */
 export const isolate = (
   schema: BackboneSchema | ServiceSchema,
   options: IsolateOptions,
-): Promise<Isolated> => isolateIn(`test_${newId().slice(-8)}`, schema, options);
+): Promise<Isolated> => isolateWithPrefix(`test_${newId().slice(-8)}`, schema, options);
 
-/** @param prefix of the databases, which must be empty */
-export async function isolateIn(
+/**
+ * Starts a service like `isolate`, but with a given prefix for the names of its databases. These databases must be
+ * empty.
+ */
+export async function isolateWithPrefix(
   prefix: string,
   schema: BackboneSchema | ServiceSchema,
   { broker: brokerOptions, ...options }: IsolateOptions,
@@ -87,57 +102,59 @@ export async function isolateIn(
     broker,
     db,
     call: (action, params = {}, callOptions) => broker.call(action, params, callOptions),
-    deliver: async (eventType, payload, sent = {}) =>
-      deliver(instance, eventOf(instance, eventType, payload, sent)),
+    deliver: async (eventType, payload, deliverOptions = {}) =>
+      deliver(instance, buildIncomingEvent(instance, eventType, payload, deliverOptions)),
     async published() {
-      const rows = await ownCollection<OutboxRow>(db, OUTBOX)
+      const rows = await libraryCollection<OutboxRow>(db, OUTBOX)
         .find()
         .sort({ arrived: 1, _id: 1 })
         .toArray();
       return rows.map(({ body }) => JSON.parse(body) as Envelope<Untyped>);
     },
-    settled: (settleOptions) => jobsSettled(broker, settleOptions),
+    settled: (settleOptions) => waitForJobs(broker, settleOptions),
     async stop() {
-      for (const name of ["relay", ...services().map((one) => one.service)])
+      for (const name of ["relay", ...services().map((subscriber) => subscriber.service)])
         await database(name).dropDatabase();
       await broker.stop();
     },
   };
 }
 
-/** The event as it would come out of the service's queue. */
-function eventOf(
+/** Builds the event as the handler would get it from the service's queue, including JSON conversion and validation. */
+function buildIncomingEvent(
   instance: Service,
   eventType: string,
   payload: object,
-  sent: Sent,
+  deliverOptions: DeliverOptions,
 ): IncomingEvent {
   const { services, registry, clock } = instance.broker.backbone;
   const service = normalizeServiceName(instance);
-  const patterns = services().find((one) => one.service === service)?.consumes ?? [];
+  const patterns =
+    services().find((subscriber) => subscriber.service === service)?.consumes ?? [];
   if (!patterns.some((pattern) => matches(pattern, eventType)))
     throw new Error(
       `${service} does not consume ${eventType}, but ${patterns.join(", ") || "nothing"}.`,
     );
   const { eventId = newId(), version = registry.event(eventType)?.def.current ?? "v1" } =
-    sent;
+    deliverOptions;
   const envelope = { eventId, version, eventType, timestamp: clock(), payload };
   const decoded = decode(Buffer.from(JSON.stringify(envelope)), {}, registry);
   if (decoded.ok) return decoded.event;
   throw new Error(`${decoded.refusal.code}: ${decoded.refusal.message}`);
 }
 
-async function deliver(instance: Service, event: IncomingEvent): Promise<Result> {
+async function deliver(instance: Service, event: IncomingEvent): Promise<DeliveryResult> {
   const { backbone } = instance.broker;
   const service = normalizeServiceName(instance);
   const db = backbone.database(service);
-  const found = findHandler(handlersOf(instance), event.eventType);
-  const handler = found && acceptsEvent(found, event) ? found : undefined;
-  const context = { service, backbone, db, tools: toolsOf(instance) };
+  const matchingHandler = findHandler(buildHandlers(instance), event.eventType);
+  const handler =
+    matchingHandler && acceptsEvent(matchingHandler, event) ? matchingHandler : undefined;
+  const context = { service, backbone, db, tools: createTools(instance) };
   try {
     await handleEvents(context, [{ event, handler, state: { episode: 1 } }], () => 1);
   } catch (error) {
-    if (isAlreadyDone(error, db)) return "duplicate";
+    if (isInboxDuplicate(error, db)) return "duplicate";
     throw error;
   }
   return handler ? "handled" : "ignored";

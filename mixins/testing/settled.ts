@@ -1,23 +1,26 @@
 /**
- * Waits until the brokers of a test have nothing left to do: their outbox rows are published, their consumers have handled
- * every message and retry, dead letters are archived, and no job or delayed event is due. What a test does not find
- * afterwards has not happened.
+ * Lets a test wait until its brokers have no work left. That means that all outbox rows are published, all messages and
+ * retries are handled, all dead letters are archived, and no job or delayed event is due. A test can then safely assert
+ * that something has not happened.
  *
- * It can't see other processes, and does not wait for a later time: for timers, or for a rate limit that is exhausted.
- * Stopped brokers, consumers and job runners are left out.
+ * It can't see other processes, and does not wait for future timers or for an exhausted rate limit. Stopped brokers,
+ * consumers and job runners are ignored.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { RetryCount, Worker } from "../util/process/activity.ts";
-import { unpublished } from "./unpublished.ts";
+import { describeUnpublishedRows } from "./unpublished.ts";
 
 export interface SettleOptions {
-  /** When to give up, in milliseconds. Default: 30,000, twice the time of all retries. */
+  /**
+   * How long to wait before throwing, in milliseconds. Default: 30,000, which is twice the sum of the default retry
+   * delays.
+   */
   deadlineMs?: number;
 }
 
 export class NotSettledError extends Error {
-  /** One sentence for each part that still has work. */
+  /** One sentence for each outbox, consumer or job runner that still has work. */
   readonly busy: readonly string[];
 
   constructor(deadlineMs: number, busy: readonly string[]) {
@@ -27,83 +30,99 @@ export class NotSettledError extends Error {
   }
 }
 
-const EVERY_MS = 5;
+const POLL_INTERVAL_MS = 5;
 
-/** @throws NotSettledError at the deadline, which names what is still busy */
+/**
+ * Waits until the brokers have published and handled all events, and have no job that is running or due. Use it in
+ * tests instead of sleeping.
+ * @throws NotSettledError at the deadline. Its message says what is still busy
+ */
 export function settled(
   brokers: ServiceBroker | readonly ServiceBroker[],
   options?: SettleOptions,
 ): Promise<void> {
-  return waitUntilIdle(brokers, unpublished, options);
+  return waitUntilIdle(brokers, describeUnpublishedRows, options);
 }
 
-/** For an isolated service, whose outbox no relay publishes. */
-export const jobsSettled = (
+/**
+ * Waits like `settled`, but ignores the outbox. An isolated service needs this, because no relay publishes its events.
+ */
+export const waitForJobs = (
   broker: ServiceBroker,
   options?: SettleOptions,
 ): Promise<void> => waitUntilIdle(broker, async () => [], options);
 
 async function waitUntilIdle(
   brokers: ServiceBroker | readonly ServiceBroker[],
-  findRows: typeof unpublished,
+  describeOutboxes: typeof describeUnpublishedRows,
   { deadlineMs = 30_000 }: SettleOptions = {},
 ): Promise<void> {
   const deadline = performance.now() + deadlineMs;
   for (;;) {
     const nodes = [brokers].flat().filter(({ started, backbone }) => started && backbone);
-    const busy = await look(nodes, findRows);
-    if (busy.length === 0) return;
-    if (performance.now() > deadline) throw new NotSettledError(deadlineMs, busy);
-    await delay(EVERY_MS);
+    const pendingWork = await describePendingWork(nodes, describeOutboxes);
+    if (pendingWork.length === 0) return;
+    if (performance.now() > deadline) throw new NotSettledError(deadlineMs, pendingWork);
+    await delay(POLL_INTERVAL_MS);
   }
 }
 
-const workersOf = (nodes: readonly ServiceBroker[]): Worker[] =>
+const listWorkers = (nodes: readonly ServiceBroker[]): Worker[] =>
   nodes.flatMap(({ backbone }) => [...backbone.activity.workers]);
 
-const stepsOf = (nodes: readonly ServiceBroker[]): number =>
+const countActivity = (nodes: readonly ServiceBroker[]): number =>
   nodes.reduce((sum, { backbone }) => sum + backbone.activity.steps, 0);
 
 /**
- * A retry may return to another node than the one that sent it. If a service has only one, its retries from elsewhere
- * were sent by an earlier process, and must not hide its own.
+ * Returns how many of a service's messages are waiting in retry queues. With several nodes, a retry may return to
+ * another node than its sender, so such returns (`fromElsewhere`) are subtracted. With one node they are not, because
+ * they then come from an earlier process.
  */
 function countRetries(counts: readonly RetryCount[]): number {
-  const isShared = counts.length > 1;
+  const hasSeveralNodes = counts.length > 1;
   return counts.reduce(
-    (sum, one) => sum + one.waiting - (isShared ? one.fromElsewhere : 0),
+    (sum, count) => sum + count.waiting - (hasSeveralNodes ? count.fromElsewhere : 0),
     0,
   );
 }
 
-function busyHere(nodes: readonly ServiceBroker[]): string[] {
-  const all = nodes.map(({ backbone }) => backbone.activity.retries);
-  const services = new Set(all.flatMap((retries) => [...retries.keys()]));
+function describeLocalWork(nodes: readonly ServiceBroker[]): string[] {
+  const retryMaps = nodes.map(({ backbone }) => backbone.activity.retries);
+  const services = new Set(retryMaps.flatMap((retries) => [...retries.keys()]));
   return [
-    ...workersOf(nodes).flatMap((worker) => worker.busy() ?? []),
+    ...listWorkers(nodes).flatMap((worker) => worker.busy() ?? []),
     ...[...services].flatMap((service) => {
-      const count = countRetries(all.flatMap((retries) => retries.get(service) ?? []));
+      const count = countRetries(
+        retryMaps.flatMap((retries) => retries.get(service) ?? []),
+      );
       return count > 0 ? `${service} waits for retries: ${count}` : [];
     }),
   ];
 }
 
 /**
- * Follows an event's way: outbox, queue, consumer, job. The servers are asked only when the counters show nothing. Work may
- * move on behind the look, so it counts only if no step was made meanwhile.
+ * Returns one sentence for each piece of unfinished work, or an empty list if the nodes are idle. It checks in the
+ * order in which an event travels: outbox, queue, consumer, job. Queues and due jobs are queried only if the in-memory
+ * state shows no work. Work can move during the check, so the nodes count as idle only if their activity counters have
+ * not changed meanwhile.
  */
-async function look(
+async function describePendingWork(
   nodes: readonly ServiceBroker[],
-  findRows: typeof unpublished,
+  describeOutboxes: typeof describeUnpublishedRows,
 ): Promise<string[]> {
-  const steps = stepsOf(nodes);
-  const rows = await findRows(nodes.map(({ backbone }) => backbone));
-  const workers = workersOf(nodes);
-  if (rows.length + busyHere(nodes).length === 0)
+  const activityBefore = countActivity(nodes);
+  const pendingOutboxes = await describeOutboxes(nodes.map(({ backbone }) => backbone));
+  const workers = listWorkers(nodes);
+  if (pendingOutboxes.length + describeLocalWork(nodes).length === 0)
     for (const worker of workers) worker.hurry?.();
-  const known = [...rows, ...busyHere(nodes)];
-  if (known.length > 0) return known;
-  const waiting = await Promise.all(workers.map((worker) => worker.waiting()));
-  const busy = [...waiting.flatMap((one) => one ?? []), ...busyHere(nodes)];
-  return busy.length > 0 || stepsOf(nodes) === steps ? busy : ["new work keeps arriving"];
+  const knownWork = [...pendingOutboxes, ...describeLocalWork(nodes)];
+  if (knownWork.length > 0) return knownWork;
+  const queuedWork = await Promise.all(workers.map((worker) => worker.waiting()));
+  const pendingWork = [
+    ...queuedWork.flatMap((description) => description ?? []),
+    ...describeLocalWork(nodes),
+  ];
+  return pendingWork.length > 0 || countActivity(nodes) === activityBefore
+    ? pendingWork
+    : ["new work keeps arriving"];
 }

@@ -1,41 +1,53 @@
 /**
- * The outbox rows that the relay has yet to publish. A relay in this process reports each of them; for one in another
- * process, and for rows that were deleted, the outbox is read.
+ * Tracks the outbox rows that the relay has not published yet, for the test helper `settled`. A relay in this process
+ * reports each row that it has dealt with. If no report arrives, the outbox is read, because the relay may run in
+ * another process, or the row may have been deleted.
  */
 import type { Backbone } from "../backbone.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/receipts.ts";
-import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { libraryCollection } from "../mongo/own-collection.ts";
+import { readPublicationTimes } from "../outbox/receipts.ts";
+import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 
-/** The relay never publishes its own barrier rows. */
-const EVENTS = { ...NEW, fence: { $exists: false } };
-/** How long a row waits for the relay's report before its outbox is read, in milliseconds. */
-const PATIENCE_MS = 250;
+/**
+ * Matches the rows that are real events. Rows with `fence` are markers that the relay writes for itself, and never
+ * publishes.
+ */
+const EVENT_ROWS = { ...STREAMED_ROWS, fence: { $exists: false } };
+/** If the relay has not reported a row after this time, the row's state is read from MongoDB. */
+const RECHECK_AFTER_MS = 250;
 
-interface Open {
+interface PendingRow {
   eventType: string;
-  /** Monotonic milliseconds. */
+  /** When the row's state is next read from MongoDB, as a value of `performance.now()`. */
   readAt: number;
 }
 
-/** By the name of the database, then by id. All brokers of the process share it, because any of them may be the relay. */
-const outboxes = new Map<string, Map<string, Open>>();
-const watched = new WeakMap<Backbone, Promise<void>>();
+/**
+ * The unpublished rows, by database name and row id. All brokers of the process share this map, because any of them may
+ * run the relay.
+ */
+const pendingRowsByDatabase = new Map<string, Map<string, PendingRow>>();
+const watchPromises = new WeakMap<Backbone, Promise<void>>();
 
-function rowsOf(database: string): Map<string, Open> {
-  const rows = outboxes.get(database) ?? new Map<string, Open>();
-  outboxes.set(database, rows);
+function getPendingRows(database: string): Map<string, PendingRow> {
+  const rows = pendingRowsByDatabase.get(database) ?? new Map<string, PendingRow>();
+  pendingRowsByDatabase.set(database, rows);
   return rows;
 }
 
-/** One sentence for each outbox with such rows. Rows that have failed or found no queue do not count. */
-export async function unpublished(backbones: readonly Backbone[]): Promise<string[]> {
+/**
+ * Returns one sentence for each outbox that has unpublished rows. Rows that have failed, or for which no queue is
+ * bound, don't count.
+ */
+export async function describeUnpublishedRows(
+  backbones: readonly Backbone[],
+): Promise<string[]> {
   await Promise.all(backbones.map(watch));
-  const found = await Promise.all(
+  const descriptions = await Promise.all(
     backbones.flatMap((backbone) =>
       backbone.services().map(async ({ service }) => {
-        const rows = rowsOf(backbone.database(service).databaseName);
-        await forgetDone(backbone, service, rows);
+        const rows = getPendingRows(backbone.database(service).databaseName);
+        await removeFinishedRows(backbone, service, rows);
         const types = new Set([...rows.values()].map(({ eventType }) => eventType));
         return types.size > 0
           ? `the outbox of ${service} has not published ${[...types].join(", ")}`
@@ -43,57 +55,63 @@ export async function unpublished(backbones: readonly Backbone[]): Promise<strin
       }),
     ),
   );
-  return [...new Set(found.flat())];
+  return [...new Set(descriptions.flat())];
 }
 
 function watch(backbone: Backbone): Promise<void> {
   const watching =
-    watched.get(backbone) ??
-    beginToWatch(backbone).catch((error: unknown) => {
-      watched.delete(backbone);
+    watchPromises.get(backbone) ??
+    startWatching(backbone).catch((error: unknown) => {
+      watchPromises.delete(backbone);
       throw error;
     });
-  watched.set(backbone, watching);
+  watchPromises.set(backbone, watching);
   return watching;
 }
 
-/** Reads every outbox once, for rows that were written before anybody listened. */
-async function beginToWatch(backbone: Backbone): Promise<void> {
+/**
+ * Starts tracking a node's outbox rows. It also reads every outbox once, to find the rows that were written before the
+ * tracking began.
+ */
+async function startWatching(backbone: Backbone): Promise<void> {
   backbone.activity.rows = {
     committed: (database, { _id, eventType }) =>
-      rowsOf(database).set(_id, { eventType, readAt: performance.now() + PATIENCE_MS }),
-    finished: (database, id) => rowsOf(database).delete(id),
+      getPendingRows(database).set(_id, {
+        eventType,
+        readAt: performance.now() + RECHECK_AFTER_MS,
+      }),
+    finished: (database, id) => getPendingRows(database).delete(id),
   };
   await Promise.all(
     backbone.services().map(async ({ service }) => {
       const db = backbone.database(service);
-      const earlier = ownCollection<OutboxRow>(db, OUTBOX).find(EVENTS, {
+      const existingRows = libraryCollection<OutboxRow>(db, OUTBOX).find(EVENT_ROWS, {
         projection: { eventType: 1 },
       });
-      for await (const { _id, eventType } of earlier)
-        rowsOf(db.databaseName).set(_id, { eventType, readAt: 0 });
+      for await (const { _id, eventType } of existingRows)
+        getPendingRows(db.databaseName).set(_id, { eventType, readAt: 0 });
     }),
   );
 }
 
-async function forgetDone(
+async function removeFinishedRows(
   backbone: Backbone,
   service: string,
-  rows: Map<string, Open>,
+  rows: Map<string, PendingRow>,
 ): Promise<void> {
   const now = performance.now();
-  const overdue = [...rows].filter(([, { readAt }]) => readAt <= now);
-  if (overdue.length === 0) return;
-  for (const [, row] of overdue) row.readAt = now + PATIENCE_MS;
-  const ids = overdue.map(([id]) => id);
+  const overdueRows = [...rows].filter(([, { readAt }]) => readAt <= now);
+  if (overdueRows.length === 0) return;
+  for (const [, row] of overdueRows) row.readAt = now + RECHECK_AFTER_MS;
+  const ids = overdueRows.map(([id]) => id);
   const db = backbone.database(service);
-  const [published, stored] = await Promise.all([
-    publicationTimes(db, ids),
-    ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", {
-      ...EVENTS,
+  const [publicationTimes, storedIds] = await Promise.all([
+    readPublicationTimes(db, ids),
+    libraryCollection<OutboxRow>(db, OUTBOX).distinct("_id", {
+      ...EVENT_ROWS,
       _id: { $in: ids },
     }),
   ]);
-  const waiting = new Set(stored.filter((id) => !published.has(id)));
-  for (const id of ids) if (!waiting.has(id)) rows.delete(id);
+  const pendingIds = new Set(storedIds.filter((id) => !publicationTimes.has(id)));
+  for (const id of ids) if (!pendingIds.has(id)) rows.delete(id);
 }

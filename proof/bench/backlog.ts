@@ -5,7 +5,7 @@ import { LEASE_ID, type LeaseDoc, OUTBOX } from "#backbone/operations";
 import { retentionOf } from "#shared/node/backbone";
 import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
-import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
+import { countPendingRows } from "../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import type { World } from "../world/cluster.ts";
 import { memoryOf } from "../world/deployed.ts";
@@ -274,7 +274,7 @@ async function watchDrain(
   let maxRss = initialRss;
   for (let pollCount = 1; ; pollCount++) {
     maxRss = Math.max(maxRss, rssOf(pid));
-    if ((await countWaiting(db, 1)) === 0) break;
+    if ((await countPendingRows(db, 1)) === 0) break;
     // Purges the queues about once a second, so that full queues in RabbitMQ don't slow the relay down.
     if (pollCount % 4 === 0) await purge();
     await delay(POLL_MS);

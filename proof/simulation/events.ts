@@ -1,5 +1,5 @@
 /** The kinds of event in the simulation, and how the handlers react to each kind. */
-import { ON_ARRIVAL, type OutboxRow } from "../../mixins/outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../../mixins/outbox/row.ts";
 
 /**
  * The kind of an event decides how its handler behaves:
@@ -26,7 +26,7 @@ export function createRow(
     timestamp: new Date(0),
     body: eventId,
     meta: {},
-    arrived: ON_ARRIVAL,
+    arrived: SET_BY_SERVER,
     ...(target && { target: { queue: target.queue, headers: target.headers } }),
   };
 }

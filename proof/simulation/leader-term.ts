@@ -5,7 +5,7 @@
 
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
-import { type OutboxRow, REFUSED } from "../../mixins/outbox/row.ts";
+import { type OutboxRow, REJECTED_ROWS } from "../../mixins/outbox/row.ts";
 import {
   holderFilter,
   type LocalLease,
@@ -416,7 +416,7 @@ export class LeaderTerm {
         ]);
       case "refused keys":
         return this.#queryForSweep(() => [
-          ...new Set(store.find(REFUSED).map(({ refused }) => refused?.routingKey)),
+          ...new Set(store.find(REJECTED_ROWS).map(({ refused }) => refused?.routingKey)),
         ]);
       case "now":
         return this.#resumeSweep(this.#retryClock);

@@ -2,12 +2,12 @@
 import type { Db, Filter } from "mongodb";
 import { OUTBOX } from "#backbone/operations";
 import {
-  publicationTimes,
   RECEIPTS,
   type Receipt,
+  readPublicationTimes,
 } from "../../mixins/outbox/receipts.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
+import { countPendingRows } from "../../mixins/outbox/waiting-rows.ts";
 
 /** The relay's own outbox has fence rows, which nobody publishes. */
 const EVENTS = { failed: { $exists: false }, fence: { $exists: false } };
@@ -28,7 +28,7 @@ export async function unpublished(
 
 /** Counts unpublished rows. The count is exact only when few are left, which is what most callers wait for. */
 export async function countUnpublished(db: Db): Promise<number> {
-  const waiting = await countWaiting(db);
+  const waiting = await countPendingRows(db);
   return waiting > 0 ? waiting : (await unpublished(db)).length;
 }
 
@@ -36,5 +36,5 @@ export async function countUnpublished(db: Db): Promise<number> {
 export async function arePublished(db: Db, ids: readonly string[]): Promise<boolean> {
   const again = { _id: { $in: [...ids] }, waits: { $exists: true } };
   const waiting = await db.collection<OutboxRow>(OUTBOX).countDocuments(again);
-  return waiting === 0 && (await publicationTimes(db, ids)).size === ids.length;
+  return waiting === 0 && (await readPublicationTimes(db, ids)).size === ids.length;
 }

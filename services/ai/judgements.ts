@@ -4,7 +4,7 @@
  * urgency.
  */
 import type { Tx } from "#backbone";
-import { whoHasLeft } from "#backbone/support";
+import { findErasedIds } from "#backbone/support";
 import { combineScores, isAdvisory } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import {
@@ -50,7 +50,7 @@ export async function storeJudgements(
 ): Promise<void> {
   const [firstJudgement] = judgements;
   if (!firstJudgement) return;
-  const erasedUserIds = await whoHasLeft(
+  const erasedUserIds = await findErasedIds(
     firstJudgement.tx,
     judgements.flatMap(({ data }) => data.authorId ?? []),
   );

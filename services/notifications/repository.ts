@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
-import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
+import { dropIndexes, makeIndexes, toTtlSeconds } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
 import { declareCollection } from "#shared/mongo/collection";
 import { revise } from "#shared/revise";
@@ -38,7 +38,7 @@ export type Reads = ReturnType<typeof readsOf>;
 export const subscriptionsOf = declareCollection<SubscriptionDoc>(SUBSCRIPTIONS);
 
 export async function ensureIndexes(db: Db, days: number): Promise<void> {
-  const expireAfterSeconds = lifeOf(days);
+  const expireAfterSeconds = toTtlSeconds(days);
   // A notification can have several deliveries, one per device.
   await dropIndexes(deliveries(db), ["notificationId_1", "userId_1"]);
   await dropIndexes(notifications(db), ["namedId_1", "userId_1_digestAt_1"]);

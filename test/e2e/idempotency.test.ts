@@ -1,6 +1,6 @@
 /** `Idempotency-Key`, by REST: a command is done once, whoever repeats it and whenever. */
 import { describe, expect, it } from "@jest/globals";
-import type { AnswerDoc } from "../../mixins/idempotency/answer.ts";
+import type { ResponseDoc } from "../../mixins/idempotency/answer.ts";
 import type { Person } from "../../proof/world/product.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -147,7 +147,7 @@ describe("a POST with an Idempotency-Key", () => {
   ];
   const codesMade = () => database("residency").collection("codes").countDocuments({});
   const keptBy = (service: string) =>
-    database(service).collection<AnswerDoc>("idempotency").find().toArray();
+    database(service).collection<ResponseDoc>("idempotency").find().toArray();
 
   it("makes one access code, which is neither kept nor shown again", async () => {
     const before = await codesMade();
@@ -231,7 +231,7 @@ describe("a POST with an Idempotency-Key", () => {
     for (const key of ["has space", "x".repeat(201)])
       expect((await raw(resident, "/tickets", key, ticket())).status).toBe(422);
     const indexes = await database("tickets")
-      .collection<AnswerDoc>("idempotency")
+      .collection<ResponseDoc>("idempotency")
       .indexes();
     expect(indexes).toContainEqual(
       expect.objectContaining({ key: { at: 1 }, expireAfterSeconds: 86_400 }),

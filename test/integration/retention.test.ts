@@ -7,7 +7,7 @@ import type { RetentionQuestion } from "#shared/operations/retention";
 import { deleteOrphanedChunks } from "../../mixins/dead-letters/body.ts";
 import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
-import { expirePublished } from "../../mixins/outbox/retention.ts";
+import { deleteExpiredRows } from "../../mixins/outbox/retention.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -62,7 +62,7 @@ describe("what goes by itself", () => {
 
   it("takes published events and their receipts, and nothing that still waits", async () => {
     await of("outbox").updateOne({ _id: "2" }, { $set: { waits: now } });
-    await expirePublished(db, ago(3), () => true);
+    await deleteExpiredRows(db, ago(3), () => true);
     expect((await of("outbox").distinct("_id")).sort()).toEqual(["0", "1", "2", "new"]);
     expect((await of(RECEIPTS).distinct("_id")).sort()).toEqual(["r0", "r1"]);
   });

@@ -6,8 +6,8 @@ import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { checkMongo } from "../../cli/servers/mongo-check.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
-import { endOrphans } from "../../mixins/mongo/orphans.ts";
-import { readMembers } from "../../mixins/mongo/sharding.ts";
+import { abortOrphanedTransactions } from "../../mixins/mongo/orphans.ts";
+import { readClusterMembers } from "../../mixins/mongo/sharding.ts";
 import { HINT_EVENT } from "../../mixins/outbox/commit-hints.ts";
 import { createWorld } from "../../proof/world/cluster.ts";
 import { operate } from "../../proof/world/operate.ts";
@@ -100,7 +100,9 @@ describe("a transaction across shards", () => {
     jest.spyOn(session, "endSession").mockResolvedValue();
     await dying.close();
     expect(
-      await waitFor(() => endOrphans(node.backbone.client), { message: "the orphan" }),
+      await waitFor(() => abortOrphanedTransactions(node.backbone.client), {
+        message: "the orphan",
+      }),
     ).toBe(1);
   });
 });
@@ -153,7 +155,7 @@ describe("a start", () => {
     expect(await checkMongo(`mongodb://${host},${host}/`)).toMatchObject({
       isMongos: true,
     });
-    expect((await readMembers(db("unused"))).hosts.sort()).toEqual(
+    expect((await readClusterMembers(db("unused"))).hosts.sort()).toEqual(
       cluster.shards.flatMap(({ members }) => members.map((one) => one.host)).sort(),
     );
   });

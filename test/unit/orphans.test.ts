@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { createMongoClient, DRIVER_NAME } from "../../mixins/mongo/client.ts";
-import { orphansAmong } from "../../mixins/mongo/orphans.ts";
+import { selectOrphanedSessions } from "../../mixins/mongo/orphans.ts";
 
 const of = (version, name = `nodejs|${DRIVER_NAME}`) => ({
   clientMetadata: { driver: { name, version } },
@@ -20,17 +20,17 @@ describe("orphansAmong", () => {
       idle("living", of("b")),
       idle("dead", of("a")),
     ];
-    expect(orphansAmong(operations)).toEqual([{ id: "dead" }]);
+    expect(selectOrphanedSessions(operations)).toEqual([{ id: "dead" }]);
   });
 
   it("leaves the transactions of other code alone", () => {
-    expect(orphansAmong([idle("theirs", of("a", "nodejs"))])).toEqual([]);
+    expect(selectOrphanedSessions([idle("theirs", of("a", "nodejs"))])).toEqual([]);
   });
 
   it("leaves sessions without a transaction, and running operations, alone", () => {
     const session = { ...idle("a", of("a")), transaction: undefined };
     const running = { ...idle("b", of("a")), type: "op", active: true };
-    expect(orphansAmong([session, running])).toEqual([]);
+    expect(selectOrphanedSessions([session, running])).toEqual([]);
   });
 });
 

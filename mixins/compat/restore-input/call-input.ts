@@ -1,7 +1,10 @@
 /**
- * The `params`, `meta` and `locals` of one call, which its transactions and its other code share. To tell who has changed
- * what, they are compared whenever a function's code begins or ends to run. An import would so cost the square of its rows.
- * After a while, a large input is therefore compared only when a transaction begins with no other open, and before a second run.
+ * Tracks the changes to a call's input (`ctx.params`, `ctx.meta` and `ctx.locals`), so that the changes of a
+ * transaction's function can be undone before a retry.
+ *
+ * To find out who has made a change, the input is compared with its previous state whenever the function's code starts
+ * or stops running. For an import, that cost would grow with the square of the number of rows. So once a budget is used
+ * up, a large input is compared only before a retry, and when a transaction begins while no other is open.
  */
 import type { Context } from "moleculer";
 import { isCopyable } from "../../mongo/snapshot.ts";
@@ -14,186 +17,229 @@ import {
   ChangeFinder,
   invert,
   isAddition,
-  isMadeAgain,
   isSameField,
   listPath,
-  type Watched,
+  type WatchedObject,
+  wasRepeated,
 } from "./change-finder.ts";
 import type { WatchedRun } from "./watched-run.ts";
 
-/** How many values a call compares before it looks less often. That is about 100,000 objects. */
-const MAX_COMPARED = 400_000;
-/** An input with fewer values is cheap enough to be compared at every switch, however long the call takes. */
-const SMALL_INPUT = 200;
+/**
+ * The number of values that one call may compare before it switches to fewer comparisons. That is about 100,000
+ * objects.
+ */
+const COMPARISON_BUDGET = 400_000;
+/** Comparing an input with at most this many values is so cheap that it does not count against `COMPARISON_BUDGET`. */
+const SMALL_INPUT_SIZE = 200;
 
-interface Entry {
+interface ChangeEntry {
   readonly change: Change;
-  /** The run that has made the change, or undefined if other code has. */
+  /** The run of a transaction's function that has made the change. It is undefined if other code has made the change. */
   readonly by?: WatchedRun;
-  /** An action that the run has called has made it, not the function itself. */
+  /** Whether the change was made by an action that the function has called, and not by the function itself. */
   readonly isFromCallee?: boolean;
 }
 
 export class CallInput {
   readonly #ctx: Context;
-  readonly #refusesChanges: boolean;
-  /** Mirrors the three fields, because a function may also replace one. */
+  readonly #rejectsChanges: boolean;
+  /**
+   * Holds the context's three input fields, so that replacing a whole field, as in `ctx.params = {}`, is detected too.
+   */
   readonly #root: Pick<Context, "params" | "meta" | "locals">;
   readonly #finder: ChangeFinder;
-  /** Oldest first, from the first change of a run that may still be repeated. */
-  #entries: Entry[] = [];
-  #takenBack: WeakSet<TransactionAttempt> | undefined;
+  /** The recorded changes, oldest first. The list begins with the first change of a run that may still be retried. */
+  #entries: ChangeEntry[] = [];
+  #undoneAttempts: WeakSet<TransactionAttempt> | undefined;
   #isCopyable: boolean | undefined;
-  /** How many more values may be compared at every switch. */
-  #budget = MAX_COMPARED;
+  /** The number of values that may still be compared. When it is used up, the input is compared less often. */
+  #budget = COMPARISON_BUDGET;
   #openTransactions = 0;
-  /** The run that has been the only code to run since the last comparison. */
-  #running: WatchedRun | undefined;
-  /** The runs whose code has run since the last comparison, in turns with other code. */
-  readonly #unwatched = new Set<WatchedRun>();
-  /** Several transactions have been open at once since the last comparison. */
-  #hasOverlap = false;
+  /** The run of a transaction's function that is executing. No other code has executed since the last comparison. */
+  #currentRun: WatchedRun | undefined;
+  /**
+   * The runs that have executed since the last comparison, interleaved with other code. Their changes can't be told
+   * apart.
+   */
+  readonly #unwatchedRuns = new Set<WatchedRun>();
+  /** Whether several transactions were open at the same time since the last comparison. */
+  #hadParallelTransactions = false;
 
-  constructor(ctx: Context, refusesChanges: boolean) {
+  constructor(ctx: Context, rejectsChanges: boolean) {
     const { params, meta, locals } = ctx;
     this.#ctx = ctx;
-    this.#refusesChanges = refusesChanges;
+    this.#rejectsChanges = rejectsChanges;
     this.#root = { params, meta, locals };
-    // The objects in `locals` are not watched, because other calls may share them, such as a cache.
+    // The contents of the objects in `locals` are not watched, because other calls may share these objects, such as a
+    // cache.
     this.#finder = new ChangeFinder(this.#root, (live) => live !== ctx.locals);
   }
 
-  /** The content of a class instance can't be put back, so no deferred insert may cause a second run then. */
+  /**
+   * Whether the call's inserts may be deferred, which means sent later. A deferred insert that fails causes a retry. So
+   * this is false if `params` contains a class instance, whose contents can't be restored for the retry.
+   */
   get mayDefer(): boolean {
     this.#isCopyable ??= isCopyable(this.#ctx.params);
-    return this.#isCopyable || this.#refusesChanges;
+    return this.#isCopyable || this.#rejectsChanges;
   }
 
   beginTransaction(): void {
-    if (this.#openTransactions++ > 0) this.#hasOverlap = true;
+    if (this.#openTransactions++ > 0) this.#hadParallelTransactions = true;
     else if (this.#budget <= 0) this.#compare();
   }
 
   endTransaction(): void {
     this.#openTransactions--;
-    const first = this.#entries.findIndex(({ by }) => by && !by.hasEnded);
-    this.#entries.splice(0, first < 0 ? this.#entries.length : first);
-    // Each remote call returns a copy of `meta`. Watching all old copies would make a long loop slower with every step.
+    const firstNeededIndex = this.#entries.findIndex(
+      ({ by: author }) => author && !author.hasEnded,
+    );
+    this.#entries.splice(
+      0,
+      firstNeededIndex < 0 ? this.#entries.length : firstNeededIndex,
+    );
+    // Each remote call replaces `meta` with a copy. The old copies are forgotten, because watching them all would make
+    // a long loop slower with every step.
     if (this.#budget > 0 || this.#openTransactions === 0)
       this.#finder.forgetReplaced("meta");
   }
 
-  /** The code of that run follows, or other code. */
+  /** Call it when the code of `run` starts or resumes, or with undefined when other code does. */
   switchTo(run: WatchedRun | undefined): void {
     const isWatched = run && (this.#budget > 0 || run.suspected.length > 0);
-    if (this.#running || isWatched) this.#compare();
-    this.#running = isWatched ? run : undefined;
-    if (run && !isWatched) this.#unwatched.add(run);
-  }
-
-  /** Takes back the changes of all runs in that attempt, because the members of a group fail together. */
-  takeBack(attempt: TransactionAttempt): void {
-    this.#compare();
-    if (this.#refusesChanges) return;
-    this.#takenBack = (this.#takenBack ?? new WeakSet()).add(attempt);
-    const own = this.#entries.filter(({ by }) => by?.attempt === attempt);
-    this.#entries = this.#entries.filter(({ by }) => by?.attempt !== attempt);
-    for (const { change, by, isFromCallee } of this.#undo(own))
-      if (by && !isFromCallee) by.error ??= new InputChangedError(nameField(change));
-  }
-
-  /** The function has returned. @throws if its transaction must not commit */
-  checkRun({ error, claimed, attempt }: WatchedRun): void {
-    if (error) throw error;
-    if (attempt.mustRepeat) return;
-    const foreign = claimed.find(
-      (one) =>
-        !isMadeAgain(one) && claimed.findLast((other) => isSameField(one, other)) === one,
-    );
-    if (!foreign) return;
-    // Other code had a part in what was put back, so the fields get the values again that they had then.
-    this.takeBack(attempt);
-    this.#undoChanges(claimed.map(invert));
-    throw new InputChangedError(nameField(foreign));
+    if (this.#currentRun || isWatched) this.#compare();
+    this.#currentRun = isWatched ? run : undefined;
+    if (run && !isWatched) this.#unwatchedRuns.add(run);
   }
 
   /**
-   * A repeated run has ended. If it has worked with the id of a document that was rolled back, as after
-   * `row.customerId ??= await insertCustomer(tx)`, that change is undone, and the function runs again. An id that may be
-   * the caller's stays, with a warning.
+   * Undoes the input changes of all functions that have run in this attempt. Several functions can share one attempt of
+   * a transaction, and are then rolled back together.
+   */
+  takeBack(attempt: TransactionAttempt): void {
+    this.#compare();
+    if (this.#rejectsChanges) return;
+    this.#undoneAttempts = (this.#undoneAttempts ?? new WeakSet()).add(attempt);
+    const attemptEntries = this.#entries.filter(
+      ({ by: author }) => author?.attempt === attempt,
+    );
+    this.#entries = this.#entries.filter(({ by: author }) => author?.attempt !== attempt);
+    for (const { change, by: author, isFromCallee } of this.#undo(attemptEntries))
+      if (author && !isFromCallee)
+        author.error ??= new InputChangedError(formatFieldPath(change));
+  }
+
+  /**
+   * Checks whether the transaction may commit. Call it when the transaction's function has returned.
+   * @throws if the function has made a forbidden change, or a change of other code was undone by mistake
+   */
+  checkRun({ error, claimed: attributedChanges, attempt }: WatchedRun): void {
+    if (error) throw error;
+    if (attempt.mustRepeat) return;
+    const wronglyUndoneChange = attributedChanges.find(
+      (change) =>
+        !wasRepeated(change) &&
+        attributedChanges.findLast((otherChange) => isSameField(change, otherChange)) ===
+          change,
+    );
+    if (!wronglyUndoneChange) return;
+    // The retry has not repeated a change that was undone, so other code must have made that change. The undone changes
+    // are therefore applied again, and the transaction fails.
+    this.takeBack(attempt);
+    this.#undoChanges(attributedChanges.map(invert));
+    throw new InputChangedError(formatFieldPath(wronglyUndoneChange));
+  }
+
+  /**
+   * Removes ids of rolled-back documents from the input. Call it when a retry of the function has ended.
+   *
+   * For example, after `row.customerId ??= await insertCustomer(tx)` and a rollback, `row.customerId` refers to no
+   * customer. That change is undone, and the function runs again. If the caller may have chosen the id, the id stays,
+   * and a warning is printed.
    */
   async checkIds(run: WatchedRun): Promise<void> {
     const { attempt } = run;
     if (
-      this.#refusesChanges ||
+      this.#rejectsChanges ||
       attempt.queue.failure ||
       attempt.mustRepeat ||
       !run.mayRepeat
     )
       return;
-    const { own, doubtful } = await run.takeRolledBackIds();
-    if (doubtful[0]) warnOfRolledBackId(this.#ctx, doubtful[0]);
-    if (own.length === 0) return;
+    const { own: certainChanges, doubtful: doubtfulChanges } =
+      await run.takeRolledBackIds();
+    if (doubtfulChanges[0]) warnOfRolledBackId(this.#ctx, doubtfulChanges[0]);
+    if (certainChanges.length === 0) return;
     attempt.mustRepeat = true;
     this.takeBack(attempt);
-    this.#undoChanges(own);
+    this.#undoChanges(certainChanges);
   }
 
-  /** Finds the changes since the last comparison, and notes who has made them. */
+  /** Finds the changes since the last comparison, and records who has made them. */
   #compare(): void {
     const changes = this.#findChanges();
-    const unwatched = [...this.#unwatched].filter((run) => !run.hasEnded);
-    const isAlone = !this.#hasOverlap && unwatched.length === 1;
-    const by = this.#running ?? (isAlone ? unwatched[0] : undefined);
-    this.#unwatched.clear();
-    this.#hasOverlap = this.#openTransactions > 1;
+    const unwatchedRuns = [...this.#unwatchedRuns].filter((run) => !run.hasEnded);
+    const hasSingleCandidate =
+      !this.#hadParallelTransactions && unwatchedRuns.length === 1;
+    const author =
+      this.#currentRun ?? (hasSingleCandidate ? unwatchedRuns[0] : undefined);
+    this.#unwatchedRuns.clear();
+    this.#hadParallelTransactions = this.#openTransactions > 1;
     if (changes.length === 0) return;
-    for (const run of by ? [by] : unwatched)
-      run.possibleChanges.push({ changes, isOwn: run === this.#running });
-    if (by) this.#noteOwnChanges(by, changes);
-    else this.#noteOtherChanges(unwatched, changes);
+    for (const run of author ? [author] : unwatchedRuns)
+      run.possibleChanges.push({ changes, isOwn: run === this.#currentRun });
+    if (author) this.#recordRunChanges(author, changes);
+    else this.#recordUnattributedChanges(unwatchedRuns, changes);
   }
 
-  /** @param unwatched the runs that may have made some of them */
-  #noteOtherChanges(unwatched: readonly WatchedRun[], changes: readonly Change[]): void {
-    const unclaimed = new Map<Watched, Change[]>();
+  /**
+   * Records changes that can't be attributed to one run of a transaction's function.
+   * @param unwatchedRuns the runs that may have made some of the changes
+   */
+  #recordUnattributedChanges(
+    unwatchedRuns: readonly WatchedRun[],
+    changes: readonly Change[],
+  ): void {
+    const changesByObject = new Map<WatchedObject, Change[]>();
     for (const change of changes) {
       if (this.#entries.length > 0) this.#entries.push({ change });
-      if (unwatched.length === 0 || isInsertedId(change) || isSharedAddition(change))
+      if (unwatchedRuns.length === 0 || isInsertedId(change) || isSharedAddition(change))
         continue;
-      if (!unclaimed.has(change.of)) unclaimed.set(change.of, []);
-      unclaimed.get(change.of)?.push(change);
+      if (!changesByObject.has(change.of)) changesByObject.set(change.of, []);
+      changesByObject.get(change.of)?.push(change);
     }
-    if (unclaimed.size > 0) for (const run of unwatched) run.unclaimed.push(unclaimed);
+    if (changesByObject.size > 0)
+      for (const run of unwatchedRuns) run.unclaimed.push(changesByObject);
   }
 
-  #noteOwnChanges(by: WatchedRun, changes: readonly Change[]): void {
+  #recordRunChanges(author: WatchedRun, changes: readonly Change[]): void {
     const entries = changes.map((change) => ({
       change,
-      by,
-      // If the run was not watched, any change of `meta` may be that of a called action.
-      isFromCallee: this.#running
-        ? by.isFromCallee(change)
+      by: author,
+      // If the run's code was not watched step by step, any change of `meta` is assumed to come from a called action.
+      isFromCallee: this.#currentRun
+        ? author.isFromCallee(change)
         : listPath(change)[0] === "meta",
     }));
-    // If code of an abandoned run still changes the input, that is undone at once, so that the next run does not see it.
-    if (this.#takenBack?.has(by.attempt)) return void this.#undo(entries);
+    // Code of a rolled-back attempt may still be running. Its changes are undone immediately, so that the retry does
+    // not see them.
+    if (this.#undoneAttempts?.has(author.attempt)) return void this.#undo(entries);
     for (const entry of entries) {
       if (!entry.isFromCallee && !isInsertedId(entry.change))
-        this.#blame(by, entry.change);
+        this.#reportChange(author, entry.change);
       this.#entries.push(entry);
     }
   }
 
-  #blame(by: WatchedRun, change: Change): void {
-    if (!this.#refusesChanges) warnOfChange(this.#ctx, change);
+  #reportChange(author: WatchedRun, change: Change): void {
+    if (!this.#rejectsChanges) warnOfChange(this.#ctx, change);
     if (isSharedAddition(change)) return;
-    if (this.#refusesChanges)
-      by.error ??= new SetupError(describeChange(this.#ctx, change), REMEDY);
-    // A call whose functions change the input is watched closely from now on.
+    if (this.#rejectsChanges)
+      author.error ??= new SetupError(describeChange(this.#ctx, change), REMEDY);
+    // This call's functions do change the input, so the limit on comparisons is lifted for the rest of the call.
     this.#budget = Number.POSITIVE_INFINITY;
-    for (const earlier of by.claimEarlierChanges(change))
-      this.#entries.push({ change: earlier, by });
+    for (const earlierChange of author.claimEarlierChanges(change))
+      this.#entries.push({ change: earlierChange, by: author });
   }
 
   #findChanges(): Change[] {
@@ -202,9 +248,9 @@ export class CallInput {
     root.meta = ctx.meta;
     root.locals = ctx.locals;
     const changes = this.#finder.look();
-    if (this.#finder.size > SMALL_INPUT && !this.#refusesChanges)
+    if (this.#finder.size > SMALL_INPUT_SIZE && !this.#rejectsChanges)
       this.#budget -= this.#finder.size;
-    // These keys tell of a called action's commit, which outlives the run.
+    // The `$idempotency` fields are never undone. They record the commit of a called action, which survives a rollback.
     return changes.filter(({ key }) => !key?.startsWith("$idempotency"));
   }
 
@@ -214,58 +260,78 @@ export class CallInput {
     this.#findChanges();
   }
 
-  /** @returns the entries that can't be taken back without undoing a change of somebody else */
-  #undo(entries: readonly Entry[]): Entry[] {
+  /**
+   * Undoes the entries' changes, newest first.
+   * @returns the entries that could not be undone, because that would also undo a change of other code
+   */
+  #undo(entries: readonly ChangeEntry[]): ChangeEntry[] {
     if (entries.length === 0) return [];
-    const builtOn = new Set(this.#entries.map(({ change }) => change.of.addedBy));
-    const failed = (this.#openTransactions > 1 ? omitShared(entries) : entries)
+    const additionsChangedSince = new Set(
+      this.#entries.map(({ change }) => change.of.addedBy),
+    );
+    const failedEntries = (
+      this.#openTransactions > 1 ? omitSharedEntries(entries) : entries
+    )
       .toReversed()
-      .filter(({ change }) => builtOn.has(change) || !this.#finder.undo(change));
+      .filter(
+        ({ change }) => additionsChangedSince.has(change) || !this.#finder.undo(change),
+      );
     Object.assign(this.#ctx, this.#root);
     this.#findChanges();
-    return failed.reverse();
+    return failedEntries.reverse();
   }
 }
 
-/** The driver gives every inserted document an id. */
+/** Whether the change adds an `_id`, as the MongoDB driver does to every document that it inserts. */
 const isInsertedId = (change: Change): boolean =>
   change.key === "_id" && isAddition(change);
 
-/** A value that was looked up for the whole call, as in `ctx.locals.user ??= await loadUser()`. */
+/**
+ * Whether the change adds a value to `meta` or `locals` for the whole call, as in `ctx.locals.user ??= await
+ * loadUser()`.
+ */
 const isSharedAddition = (change: Change): boolean =>
   isAddition(change) && listPath(change)[0] !== "params";
 
-/** Leaves out what another open transaction may be using: additions to `meta` and `locals`, and the work of called actions. */
-function omitShared(entries: readonly Entry[]): Entry[] {
-  const added = entries.map(({ change }) => change).filter(isSharedAddition);
-  const rest = entries.filter(
-    ({ change }) => !added.some((one) => isSameField(one, change)),
+/**
+ * Returns the entries without the changes that another open transaction may rely on. These are additions to `meta` and
+ * `locals`, and the changes of called actions.
+ */
+function omitSharedEntries(entries: readonly ChangeEntry[]): ChangeEntry[] {
+  const sharedAdditions = entries.map(({ change }) => change).filter(isSharedAddition);
+  const otherEntries = entries.filter(
+    ({ change }) => !sharedAdditions.some((addition) => isSameField(addition, change)),
   );
-  const own = rest.filter(({ isFromCallee }) => !isFromCallee);
-  // Where both have changed a field, the function's change can only be taken back together with the action's.
-  return rest.filter(
+  const functionEntries = otherEntries.filter(({ isFromCallee }) => !isFromCallee);
+  // A called action's change is still undone if the function has changed the same field, because the two changes can
+  // only be undone together.
+  return otherEntries.filter(
     ({ change, isFromCallee }) =>
-      !isFromCallee || own.some((one) => isSameField(one.change, change)),
+      !isFromCallee || functionEntries.some((entry) => isSameField(entry.change, change)),
   );
 }
 
 const REMEDY =
   "put the new value into a variable of the function, or make the change outside of it";
 
-const nameField = (change: Change): string => ["ctx", ...listPath(change)].join(".");
+const formatFieldPath = (change: Change): string =>
+  ["ctx", ...listPath(change)].join(".");
 
-/** Such as `ctx.params.rows[].id`. */
-const nameFieldOfAnyRow = (change: Change): string =>
-  nameField(change).replace(/\.\d+\b/g, "[]");
+/** Returns the path of the changed field without array indexes, such as `ctx.params.rows[].id`. */
+const formatFieldPattern = (change: Change): string =>
+  formatFieldPath(change).replace(/\.\d+\b/g, "[]");
 
-const nameTransaction = ({ action }: Context): string =>
+const describeTransaction = ({ action }: Context): string =>
   `a transaction${action ? ` in ${action.name}` : ""}`;
 
 const describeChange = (ctx: Context, change: Change): string =>
-  `The function of ${nameTransaction(ctx)} changes ${nameFieldOfAnyRow(change)}, and may run again`;
+  `The function of ${describeTransaction(ctx)} changes ${formatFieldPattern(change)}, and may run again`;
 
-/** Each action warns once. Callers may choose field names, so a warning for each field could use up the limit of `warnOnce`. */
-const warned = new Set<string>();
+/**
+ * The warnings that have been printed, by code and action. Each action warns only once, and not once for each field,
+ * because callers can choose field names, and so could use up the limit of `warnOnce`.
+ */
+const issuedWarnings = new Set<string>();
 
 function warnForAction(
   { action }: Context,
@@ -273,8 +339,8 @@ function warnForAction(
   describe: () => string,
 ): void {
   const key = `${code} ${action?.name}`;
-  if (warned.has(key)) return;
-  warned.add(key);
+  if (issuedWarnings.has(key)) return;
+  issuedWarnings.add(key);
   warnOnce(code, describe());
 }
 
@@ -290,5 +356,5 @@ const warnOfRolledBackId = (ctx: Context, change: Change): void =>
     ctx,
     "BACKBONE_ID_ROLLED_BACK",
     () =>
-      `After a retry of ${nameTransaction(ctx)}, ${nameFieldOfAnyRow(change)} holds the id of a document that was rolled back; remedy: if the transaction's function sets this field, ${REMEDY}.`,
+      `After a retry of ${describeTransaction(ctx)}, ${formatFieldPattern(change)} holds the id of a document that was rolled back; remedy: if the transaction's function sets this field, ${REMEDY}.`,
   );

@@ -1,4 +1,7 @@
-/** Finds what has changed in plain objects, arrays, dates, maps and sets since the last look, and can take a change back. */
+/**
+ * Detects changes in plain objects, arrays, dates, maps and sets by comparing them with their state at the previous
+ * scan. It can also undo a change.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
 import { isCopyable } from "../../mongo/snapshot.ts";
@@ -6,179 +9,213 @@ import { isPlainObject } from "../../util/values/checkpoint.ts";
 
 type Members = Record<string, unknown>;
 
-/** The value of a member that does not exist. */
+/** Stands for the value of a property that does not exist, which is different from a property that is `undefined`. */
 const ABSENT = Symbol("absent");
 
-/** A watched object, as it was at the last look. */
-export interface Watched {
+/** A watched object, with its keys and values as they were at the last scan. */
+export interface WatchedObject {
+  /** The application's object itself, which may have changed since the last scan. */
   readonly live: object;
-  /** The object in which this one was found, under `key`. */
-  readonly parent: Watched | undefined;
+  /** The object that held this object under `key` when it was found. It is undefined for the root. */
+  readonly parent: WatchedObject | undefined;
   readonly key: string;
-  /** The change that has brought it in. */
+  /** The change that has added this object to the watched data. It is undefined if no change has added the object. */
   readonly addedBy: Change | undefined;
-  /** How many looks came before it was found. */
+  /** The number of the scan that found this object, or 0 if the object was there from the start. */
   readonly since: number;
-  /** Arrays, dates, maps and sets have no keys. */
+  /** The property names of a plain object. It is undefined for arrays, dates, maps and sets. */
   keys: string[] | undefined;
   values: unknown[];
 }
 
 export interface Change {
-  readonly of: Watched;
-  /** Without a key, the whole content has changed, and `before` and `after` list it. */
+  /** The object whose content has changed. */
+  readonly of: WatchedObject;
+  /**
+   * The changed property. If it is undefined, the whole content has changed, and `before` and `after` are lists of all
+   * items.
+   */
   readonly key: string | undefined;
   readonly before: unknown;
   readonly after: unknown;
-  /** The look that has found it. */
+  /** The number of the scan that found the change. */
   readonly look: number;
 }
 
 export class ChangeFinder {
-  /** How many values the last look has compared. */
+  /** The number of values that the last scan has compared. */
   size = 0;
-  readonly #watched = new Map<object, Watched>();
-  /** Whether to look into the objects that this one holds. */
-  readonly #isDeep: (live: object) => boolean;
-  #looks = 0;
+  readonly #watched = new Map<object, WatchedObject>();
+  /** Returns whether the objects inside the given object are watched too. */
+  readonly #watchesChildren: (live: object) => boolean;
+  #scanCount = 0;
 
-  constructor(root: object, isDeep: (live: object) => boolean) {
-    this.#isDeep = isDeep;
+  constructor(root: object, watchesChildren: (live: object) => boolean) {
+    this.#watchesChildren = watchesChildren;
     this.#add(root, undefined, "", undefined);
   }
 
-  /** Objects that were taken out of their parent are still watched, because code may hold them. Never throws. */
+  /**
+   * Returns the changes since the last scan, and never throws. An object that was removed from its parent is still
+   * scanned, because code may have kept a reference to it.
+   */
   look(): Change[] {
     const changes: Change[] = [];
-    this.#looks++;
+    this.#scanCount++;
     this.size = 0;
-    for (const one of this.#watched.values()) {
-      this.size += one.values.length;
-      if (!tryTo(isUnchanged, one))
-        for (const change of tryTo(this.#update, one) ?? []) changes.push(change);
+    for (const watched of this.#watched.values()) {
+      this.size += watched.values.length;
+      if (!callSafely(isUnchanged, watched))
+        for (const change of callSafely(this.#update, watched) ?? [])
+          changes.push(change);
     }
     return changes;
   }
 
-  /** Stops watching objects that were added under this member of the root and replaced since, unless a watched one holds them. */
+  /**
+   * Stops watching the objects that were added under `root[member]` and have been replaced since. An object stays
+   * watched if another watched object still refers to it.
+   */
   forgetReplaced(member: string): void {
-    const all = [...this.#watched.values()];
-    const isReplaced = (one: Watched): boolean =>
-      one.since > 0 &&
-      listPath({ of: one, key: undefined })[0] === member &&
-      tryTo(resolve, one) !== one.live;
-    if (!all.some(isReplaced)) return;
-    const kept = new Set(all.filter((one) => !isReplaced(one)));
-    for (const { values } of kept)
+    const allObjects = [...this.#watched.values()];
+    const isReplaced = (watched: WatchedObject): boolean =>
+      watched.since > 0 &&
+      listPath({ of: watched, key: undefined })[0] === member &&
+      callSafely(findCurrentValue, watched) !== watched.live;
+    if (!allObjects.some(isReplaced)) return;
+    const keptObjects = new Set(allObjects.filter((watched) => !isReplaced(watched)));
+    for (const { values } of keptObjects)
       for (const value of values) {
-        const held = this.#watched.get(value as object);
-        if (held) kept.add(held);
+        const child = this.#watched.get(value as object);
+        if (child) keptObjects.add(child);
       }
-    for (const one of all) if (!kept.has(one)) this.#watched.delete(one.live);
+    for (const watched of allObjects)
+      if (!keptObjects.has(watched)) this.#watched.delete(watched.live);
   }
 
   /**
-   * Restores the old value if the field still has the new one, also in a copy that has since replaced the object.
-   * @returns false if there is a value that is neither the one before nor the one after it
+   * Restores the old value of the changed field, if the field still has the new value. If a copy has replaced the
+   * object since the change, the field is restored in the copy too.
+   * @returns false if the field has a third value, which is neither the old nor the new one
    */
   undo(change: Change): boolean {
-    const { of } = change;
-    const atItsPlace = this.#watched.get(tryTo(resolve, of) as object);
-    const copies = atItsPlace && atItsPlace.since >= change.look ? [atItsPlace] : [];
-    return [of, ...copies].every((one) =>
-      tryTo((live) => undoIn(live, change), one.live),
+    const { of: owner } = change;
+    const currentObject = this.#watched.get(
+      callSafely(findCurrentValue, owner) as object,
+    );
+    const copies =
+      currentObject && currentObject.since >= change.look ? [currentObject] : [];
+    return [owner, ...copies].every((watched) =>
+      callSafely((live) => undoChange(live, change), watched.live),
     );
   }
 
-  readonly #update = (one: Watched): Change[] => {
-    const { keys, values } = one;
-    Object.assign(one, read(one.live));
-    const changes = listChanges(one, { keys, values }, this.#looks);
+  readonly #update = (watched: WatchedObject): Change[] => {
+    const { keys, values } = watched;
+    Object.assign(watched, readContent(watched.live));
+    const changes = listChanges(watched, { keys, values }, this.#scanCount);
     const byKey = new Map(changes.map((change) => [change.key, change]));
-    // An equal copy is no change, but is watched from now on.
-    for (const [at, value] of this.#isDeep(one.live) ? one.values.entries() : []) {
+    // Starts watching all new child objects. This includes an equal copy of an old child, although that is not reported
+    // as a change.
+    for (const [index, value] of this.#watchesChildren(watched.live)
+      ? watched.values.entries()
+      : []) {
       if (!isObject(value) || this.#watched.has(value)) continue;
-      const key = one.keys?.[at] ?? String(at);
+      const key = watched.keys?.[index] ?? String(index);
       const change = byKey.get(key) ?? byKey.get(undefined);
-      if (!isGetter(one.live, key)) this.#add(value, one, key, change ?? one.addedBy);
+      if (!isGetter(watched.live, key))
+        this.#add(value, watched, key, change ?? watched.addedBy);
     }
     return changes;
   };
 
-  #add(value: object, parent: Watched | undefined, key: string, addedBy?: Change): void {
-    const since = this.#looks;
-    const found: Watched[] = [];
-    const watch = (live: object, parent: Watched | undefined, key: string): void => {
+  #add(
+    value: object,
+    parent: WatchedObject | undefined,
+    key: string,
+    addedBy?: Change,
+  ): void {
+    const foundInScan = this.#scanCount;
+    const addedObjects: WatchedObject[] = [];
+    const watch = (
+      live: object,
+      parent: WatchedObject | undefined,
+      key: string,
+    ): void => {
       if (this.#watched.has(live)) return;
-      const content = tryTo(isWatchable, live) && tryTo(read, live);
+      const content = callSafely(isWatchable, live) && callSafely(readContent, live);
       if (!content) return;
-      const one = {
+      const watched = {
         live,
         parent,
         key,
         addedBy,
-        since,
+        since: foundInScan,
         keys: content.keys,
         values: content.values,
       };
-      this.#watched.set(live, one);
-      found.push(one);
+      this.#watched.set(live, watched);
+      addedObjects.push(watched);
     };
     watch(value, parent, key);
-    for (const one of found)
-      if (this.#isDeep(one.live))
-        one.values.forEach((member, at) => {
-          if (isObject(member)) watch(member, one, one.keys?.[at] ?? String(at));
+    for (const watched of addedObjects)
+      if (this.#watchesChildren(watched.live))
+        watched.values.forEach((member, index) => {
+          if (isObject(member))
+            watch(member, watched, watched.keys?.[index] ?? String(index));
         });
   }
 }
 
-/** From the root to the field, such as `["params", "rows", "3", "amount"]`. */
-export function listPath({ of, key }: Pick<Change, "of" | "key">): string[] {
+/** Returns the keys that lead from the root to the field, such as `["params", "rows", "3", "amount"]`. */
+export function listPath({ of: owner, key }: Pick<Change, "of" | "key">): string[] {
   const path = key === undefined ? [] : [key];
-  for (let one = of; one.parent; one = one.parent) path.unshift(one.key);
+  for (let ancestor = owner; ancestor.parent; ancestor = ancestor.parent)
+    path.unshift(ancestor.key);
   return path;
 }
 
-/** The field had no value before. */
+/** Whether the field was missing, null or undefined before the change. */
 export const isAddition = ({ before }: Change): boolean => (before ?? ABSENT) === ABSENT;
 
-export const isSameField = (one: Change, other: Change): boolean =>
-  one.of === other.of &&
-  (one.key === other.key || one.key === undefined || other.key === undefined);
+export const isSameField = (a: Change, b: Change): boolean =>
+  a.of === b.of && (a.key === b.key || a.key === undefined || b.key === undefined);
 
-/** The field still has the new value. */
-export const isInPlace = ({ of, key, after }: Change): boolean =>
-  hasValue(of.live, key, after);
+/** Whether the field still has the value that the change has given it. */
+export const hasNewValue = ({ of: owner, key, after }: Change): boolean =>
+  hasValue(owner.live, key, after);
 
-/** The change that takes this one back. */
+/** Returns the opposite change, with the old and the new value swapped. */
 export const invert = (change: Change): Change => ({
   ...change,
   before: change.after,
   after: change.before,
 });
 
-/** Whether a change that was taken back has been made again. A time or a new id differs in every run, so any will do. */
-export function isMadeAgain(change: Change): boolean {
-  const { of, key, before, after } = change;
+/**
+ * Whether a retry has repeated a change that was undone. Dates and newly added ids differ in every run, so for these
+ * values any change of the field counts as a repetition.
+ */
+export function wasRepeated(change: Change): boolean {
+  const { of: owner, key, before, after } = change;
   const isId = typeof after === "string" || (isObject(after) && !isWatchable(after));
   return isDate(after) || (isId && isAddition(change))
-    ? !hasValue(of.live, key, before)
-    : hasValue(of.live, key, after);
+    ? !hasValue(owner.live, key, before)
+    : hasValue(owner.live, key, after);
 }
 
-/** What is now at the place where it was found. */
-function resolve(of: Watched): unknown {
-  let root = of;
+/** Returns the value that is now at the path where the watched object was found. */
+function findCurrentValue(owner: WatchedObject): unknown {
+  let root = owner;
   while (root.parent) root = root.parent;
-  return listPath({ of, key: undefined }).reduce<unknown>(
+  return listPath({ of: owner, key: undefined }).reduce<unknown>(
     (value, key) => (value as Members | undefined)?.[key],
     root.live,
   );
 }
 
-/** Errors are ignored, because reading an application's object may run a getter that throws. */
-function tryTo<A, R>(work: (argument: A) => R, argument: A): R | undefined {
+/** Calls `work`, and returns undefined if it throws. Reading an application's object may run a getter that throws. */
+function callSafely<A, R>(work: (argument: A) => R, argument: A): R | undefined {
   try {
     return work(argument);
   } catch {
@@ -189,9 +226,12 @@ function tryTo<A, R>(work: (argument: A) => R, argument: A): R | undefined {
 const isObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null;
 
-/** Instances of a class may differ in their private fields alone, so they are never copies of each other. */
-const isEqual = (one: unknown, other: unknown): boolean =>
-  Object.is(one, other) || (isCopyable(one) && isDeepStrictEqual(one, other));
+/**
+ * Compares plain data deeply, but class instances by identity, because instances may differ in private fields that
+ * can't be read.
+ */
+const isEqual = (a: unknown, b: unknown): boolean =>
+  Object.is(a, b) || (isCopyable(a) && isDeepStrictEqual(a, b));
 
 const isWatchable = (value: object): boolean =>
   isPlainObject(value) ||
@@ -203,64 +243,81 @@ const isWatchable = (value: object): boolean =>
 const isGetter = (live: object, key: string): boolean =>
   Object.getOwnPropertyDescriptor(live, key)?.get !== undefined;
 
-function read(live: object): Pick<Watched, "keys" | "values"> {
+function readContent(live: object): Pick<WatchedObject, "keys" | "values"> {
   if (!isPlainObject(live) || Array.isArray(live))
     return { keys: undefined, values: listContent(live) };
   const keys = Object.keys(live);
   const readMember = (key: string): unknown => (live as Members)[key];
-  return { keys, values: keys.map((key) => tryTo(readMember, key)) };
+  return { keys, values: keys.map((key) => callSafely(readMember, key)) };
 }
 
 function listContent(live: object): unknown[] {
   if (isDate(live)) return [live.getTime()];
   if (!isMap(live)) return Array.from(live as Iterable<unknown>);
-  // Map's own method is used, because that of a subclass may have side effects.
+  // Map's own `entries` is used, because a subclass may override it with a method that has side effects.
   return [...Map.prototype.entries.call(live)].flat();
 }
 
-/** This runs for every object at every look, so it allocates nothing for the usual ones. */
-function isUnchanged({ live, keys, values }: Watched): boolean {
-  let at = 0;
+/**
+ * Whether the object still has the keys and values of the last scan. This runs for every object in every scan, so it
+ * makes no copies of plain objects and arrays.
+ */
+function isUnchanged({ live, keys, values }: WatchedObject): boolean {
+  let index = 0;
   if (keys) {
     for (const key in live)
-      if (key !== keys[at] || !Object.is((live as Members)[key], values[at++]))
+      if (key !== keys[index] || !Object.is((live as Members)[key], values[index++]))
         return false;
-    return at === keys.length;
+    return index === keys.length;
   }
   const content = Array.isArray(live) ? live : listContent(live);
   if (content.length !== values.length) return false;
-  while (at < values.length && Object.is(content[at], values[at])) at++;
-  return at === values.length;
+  while (index < values.length && Object.is(content[index], values[index])) index++;
+  return index === values.length;
 }
 
 function listChanges(
-  of: Watched,
-  { keys, values }: Pick<Watched, "keys" | "values">,
-  look: number,
+  owner: WatchedObject,
+  { keys, values }: Pick<WatchedObject, "keys" | "values">,
+  scanNumber: number,
 ): Change[] {
-  // After a shift, an index means another item, so such a change can only be taken back as a whole.
-  if (!keys && (!Array.isArray(of.live) || values.length !== of.values.length))
-    return [{ of, key: undefined, before: values, after: of.values, look }];
-  const byKey = (names: string[] | undefined, all: unknown[]): Map<string, unknown> =>
-    new Map(all.map((value, at) => [names?.[at] ?? String(at), value]));
-  const [was, is] = [byKey(keys, values), byKey(of.keys, of.values)];
-  return [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {
-    const before = was.has(key) ? was.get(key) : ABSENT;
-    const after = is.has(key) ? is.get(key) : ABSENT;
+  // A date, map or set is reported as one change of its whole content. So is an array whose length has changed, because
+  // its indexes may now refer to other items.
+  if (!keys && (!Array.isArray(owner.live) || values.length !== owner.values.length))
+    return [
+      {
+        of: owner,
+        key: undefined,
+        before: values,
+        after: owner.values,
+        look: scanNumber,
+      },
+    ];
+  const toMap = (names: string[] | undefined, items: unknown[]): Map<string, unknown> =>
+    new Map(items.map((value, index) => [names?.[index] ?? String(index), value]));
+  const [oldValues, newValues] = [toMap(keys, values), toMap(owner.keys, owner.values)];
+  return [...new Set([...oldValues.keys(), ...newValues.keys()])].flatMap((key) => {
+    const before = oldValues.has(key) ? oldValues.get(key) : ABSENT;
+    const after = newValues.has(key) ? newValues.get(key) : ABSENT;
     // Array items are compared by identity, because two equal items that swap places are still different rows.
     const isSame = keys ? isEqual(before, after) : Object.is(before, after);
-    return isSame || isGetter(of.live, key) ? [] : { of, key, before, after, look };
+    return isSame || isGetter(owner.live, key)
+      ? []
+      : { of: owner, key, before, after, look: scanNumber };
   });
 }
 
 function hasValue(live: object, key: string | undefined, value: unknown): boolean {
   if (key !== undefined)
     return isEqual(Object.hasOwn(live, key) ? (live as Members)[key] : ABSENT, value);
-  const [now, items] = [read(live).values, value as unknown[]];
-  return now.length === items.length && now.every((one, at) => isEqual(one, items[at]));
+  const [currentItems, items] = [readContent(live).values, value as unknown[]];
+  return (
+    currentItems.length === items.length &&
+    currentItems.every((item, index) => isEqual(item, items[index]))
+  );
 }
 
-function undoIn(live: object, { key, before, after }: Change): boolean {
+function undoChange(live: object, { key, before, after }: Change): boolean {
   if (!hasValue(live, key, after)) return hasValue(live, key, before);
   if (key === undefined) writeContent(live, before as unknown[]);
   else if (before === ABSENT) Reflect.deleteProperty(live, key);
@@ -275,7 +332,7 @@ function writeContent(live: object, content: unknown[]): void {
     for (const item of content) live.add(item);
   } else if (isMap(live)) {
     Map.prototype.clear.call(live);
-    for (let at = 0; at < content.length; at += 2)
-      Map.prototype.set.call(live, content[at], content[at + 1]);
+    for (let index = 0; index < content.length; index += 2)
+      Map.prototype.set.call(live, content[index], content[index + 1]);
   } else Object.assign(live, content, { length: content.length });
 }

@@ -1,6 +1,7 @@
 /**
- * The option `restoreInput`, and all that the rest of the library knows of it. Before the function of a transaction runs
- * again, its changes to the call's `params`, `meta` and `locals` are taken back.
+ * Implements the option `restoreInput`. Before a transaction's function is retried, its changes to the call's input
+ * (`ctx.params`, `ctx.meta` and `ctx.locals`) are undone. The rest of the library uses this feature only through this
+ * file.
  */
 import type { Context } from "moleculer";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
@@ -17,7 +18,7 @@ import {
 import { WatchedRun } from "./watched-run.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
-/** Runs the function of one transaction, for the first time or again. */
+/** Runs a transaction's function once, either for the first time or as a retry. */
 export type RunFunction<R> = (
   attempt: TransactionAttempt,
   work: () => Promise<R>,
@@ -26,11 +27,14 @@ export type RunFunction<R> = (
 const inputs = createHiddenField<Context, CallInput>();
 
 export class InputRestorer {
-  /** Under `strict` with `restoreInput: false`, a change is refused instead of taken back. */
-  readonly #refusesChanges: boolean;
+  /**
+   * Whether a change of the input fails the transaction instead of being undone. This applies with `strict: true` and
+   * `restoreInput: false`.
+   */
+  readonly #rejectsChanges: boolean;
 
-  constructor(refusesChanges: boolean) {
-    this.#refusesChanges = refusesChanges;
+  constructor(rejectsChanges: boolean) {
+    this.#rejectsChanges = rejectsChanges;
   }
 
   start(broker: object): void {
@@ -41,15 +45,22 @@ export class InputRestorer {
     unwatchRunningCode(broker);
   }
 
-  /** The input is watched from the start of an action or a listener, which may take a row out of it before the transaction. */
+  /**
+   * Wraps an action or event listener, so that its input is watched from the start of the handler. Starting at the
+   * transaction would be too late, because the handler may already have moved a row out of `ctx.params` into a
+   * variable.
+   */
   wrapHandler(next: Handler, hasTransactions: boolean): Handler {
     return this.wrapCall((ctx: Context) => {
-      if (hasTransactions) inputs.set(ctx, new CallInput(ctx, this.#refusesChanges));
+      if (hasTransactions) inputs.set(ctx, new CallInput(ctx, this.#rejectsChanges));
       return next(ctx);
     });
   }
 
-  /** What the called code does to `meta` is not blamed on a function that has called it. */
+  /**
+   * Wraps a call of an action, so that the action's changes to `meta` are not attributed to the transaction's function
+   * that has called it.
+   */
   wrapCall<A extends unknown[], R>(next: (...args: A) => R): (...args: A) => R {
     return (...args) => {
       const callers = listRunningTasks().filter((task) => task instanceof WatchedRun);
@@ -62,10 +73,10 @@ export class InputRestorer {
           return callers.every((run) => run.hasEnded);
         },
       };
-      const calling = runAsTask(callee, () => next(...args));
-      const ctx = getField(calling, "ctx") as Context | undefined;
+      const callPromise = runAsTask(callee, () => next(...args));
+      const ctx = getField(callPromise, "ctx") as Context | undefined;
       if (ctx) for (const run of callers) run.callees.push(ctx);
-      return calling;
+      return callPromise;
     };
   }
 
@@ -73,32 +84,35 @@ export class InputRestorer {
     ctx: Context,
     transact: (run: RunFunction<R>) => Promise<R>,
   ): Promise<R> {
-    const input = inputs.get(ctx) ?? new CallInput(ctx, this.#refusesChanges);
+    const input = inputs.get(ctx) ?? new CallInput(ctx, this.#rejectsChanges);
     inputs.set(ctx, input);
-    let last: WatchedRun | undefined;
+    let lastRun: WatchedRun | undefined;
     input.beginTransaction();
     try {
       return await transact(async (attempt, work) => {
-        if (last) input.takeBack(last.attempt);
-        if (last?.error) throw last.error;
+        if (lastRun) input.takeBack(lastRun.attempt);
+        if (lastRun?.error) throw lastRun.error;
         if (!input.mayDefer) attempt.writes.mayDefer = false;
-        const run = new WatchedRun(input, attempt, last);
-        last = run;
-        const running = runAsTask(run, work);
+        const run = new WatchedRun(input, attempt, lastRun);
+        lastRun = run;
+        const runPromise = runAsTask(run, work);
         const result = await (run.previous
-          ? running.finally(() => input.checkIds(run))
-          : running);
+          ? runPromise.finally(() => input.checkIds(run))
+          : runPromise);
         input.checkRun(run);
         return result;
       });
     } finally {
-      for (let run = last; run; run = run.previous) run.hasEnded = true;
+      for (let run = lastRun; run; run = run.previous) run.hasEnded = true;
       input.endTransaction();
     }
   }
 }
 
-/** @returns undefined if the library must not look at the input at all */
+/**
+ * Creates the `InputRestorer` for the given options.
+ * @returns undefined if `restoreInput` and `strict` are both off, so that the input is not watched at all
+ */
 export const createInputRestorer = (options: {
   restoreInput?: boolean;
   strict?: boolean;

@@ -1,26 +1,35 @@
 /**
- * Tells when the code of a task begins and ends to run, whatever it has waited for. Node calls the hook around every callback
- * and after every `await`, and the async context says whose code that is.
+ * Notifies a task whenever its code starts or stops running, across callbacks and `await`. Node calls an async hook
+ * around every callback and after every `await`, and an AsyncLocalStorage tells which task that code belongs to.
  */
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 
 export interface Task {
-  /** The code of others has run last, and its own code follows. */
+  /**
+   * Called when the task's code is about to run after other code. It must not throw, because an error in an async hook
+   * ends the process.
+   */
   resume(): void;
-  /** Its own code has run last, and that of others follows. Neither method may throw, because an error in a hook ends the process. */
+  /**
+   * Called when other code is about to run after the task's code. It must not throw, because an error in an async hook
+   * ends the process.
+   */
   suspend?(): void;
   readonly hasEnded: boolean;
 }
 
-/** A task, and those that have begun it. */
+/** A task together with the tasks inside which it was started, outermost first. */
 type Tasks = readonly Task[] | undefined;
 
 const storage = new AsyncLocalStorage<Tasks>();
-/** Callbacks can run inside each other. */
+/** The tasks of the callbacks that are executing. It is a stack, because a callback can run inside another callback. */
 const stack: Tasks[] = [];
-/** Stays between two callbacks, because the next one is often of the same task. */
-let current: Tasks;
-const users = new Set<object>();
+/**
+ * The tasks whose code has run last. The value is kept after a callback ends, because the next callback often belongs
+ * to the same tasks.
+ */
+let currentTasks: Tasks;
+const hookUsers = new Set<object>();
 
 const hook = createHook({
   before: () => enter(storage.getStore()),
@@ -30,27 +39,33 @@ const hook = createHook({
   },
 });
 
-/** Call it long before the first task, because the hook does not hear of an `await` that has begun earlier. */
-export function watchRunningCode(user: object): void {
-  users.add(user);
+/**
+ * Enables the async hook. Call it long before the first task, because the hook misses any `await` that began while the
+ * hook was disabled.
+ */
+export function watchRunningCode(hookUser: object): void {
+  hookUsers.add(hookUser);
   hook.enable();
 }
 
-/** Jest loads the library anew for each test file, and would keep every copy whose hook is on. */
-export function unwatchRunningCode(user: object): void {
-  users.delete(user);
-  if (users.size > 0) return;
+/**
+ * Disables the async hook when its last user has left. Otherwise Jest, which loads the library again for each test
+ * file, would keep every copy in memory.
+ */
+export function unwatchRunningCode(hookUser: object): void {
+  hookUsers.delete(hookUser);
+  if (hookUsers.size > 0) return;
   hook.disable();
   stack.length = 0;
   switchTo(undefined);
 }
 
-/** Runs `work`, and all that it causes, as the code of the task. */
+/** Runs `work`, and treats it and all asynchronous code that it starts as code of `task`. */
 export function runAsTask<R>(task: Task, work: () => R): R {
-  // A broker that does not run can have transactions too.
-  if (users.size === 0) hook.enable();
-  const outer = storage.getStore()?.filter(({ hasEnded }) => !hasEnded) ?? [];
-  const tasks = [...outer, task];
+  // The hook is enabled here too, because a broker that has not been started can also run transactions.
+  if (hookUsers.size === 0) hook.enable();
+  const outerTasks = storage.getStore()?.filter(({ hasEnded }) => !hasEnded) ?? [];
+  const tasks = [...outerTasks, task];
   enter(tasks);
   try {
     return storage.run(tasks, work);
@@ -66,12 +81,13 @@ function enter(tasks: Tasks): void {
 }
 
 function switchTo(tasks: Tasks): void {
-  if (tasks === current) return;
-  const left = current;
-  current = tasks;
-  if (left) for (const task of left.toReversed()) if (!task.hasEnded) task.suspend?.();
+  if (tasks === currentTasks) return;
+  const previousTasks = currentTasks;
+  currentTasks = tasks;
+  if (previousTasks)
+    for (const task of previousTasks.toReversed()) if (!task.hasEnded) task.suspend?.();
   if (tasks) for (const task of tasks) if (!task.hasEnded) task.resume();
 }
 
-/** The tasks whose code this is. */
+/** Returns the tasks that the calling code belongs to. */
 export const listRunningTasks = (): readonly Task[] => storage.getStore() ?? [];

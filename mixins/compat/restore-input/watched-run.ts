@@ -1,28 +1,35 @@
-/** One run of a transaction's function, and what is known about the changes of the runs before it. */
+/**
+ * Represents one run of a transaction's function. It records which changes to the call's input this run and the earlier
+ * runs may have made.
+ */
 import type { Context } from "moleculer";
 import { InsertedIds } from "../../mongo/inserted-ids.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { getField } from "../../util/values/part-of.ts";
 import {
   type Change,
-  isInPlace,
+  hasNewValue,
   isSameField,
   listPath,
-  type Watched,
+  type WatchedObject,
 } from "./change-finder.ts";
 import type { Task } from "./run-as-task.ts";
 
-/** Changes that one comparison has found after several functions had run, so that any of them may have made them. */
-type UnclaimedChanges = Map<Watched, Change[]>;
+/**
+ * Changes whose author is unknown, because several functions had run before the input was compared. They are grouped by
+ * object.
+ */
+type UnattributedChanges = Map<WatchedObject, Change[]>;
 
 interface Input {
   switchTo(run: WatchedRun | undefined): void;
 }
 
-interface KeptId {
+/** The id of an inserted document that is still stored in a field of the call's input. */
+interface RetainedId {
   readonly change: Change;
   readonly id: unknown;
-  /** The function has certainly made the change. */
+  /** Whether it is certain that the transaction's function has made the change. */
   readonly isOwn: boolean;
   exists(): Promise<boolean>;
 }
@@ -30,20 +37,26 @@ interface KeptId {
 export class WatchedRun implements Task {
   readonly attempt: TransactionAttempt;
   readonly previous: WatchedRun | undefined;
-  /** The calls that it has made. Moleculer copies their `meta` into the caller's when they return. */
+  /**
+   * The contexts of the actions that this run has called. When such a call returns, Moleculer copies its `meta` into
+   * the caller's `meta`.
+   */
   readonly callees: Context[] = [];
-  /** The changes that this run may have made. */
-  readonly unclaimed: UnclaimedChanges[] = [];
-  /** The changes that the earlier runs may have made. */
-  readonly suspected: readonly UnclaimedChanges[];
-  /** The suspected changes that are taken for this function's, oldest first. */
+  /** The changes of unknown origin that this run may have made. */
+  readonly unclaimed: UnattributedChanges[] = [];
+  /** The changes of unknown origin that the earlier runs of the same function may have made. */
+  readonly suspected: readonly UnattributedChanges[];
+  /**
+   * The changes of unknown origin that are now attributed to this function, because a retry has changed the same
+   * fields. Oldest first.
+   */
   readonly claimed: Change[];
-  /** All changes that this run has or may have made, by comparison. */
+  /** All changes that this run has made or may have made, with one entry for each comparison of the input. */
   readonly possibleChanges: { changes: readonly Change[]; isOwn: boolean }[] = [];
-  /** The code that runs is that of an action which the function has called. */
+  /** Whether the executing code belongs to an action that the function has called. */
   isInCallee = false;
   hasEnded = false;
-  /** Why the transaction must fail. */
+  /** If this is set, the transaction must fail with this error. */
   error: Error | undefined;
   readonly #input: Input;
 
@@ -56,7 +69,10 @@ export class WatchedRun implements Task {
     attempt.inserted ??= new InsertedIds();
   }
 
-  /** False once the function has committed or aborted through the session. */
+  /**
+   * Whether the function can still be retried. It is false once the function has committed or aborted through
+   * `tx.session`.
+   */
   get mayRepeat(): boolean {
     return this.attempt.state !== "committing" && this.attempt.session.inTransaction();
   }
@@ -71,65 +87,67 @@ export class WatchedRun implements Task {
   }
 
   isFromCallee(change: Change): boolean {
-    const [part, key = "", deeper] = listPath(change);
+    const [inputField, key = "", nestedKey] = listPath(change);
     const isCopied = ({ meta }: Context): boolean => getField(meta, key) === change.after;
     return (
-      part === "meta" && (this.isInCallee || (!deeper && this.callees.some(isCopied)))
+      inputField === "meta" &&
+      (this.isInCallee || (!nestedKey && this.callees.some(isCopied)))
     );
   }
 
   /**
-   * The function changes a field again that an earlier run is suspected of having changed, as `amount *= 100` would. This
-   * run has then begun with a wrong value, and must be repeated.
+   * Checks whether an earlier run may have changed the same field as `change`. If so, this run has started with a wrong
+   * value, and is marked for another retry. For example, `amount *= 100` would otherwise be applied twice.
    * @returns the earlier changes of that field
    */
   claimEarlierChanges(change: Change): Change[] {
     if (!this.mayRepeat) return [];
-    const found = this.#takeSuspected(change);
-    this.claimed.push(...found);
-    if (found.length > 0) this.attempt.mustRepeat = true;
-    return found;
+    const earlierChanges = this.#takeSuspectedChanges(change);
+    this.claimed.push(...earlierChanges);
+    if (earlierChanges.length > 0) this.attempt.mustRepeat = true;
+    return earlierChanges;
   }
 
   /**
-   * Finds the fields that still hold the id of a document which an earlier run has inserted, and which does not exist. Each is
-   * found once. It is `doubtful` if the caller may have chosen that id before the transaction.
+   * Finds the input fields that hold the id of a document that an earlier run has inserted, but that does not exist
+   * after the rollback. Each field is returned only once. A change is doubtful if the caller may have chosen the id
+   * before the transaction.
    */
   async takeRolledBackIds(): Promise<{ own: Change[]; doubtful: Change[] }> {
-    const [own, doubtful] = [new Set<Change>(), new Set<Change>()];
+    const [certainChanges, doubtfulChanges] = [new Set<Change>(), new Set<Change>()];
     for (let run = this.previous; run; run = run.previous)
-      for (const { change, id, isOwn, exists } of run.#takeKeptIds()) {
+      for (const { change, id, isOwn: isCertain, exists } of run.#takeRetainedIds()) {
         if (this.attempt.inserted?.find(id) || (await exists())) continue;
-        (isOwn ? own : doubtful).add(change);
+        (isCertain ? certainChanges : doubtfulChanges).add(change);
       }
-    for (const change of own) this.#takeSuspected(change);
-    return { own: [...own], doubtful: [...doubtful] };
+    for (const change of certainChanges) this.#takeSuspectedChanges(change);
+    return { own: [...certainChanges], doubtful: [...doubtfulChanges] };
   }
 
-  /** The fields that still hold an id which this run has inserted. */
-  *#takeKeptIds(): Generator<KeptId> {
-    for (const { changes, isOwn } of this.possibleChanges.splice(0))
+  /** Yields the input fields that still hold the id of a document that this run has inserted. */
+  *#takeRetainedIds(): Generator<RetainedId> {
+    for (const { changes, isOwn: isCertain } of this.possibleChanges.splice(0))
       for (const change of changes) {
         const id = getField(change.after, "_id") ?? change.after;
         const document = this.attempt.inserted?.find(id);
-        if (document && isInPlace(change))
+        if (document && hasNewValue(change))
           yield {
             change,
             id,
-            isOwn: isOwn || document.isGenerated,
+            isOwn: isCertain || document.isGenerated,
             exists: document.exists,
           };
       }
   }
 
-  #takeSuspected(change: Change): Change[] {
-    const found: Change[] = [];
-    for (const byObject of this.suspected)
+  #takeSuspectedChanges(change: Change): Change[] {
+    const earlierChanges: Change[] = [];
+    for (const changesByObject of this.suspected)
       for (const field of [change.of.addedBy ?? change, change]) {
-        const others = byObject.get(field.of) ?? [];
-        const at = others.findIndex((one) => isSameField(one, field));
-        if (at >= 0) found.push(...others.splice(at, 1));
+        const candidates = changesByObject.get(field.of) ?? [];
+        const index = candidates.findIndex((candidate) => isSameField(candidate, field));
+        if (index >= 0) earlierChanges.push(...candidates.splice(index, 1));
       }
-    return found;
+    return earlierChanges;
   }
 }

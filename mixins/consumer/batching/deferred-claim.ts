@@ -3,7 +3,7 @@
  * before the handler runs. A `pure` handler has no effect outside its transaction, so it can safely run for a
  * duplicate. Its inbox entry is therefore sent together with its writes, and a duplicate rolls back both.
  */
-import { claim, isAlreadyDone } from "../../idempotency/inbox.ts";
+import { addInboxEntries, isInboxDuplicate } from "../../idempotency/inbox.ts";
 import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
 import {
   buildInboxEntry,
@@ -32,7 +32,7 @@ export async function tryDeferredClaim<W extends TransactionItem>(
   if (!mayDefer) return false;
   try {
     await commitDelivery(context, abort, async (run, now) => {
-      claim(
+      addInboxEntries(
         context.db,
         run,
         items.map((item) => buildInboxEntry(context, item, 1, now)),
@@ -43,7 +43,7 @@ export async function tryDeferredClaim<W extends TransactionItem>(
     return true;
   } catch (error) {
     const isConclusive =
-      isAlreadyDone(error, context.db) ||
+      isInboxDuplicate(error, context.db) ||
       affectsAllOperations(error) ||
       isWriteConflict(error);
     // A failed batch needs no second run here, because the caller retries its events one by one.

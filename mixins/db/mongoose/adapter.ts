@@ -1,12 +1,14 @@
 /**
- * An adapter of moleculer-db for a Mongoose model: every change of an entity and its event are one transaction. Moleculer
- * clones adapters with the schema, which loses `#private` members.
- * The generic overloads let it pass as moleculer-db's `DbAdapter`, whose results are never null, and whose `clear` has none.
+ * An adapter for moleculer-db that uses a Mongoose model, and stores every change of an entity in one transaction with
+ * its event.
+ *
+ * The class has no `#private` members, because Moleculer clones the adapter with the service's schema, which would lose
+ * them. The generic overloads exist only to match moleculer-db's type `DbAdapter`, whose methods never return null.
  */
 import type { Service, ServiceBroker } from "moleculer";
 import type { Document } from "mongodb";
-import { ambientClients } from "../../mongo/scope.ts";
-import { backboneOf } from "../../service/backbone-of-service.ts";
+import { mongooseEnabledClients } from "../../mongo/scope.ts";
+import { getBackbone } from "../../service/backbone-of-service.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { getField } from "../../util/values/part-of.ts";
 import {
@@ -16,7 +18,7 @@ import {
   pickChanged,
 } from "../entity-events.ts";
 import type { Search } from "../search.ts";
-import { takesPart } from "./middleware.ts";
+import { joinsTransactions } from "./middleware.ts";
 import {
   type Connection,
   DISCONNECTED,
@@ -25,19 +27,31 @@ import {
   type Query,
 } from "./types.ts";
 
-/** The connections that an adapter has opened, with their users. The last one closes it. */
-const opened = new WeakMap<Connection, Set<object>>();
+/**
+ * For each connection that an adapter has opened, the adapters that use it. The last adapter to disconnect closes the
+ * connection.
+ */
+const adaptersByConnection = new WeakMap<Connection, Set<object>>();
 
-/** @example { mixins: [DbService, outboxMixin()], adapter: new MongooseOutboxAdapter(uri), model: Post } */
+/**
+ * A moleculer-db adapter for a Mongoose model. It publishes an event for every created, updated or removed entity.
+ * @example { mixins: [DbService, outboxMixin()], adapter: new MongooseOutboxAdapter(uri), model: Post }
+ */
 export class MongooseOutboxAdapter {
-  /** Tells the mixins that it needs the running call and transaction. */
+  /**
+   * Marks this adapter as publishing events. `outboxMixin()` rejects a moleculer-db service whose adapter lacks this
+   * flag.
+   */
   readonly writesEvents = true;
   readonly uri: string | undefined;
   readonly options: object | undefined;
   declare service: DbService;
   declare model: Model;
 
-  /** Leave `uri` out if the application connects Mongoose itself. */
+  /**
+   * Creates the adapter.
+   * @param uri the connection string for Mongoose. Omit it if your application connects Mongoose itself
+   */
   constructor(uri?: string, options?: object) {
     this.uri = uri;
     this.options = options;
@@ -51,7 +65,10 @@ export class MongooseOutboxAdapter {
         `${service.name} has the MongooseOutboxAdapter, but no model`,
         "set model: mongoose.model(name, schema)",
       );
-    if (!ambientClients.has(backboneOf(service).client) || !takesPart(this.model.db.base))
+    if (
+      !mongooseEnabledClients.has(getBackbone(service).client) ||
+      !joinsTransactions(this.model.db.base)
+    )
       throw new SetupError(
         `The model of ${service.name} would not join its transactions`,
         "add mongooseTransactions(mongoose) to the broker's middlewares",
@@ -66,16 +83,16 @@ export class MongooseOutboxAdapter {
   async connect(): Promise<void> {
     const { db } = this.model;
     if (this.uri && db.readyState === DISCONNECTED) {
-      opened.set(db, opened.get(db) ?? new Set());
+      adaptersByConnection.set(db, adaptersByConnection.get(db) ?? new Set());
       await db.openUri(this.uri, this.options);
     } else await db.asPromise();
-    opened.get(db)?.add(this);
+    adaptersByConnection.get(db)?.add(this);
   }
   async disconnect(): Promise<void> {
     const { db } = this.model;
-    const users = opened.get(db);
-    if (!users?.delete(this) || users.size > 0) return;
-    opened.delete(db);
+    const adapters = adaptersByConnection.get(db);
+    if (!adapters?.delete(this) || adapters.size > 0) return;
+    adaptersByConnection.delete(db);
     await db.close();
   }
 
@@ -132,32 +149,41 @@ export class MongooseOutboxAdapter {
       this.model.findOneAndDelete(byId(id)).exec(),
     );
   }
-  /** One event for each entity that has changed. */
+  /** Updates the matching entities, publishes one event for each entity that has changed, and returns their number. */
   async updateMany(query: Document, update: Document): Promise<number> {
     const { model } = this;
-    const changed = await changeEntities(this.service, "updated", async () => {
+    const changedEntities = await changeEntities(this.service, "updated", async () => {
       const ids = (await this.find({ query })).map(({ _id }) => _id);
-      // As stored, because the model may hide the field that changes, or the changed entity.
-      const read = () => model.collection.find({ _id: { $in: ids } }).toArray();
-      const before = await read();
+      // The raw documents are compared, because the model may hide the changed field, or the whole entity after the
+      // change.
+      const readRawDocs = () => model.collection.find({ _id: { $in: ids } }).toArray();
+      const docsBefore = await readRawDocs();
       await model.updateMany({ $and: [query, { _id: { $in: ids } }] }, update).exec();
-      const after = pickChanged(before, await read(), model.db.base.mongo.BSON);
-      const shown = await this.findByIds(after.map(({ _id }) => _id));
-      const byKey = new Map(shown.map((entity) => [String(entity._id), entity]));
-      return after.map(
-        ({ _id }) => byKey.get(String(_id)) ?? model.hydrate({ _id }, { _id: 1 }),
+      const changedDocs = pickChanged(
+        docsBefore,
+        await readRawDocs(),
+        model.db.base.mongo.BSON,
+      );
+      const visibleEntities = await this.findByIds(changedDocs.map(({ _id }) => _id));
+      const entitiesById = new Map(
+        visibleEntities.map((entity) => [String(entity._id), entity]),
+      );
+      return changedDocs.map(
+        ({ _id }) => entitiesById.get(String(_id)) ?? model.hydrate({ _id }, { _id: 1 }),
       );
     });
-    return changed.length;
+    return changedEntities.length;
   }
-  /** One event for each entity. */
+  /** Deletes the matching entities, publishes one event for each, and returns their number. */
   async removeMany(query: Document): Promise<number> {
-    const removed = await changeEntities(this.service, "removed", async () => {
-      const found = await this.find({ query });
-      await this.model.deleteMany({ _id: { $in: found.map(({ _id }) => _id) } }).exec();
-      return found;
+    const removedEntities = await changeEntities(this.service, "removed", async () => {
+      const entities = await this.find({ query });
+      await this.model
+        .deleteMany({ _id: { $in: entities.map(({ _id }) => _id) } })
+        .exec();
+      return entities;
     });
-    return removed.length;
+    return removedEntities.length;
   }
   clear(): Promise<number>;
   clear<T>(): Promise<T>;
@@ -167,7 +193,8 @@ export class MongooseOutboxAdapter {
 
   entityToObject(entity: Entity): Document {
     const json: Document = { ...entity.toJSON(), _id: String(entity._id) };
-    // `settings.populates` looks for the ids under the name of the virtual field.
+    // Each virtual reference gets the ids from its `localField`, because `settings.populates` looks for them under the
+    // virtual's name.
     for (const [name, { options }] of Object.entries(this.model.schema.virtuals))
       if (typeof options?.localField === "string") json[name] = json[options.localField];
     return json;
@@ -183,7 +210,7 @@ export class MongooseOutboxAdapter {
   }
 }
 
-/** `$eq`, because moleculer-db lets callers send an object as the id. */
+/** Builds the filter for an id. It uses `$eq`, because a caller could send an object with a query operator as the id. */
 const byId = (id: unknown): Document => ({ _id: { $eq: id ?? null } });
 
 function buildFilter({ query = {}, search, searchFields }: Search): Document {

@@ -1,32 +1,36 @@
 /**
- * Sends the operations that models make during a transaction through the backbone's client, because a session belongs to
- * one client. So they are queued and fail like all others, with the errors of our copy of the driver.
+ * Redirects the operations of Mongoose models to the library's MongoClient during a transaction, because a session
+ * works only with the client that has created it. These operations are then queued like all others of the transaction,
+ * and throw the errors of the library's driver.
  */
 import { AbstractCursor, type Db, type Document, type MongoClient } from "mongodb";
-import { guardCollection, METHODS } from "../../mongo/guard-collection.ts";
+import { guardCollection, METHOD_ARGUMENTS } from "../../mongo/guard-collection.ts";
 import type { Run } from "../../mongo/run.ts";
-import { findAmbient } from "../../mongo/scope.ts";
-import { readMembers } from "../../mongo/sharding.ts";
+import { findMongooseRun } from "../../mongo/scope.ts";
+import { readClusterMembers } from "../../mongo/sharding.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { getField } from "../../util/values/part-of.ts";
-import { exportValue, importValue } from "./bson.ts";
+import { toLibraryBson, toMongooseBson } from "./bson.ts";
 import type { Connection, ModelCollection, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 
-/** @param takesPart the instances of Mongoose share this class, and only the given ones join */
+/**
+ * Patches Mongoose's `Collection` class, so that operations inside a transaction use that transaction.
+ * @param joinsTransactions tells which Mongoose instances are redirected, because all instances share the patched class
+ */
 export function redirectCollections(
   { Collection }: Mongoose,
-  takesPart: (mongoose: Mongoose) => boolean,
+  joinsTransactions: (mongoose: Mongoose) => boolean,
 ): void {
-  for (const [method, { length }] of Object.entries(METHODS))
+  for (const [method, { length }] of Object.entries(METHOD_ARGUMENTS))
     wrapMethod(Collection.prototype, method, (collection, args, original) => {
-      const run = findAmbient(getField(args[length - 1], "session"));
-      return run && takesPart(collection.conn.base)
+      const run = findMongooseRun(getField(args[length - 1], "session"));
+      return run && joinsTransactions(collection.conn.base)
         ? send(
             run,
             collection,
             method,
-            Array.from({ length }, (_, at) => args[at]),
+            Array.from({ length }, (_, index) => args[index]),
           )
         : original();
     });
@@ -44,23 +48,29 @@ function send(
   const collection = guardCollection(
     client.db(databaseName).collection(name, bsonOptions),
   );
-  // The driver would give the id to the copy.
+  // The id is generated here, because the driver gets only a copy of the document, and would set the id on that copy.
   if (method.startsWith("insert"))
     for (const document of [args[0]].flat() as Document[])
       document._id ??= new BSON.ObjectId();
   const { session: _, signal, ...options }: Document = args.at(-1) ?? {};
   const result: AbstractCursor | Promise<unknown> = Reflect.get(collection, method)(
-    ...args.slice(0, -1).map((one) => importValue(one, BSON)),
-    { ...(importValue(options, BSON) as Document), signal, session },
+    ...args.slice(0, -1).map((argument) => toLibraryBson(argument, BSON)),
+    { ...(toLibraryBson(options, BSON) as Document), signal, session },
   );
-  const convert = (value: unknown): unknown => exportValue(value, BSON);
+  const convert = (value: unknown): unknown => toMongooseBson(value, BSON);
   return result instanceof AbstractCursor ? result.map(convert) : result.then(convert);
 }
 
-/** For each client of Mongoose, the backbone's client that has the same replica set. */
-const verified = new WeakMap<MongoClient, MongoClient>();
+/**
+ * Maps each client of Mongoose to the library's client, once it is verified that both are connected to the same
+ * cluster.
+ */
+const verifiedClients = new WeakMap<MongoClient, MongoClient>();
 
-/** The comparison of the servers is queued before the operation, and its failure ends the attempt. */
+/**
+ * Returns the database of a Mongoose connection. At the first use, it also queues a check that the connection leads to
+ * the library's MongoDB cluster. If that check fails, the transaction fails.
+ */
 function checkConnection(run: Run, connection: Connection): Db {
   const { client } = run.attempt;
   const { db } = connection;
@@ -69,31 +79,34 @@ function checkConnection(run: Run, connection: Connection): Db {
       "A model was used in a transaction before Mongoose had connected",
       "call mongoose.connect() before broker.start(), or await it in started()",
     );
-  const theirs = connection.getClient();
-  if (verified.get(theirs) !== client) {
+  const mongooseClient = connection.getClient();
+  if (verifiedClients.get(mongooseClient) !== client) {
     run.assertOpen();
-    void run.enqueue([], () => verify(theirs, client, db.databaseName));
+    void run.enqueue([], () =>
+      verifySameCluster(mongooseClient, client, db.databaseName),
+    );
   }
   return db;
 }
 
-async function verify(
-  theirs: MongoClient,
-  ours: MongoClient,
+async function verifySameCluster(
+  mongooseClient: MongoClient,
+  libraryClient: MongoClient,
   database: string,
 ): Promise<void> {
-  if (verified.get(theirs) === ours) return;
-  // Ours first, so that an outage is recognised as one.
-  const [own, other] = [
-    await readMembers(ours.db(database)),
-    await readMembers(theirs.db(database)),
+  if (verifiedClients.get(mongooseClient) === libraryClient) return;
+  // The library's client is queried first, because only its errors are recognised as an outage of MongoDB.
+  const [libraryServers, mongooseServers] = [
+    await readClusterMembers(libraryClient.db(database)),
+    await readClusterMembers(mongooseClient.db(database)),
   ];
-  const isSame =
-    own.setName === other.setName && other.hosts.some((host) => own.hosts.includes(host));
-  if (!isSame || theirs.options.autoEncryption)
+  const isSameCluster =
+    libraryServers.setName === mongooseServers.setName &&
+    mongooseServers.hosts.some((host) => libraryServers.hosts.includes(host));
+  if (!isSameCluster || mongooseClient.options.autoEncryption)
     throw new SetupError(
-      `A model can't join the transaction, because its connection ${isSame ? "encrypts fields" : "leads to another MongoDB than that of backbone()"}`,
+      `A model can't join the transaction, because its connection ${isSameCluster ? "encrypts fields" : "leads to another MongoDB than that of backbone()"}`,
       "use the model outside of transactions, or define it on a `new Mongoose()` of its own, which never joins",
     );
-  verified.set(theirs, ours);
+  verifiedClients.set(mongooseClient, libraryClient);
 }

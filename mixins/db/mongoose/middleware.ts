@@ -1,7 +1,10 @@
-/** `mongooseTransactions()`: models take part in the transaction in whose function they are used. */
+/**
+ * Defines the middleware `mongooseTransactions()`, which makes Mongoose models use the transaction inside which they
+ * are called.
+ */
 
 import type { Middleware, ServiceBroker } from "moleculer";
-import { ambientClients } from "../../mongo/scope.ts";
+import { mongooseEnabledClients } from "../../mongo/scope.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { asMiddleware } from "../../util/process/moleculer.ts";
 import { getField } from "../../util/values/part-of.ts";
@@ -12,21 +15,24 @@ import { restoreDocuments } from "./restore-documents.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
 
 const instances = new Set<Mongoose>();
-const wrapped = new WeakSet<object>();
+const patchedModelClasses = new WeakSet<object>();
 
-export const takesPart = (mongoose: unknown): boolean =>
+export const joinsTransactions = (mongoose: unknown): boolean =>
   instances.has(mongoose as Mongoose);
-const isTheirs = (client: unknown): boolean =>
+const isMongooseClient = (client: unknown): boolean =>
   [...instances].some(({ connections }) =>
-    connections.some((one) => one.getClient() === client),
+    connections.some((connection) => connection.getClient() === client),
   );
 
 /**
+ * Creates a middleware that makes your Mongoose models part of the library's transactions, without passing them a
+ * session. List it after `backbone()`.
  * @example new ServiceBroker({ middlewares: [backbone(options), mongooseTransactions(mongoose)] })
- * @throws SetupError
+ * @throws SetupError if the argument is not Mongoose 8 or 9
  */
 export function mongooseTransactions(instance: { version: string }): Middleware {
-  // Also finds the instance behind `import * as mongoose`.
+  // `connection.base` is the real Mongoose instance, even if the caller has passed the namespace of `import * as
+  // mongoose`.
   const mongoose = getField(getField(instance, "connection"), "base") as
     | Mongoose
     | undefined;
@@ -38,12 +44,12 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
         : 'pass it the default export of "mongoose"',
     );
   instances.add(mongoose);
-  if (!wrapped.has(mongoose.Model)) {
-    wrapped.add(mongoose.Model);
-    redirectCollections(mongoose, takesPart);
-    trackModels(mongoose, takesPart);
+  if (!patchedModelClasses.has(mongoose.Model)) {
+    patchedModelClasses.add(mongoose.Model);
+    redirectCollections(mongoose, joinsTransactions);
+    trackModels(mongoose, joinsTransactions);
     restoreDocuments(mongoose);
-    warnOfDriverWrites(mongoose, isTheirs);
+    warnOfDriverWrites(mongoose, isMongooseClient);
   }
   return asMiddleware({
     name: "MongooseTransactions",
@@ -53,11 +59,15 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
           "mongooseTransactions() has found no backbone",
           "list it after backbone() in the broker's middlewares",
         );
-      ambientClients.add(backbone.client);
+      mongooseEnabledClients.add(backbone.client);
     },
     async starting() {
-      const opening = mongoose.connections.filter((one) => one.readyState === CONNECTING);
-      await Promise.allSettled(opening.map((one) => one.asPromise()));
+      const pendingConnections = mongoose.connections.filter(
+        (connection) => connection.readyState === CONNECTING,
+      );
+      await Promise.allSettled(
+        pendingConnections.map((connection) => connection.asPromise()),
+      );
     },
   });
 }

@@ -1,108 +1,126 @@
 /**
- * A document may be older than the transaction that changes it. After a rollback it gets back its values and its list of
- * changes, so that the next run neither adds twice nor runs a hook on that hook's own result.
+ * Restores Mongoose documents after a rollback, because a document may have been loaded before the transaction that
+ * changes it. The document gets back its values and its list of modified paths. Otherwise a retry would apply `votes +=
+ * 1` twice, or run a save hook on that hook's own result.
  */
 
-import { findAmbient } from "../../mongo/scope.ts";
+import { findMongooseRun } from "../../mongo/scope.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { Checkpoint } from "../../util/values/checkpoint.ts";
 import { getField } from "../../util/values/part-of.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 
-/** `new`: made during the attempt, so the next one makes its own. */
-type Known = "new" | { isChanged: boolean };
+/**
+ * A document's state in one attempt of a transaction. `new` means that the attempt has created the document. Such a
+ * document is not restored, because a retry creates it again.
+ */
+type DocumentState = "new" | { isChanged: boolean };
 
-const knownByAttempt = new WeakMap<TransactionAttempt, WeakMap<object, Known>>();
+const statesByAttempt = new WeakMap<TransactionAttempt, WeakMap<object, DocumentState>>();
 
-function getKnown(attempt: TransactionAttempt): WeakMap<object, Known> {
-  const known = knownByAttempt.get(attempt) ?? new WeakMap<object, Known>();
-  knownByAttempt.set(attempt, known);
-  return known;
+function getDocumentStates(attempt: TransactionAttempt): WeakMap<object, DocumentState> {
+  const states = statesByAttempt.get(attempt) ?? new WeakMap<object, DocumentState>();
+  statesByAttempt.set(attempt, states);
+  return states;
 }
 
 export function restoreDocuments({ Document: { prototype } }: Mongoose): void {
-  const before = (
+  const runBefore = (
     method: string,
-    note: (attempt: TransactionAttempt, entity: Entity) => void,
+    record: (attempt: TransactionAttempt, entity: Entity) => void,
   ): void =>
     wrapMethod(prototype, method, (entity, _, original) => {
-      const attempt = findAmbient()?.attempt;
-      if (attempt) note(attempt, entity);
+      const attempt = findMongooseRun()?.attempt;
+      if (attempt) record(attempt, entity);
       return original();
     });
-  before("$__buildDoc", (attempt, entity) => getKnown(attempt).set(entity, "new"));
-  // An array or a nested object is read before it is changed, and tells its document only afterwards.
-  before("get", (attempt, entity) => remember(attempt, entity, false));
+  runBefore("$__buildDoc", (attempt, entity) =>
+    getDocumentStates(attempt).set(entity, "new"),
+  );
+  // The state is saved at the first read, because an array or a nested object tells its document of a change only after
+  // the change. Code must read the array before it can change it.
+  runBefore("get", (attempt, entity) => remember(attempt, entity, false));
   for (const method of ["set", "$set", "markModified"])
-    before(method, (attempt, entity) => remember(attempt, entity, true));
-  // Mongoose marks a deleted document with this setter, and would send nothing for it in the next run.
+    runBefore(method, (attempt, entity) => remember(attempt, entity, true));
+  // A deletion is undone too. Mongoose marks a deleted document with this setter, and would then skip the delete in a
+  // retry.
   wrapMethod(prototype, "$isDeleted", (entity, args, original) => {
-    const attempt = findAmbient()?.attempt;
+    const attempt = findMongooseRun()?.attempt;
     if (attempt && args.length > 0) rememberSaved(attempt, entity);
     return original();
   });
 }
 
-/** Also for a new document, which the program may keep for the next run. */
+/**
+ * Remembers the state of a document that is being saved or deleted, to restore it after a rollback. This includes a new
+ * document, because the application may reuse it in the retry.
+ */
 export function rememberSaved(attempt: TransactionAttempt, entity: Entity): void {
-  const known = getKnown(attempt);
-  if (known.get(entity) === "new") known.delete(entity);
+  const states = getDocumentStates(attempt);
+  if (states.get(entity) === "new") states.delete(entity);
   remember(attempt, entity, true);
 }
 
-function remember(attempt: TransactionAttempt, part: Entity, isChanged: boolean): void {
-  const known = getKnown(attempt);
-  if (known.get(part) === "new") return;
-  const entity = findOwner(part);
-  const state = known.get(entity);
+function remember(
+  attempt: TransactionAttempt,
+  document: Entity,
+  isChanged: boolean,
+): void {
+  const states = getDocumentStates(attempt);
+  if (states.get(document) === "new") return;
+  const entity = findRootDocument(document);
+  const state = states.get(entity);
   if (state === "new" || !entity._doc) return;
   if (state) {
     state.isChanged ||= isChanged;
     return;
   }
-  const noted = { isChanged };
-  known.set(entity, noted);
-  const checkpoint = new Checkpoint(entity, openValue);
-  // What other code has changed in a document that the function has only read must stay.
-  attempt.rollbackHooks.push(() => noted.isChanged && checkpoint.restore());
+  const newState = { isChanged };
+  states.set(entity, newState);
+  const checkpoint = new Checkpoint(entity, saveMongooseValue);
+  // A document that the transaction has only read is not restored, because that would undo the changes of other code.
+  attempt.rollbackHooks.push(() => newState.isChanged && checkpoint.restore());
 }
 
-/** `ownerDocument()` would remember its answer, also for a subdocument that gets its parent later. */
-function findOwner(entity: Entity, depth = 0): Entity {
+/**
+ * Returns the top-level document of a subdocument. Mongoose's `ownerDocument()` is not used, because it caches its
+ * result, which is wrong for a subdocument that gets its parent later.
+ */
+function findRootDocument(entity: Entity, depth = 0): Entity {
   const parent = depth < 100 && entity.$isSubdocument && entity.$parent();
-  return parent ? findOwner(parent, depth + 1) : entity;
+  return parent ? findRootDocument(parent, depth + 1) : entity;
 }
 
-function openValue(value: object, checkpoint: Checkpoint): unknown[] | undefined {
+function saveMongooseValue(value: object, checkpoint: Checkpoint): unknown[] | undefined {
   if (getField(value, "isMongooseArray"))
-    return openArray(value as TrackedArray, checkpoint);
+    return saveMongooseArray(value as TrackedArray, checkpoint);
   if (!getField(value, "$isMongooseDocumentPrototype")) return undefined;
-  const { _doc, $__ } = value as Insides;
+  const { _doc, $__ } = value as DocumentInternals;
   checkpoint.saveMembers(value);
   checkpoint.saveMembers($__);
   return [_doc, $__.primitiveAtomics, ...checkpoint.saveMembers($__.activePaths)];
 }
 
-interface Insides {
+interface DocumentInternals {
   readonly _doc: object;
   readonly $__: { activePaths: object; primitiveAtomics?: object };
 }
 
 interface TrackedArray {
-  /** The items, without the proxy that notes changes. */
+  /** The plain array behind Mongoose's change-tracking proxy. */
   readonly __array: unknown[];
-  /** The `$push`, `$pull` and so on that it has noted for the next save. */
+  /** Returns the operations, such as `$push` and `$pull`, that Mongoose has recorded for the next save. */
   $atomics(): Record<string, unknown>;
 }
 
-function openArray(array: TrackedArray, checkpoint: Checkpoint): unknown[] {
+function saveMongooseArray(array: TrackedArray, checkpoint: Checkpoint): unknown[] {
   const atomics = { ...array.$atomics() };
-  // A save replaces the object.
+  // `$atomics()` is called again at the restore, because a save replaces the object that it returns.
   checkpoint.onRestore(() => {
-    const noted = array.$atomics();
-    for (const operator of Object.keys(noted)) delete noted[operator];
-    Object.assign(noted, atomics);
+    const currentAtomics = array.$atomics();
+    for (const operator of Object.keys(currentAtomics)) delete currentAtomics[operator];
+    Object.assign(currentAtomics, atomics);
   });
   return [...checkpoint.saveMembers(array.__array), ...Object.values(atomics)];
 }

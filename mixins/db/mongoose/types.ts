@@ -1,4 +1,4 @@
-/** The parts of Mongoose that the library uses. */
+/** Types for the parts of Mongoose that the library uses, so that the library does not depend on the package. */
 import type { BSON, Collection, Db, Document, MongoClient } from "mongodb";
 
 export interface Mongoose {
@@ -34,7 +34,7 @@ export interface ModelCollection {
   readonly name: string;
 }
 
-/** A document of a model. */
+/** A Mongoose document, which is an instance of a model. */
 export interface Entity extends Document {
   isNew: boolean;
   readonly $__schema: { options: { versionKey: string | false } };

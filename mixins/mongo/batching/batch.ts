@@ -1,16 +1,25 @@
 /**
- * Isolates the handlers that share a transaction, the members of a batch. A handler would see an earlier one's writes through
- * `tx`, but not by any other way, and MongoDB would report no conflict between them. So the batch is given up if a handler that
- * is not pure touches what an earlier one has written. A batch without such an overlap has the same effect as simultaneous
- * transactions without a conflict.
+ * Detects overlaps between the event handlers that share one transaction (a batch). Each handler is a member of the
+ * batch.
+ *
+ * A handler sees the uncommitted writes of earlier members through `tx`, but not through other reads, and MongoDB
+ * reports no conflicts within a transaction. So the batch is rolled back if a handler touches a document that an
+ * earlier member has written, unless the handler is marked `pure`. Without such an overlap, a batch has the same effect
+ * as separate transactions.
  */
 import { isPlainObject } from "../../util/values/checkpoint.ts";
 import { getField } from "../../util/values/part-of.ts";
 
-/** The ids of the documents that an operation can touch. undefined: any of its collection. */
-export type Ids = readonly string[] | undefined;
+/**
+ * The ids of the documents that an operation can touch. It is undefined if the operation can touch any document of its
+ * collection.
+ */
+export type DocumentIds = readonly string[] | undefined;
 
-/** The batch is given up at this member, counted from 0. Nothing was committed, and nobody has failed. */
+/**
+ * Thrown to roll back a batch of handlers, because one handler can't share the transaction. This does not count as a
+ * failure of any handler. `member` is that handler's position in the batch, counted from 0.
+ */
 export class BatchEnded extends Error {
   readonly member: number;
   readonly reason: "overlap" | "call";
@@ -23,72 +32,90 @@ export class BatchEnded extends Error {
   }
 }
 
-/** Which member was the first to write to a collection: in any way (`first`), to unknown ids (`unnamed`), and to each id. */
-interface Writers {
+/**
+ * For one collection, the positions of the first handlers in the batch that have written to it: to any document, with a
+ * filter that has no ids, and to each id.
+ */
+interface FirstWriters {
   readonly first: number;
   unnamed: number;
   readonly byId: Map<string, number>;
 }
 
-interface Member {
-  /** The handler uses nothing but `tx`, so it may read and change what earlier members have written. */
+interface BatchHandlerOptions {
+  /**
+   * Whether the handler accesses data only through `tx`. It may then read and change what earlier handlers of the batch
+   * have written.
+   */
   readonly pure?: boolean;
   /**
-   * A handler with `handleAll` has asked for batches, so it accepts that its action calls are repeated if another event fails.
+   * Set if the handler takes several events at once. Such a handler may call actions inside a batch, because its author
+   * accepts that the calls are repeated if another event fails.
    */
   readonly handleAll?: unknown;
 }
 
-const NOBODY = Number.POSITIVE_INFINITY;
+const NO_MEMBER = Number.POSITIVE_INFINITY;
 
 export class Batch {
-  readonly #written = new Map<string, Writers>();
-  #member = -1;
-  /** The first member that has used the session itself, and so may have written anything. */
-  #unseen = NOBODY;
-  #handler: Member | undefined;
+  readonly #writersByNamespace = new Map<string, FirstWriters>();
+  #memberIndex = -1;
+  /** The position of the first handler that has used `tx.session` directly, and so may have written to any collection. */
+  #firstSessionUser = NO_MEMBER;
+  #handler: BatchHandlerOptions | undefined;
   #hasOverlap = false;
 
-  /** @param handler undefined: the backbone's own work */
-  beginMember(handler: Member | undefined): void {
-    this.#member++;
+  /**
+   * Call it before each handler of the batch runs.
+   * @param handler undefined if the library itself does the work, without a handler
+   */
+  beginMember(handler: BatchHandlerOptions | undefined): void {
+    this.#memberIndex++;
     this.#handler = handler;
     this.#hasOverlap = false;
   }
 
-  /** @throws BatchEnded */
+  /**
+   * Call it after each handler of the batch has run.
+   * @throws BatchEnded if the handler is not `pure`, and has touched what an earlier handler has written
+   */
   endMember(): void {
     if (this.#hasOverlap && this.#handler && !this.#handler.pure)
-      throw new BatchEnded(this.#member, this.#handler, "overlap");
+      throw new BatchEnded(this.#memberIndex, this.#handler, "overlap");
   }
 
-  /** A called action commits by itself, and must not do so again because another member fails. */
+  /**
+   * Returns the error that ends the batch if the current handler calls an action, or undefined if the call is allowed.
+   * A called action commits separately, so it would take effect twice if the batch were retried because of another
+   * handler.
+   */
   refuseCall(): BatchEnded | undefined {
     return this.#handler?.handleAll
       ? undefined
-      : new BatchEnded(this.#member, this.#handler, "call");
+      : new BatchEnded(this.#memberIndex, this.#handler, "call");
   }
 
-  read(namespace: string, ids?: Ids): void {
-    this.#meet(this.#unseen);
-    const writers = this.#written.get(namespace);
+  read(namespace: string, ids?: DocumentIds): void {
+    this.#checkOverlap(this.#firstSessionUser);
+    const writers = this.#writersByNamespace.get(namespace);
     if (!writers) return;
-    this.#meet(ids ? writers.unnamed : writers.first);
-    for (const id of ids ?? []) this.#meet(writers.byId.get(id) ?? NOBODY);
+    this.#checkOverlap(ids ? writers.unnamed : writers.first);
+    for (const id of ids ?? []) this.#checkOverlap(writers.byId.get(id) ?? NO_MEMBER);
   }
 
   readAnything(): void {
-    this.#meet(this.#unseen);
-    for (const { first } of this.#written.values()) this.#meet(first);
+    this.#checkOverlap(this.#firstSessionUser);
+    for (const { first: firstWriter } of this.#writersByNamespace.values())
+      this.#checkOverlap(firstWriter);
   }
 
-  write(namespace: string, ids: Ids): void {
+  write(namespace: string, ids: DocumentIds): void {
     this.read(namespace, ids);
-    const member = this.#member;
-    let writers = this.#written.get(namespace);
+    const member = this.#memberIndex;
+    let writers = this.#writersByNamespace.get(namespace);
     if (!writers) {
-      writers = { first: member, unnamed: NOBODY, byId: new Map() };
-      this.#written.set(namespace, writers);
+      writers = { first: member, unnamed: NO_MEMBER, byId: new Map() };
+      this.#writersByNamespace.set(namespace, writers);
     }
     if (!ids) writers.unnamed = Math.min(writers.unnamed, member);
     for (const id of ids ?? []) if (!writers.byId.has(id)) writers.byId.set(id, member);
@@ -96,32 +123,46 @@ export class Batch {
 
   writeAnything(): void {
     this.readAnything();
-    this.#unseen = Math.min(this.#unseen, this.#member);
+    this.#firstSessionUser = Math.min(this.#firstSessionUser, this.#memberIndex);
   }
 
-  #meet(writer: number): void {
-    if (writer < this.#member) this.#hasOverlap = true;
+  #checkOverlap(writer: number): void {
+    if (writer < this.#memberIndex) this.#hasOverlap = true;
   }
 }
 
-/** Equal ids have equal keys. undefined for other values, such as a Long, which can equal a number. */
-export function toKey(id: unknown): string | undefined {
+/**
+ * Converts a string, number or ObjectId to a string, so that equal ids have equal keys. Returns undefined for other
+ * types, such as a Long, which MongoDB can treat as equal to a number.
+ */
+export function toIdKey(id: unknown): string | undefined {
   if (typeof id === "string") return id;
   const isSimple = typeof id === "number" || getField(id, "_bsontype") === "ObjectId";
   return isSimple ? String(id) : undefined;
 }
 
-function toKeys(ids: readonly unknown[]): Ids {
-  const keys = ids.map(toKey);
+function toIdKeys(ids: readonly unknown[]): DocumentIds {
+  const keys = ids.map(toIdKey);
   return keys.includes(undefined) ? undefined : (keys as string[]);
 }
 
-export function listMatchedIds(filter: unknown): Ids {
+/**
+ * Returns the ids that a filter selects with `_id: x` or `_id: { $in: […] }`, or undefined if it may match any
+ * document.
+ */
+export function listMatchedIds(filter: unknown): DocumentIds {
   const id = getField(filter, "_id");
-  const among = Object(id) === id && isPlainObject(id as object) && getField(id, "$in");
-  return toKeys(Array.isArray(among) ? among : [id]);
+  const inList = Object(id) === id && isPlainObject(id as object) && getField(id, "$in");
+  return toIdKeys(Array.isArray(inList) ? inList : [id]);
 }
 
-/** Documents without an `_id` are left out, because no other handler can know the id that the driver will give them. */
-export const listInsertedIds = (documents: readonly unknown[]): Ids =>
-  toKeys(documents.map((one) => getField(one, "_id")).filter((id) => id !== undefined));
+/**
+ * Returns the ids of the documents to insert. Documents without an `_id` are skipped, because no other handler can know
+ * the id that the driver will generate.
+ */
+export const listInsertedIds = (documents: readonly unknown[]): DocumentIds =>
+  toIdKeys(
+    documents
+      .map((document) => getField(document, "_id"))
+      .filter((id) => id !== undefined),
+  );

@@ -1,18 +1,21 @@
-/** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
+/**
+ * Implements `tx.collection(name).later`, whose writes return no result. They are buffered and sent together with the
+ * transaction's other writes.
+ */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
 import { TransactionEndedError } from "../../util/errors/errors.ts";
 import { rejectPromises } from "../../util/values/promises.ts";
-import { keepFilters } from "../filters.ts";
+import { normalizeWrite } from "../filters.ts";
 import type { Run } from "../run.ts";
-import { snapshot } from "../snapshot.ts";
+import { deepCopy } from "../snapshot.ts";
 import type { Write } from "./write.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
 type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
 
 /**
- * Later operations of the transaction see these writes. If one of them fails, such as with a duplicate key, the whole
- * transaction fails with that error.
+ * Write methods that return nothing and need no `await`. The writes are buffered, but later reads in the transaction
+ * see them. If a write fails, for example with a duplicate key, the whole transaction fails with that error.
  */
 export class Later<T extends Document> {
   readonly #collection: Collection;
@@ -44,7 +47,7 @@ export class Later<T extends Document> {
   #add(write: Write): void {
     if (!this.#run) throw new TransactionEndedError();
     rejectPromises(write, `${write.name} on ${this.#collection.collectionName}`);
-    const copy = snapshot(keepFilters(write, this.#collection.collectionName));
+    const copy = deepCopy(normalizeWrite(write, this.#collection.collectionName));
     this.#run.add(this.#collection, copy as Write);
   }
 }

@@ -1,9 +1,12 @@
-/** Reads from several collections with one command, which costs half as much as four separate ones (measured). */
+/**
+ * Reads from several collections with one command. In a measurement with four collections, that cost half as much as
+ * separate queries.
+ */
 
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
 import { MAX_TIME_MS } from "../client.ts";
-import { keepConditions } from "../filters.ts";
+import { normalizeFilter } from "../filters.ts";
 import { findBatch, findRun } from "../scope.ts";
 
 export interface Query<T> {
@@ -12,6 +15,7 @@ export interface Query<T> {
   readonly projection?: Document;
 }
 
+/** Describes one query for `readTogether`: the documents of the collection `from` that match `filter`. */
 export const matching = <T extends Document>(
   from: string,
   filter: Filter<T>,
@@ -21,39 +25,40 @@ export const matching = <T extends Document>(
 type Queries = Readonly<
   Record<string, { from: string; filter: object; projection?: Document }>
 >;
-type Found<Q extends Queries> = {
+type QueryResults<Q extends Queries> = {
   [K in keyof Q]: Q[K] extends Query<infer T> ? WithId<T>[] : never;
 };
 
 /**
- * The results are one document of at most 16 MB, so use it for few or small documents.
- * @param source a store, or a transaction, whose own writes are then seen
+ * Runs several queries with one command, and returns each result under its query's name. MongoDB returns all results in
+ * one document of at most 16 MB, so use this only for few or small documents.
+ * @param source a store or a transaction. With a transaction, the queries see its uncommitted writes
  * @example const { people } = await readTogether(tx, { people: matching<Person>("people", { _id }), ... })
  */
 export async function readTogether<Q extends Queries>(
   { db, session }: { readonly db: Db; readonly session?: ClientSession },
   queries: Q,
-): Promise<Found<Q>> {
-  const all = Object.entries(queries);
-  const lookUps = all.map(([as, { from, filter, projection }]) => {
+): Promise<QueryResults<Q>> {
+  const entries = Object.entries(queries);
+  const lookupStages = entries.map(([as, { from, filter, projection }]) => {
     const pipeline = [
-      { $match: keepConditions(filter, from) },
+      { $match: normalizeFilter(filter, from) },
       ...(projection ? [{ $project: projection }] : []),
     ];
     return { $lookup: { from, as, pipeline } };
   });
   const read = () =>
     db
-      .aggregate<Found<Q>>(
-        [{ $documents: [{}] }, ...lookUps],
+      .aggregate<QueryResults<Q>>(
+        [{ $documents: [{}] }, ...lookupStages],
         session ? { session } : { maxTimeMS: MAX_TIME_MS },
       )
       .toArray();
-  const namespaces = all.map(([, { from }]) => `${db.databaseName}.${from}`);
+  const namespaces = entries.map(([, { from }]) => `${db.databaseName}.${from}`);
   const run = findRun(session);
   const batch = run ? run.attempt.batch : findBatch();
   for (const namespace of namespaces) batch?.read(namespace);
-  const [found] = await (run?.enqueue(namespaces, read) ??
+  const [results] = await (run?.enqueue(namespaces, read) ??
     read().catch(rethrowFromBackbone));
-  return found as Found<Q>;
+  return results as QueryResults<Q>;
 }

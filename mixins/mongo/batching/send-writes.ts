@@ -1,6 +1,6 @@
 /**
- * Sends writes to several collections with one command (MongoDB 8), or with one for each collection. Either way, a
- * failure looks like that of a single command.
+ * Sends buffered writes to several collections. That takes one command on MongoDB 8, and one command for each
+ * collection on older servers. In both cases, a failed write throws the same error as if it had been sent alone.
  */
 import {
   type AnyBulkWriteOperation,
@@ -14,103 +14,120 @@ import {
   MongoServerError,
 } from "mongodb";
 import { inChunks } from "../../util/time/turns.ts";
-import { noteNamespaces } from "../sharding.ts";
-import { throwOwnError, type Write } from "./write.ts";
+import { recordNamespaces } from "../sharding.ts";
+import { throwAsSingleWriteError, type Write } from "./write.ts";
 
-export interface WritesOf {
+export interface CollectionWrites {
   readonly collection: Collection;
   readonly writes: Write[];
 }
 
-/** This is the wire version of MongoDB 8.0, the first that can write to several collections with one command. */
-const WIRE_VERSION = 25;
-/** CommandNotFound, CommandNotSupported: an older primary has taken over, or an upgrade to 8.0 is not finished. */
-const NO_SUCH_COMMAND: readonly unknown[] = [59, 115];
+/** The wire version of MongoDB 8.0, which is the first server that can write to several collections with one command. */
+const BULK_WRITE_WIRE_VERSION = 25;
+/**
+ * The error codes CommandNotFound and CommandNotSupported. They occur if an older server has become the primary, or an
+ * upgrade to MongoDB 8.0 is not finished.
+ */
+const UNKNOWN_COMMAND_CODES: readonly unknown[] = [59, 115];
 
 const hasBulkWrite = new WeakMap<MongoClient, boolean>();
 
 export async function sendWrites(
   client: MongoClient,
   session: ClientSession,
-  all: readonly WritesOf[],
+  writeGroups: readonly CollectionWrites[],
 ): Promise<void> {
-  noteNamespaces(
+  recordNamespaces(
     client,
     session,
-    all.map(({ collection }) => collection.namespace),
+    writeGroups.map(({ collection }) => collection.namespace),
   );
-  if (needsSeveralCommands(all) && (hasBulkWrite.get(client) ?? (await ask(client))))
-    return together(client, session, all);
-  for (const some of all) await toCollection(session, some);
+  if (
+    needsSeveralCommands(writeGroups) &&
+    (hasBulkWrite.get(client) ?? (await detectBulkWrite(client)))
+  )
+    return sendClientBulkWrite(client, session, writeGroups);
+  for (const group of writeGroups) await sendToCollection(session, group);
 }
 
-const needsSeveralCommands = (all: readonly WritesOf[]): boolean =>
-  all.length > 1 ||
-  all.some(({ writes }) => writes.some(({ name }) => name !== writes[0]?.name));
+const needsSeveralCommands = (writeGroups: readonly CollectionWrites[]): boolean =>
+  writeGroups.length > 1 ||
+  writeGroups.some(({ writes }) => writes.some(({ name }) => name !== writes[0]?.name));
 
-async function ask(client: MongoClient): Promise<boolean> {
+async function detectBulkWrite(client: MongoClient): Promise<boolean> {
   const { maxWireVersion } = await client.db("admin").command({ hello: 1 });
-  const has =
-    maxWireVersion >= WIRE_VERSION &&
+  const isSupported =
+    maxWireVersion >= BULK_WRITE_WIRE_VERSION &&
     typeof client.bulkWrite === "function" &&
     !client.options.autoEncryption;
-  hasBulkWrite.set(client, has);
-  return has;
+  hasBulkWrite.set(client, isSupported);
+  return isSupported;
 }
 
-async function toCollection(
+async function sendToCollection(
   session: ClientSession,
-  { collection, writes }: WritesOf,
+  { collection, writes }: CollectionWrites,
 ): Promise<void> {
-  // The methods of a guarded collection would queue behind these very writes.
+  // The driver's original methods are used. The collection's wrapped methods would wait in the transaction's queue
+  // behind these same writes, and so would never run.
   const { insertOne, bulkWrite }: Collection = collection.constructor.prototype;
-  const [first] = writes;
-  if (writes.length === 1 && first?.name === "insertOne")
+  const [firstWrite] = writes;
+  if (writes.length === 1 && firstWrite?.name === "insertOne")
     return void (await insertOne
-      .call(collection, first.document, { session })
-      .catch((error: unknown) => throwOwnError(error, collection, first)));
-  for await (const some of inChunks(writes)) {
-    const operations = some.map(({ name, ...write }) => ({ [name]: write }));
+      .call(collection, firstWrite.document, { session })
+      .catch((error: unknown) => throwAsSingleWriteError(error, collection, firstWrite)));
+  for await (const chunk of inChunks(writes)) {
+    const operations = chunk.map(({ name, ...write }) => ({ [name]: write }));
     await bulkWrite
       .call(collection, operations as AnyBulkWriteOperation[], { session })
       .catch((error: unknown) => {
-        const [refused] =
+        const [writeError] =
           error instanceof MongoBulkWriteError ? [error.writeErrors].flat() : [];
-        return throwOwnError(error, collection, refused && some[refused.index]);
+        return throwAsSingleWriteError(
+          error,
+          collection,
+          writeError && chunk[writeError.index],
+        );
       });
   }
 }
 
-async function together(
+async function sendClientBulkWrite(
   client: MongoClient,
   session: ClientSession,
-  all: readonly WritesOf[],
+  writeGroups: readonly CollectionWrites[],
 ): Promise<void> {
-  const models = all.flatMap(({ collection: { namespace }, writes }) =>
+  const models = writeGroups.flatMap(({ collection: { namespace }, writes }) =>
     writes.map((write) => ({ namespace, ...write })),
   );
-  for await (const some of inChunks(models)) {
+  for await (const chunk of inChunks(models)) {
     try {
-      await client.bulkWrite(some as AnyClientBulkWriteModel<Document>[], { session });
+      await client.bulkWrite(chunk as AnyClientBulkWriteModel<Document>[], { session });
     } catch (error) {
       if (!(error instanceof MongoClientBulkWriteError)) throw error;
-      // The driver's wrapper has neither the code nor the labels by which a transaction is tried again.
-      const [refused] = error.writeErrors;
-      if (!refused) throw ofCommand(client, error.cause ?? error);
-      const [index, { code, message }] = refused;
-      const of = all.find((one) => one.collection.namespace === some[index]?.namespace);
-      await throwOwnError(
+      // The underlying error is thrown, because the driver's wrapper lacks the code and the labels that decide whether
+      // a transaction is retried.
+      const [writeError] = error.writeErrors;
+      if (!writeError) throw handleCommandError(client, error.cause ?? error);
+      const [index, { code, message }] = writeError;
+      const failedGroup = writeGroups.find(
+        (group) => group.collection.namespace === chunk[index]?.namespace,
+      );
+      await throwAsSingleWriteError(
         new MongoServerError({ code, message }),
-        of?.collection,
-        some[index],
+        failedGroup?.collection,
+        chunk[index],
       );
     }
   }
 }
 
-/** If the server does not know the command, the transaction starts again and does without it. */
-function ofCommand(client: MongoClient, error: Error): Error {
-  if (error instanceof MongoServerError && NO_SUCH_COMMAND.includes(error.code)) {
+/**
+ * Returns the error to throw when the whole `bulkWrite` command has failed. If the server does not know that command,
+ * the error is labelled as transient, so that the transaction is retried without the command.
+ */
+function handleCommandError(client: MongoClient, error: Error): Error {
+  if (error instanceof MongoServerError && UNKNOWN_COMMAND_CODES.includes(error.code)) {
     hasBulkWrite.set(client, false);
     error.addErrorLabel("TransientTransactionError");
   }

@@ -1,7 +1,10 @@
 /**
- * Collects the writes whose results nobody reads, because a command costs both sides much more than a document does. Awaited
- * inserts are deferred in the same way, because their result is known in advance. If that turns out wrong, the function runs
- * again without it.
+ * Buffers a transaction's writes and sends them together, because each command costs the driver and MongoDB much more
+ * than each document does.
+ *
+ * Writes whose results nobody reads are always buffered. An awaited insert is buffered too ("deferred"), because its
+ * result is known in advance if it succeeds. If a deferred insert fails, the transaction's function runs again, with
+ * every insert sent immediately.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
@@ -10,19 +13,23 @@ import { warnOnce } from "../../util/process/warnings.ts";
 import { isOrdinary } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../snapshot.ts";
-import { type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
-import type { WritesOf } from "./send-writes.ts";
+import { type DocumentIds, listInsertedIds, listMatchedIds } from "./batch.ts";
+import type { CollectionWrites } from "./send-writes.ts";
 import type { Write } from "./write.ts";
 
-/** An insert of more documents than this is not deferred, because it is large enough to be worth a command of its own. */
-const MAX_DEFERRED = 100;
+/** An insert of more documents than this is sent immediately, because it is large enough to be worth its own command. */
+const MAX_DEFERRED_DOCUMENTS = 100;
 
 /**
- * The function must run again with immediate inserts, so that it sees what they do. With a `cause`, this run has failed, and
- * the next one only delivers the error to the right `await`.
+ * Thrown to run the transaction's function again without buffering its inserts, so that each `await` gets the real
+ * result. If it has a `cause`, the first run has failed with that error. The second run then can't commit, and only
+ * lets the function catch the error at the right `await`.
  */
 export class DeferralFailed extends Error {
-  /** Set if a duplicate key is the reason. The next run may then commit, unless it loses rows. */
+  /**
+   * The duplicate-key error, if that is why the insert has failed. The second run may then commit, unless it lacks rows
+   * of the first run.
+   */
   duplicate?: Error;
   constructor(options?: { cause: unknown }) {
     super("This run is given up, and repeated with immediate inserts.", options);
@@ -30,49 +37,53 @@ export class DeferralFailed extends Error {
 }
 
 /**
- * Using `tx.session` after a deferred insert makes a function run again. Where that has happened, no inserts are deferred any
- * more, because the service's functions would run twice every time.
+ * The databases whose inserts are always sent immediately. A database is added when a function has used `tx.session`
+ * while an insert was buffered. That forces a second run, so the service's function would otherwise run twice every
+ * time.
  */
-const neverDeferring = new WeakSet<Db>();
+const nonDeferringDatabases = new WeakSet<Db>();
 
-/** The error is neither a conflict nor an outage, so it depends on what the function has done. */
-export const isOfTheWork = (error: unknown): boolean =>
+/** Whether the error was caused by what the transaction's function has done, and not by a write conflict or an outage. */
+export const isCausedByFunction = (error: unknown): boolean =>
   !isTransientTransactionError(error) && !affectsAllOperations(error);
 
-export type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
+export type SendWrites = (writes: readonly CollectionWrites[]) => Promise<void>;
 
 export class WriteBuffer {
   mayDefer = true;
-  /** Only the order within a collection can matter. */
-  readonly #byNamespace = new Map<string, WritesOf>();
-  /** Set while deferred inserts wait to be sent. */
-  #deferredTo: Db | undefined;
-  /** The number of steps with deferred inserts that have been taken, and have not succeeded. */
-  #unconfirmed = 0;
+  /**
+   * The buffered writes, grouped by collection. Grouping is safe, because only the order within a collection affects
+   * the result.
+   */
+  readonly #byNamespace = new Map<string, CollectionWrites>();
+  /** The database of the awaited inserts that are in the buffer. It is undefined if the buffer has no awaited inserts. */
+  #deferredInsertDb: Db | undefined;
+  /** The number of batches with awaited inserts that have left the buffer, but that MongoDB has not accepted. */
+  #unconfirmedSends = 0;
 
   get isEmpty(): boolean {
     return this.#byNamespace.size === 0;
   }
 
   get hasDeferred(): boolean {
-    return this.#deferredTo !== undefined;
+    return this.#deferredInsertDb !== undefined;
   }
 
-  /** Inserts have been deferred, and MongoDB has not accepted them yet. */
+  /** Whether an insert has been reported to the function as successful, although MongoDB has not accepted it yet. */
   get isSpeculative(): boolean {
-    return this.hasDeferred || this.#unconfirmed > 0;
+    return this.hasDeferred || this.#unconfirmedSends > 0;
   }
 
   has(namespace: string): boolean {
     return this.#byNamespace.has(namespace);
   }
 
-  /** Whether the documents with these ids may be among those that the writes change. */
-  mayChange(collection: Collection, ids: Ids): boolean {
+  /** Whether the buffered writes may change a document with one of these ids. */
+  mayChange(collection: Collection, ids: DocumentIds): boolean {
     const writes = this.#byNamespace.get(collection.namespace)?.writes ?? [];
     return (
       !ids ||
-      writes.length > MAX_DEFERRED ||
+      writes.length > MAX_DEFERRED_DOCUMENTS ||
       writes.some(
         (write) =>
           listWrittenIds(collection, write)?.some((id) => ids.includes(id)) ?? true,
@@ -81,53 +92,61 @@ export class WriteBuffer {
   }
 
   add(collection: Collection, write: Write): void {
-    const known = this.#byNamespace.get(collection.namespace);
-    if (known) known.writes.push(write);
+    const group = this.#byNamespace.get(collection.namespace);
+    if (group) group.writes.push(write);
     else this.#byNamespace.set(collection.namespace, { collection, writes: [write] });
   }
 
-  /** @returns whether these awaited inserts may be added */
+  /** Returns whether an awaited insert of these documents may be buffered. If so, the caller must add the documents. */
   admitDeferred({ db }: Collection, documents: readonly Document[]): boolean {
-    const isPossible =
+    const canDefer =
       this.mayDefer &&
-      !neverDeferring.has(db) &&
+      !nonDeferringDatabases.has(db) &&
       documents?.length > 0 &&
-      documents.length <= MAX_DEFERRED &&
+      documents.length <= MAX_DEFERRED_DOCUMENTS &&
       documents.every(
-        (one) => Object.isExtensible(one) && !Array.isArray(one) && isCopyable(one),
+        (document) =>
+          Object.isExtensible(document) &&
+          !Array.isArray(document) &&
+          isCopyable(document),
       );
-    if (!isPossible) return false;
-    this.#deferredTo = db;
+    if (!canDefer) return false;
+    this.#deferredInsertDb = db;
     return true;
   }
 
-  /** Call it before `tx.session` is used, which can't wait for deferred inserts. @returns false if some are waiting already */
+  /**
+   * Stops buffering awaited inserts. Call it before handing out `tx.session`, because commands on the raw session would
+   * overtake buffered inserts.
+   * @returns false if such inserts are already in the buffer, so that the function must run again
+   */
   stopDeferring(): boolean {
     this.mayDefer = false;
-    if (!this.#deferredTo) return true;
-    neverDeferring.add(this.#deferredTo);
+    if (!this.#deferredInsertDb) return true;
+    nonDeferringDatabases.add(this.#deferredInsertDb);
     warnOnce(
       "BACKBONE_FUNCTION_REPEATED",
-      `The function of a transaction on ${this.#deferredTo.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+      `The function of a transaction on ${this.#deferredInsertDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
     );
     return false;
   }
 
-  /** Empties it. @returns the step that sends the writes */
+  /** Empties the buffer, and returns a function that sends the removed writes. */
   take(send: SendWrites): () => Promise<void> {
     const writes = [...this.#byNamespace.values()];
     const { hasDeferred } = this;
     this.#byNamespace.clear();
-    this.#deferredTo = undefined;
-    if (hasDeferred) this.#unconfirmed++;
+    this.#deferredInsertDb = undefined;
+    if (hasDeferred) this.#unconfirmedSends++;
     return () =>
       send(writes).then(
         () => {
-          if (hasDeferred) this.#unconfirmed--;
+          if (hasDeferred) this.#unconfirmedSends--;
         },
         (error: unknown) => {
-          // A duplicate key may be a lost race. The next run can then find the other document, and so may commit.
-          if (hasDeferred && isOfTheWork(error))
+          // A duplicate key may mean that another call was faster. The retry can then find that call's document, so it
+          // is allowed to commit.
+          if (hasDeferred && isCausedByFunction(error))
             throw isDuplicateKey(error)
               ? Object.assign(new DeferralFailed(), { duplicate: error })
               : new DeferralFailed({ cause: error });
@@ -140,8 +159,10 @@ export class WriteBuffer {
 export function listWrittenIds(
   collection: Collection,
   write: Write,
-  ifUnknown = false,
-): Ids {
+  assumeOrdinary = false,
+): DocumentIds {
   if (write.name === "insertOne") return listInsertedIds([write.document]);
-  return isOrdinary(collection, ifUnknown) ? listMatchedIds(write.filter) : undefined;
+  return isOrdinary(collection, assumeOrdinary)
+    ? listMatchedIds(write.filter)
+    : undefined;
 }

@@ -1,4 +1,7 @@
-/** A write that is sent together with others. Its error looks like that of a command of its own. */
+/**
+ * Defines a buffered write, and converts the error of a bulk command to the error that the write would have caused
+ * alone.
+ */
 import {
   type BulkWriteResult,
   type Collection,
@@ -12,7 +15,7 @@ export type Write =
   | {
       name: "insertOne";
       document: Document;
-      /** The method that the function has awaited, if this insert is deferred. */
+      /** Set if the transaction's function has awaited this insert. It is the method that the function has called. */
       method?: "insertOne" | "insertMany";
     }
   | {
@@ -24,23 +27,33 @@ export type Write =
     }
   | { name: "deleteOne" | "deleteMany"; filter: Document };
 
-/** Writes are copied when they are sent, so they are recognised by their document or filter, which stays the same object. */
-export const identify = (write: Write): Document =>
+/**
+ * Returns the document or filter of a write, which serves as its identity. The write object itself is copied when it is
+ * sent, but its document or filter stays the same object.
+ */
+export const getWriteIdentity = (write: Write): Document =>
   write.name === "insertOne" ? write.document : write.filter;
 
-/** The message of the duplicate-key error that a write has caused, by `identify(write)`. */
-export const rejections = new WeakMap<Document, string>();
+/**
+ * For each write that MongoDB has rejected with a duplicate key, the error's message. The map's key is
+ * `getWriteIdentity(write)`.
+ */
+export const duplicateKeyMessages = new WeakMap<Document, string>();
 
-/** @param write the one that MongoDB has rejected, if that is known */
-export async function throwOwnError(
+/**
+ * Throws the error of a bulk command in the form that the driver would have used if the write had been sent alone.
+ * @param write the write that MongoDB has rejected, if it is known
+ */
+export async function throwAsSingleWriteError(
   error: unknown,
   collection?: Collection,
   write?: Write,
 ): Promise<never> {
   await addKeyPattern(error, collection);
-  if (write && isDuplicateKey(error)) rejections.set(identify(write), error.message);
+  if (write && isDuplicateKey(error))
+    duplicateKeyMessages.set(getWriteIdentity(write), error.message);
   const isDeferred = write?.name === "insertOne" && write.method;
-  // Conflicts and outages keep their class and their labels.
+  // Write conflicts and outages are rethrown unchanged, so that they keep their class and their error labels.
   if (!isDeferred || !(error instanceof MongoServerError) || error.errorLabels.length > 0)
     throw error;
   const { code, message } = error;
@@ -55,7 +68,10 @@ export async function throwOwnError(
     : error;
 }
 
-/** Callers tell unique indexes apart by `keyPattern`, which the driver leaves out of the errors of bulk writes. */
+/**
+ * Adds `keyPattern` to a duplicate-key error. Applications use it to tell unique indexes apart, but the driver omits it
+ * for bulk writes.
+ */
 async function addKeyPattern(error: unknown, collection?: Collection): Promise<void> {
   if (!isDuplicateKey(error) || error.keyPattern || !collection) return;
   error.keyPattern = error.message.includes(" index: _id_ ")
@@ -63,6 +79,6 @@ async function addKeyPattern(error: unknown, collection?: Collection): Promise<v
     : (await findViolatedIndex(error, collection).catch(() => undefined))?.key;
 }
 
-/** Returns the index that a duplicate-key error names. */
+/** Returns the index whose name appears in the message of a duplicate-key error. */
 export const findViolatedIndex = async ({ message }: Error, collection: Collection) =>
   (await collection.indexes()).find(({ name }) => message.includes(` index: ${name} `));

@@ -3,11 +3,11 @@
  * a chunk is split, the new chunk gets an id that sorts directly after it.
  */
 
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import type { Tx } from "../../outbox/tx.ts";
 import { CHUNKS, type ChunkDoc, type ChunkItem } from "./repository.ts";
 
-const chunkCollection = (tx: Tx) => ownCollection<ChunkDoc>(tx, CHUNKS);
+const chunkCollection = (tx: Tx) => libraryCollection<ChunkDoc>(tx, CHUNKS);
 
 /**
  * Marks a chunk as `begun`, which means that its dead letters may have been changed. If it has more than `maxCount`

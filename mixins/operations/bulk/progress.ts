@@ -4,7 +4,7 @@
  */
 
 import type { Settle } from "../../jobs/job.ts";
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import type { NewJob } from "../../outbox/job-row.ts";
 import type { Tx } from "../../outbox/tx.ts";
 import { isActive, type NextAction } from "./model.ts";
@@ -47,7 +47,7 @@ export async function updateOperation(
   change: OperationUpdate,
 ): Promise<BulkDoc> {
   const fields = { ...change, version: operation.version + 1, updatedAt: tx.now };
-  await ownCollection<BulkDoc>(tx, OPERATIONS).updateOne(
+  await libraryCollection<BulkDoc>(tx, OPERATIONS).updateOne(
     { _id: operation._id },
     { $set: fields },
   );
@@ -59,7 +59,7 @@ export async function updateOperation(
  * because the operation has a newer `run` number.
  */
 async function findOperationForStep(tx: Tx, data: StepData): Promise<BulkDoc | null> {
-  const operation = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({
+  const operation = await libraryCollection<BulkDoc>(tx, OPERATIONS).findOne({
     _id: data.operationId,
   });
   return operation && isCurrentRun(operation, data) ? operation : null;

@@ -5,7 +5,7 @@ import type { Static } from "typebox";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../contracts/schema/paging.ts";
 import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { findPage } from "../../mongo/find-page.ts";
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import { groupBy } from "../../util/values/tables.ts";
 import { gatherFrom } from "../gather.ts";
 import { defineCommand } from "./command.ts";
@@ -52,7 +52,7 @@ export const listBulkLetters = defineCommand(
         { $substrBytes: [{ $toString: { $add: ["$place", 100_000] } }, 1, 5] },
       ],
     };
-    const rows = await ownCollection<ChunkDoc>(store.db, CHUNKS)
+    const rows = await libraryCollection<ChunkDoc>(store.db, CHUNKS)
       .aggregate<Row>([
         {
           $match: { operationId: id, ...(after !== null && { _id: { $gte: chunkId } }) },
@@ -101,7 +101,7 @@ export const listBulk = defineCommand(
   ({ params: { verb, status, ...page }, store }) => {
     const filter: Filter<BulkDoc> = { ...(verb && { verb }), ...(status && { status }) };
     return findPage(
-      ownCollection<BulkDoc>(store.db, OPERATIONS),
+      libraryCollection<BulkDoc>(store.db, OPERATIONS),
       filter,
       page,
       toBulkView,

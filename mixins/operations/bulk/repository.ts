@@ -7,7 +7,7 @@ import type { Db } from "mongodb";
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { MAX_STEP_SIZE } from "../../dead-letters/bulk-action-schemas.ts";
 import { makeIndexes } from "../../mongo/make-indexes.ts";
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import { BulkNotFoundError } from "./errors.ts";
 import type { Selection, Verb } from "./schemas.ts";
 import type { CautiousReplay } from "./stage.ts";
@@ -110,8 +110,8 @@ export interface ChunkDoc {
 export async function ensureBulkIndexes(db: Db): Promise<void> {
   const expireAfterSeconds = RETENTION_DAYS * 24 * 3600;
   const ttlIndex = { key: { createdAt: 1 as const }, expireAfterSeconds };
-  await makeIndexes(ownCollection(db, OPERATIONS), [ttlIndex]);
-  await makeIndexes(ownCollection(db, CHUNKS), [
+  await makeIndexes(libraryCollection(db, OPERATIONS), [ttlIndex]);
+  await makeIndexes(libraryCollection(db, CHUNKS), [
     { key: { operationId: 1, state: 1, _id: 1 } },
     ttlIndex,
   ]);
@@ -150,7 +150,7 @@ export function buildChunks(
  * @throws BulkNotFoundError if there is none with this id
  */
 export async function findBulk(db: Db, id: string): Promise<BulkDoc> {
-  const operation = await ownCollection<BulkDoc>(db, OPERATIONS).findOne({ _id: id });
+  const operation = await libraryCollection<BulkDoc>(db, OPERATIONS).findOne({ _id: id });
   if (!operation) throw new BulkNotFoundError(id);
   return operation;
 }

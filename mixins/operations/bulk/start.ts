@@ -5,7 +5,7 @@
 
 import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../../dead-letters/errors.ts";
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import { newId } from "../../util/values/ids.ts";
 import { groupBy } from "../../util/values/tables.ts";
 import type { ClusterLetters } from "../letters.ts";
@@ -87,7 +87,7 @@ async function startBulk(
       note: null,
       endedAt: null,
     };
-    await ownCollection<BulkDoc>(tx, OPERATIONS).insertOne(operation);
+    await libraryCollection<BulkDoc>(tx, OPERATIONS).insertOne(operation);
     await tx.schedule(buildStepJob(operation._id, 1));
     const view = toBulkView(operation);
     const matchCount = shares.reduce((sum, { expected }) => sum + expected, 0);

@@ -1,5 +1,5 @@
 /** Pauses, resumes and stops a bulk operation. */
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import { checkVersion } from "../../util/errors/check-version.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
 import { BulkNotFoundError } from "./errors.ts";
@@ -19,7 +19,9 @@ function changeOperation(
   decide: (operation: BulkDoc) => Partial<BulkDoc>,
 ): Promise<BulkView> {
   return store.inTransaction(async (tx) => {
-    const operation = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({ _id: id });
+    const operation = await libraryCollection<BulkDoc>(tx, OPERATIONS).findOne({
+      _id: id,
+    });
     if (!operation) throw new BulkNotFoundError(id);
     checkVersion(operation, ifMatch);
     const updatedOperation = await updateOperation(tx, operation, decide(operation));

@@ -7,7 +7,7 @@
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { MAX_SELECTION_PAGE } from "../../dead-letters/bulk-action-schemas.ts";
 import type { JobKind, JobTools } from "../../jobs/job.ts";
-import { ownCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/own-collection.ts";
 import type { Store } from "../../outbox/store.ts";
 import {
   codeOf,
@@ -72,7 +72,7 @@ export const createBulkJob = <O extends string>(
   kind: BULK_STEP,
   async run({ data }, jobTools) {
     const store: Store<string> = jobTools.store;
-    const operation = await ownCollection<BulkDoc>(store.db, OPERATIONS).findOne({
+    const operation = await libraryCollection<BulkDoc>(store.db, OPERATIONS).findOne({
       _id: data.operationId,
     });
     if (!operation || !isActive(operation) || !isCurrentRun(operation, data))
@@ -145,7 +145,8 @@ function selectPage(
     const isComplete = page.after === null || page.letters.length >= remainingLimit;
     return saveAndContinue(data, async (current, tx) => {
       const chunks = buildChunks(current, service, page.letters, tx.now);
-      if (chunks.length > 0) await ownCollection<ChunkDoc>(tx, CHUNKS).insertMany(chunks);
+      if (chunks.length > 0)
+        await libraryCollection<ChunkDoc>(tx, CHUNKS).insertMany(chunks);
       const shares = updateShare(current, service, (oldShare) => ({
         ...oldShare,
         selected: oldShare.selected + page.letters.length,
@@ -178,7 +179,7 @@ async function processChunk(
       pausedBy: tx.cause.actorId ?? null,
       note: decision.note,
     }));
-  const chunks = ownCollection<ChunkDoc>(deps.store.db, CHUNKS);
+  const chunks = libraryCollection<ChunkDoc>(deps.store.db, CHUNKS);
   const unfinishedFilter = {
     operationId,
     state: {

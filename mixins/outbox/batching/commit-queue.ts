@@ -1,26 +1,38 @@
-/** Commits the work of several callers in as few transactions as possible, so that none of them fails because of another. */
+/**
+ * Commits the work of several callers in as few transactions as possible. If a shared transaction fails, it is split,
+ * so that no caller fails because of another caller's work.
+ */
 import type { MongoClient } from "mongodb";
-import { endOrphans } from "../../mongo/orphans.ts";
+import { abortOrphanedTransactions } from "../../mongo/orphans.ts";
 import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
 import { runDetached } from "../../util/process/async-context.ts";
 import type { BackgroundSlots } from "../../util/process/background-slots.ts";
 
-export interface SharingRules<T, R> {
+export interface CommitQueueOptions<T, R> {
   readonly client: MongoClient;
   /**
-   * Commits the items in one transaction, which is repeated after write conflicts for `conflictMs` milliseconds.
-   * @returns the results of the first items, at least one; the other items wait for the next transaction
+   * Commits the items in one transaction, which is retried after write conflicts for `conflictMs` milliseconds.
+   * @returns the results of the committed items. It may commit only the first few items, but at least one. The others
+   * wait for the next transaction
    */
   commit(items: readonly T[], conflictMs: number): Promise<readonly R[]>;
-  /** How long the oldest item must have waited before a transaction starts, in milliseconds. */
-  waitMs(waiting: readonly T[], running: readonly (readonly T[])[]): number;
-  /** Maximum number of items in a transaction. */
+  /** Returns how long the oldest item must have waited before the next transaction starts. */
+  waitMs(waitingItems: readonly T[], runningGroups: readonly (readonly T[])[]): number;
+  /** The maximum number of items in one transaction. */
   readonly most: number;
-  /** A group is repeated as a whole for this long after conflicts, such as with other nodes over a counter. Then it is split. */
+  /**
+   * How long a transaction with several items is retried after write conflicts. After that time, its items are split
+   * into two halves.
+   */
   readonly togetherMs: number;
-  /** After this time, an item that meets a conflict by itself has failed. */
+  /**
+   * How long write conflicts are retried in total. An item that still conflicts in a transaction of its own then fails.
+   */
   readonly deadlineMs: number;
-  /** This is set for work that nobody waits for. Each transaction then waits for a free slot before it starts. */
+  /**
+   * If this is set, each transaction first waits for a free slot of the node's limit on background transactions. Set it
+   * for work that no request waits for.
+   */
   readonly slots?: BackgroundSlots | undefined;
   onEmpty?(): void;
 }
@@ -30,91 +42,99 @@ interface Caller<R> {
   resolve(result: R): void;
   reject(error: unknown): void;
 }
-type Parts<M> = readonly (readonly M[])[];
+type Groups<M> = readonly (readonly M[])[];
 
 export class CommitQueue<T extends object, R> {
-  readonly #rules: SharingRules<T, R>;
-  readonly #waiting: (T & Caller<R>)[] = [];
-  #running: readonly T[][] = [];
+  readonly #options: CommitQueueOptions<T, R>;
+  readonly #waitingItems: (T & Caller<R>)[] = [];
+  #runningGroups: readonly T[][] = [];
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(rules: SharingRules<T, R>) {
-    this.#rules = rules;
+  constructor(options: CommitQueueOptions<T, R>) {
+    this.#options = options;
   }
 
-  /** @throws what the item would have caused in a transaction of its own */
+  /**
+   * Queues an item, and resolves with its result after the commit.
+   * @throws the error that the item would have caused in a transaction of its own
+   */
   add(item: T): Promise<R> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ ...item, since: performance.now(), resolve, reject });
+      this.#waitingItems.push({ ...item, since: performance.now(), resolve, reject });
       this.#startIfDue();
     });
   }
 
   #startIfDue(): void {
-    const [oldest] = this.#waiting;
+    const [oldestItem] = this.#waitingItems;
     clearTimeout(this.#timer);
-    if (!oldest) return this.#running.length === 0 ? this.#rules.onEmpty?.() : undefined;
-    const waitMs = this.#rules.waitMs(this.#waiting, this.#running);
-    const leftMs = oldest.since + waitMs - performance.now();
-    if (leftMs <= 0) void runDetached(() => this.#start());
-    else if (Number.isFinite(leftMs))
-      this.#timer = setTimeout(() => this.#startIfDue(), leftMs);
+    if (!oldestItem)
+      return this.#runningGroups.length === 0 ? this.#options.onEmpty?.() : undefined;
+    const waitMs = this.#options.waitMs(this.#waitingItems, this.#runningGroups);
+    const remainingMs = oldestItem.since + waitMs - performance.now();
+    if (remainingMs <= 0) void runDetached(() => this.#start());
+    else if (Number.isFinite(remainingMs))
+      this.#timer = setTimeout(() => this.#startIfDue(), remainingMs);
   }
 
   async #start(): Promise<void> {
-    const { slots, most } = this.#rules;
+    const { slots, most: maxItems } = this.#options;
     const members: (T & Caller<R>)[] = [];
-    this.#running = [...this.#running, members];
-    const free = slots && (await slots.take());
-    members.push(...this.#waiting.splice(0, most));
-    this.#waiting.unshift(...(await commitTogether(members, this.#rules)));
-    free?.();
-    this.#running = this.#running.filter((one) => one !== members);
+    this.#runningGroups = [...this.#runningGroups, members];
+    const releaseSlot = slots && (await slots.take());
+    members.push(...this.#waitingItems.splice(0, maxItems));
+    this.#waitingItems.unshift(...(await commitTogether(members, this.#options)));
+    releaseSlot?.();
+    this.#runningGroups = this.#runningGroups.filter((group) => group !== members);
     this.#startIfDue();
   }
 }
 
 /**
- * After a failure, the halves are tried one after the other: at the same time, they would fight over whatever they all
- * change. A member that has to wait for a foreign transaction goes last. Never rejects.
- * @returns those that wait for the next transaction
+ * Commits the members in one transaction, and resolves or rejects each member's promise. It never rejects itself.
+ *
+ * After a failure, the members are split into halves. These are tried one after the other, because in parallel they
+ * would conflict over shared documents. A single member that conflicts with an outside transaction is moved to the end.
+ * @returns the members that `commit` has left for the next transaction
  */
 async function commitTogether<T, R, M extends T & Caller<R>>(
   members: readonly M[],
-  { client, commit, togetherMs, deadlineMs }: SharingRules<T, R>,
+  { client, commit, togetherMs: splitAfterMs, deadlineMs }: CommitQueueOptions<T, R>,
 ): Promise<M[]> {
   const deadline = performance.now() + deadlineMs;
-  const left: M[] = [];
-  let parts: Parts<M> = [members];
-  for (let [part, ...later] = parts; part; [part, ...later] = parts) {
-    const leftMs = Math.max(0, deadline - performance.now());
-    const mayWaitMs = part.length === 1 ? leftMs : Math.min(togetherMs, leftMs);
+  const leftovers: M[] = [];
+  let groups: Groups<M> = [members];
+  for (let [group, ...laterGroups] = groups; group; [group, ...laterGroups] = groups) {
+    const remainingMs = Math.max(0, deadline - performance.now());
+    const conflictMs =
+      group.length === 1 ? remainingMs : Math.min(splitAfterMs, remainingMs);
     try {
-      const results = await commit(part, later.length === 0 ? mayWaitMs : 0);
-      for (const [index, result] of results.entries()) part[index]?.resolve(result);
-      left.push(...part.slice(results.length));
-      parts = later;
+      const results = await commit(group, laterGroups.length === 0 ? conflictMs : 0);
+      for (const [index, result] of results.entries()) group[index]?.resolve(result);
+      leftovers.push(...group.slice(results.length));
+      groups = laterGroups;
     } catch (error) {
-      if (isWriteConflict(error)) await endOrphans(client);
-      parts = planAfter(error, part, later, leftMs > 0);
+      if (isWriteConflict(error)) await abortOrphanedTransactions(client);
+      groups = planAfterFailure(error, group, laterGroups, remainingMs > 0);
     }
   }
-  return left;
+  return leftovers;
 }
 
-function planAfter<M extends Caller<never>>(
+function planAfterFailure<M extends Caller<never>>(
   error: unknown,
-  part: readonly M[],
-  later: Parts<M>,
+  group: readonly M[],
+  laterGroups: Groups<M>,
   hasTime: boolean,
-): Parts<M> {
-  // A commit whose outcome is unknown concerns all, and must not be sent again.
-  if (part.length > 1 && !affectsAllOperations(error)) {
-    const half = Math.ceil(part.length / 2);
-    return [part.slice(0, half), part.slice(half), ...later];
+): Groups<M> {
+  // The group is not split after an outage or an unknown commit outcome. Such an error affects all members, and a
+  // commit that may have succeeded must not be repeated.
+  if (group.length > 1 && !affectsAllOperations(error)) {
+    const half = Math.ceil(group.length / 2);
+    return [group.slice(0, half), group.slice(half), ...laterGroups];
   }
-  if (isWriteConflict(error) && later.length > 0 && hasTime)
-    return [[...later.flat(), ...part]];
-  for (const { reject } of part) reject(error);
-  return later;
+  if (isWriteConflict(error) && laterGroups.length > 0 && hasTime)
+    return [[...laterGroups.flat(), ...group]];
+  for (const { reject } of group) reject(error);
+  return laterGroups;
 }

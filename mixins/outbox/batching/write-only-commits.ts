@@ -1,42 +1,51 @@
 /**
- * Commits write-only transactions: those that have only collected writes, and so have neither read nor sent anything. Several
- * of them in one transaction have the same effect as one after the other. So under load they share their two commands and
- * their wait for the disk; otherwise none waits.
+ * Combines write-only transactions, which have buffered their writes and have read nothing, into shared commits. That
+ * has the same effect as committing them one after the other. Under load, they then share the write command, the commit
+ * and the wait for the disk. Without load, each commits immediately.
  */
 import type { MongoClient } from "mongodb";
-import { sendWrites, type WritesOf } from "../../mongo/batching/send-writes.ts";
+import { type CollectionWrites, sendWrites } from "../../mongo/batching/send-writes.ts";
 import type { SendWrites } from "../../mongo/batching/write-buffer.ts";
-import { DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
+import { RETRY_DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
 import { formatId } from "../../util/values/ids.ts";
 import { groupBy } from "../../util/values/tables.ts";
 import { CommitQueue } from "./commit-queue.ts";
 
-/** With fewer running commits, the next one starts at once. */
-const AT_A_TIME = 2;
-/** A group starts despite `AT_A_TIME` when it has `FULL` writes, or has waited `LONGEST_WAIT_MS` milliseconds. */
-const FULL = 200;
-const LONGEST_WAIT_MS = 50;
-/** A group waits up to this many milliseconds if it changes a document of a running commit, because they would only conflict. */
+/** While fewer commits than this are running, the next commit starts immediately. */
+const TARGET_CONCURRENCY = 2;
+/**
+ * Even if `TARGET_CONCURRENCY` commits are running, another one starts once this many writes are waiting, or after
+ * `MAX_WAIT_MS`.
+ */
+const FULL_BATCH_SIZE = 200;
+const MAX_WAIT_MS = 50;
+/**
+ * The longest wait for writes that change the same document as a running commit. Starting them earlier would only cause
+ * a write conflict.
+ */
 const CONTENDED_WAIT_MS = 1_000;
 
-interface WriteOnly {
-  readonly writes: readonly WritesOf[];
+interface WriteOnlyTransaction {
+  readonly writes: readonly CollectionWrites[];
   readonly size: number;
   readonly targets: readonly string[];
 }
 
-/** Make one for each database, so that a database that refuses writes does not delay others. */
+/**
+ * Returns a function that commits a transaction's writes, possibly together with those of other transactions. Create
+ * one for each database, so that a database that rejects writes does not delay the others.
+ */
 export function createWriteOnlyCommits(client: MongoClient): SendWrites {
-  const queue = new CommitQueue<WriteOnly, void>({
+  const queue = new CommitQueue<WriteOnlyTransaction, void>({
     client,
-    waitMs,
+    waitMs: computeWaitMs,
     most: Number.POSITIVE_INFINITY,
     togetherMs: 100,
-    deadlineMs: DEADLINE_MS,
+    deadlineMs: RETRY_DEADLINE_MS,
     async commit(members, conflictMs) {
       await withTransaction(
         client,
-        (session) => sendWrites(client, session, merge(members)),
+        (session) => sendWrites(client, session, mergeWrites(members)),
         { conflictMs, beforeCommit: "service.in-transaction" },
       );
       return members.map(() => undefined);
@@ -45,39 +54,43 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
   return (writes) =>
     queue.add({
       writes,
-      size: writes.reduce((sum, some) => sum + some.writes.length, 0),
+      size: writes.reduce((sum, group) => sum + group.writes.length, 0),
       targets: writes.flatMap(listTargets),
     });
 }
 
-function waitMs(
-  waiting: readonly WriteOnly[],
-  running: readonly (readonly WriteOnly[])[],
+function computeWaitMs(
+  waiting: readonly WriteOnlyTransaction[],
+  running: readonly (readonly WriteOnlyTransaction[])[],
 ): number {
-  const size = waiting.reduce((sum, one) => sum + one.size, 0);
-  const wanted = new Set(waiting.flatMap(({ targets }) => targets));
-  const isWanted = ({ targets }: WriteOnly): boolean =>
-    targets.some((one) => wanted.has(one));
-  // Inserts want nothing. An import of them would otherwise look at all running rows for each new one.
-  if (wanted.size > 0 && running.some((members) => members.some(isWanted)))
-    return size < 10 * FULL ? CONTENDED_WAIT_MS : 0;
-  return running.length < AT_A_TIME || size >= FULL ? 0 : LONGEST_WAIT_MS;
+  const size = waiting.reduce((sum, transaction) => sum + transaction.size, 0);
+  const waitingTargets = new Set(waiting.flatMap(({ targets }) => targets));
+  const hasSameTarget = ({ targets }: WriteOnlyTransaction): boolean =>
+    targets.some((target) => waitingTargets.has(target));
+  // Inserts have no targets, so the search is skipped if only inserts are waiting. Otherwise an import would scan all
+  // running writes for each new row.
+  if (waitingTargets.size > 0 && running.some((members) => members.some(hasSameTarget)))
+    return size < 10 * FULL_BATCH_SIZE ? CONTENDED_WAIT_MS : 0;
+  return running.length < TARGET_CONCURRENCY || size >= FULL_BATCH_SIZE ? 0 : MAX_WAIT_MS;
 }
 
-/** The documents that the writes change. Filters without an id count as one document of their collection. */
-const listTargets = ({ collection, writes }: WritesOf): string[] =>
+/**
+ * Returns a key for each document that the writes update or delete. All filters without an id get the same key for
+ * their collection.
+ */
+const listTargets = ({ collection, writes }: CollectionWrites): string[] =>
   writes.flatMap((write) =>
     write.name === "insertOne"
       ? []
       : `${collection.namespace} ${formatId(write.filter?._id)}`,
   );
 
-function merge(members: readonly WriteOnly[]): WritesOf[] {
-  const all = members.flatMap(({ writes }) => writes);
-  return [...groupBy(all, ({ collection }) => collection.namespace).values()].map(
-    (same) => ({
-      collection: (same[0] as WritesOf).collection,
-      writes: same.flatMap(({ writes }) => writes),
+function mergeWrites(members: readonly WriteOnlyTransaction[]): CollectionWrites[] {
+  const writeGroups = members.flatMap(({ writes }) => writes);
+  return [...groupBy(writeGroups, ({ collection }) => collection.namespace).values()].map(
+    (groups) => ({
+      collection: (groups[0] as CollectionWrites).collection,
+      writes: groups.flatMap(({ writes }) => writes),
     }),
   );
 }

@@ -6,7 +6,7 @@
 import { newId } from "#backbone/basics";
 import type { Version } from "#shared/contract";
 import { type OutgoingMessage, toAmqpMessage } from "../../../mixins/amqp/message.ts";
-import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 
 export interface RowOptions {
   eventType?: string;
@@ -49,7 +49,7 @@ export function createOutboxRows(
         actorId: "system:bench",
         aggregateId: String(n),
       },
-      arrived: ON_ARRIVAL,
+      arrived: SET_BY_SERVER,
     } as OutboxRow;
   });
 }

@@ -1,6 +1,6 @@
 import type { BatchHandler, Tx } from "#backbone";
 import { findErasedPersonId, type Registry } from "#backbone/contracts";
-import { whoHasLeft } from "#backbone/support";
+import { findErasedIds } from "#backbone/support";
 import type { EventName } from "#shared/contract";
 import { UNHURRIED } from "#shared/flow/lingering";
 import { buildAuditDocs } from "../audit.ts";
@@ -37,7 +37,7 @@ export const onAny: BatchHandler<EventName, "analytics"> = {
     const personIds = docs.flatMap(({ personId }) => personId ?? []);
     const erasedUserIds = new Set([
       ...deletedUserIds,
-      ...(await whoHasLeft(tx, personIds)),
+      ...(await findErasedIds(tx, personIds)),
     ]);
     for (const doc of docs)
       if (doc.personId !== null && erasedUserIds.has(doc.personId))

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { whoHasLeft } from "#backbone/support";
+import { findErasedIds } from "#backbone/support";
 import { activeAccounts } from "../connected-accounts/accounts.ts";
 import { ask, askLater } from "./request-payment.ts";
 
@@ -8,7 +8,7 @@ export const onQuoteAccepted = {
   "quote.accepted": async ({ payload }, tx) => {
     if (payload.onAccount) return;
     const { quoteId, customerId, buildingId, amount, currency, payBefore } = payload;
-    if (customerId === null || (await whoHasLeft(tx, [customerId])).has(customerId))
+    if (customerId === null || (await findErasedIds(tx, [customerId])).has(customerId))
       return;
     const subject = { type: "quote" as const, id: quoteId };
     const [account] = await activeAccounts(tx, [payload.providerUserId]);

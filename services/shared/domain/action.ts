@@ -10,9 +10,9 @@ import {
   asActionParams,
   commandKey,
   createCall,
+  createTools,
   isTransient,
   runOnce,
-  toolsOf,
   withLogContext,
 } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
@@ -144,7 +144,7 @@ function actionContext(
     },
     store: backbone.store(name as never, cause, ctx),
     reads: readsOf(service, ctx),
-    ...toolsOf(service),
+    ...createTools(service),
     // Keeps the actor and the correlation id.
     call: createCall(ctx),
   };

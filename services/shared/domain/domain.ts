@@ -11,7 +11,7 @@ import {
   outboxMixin,
 } from "#backbone";
 import { getField } from "#backbone/basics";
-import { asServiceSchema, Migrations, startStep, toolsOf } from "#backbone/support";
+import { asServiceSchema, createTools, Migrations, startStep } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { readsMixin } from "#shared/mongo/reads";
 import { actionSchema } from "./action.ts";
@@ -79,7 +79,7 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
       const oldest = (): number => fewestMigrations(broker, service);
       await startStep(broker, () => this.migrations?.start(oldest));
       await startStep(broker, () =>
-        parts.prepare?.(backbone, logger, toolsOf(this).deps),
+        parts.prepare?.(backbone, logger, createTools(this).deps),
       );
     },
     async stopped(this: DomainService) {

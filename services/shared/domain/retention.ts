@@ -6,14 +6,19 @@ import type { Collection, Db, Document } from "mongodb";
 import { DAY_MS, DAY_S, earlier } from "#backbone/basics";
 import {
   ATTEMPTS,
+  countPublishedBefore,
   DEAD_LETTERS,
   FAILED_JOBS,
   INBOX,
   LOCKS,
   OUTBOX,
-  publishedBefore,
 } from "#backbone/operations";
-import { ERASED, FOR_EVER_S, IDEMPOTENCY, WITHOUT_DEADLINE } from "#backbone/support";
+import {
+  ERASED,
+  IDEMPOTENCY,
+  MAX_TTL_SECONDS,
+  WITHOUT_DEADLINE,
+} from "#backbone/support";
 import type { Expiring } from "#shared/contract";
 import type { Retained, RetentionQuestion } from "#shared/operations/retention";
 
@@ -93,7 +98,7 @@ function publishedEvents(db: Db, days: number): Life {
   const count = async (before: Date): Promise<Counts> => {
     const [documents, { count: goes, oldestAt }] = await Promise.all([
       db.collection(OUTBOX).estimatedDocumentCount(),
-      publishedBefore(db, before),
+      countPublishedBefore(db, before),
     ]);
     return { documents, oldestAt: oldestAt?.toISOString() ?? null, goes };
   };
@@ -101,7 +106,7 @@ function publishedEvents(db: Db, days: number): Life {
 }
 
 function daysOf(seconds: number): number | null {
-  if (seconds === FOR_EVER_S) return 0;
+  if (seconds === MAX_TTL_SECONDS) return 0;
   return seconds === 0 ? null : Math.round((100 * seconds) / DAY_S) / 100;
 }
 

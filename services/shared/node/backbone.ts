@@ -3,7 +3,7 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { armCrashPoint, asMiddleware, orderedFault } from "#backbone/support";
+import { armCrashPoint, asMiddleware, findOrderedProblem } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { omittedServicesMiddleware } from "#shared/installation/middleware";
 import { listOmitted } from "#shared/installation/optional-services";
@@ -109,7 +109,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
 
 export function backboneOptions({ env, registry, clock }: NodeOptions): BackboneOptions {
   const { contracts, tenantField } = registry;
-  const fault = orderedFault(env.ORDERED_SERVICES, contracts);
+  const fault = findOrderedProblem(env.ORDERED_SERVICES, contracts);
   if (fault) throw new SettingsError([`ORDERED_SERVICES ${fault}`]);
   return {
     mongoUrl: env.MONGO_URL,

@@ -5,7 +5,7 @@ import { type Document, MongoClient } from "mongodb";
 import { consumerMixin, type Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
 import { isolate } from "#backbone/testing";
-import { readCatalog } from "../../../mixins/mongo/catalog.ts";
+import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
 import { isInfrastructureFailure } from "../../../mixins/util/errors/failure.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { testServers } from "../../../proof/world/servers.ts";
@@ -158,7 +158,7 @@ describe("collected writes", () => {
   it("stay together during reads of other documents by their ids, unless a collation makes them the same", async () => {
     await db.createCollection("things");
     await db.createCollection("names", { collation: { locale: "en", strength: 1 } });
-    await readCatalog(db);
+    await refreshCatalog(db);
     const seen = await store.inTransaction(async (tx) => {
       things(tx).later.insertOne({ _id: "a" });
       const found = [

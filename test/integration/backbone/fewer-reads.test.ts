@@ -5,7 +5,7 @@ import { OUTBOX } from "#backbone/operations";
 import { matching, readTogether, SessionCollection } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
-import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
+import { SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { BacklogAge } from "../../../mixins/relay/backlog-age.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -90,7 +90,7 @@ it("the relay reads a quiet outbox only when a row came, or if it can't know", a
     clock: () => new Date(sentAt.getTime() + 20_000),
   });
   const outbox = db.collection(OUTBOX);
-  const send = () => outbox.insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
+  const send = () => outbox.insertOne({ timestamp: sentAt, arrived: SET_BY_SERVER });
   const waited = async (hasNoticedAll: boolean): Promise<number> => {
     await monitor.refresh(hasNoticedAll);
     return monitor.oldestSeconds;

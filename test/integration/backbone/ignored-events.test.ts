@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
 import { INBOX, type InboxEntry } from "#backbone/operations";
-import { publicationTimes } from "../../../mixins/outbox/receipts.ts";
+import { readPublicationTimes } from "../../../mixins/outbox/receipts.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
@@ -70,7 +70,7 @@ describe("an event that waits for others to share its transaction", () => {
   it("does not hold up an urgent one that arrives after it", async () => {
     const patient = await publish("ticket.closed", { n: 4 });
     const tickets = backbone.database("tickets");
-    await waitFor(async () => (await publicationTimes(tickets, [patient])).size > 0, {
+    await waitFor(async () => (await readPublicationTimes(tickets, [patient])).size > 0, {
       message: "the first event's publication",
     });
     await resultOf(await publish("ticket.created", { n: 5 }));

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
 import { retentionOf } from "#shared/node/backbone";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { countWaiting } from "../../../mixins/outbox/waiting-rows.ts";
+import { countPendingRows } from "../../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished } from "../../../proof/world/outbox.ts";
@@ -65,7 +65,7 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
 
   // The next node that starts does not ask for them again.
   await ensureBackboneIndexes(db, retentionOf(world.env));
-  expect(await countWaiting(db)).toBe(0);
+  expect(await countPendingRows(db)).toBe(0);
 
   // The old index stays while it deletes marked rows.
   expect(await outbox.indexExists(OLD_INDEX)).toBe(true);

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
-import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { CHANGE_STREAM, withFailCommand } from "../../../proof/world/fail-point.ts";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -121,7 +121,7 @@ describe("the relay", () => {
         eventId: id,
         meta,
         body: model.body.replace(first, id),
-        arrived: ON_ARRIVAL,
+        arrived: SET_BY_SERVER,
       };
     });
     const failing = {
@@ -156,7 +156,7 @@ describe("the relay", () => {
 
   it("leaves alone what only looks like its rows: in another collection, in a database that is not ours", async () => {
     const row = (await lab.outbox().findOne({ failed: { $exists: false } })) as OutboxRow;
-    const stranger = { ...row, _id: newId(), arrived: ON_ARRIVAL };
+    const stranger = { ...row, _id: newId(), arrived: SET_BY_SERVER };
     const { client, env } = lab.world;
     const places = [
       client.db(`${env.DB_PREFIX}_tickets`).collection<OutboxRow>("archive"),

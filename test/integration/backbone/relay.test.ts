@@ -3,7 +3,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { ReceiptWriter } from "../../../mixins/relay/receipt-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
@@ -71,7 +71,7 @@ describe("the relay", () => {
     expect(await next.renew(token)).toBe(true);
     expect(next.epoch).toBe(sleeper.epoch + 1);
 
-    const known = { _id: newId(), arrived: ON_ARRIVAL, waits: new Date(1) };
+    const known = { _id: newId(), arrived: SET_BY_SERVER, waits: new Date(1) };
     const requested = new Date(2);
     await lab.outbox().insertOne({ ...known, waits: requested } as OutboxRow);
     expect(await sleeper.renew({ _data: "a stale token" })).toBe(false);
@@ -199,7 +199,7 @@ describe("the relay", () => {
       timestamp: new Date(),
       body: "{}",
       meta,
-      arrived: ON_ARRIVAL,
+      arrived: SET_BY_SERVER,
     };
     await lab.outbox().insertOne(broken);
     const id = await lab.create(3);

@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support";
 import { MOVE_AFTER_DELIVERIES } from "../../../mixins/dead-letters/archiver.ts";
-import { wasErased } from "../../../mixins/outbox/erased-people.ts";
+import { checkErasedInTransaction } from "../../../mixins/outbox/erased-people.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -151,7 +151,9 @@ describe("a letter that is archived while its person is erased", () => {
       lab.db.collection<ErasedDoc>(ERASED).findOne({ _id: `meeting:${personId}` });
     const archive = lab.world.client.startSession();
     archive.startTransaction({ readConcern: { level: "snapshot" } });
-    expect(await wasErased(lab.db, archive, personId, new Date())).toBe(false);
+    expect(await checkErasedInTransaction(lab.db, archive, personId, new Date())).toBe(
+      false,
+    );
     let tries = 0;
     const erased = backbone.store("lab" as never, {}).inTransaction(async (tx) => {
       tries++;

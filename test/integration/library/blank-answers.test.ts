@@ -2,10 +2,10 @@
 import { expect, it, jest } from "@jest/globals";
 import { idempotencyMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { answers, ERASED_ANSWER } from "../../../mixins/idempotency/answer.ts";
+import { answerCollection, ERASED_ANSWER } from "../../../mixins/idempotency/answer.ts";
 import {
-  blankAnswers,
   blankAnswersWith,
+  eraseAnswers,
 } from "../../../mixins/idempotency/blank-answers.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
@@ -31,11 +31,11 @@ it.each([[[]], [["ada@example.com"]]])(
         );
     await erase(earlier);
     jest
-      .spyOn(answers(db), "updateMany")
+      .spyOn(answerCollection(db), "updateMany")
       .mockImplementationOnce(() => erase(["ada@example.org"]));
-    await blankAnswers(db);
-    await blankAnswers(db);
-    expect(await answers(db).distinct("answer")).toEqual([ERASED_ANSWER]);
+    await eraseAnswers(db);
+    await eraseAnswers(db);
+    expect(await answerCollection(db).distinct("answer")).toEqual([ERASED_ANSWER]);
     expect(await db.collection("erased_people").findOne()).toEqual({
       _id: "person-1",
       at: expect.any(Date),

@@ -6,7 +6,7 @@ import { beforeEach, expect, it, jest } from "@jest/globals";
 import { MongoClient, ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { readCatalog } from "../../../mixins/mongo/catalog.ts";
+import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -40,7 +40,7 @@ async function prepare(key, options = {}, documents = []) {
   await db.createCollection(name);
   if (!key._id) await rowsOf(db).createIndex(key, { unique: true, ...options });
   if (documents.length > 0) await rowsOf(db).insertMany(documents);
-  await readCatalog(db);
+  await refreshCatalog(db);
 }
 beforeEach(() => prepare({ email: 1 }, {}, [toPerson("taken")]));
 

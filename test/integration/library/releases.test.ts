@@ -4,7 +4,7 @@ import { consumerMixin, outboxMixin } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { event } from "#backbone/contracts";
 import type { InboxEntry } from "#backbone/operations";
-import { doneOf } from "../../../mixins/idempotency/inbox.ts";
+import { findProcessedIds } from "../../../mixins/idempotency/inbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
@@ -156,7 +156,8 @@ describe("a handler that is more specific than an older release's wildcard", () 
 describe("an event that another node skips just after this one has reopened it", () => {
   it("is done only for a node without a handler", async () => {
     const { eventId } = await entry({ $exists: true }, { reason: "in no outbox" });
-    const done = (wanted) => doneOf(db("shipping"), "shipping", [eventId], wanted);
+    const done = (wanted) =>
+      findProcessedIds(db("shipping"), "shipping", [eventId], wanted);
     expect([(await done([])).size, (await done([eventId])).size]).toEqual([1, 0]);
   });
 });

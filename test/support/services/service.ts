@@ -24,7 +24,7 @@ import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { backboneOptions } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
-import { isolateIn } from "../../../mixins/testing/isolate.ts";
+import { isolateWithPrefix } from "../../../mixins/testing/isolate.ts";
 import { type TestClock, testClock } from "../../../proof/world/clock.ts";
 import { keptDatabases } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
@@ -98,7 +98,7 @@ export const setUpService = (
     await using client = new MongoClient(env.MONGO_URL);
     const { prefix, release } = await keptDatabases(client, schema.name);
     defer(release);
-    const service = await isolateIn(prefix, schema, {
+    const service = await isolateWithPrefix(prefix, schema, {
       ...backboneOptions({ env, registry, clock }),
       strict: true,
       restoreInput: registry.contract(schema.name)?.restoreInput,

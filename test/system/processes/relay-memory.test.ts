@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_PAYLOAD_BYTES, OUTBOX } from "#backbone/operations";
 import { retentionOf } from "#shared/node/backbone";
-import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { memoryOf } from "../../../proof/world/deployed.ts";
@@ -31,7 +31,7 @@ const largeRow = (): OutboxRow => {
     ...head,
     body,
     meta: { producer: "tickets" },
-    arrived: ON_ARRIVAL,
+    arrived: SET_BY_SERVER,
   };
 };
 
