@@ -63,7 +63,7 @@ export async function runDrill(
       services,
       replace: false,
       skipNumbers: 0,
-      lastly: async () => {},
+      beforeFinish: async () => {},
     });
     await checkRestored(report, databases, services);
   } finally {

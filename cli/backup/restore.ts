@@ -43,7 +43,7 @@ export interface RestoreOptions {
    * Runs after the data are restored, and before any node may start. It runs again if the restore is interrupted and
    * repeated.
    */
-  lastly: () => Promise<void>;
+  beforeFinish: () => Promise<void>;
 }
 
 /**
@@ -90,7 +90,7 @@ export async function restoreServices(options: RestoreOptions): Promise<string[]
       `${deletedUserIds.length} accounts were deleted after the backup; the next start deletes them again`,
     );
   }
-  await options.lastly();
+  await options.beforeFinish();
   await restoreRecords.drop(DURABLE);
   say(
     `restore: ${documents} documents, ${formatBytes(bytes)}, ${seconds(startedAt)}: ${services.join(", ")}`,

@@ -71,13 +71,13 @@ run(async () => {
 });
 
 async function restore(
-  request: Omit<RestoreOptions, "client" | "prefix" | "lastly">,
+  request: Omit<RestoreOptions, "client" | "prefix" | "beforeFinish">,
   selectedServices: readonly string[] | undefined,
 ): Promise<void> {
   const target = await reachMongo({ mayBeNew: true });
   let pauses: string[];
   try {
-    if (target.how === "running")
+    if (target.source === "running")
       throw new StartError(
         "The product is running on this data directory; nothing was restored",
         `stop it first (${serviceCommand("stop")}); the restore starts MongoDB itself`,
@@ -96,10 +96,10 @@ async function restore(
       ...target,
       ...request,
       services: allServices,
-      lastly: beforeFinish,
+      beforeFinish,
     };
-    if (target.how === "given") await assertServicesStopped(options);
-    if (target.how === "given" && !selectedServices) await assertOwnsQueues(target);
+    if (target.source === "given") await assertServicesStopped(options);
+    if (target.source === "given" && !selectedServices) await assertOwnsQueues(target);
     pauses = await restoreServices(options);
   } finally {
     await target.close();
@@ -132,7 +132,7 @@ async function assertOwnsQueues({
  * otherwise be handled after the next start.
  */
 async function discardQueuedMessages(
-  { how: source, amqpUrl, dataDir }: MongoConnection,
+  { source, amqpUrl, dataDir }: MongoConnection,
   services: readonly string[],
 ): Promise<void> {
   if (source === "resting") {

@@ -29,7 +29,7 @@ export interface MongoConnection {
    * Where the server comes from. `given` means that MONGO_URL names it, `running` that a running `npm start` has
    * started it, and `resting` that Residents is stopped and this command has started it.
    */
-  how: "given" | "running" | "resting";
+  source: "given" | "running" | "resting";
   /** The RabbitMQ URL for events, or undefined if none is configured. */
   amqpUrl: string | undefined;
   close(): Promise<void>;
@@ -66,12 +66,12 @@ export async function reachMongo({
   const { MONGO_URL, AMQP_URL } = process.env;
   const open = async (
     url: string,
-    source: MongoConnection["how"],
+    source: MongoConnection["source"],
     amqpUrl = AMQP_URL,
   ) => {
     await checkMongo(url);
     const client = new MongoClient(url, { appName: "backup", ...loadMongoTlsFiles(url) });
-    return { client, prefix, dataDir, how: source, amqpUrl, close: () => client.close() };
+    return { client, prefix, dataDir, source, amqpUrl, close: () => client.close() };
   };
   if (MONGO_URL) return open(MONGO_URL, "given");
   await waitForServers(dataDir);

@@ -28,9 +28,10 @@ function listMails(seen: string, code = "disk_low"): string[] {
     );
     const news = findUnreportedChanges(tracked, minute * MINUTE_MS);
     tracked = JSON.parse(JSON.stringify(markReported(tracked, news)));
-    return Object.entries(news).flatMap(([kind, all]) =>
-      all.map(() => `${minute} ${kind}`),
-    );
+    return [
+      ...news.newFaults.map(() => `${minute} begun`),
+      ...news.endedFaults.map(() => `${minute} ended`),
+    ];
   });
 }
 
@@ -87,7 +88,7 @@ describe("the administrators", () => {
   it("read it in their language, with the cause as it is", () => {
     const fault = { code: "disk_low", subject: "/srv", amount: 0.8, detail: "{a} <b>" };
     const ended = { code: "dead_letters", subject: "billing", amount: 1 };
-    const news = { begun: [{ fault }], ended: [{ fault: ended }] };
+    const news = { newFaults: [{ fault }], endedFaults: [{ fault: ended }] };
     const { subject, text } = composeMail(news, "de-AT", "https://example.com");
     expect(subject).toBe("example.com: Eine Störung muss behoben werden");
     expect(text).toMatch(

@@ -110,7 +110,7 @@ it("a restore names the pauses that it ends and brings back, also after an inter
       manifest,
       services: Object.keys(manifest.services),
       replace: true,
-      lastly: () => Promise.reject(new Error("Interrupted")),
+      beforeFinish: () => Promise.reject(new Error("Interrupted")),
     }),
   ).rejects.toThrow("Interrupted");
   const output = await restore();
