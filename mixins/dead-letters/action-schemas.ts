@@ -17,7 +17,8 @@ import {
 } from "./fields.ts";
 
 const SourceLocation = Type.String({
-  description: "File, line and column in the program.",
+  description:
+    "The file, line and column of the application's code that threw the error.",
 });
 const optionalTime = nullable(Time);
 
@@ -72,10 +73,13 @@ const ValidationSchema = Type.Object({
 export const DeadLetterDetail = Type.Object({
   ...DeadLetterItem.properties,
   replayedAs: Type.Array(Type.String()),
-  body: Type.String({ description: "Limited to 256 KiB." }),
+  body: Type.String({ description: "The message's body, cut off after 256 KiB." }),
   bodyEncoding: oneOf("utf8", "base64"),
   bodyTruncated: Type.Boolean(),
-  payload: Type.Unknown({ description: "null if the envelope is not readable." }),
+  payload: Type.Unknown({
+    description:
+      "The event's payload. It is null if the body has no readable payload, or is larger than 256 KiB.",
+  }),
   properties: Type.Record(Type.String(), Type.Unknown()),
   errors: Type.Array(
     Type.Object({

@@ -20,7 +20,12 @@ export const Filter = Type.Object(filterFields, closed);
  */
 const DeadLetterSnapshot = Type.Object({
   id: DeadLetterId,
-  episode: nullable(Type.Integer({ description: "null: the letter did not exist." })),
+  episode: nullable(
+    Type.Integer({
+      description:
+        "The dead letter's retry cycle when it was selected, or null if it did not exist.",
+    }),
+  ),
 });
 const BulkOutcome = Type.Object({
   id: DeadLetterId,

@@ -21,11 +21,16 @@ export const pagingFields = {
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 100, default: 20 })),
 };
 export const replayFields = {
-  newEventId: Type.Optional(Type.Boolean({ description: "Send it with a new eventId." })),
+  newEventId: Type.Optional(
+    Type.Boolean({
+      description:
+        "Sends the event under a new event id, so that the consumer handles it even if it has handled the original.",
+    }),
+  ),
   force: Type.Optional(
     Type.Boolean({
       description:
-        "Replay it even if it is older than the inbox, or if the previous replay was lost.",
+        "Replays the dead letter even if it is older than the inbox's retention period, or if its previous replay was lost and has no result.",
     }),
   ),
 };

@@ -21,7 +21,8 @@ const MAX_LIMIT = 1_000_000;
 const count = Type.Integer({ minimum: 0 });
 
 export const unavailable = Type.Array(Type.String(), {
-  description: "Services that did not answer; their part is missing.",
+  description:
+    "The services that did not respond. Their data are missing from the result.",
 });
 
 export const BulkStatus = oneOf(
@@ -43,18 +44,19 @@ const selection = {
     Type.Integer({
       minimum: 1,
       maximum: MAX_LIMIT,
-      description: "Only this many, the oldest first.",
+      description: "Selects at most this many dead letters, oldest first.",
     }),
   ),
   until: Type.Optional(
     described(
       Time,
-      "Only letters that were dead at this time, as returned by the count. Default: now.",
+      "Selects only dead letters that were archived up to this time. Pass the `until` that the count has returned. Default: now.",
     ),
   ),
   dryRun: Type.Optional(
     Type.Boolean({
-      description: "Change nothing, and return what would happen to each letter.",
+      description:
+        "Changes nothing, and only reports what would happen to each dead letter.",
     }),
   ),
 };
@@ -63,7 +65,7 @@ const cautiousReplayFields = {
     Type.Number({
       minimum: 0.1,
       maximum: 1_000,
-      description: "Maximum number of letters per second.",
+      description: "The maximum number of dead letters to replay per second.",
     }),
   ),
   canary: Type.Optional(
@@ -71,14 +73,15 @@ const cautiousReplayFields = {
       minimum: 1,
       maximum: 100,
       description:
-        "Number of letters to replay first. The others wait until these are handled.",
+        "The number of dead letters to replay first, as a trial. The others wait until these have been handled.",
     }),
   ),
   stopAfterFailures: Type.Optional(
     Type.Integer({
       minimum: 1,
       maximum: 10_000,
-      description: "Pause after this many replayed letters have failed again.",
+      description:
+        "Pauses the operation when this many replayed dead letters have failed again.",
     }),
   ),
 };
@@ -92,7 +95,7 @@ export const StartRestoreParams = selection;
 
 const remaining = described(
   count,
-  "Letters that match the filter, and that the limit left out.",
+  "The number of dead letters that match the filter, but were left out because of `limit`.",
 );
 export const ReplaySelectionParams = {
   filter: selection.filter,
@@ -102,7 +105,8 @@ export const ReplaySelectionParams = {
       minimum: 1,
       maximum: 500,
       default: 100,
-      description: "Of a filter's letters only this many per consumer, the oldest first.",
+      description:
+        "With a filter, replays at most this many dead letters of each consumer, oldest first.",
     }),
   ),
   ...replayFields,
@@ -130,7 +134,8 @@ export const Refusals = Type.Array(
     code: Type.String(),
     count,
     examples: Type.Array(Type.Object({ id: DeadLetterId, message: Type.String() }), {
-      description: "A few letters with different messages.",
+      description:
+        "Up to three of the dead letters that were refused for this reason, each with a different message.",
     }),
   }),
 );
@@ -138,7 +143,7 @@ export const Became = Type.Object(
   { open: count, replaying: count, resolved: count, discarded: count },
   {
     description:
-      "Current status of the letters changed by this operation and by no later one.",
+      "The number of dead letters that this operation has changed, by their current status. Those that a later bulk operation has changed are not counted.",
   },
 );
 const counts = {
@@ -168,7 +173,9 @@ export const BulkOperation = Type.Object({
   canary: nullable(Type.Integer()),
   stopAfterFailures: nullable(Type.Integer()),
   ...counts,
-  left: Type.Integer({ description: "Selected, but not processed yet." }),
+  left: Type.Integer({
+    description: "The number of dead letters that are selected, but not processed yet.",
+  }),
   refusals: Refusals,
   services: Type.Array(
     Type.Object({
@@ -190,7 +197,7 @@ export const StartedReplay = Type.Object({
   ...BulkOperation.properties,
   replayed: described(
     count,
-    "Letters taken on for sending; 0 in a dry run. The operation may still refuse some of them.",
+    "The number of dead letters that the operation will try to replay, or 0 in a dry run. Some of them may still be refused.",
   ),
   remaining,
 });
