@@ -59,11 +59,17 @@ export const FailedRowSchema = Type.Object({
   eventId: Type.String(),
   eventType: Type.String(),
   timestamp: Time,
-  queue: nullable(Type.String({ description: "For replays: the only target queue" })),
+  queue: nullable(
+    Type.String({
+      description:
+        "For the replay of a dead letter, the only queue that gets the message. Otherwise null",
+    }),
+  ),
   failedAt: nullable(Time),
   failure: nullable(
     Type.String({
-      description: "Why it can't be published; null: it waits to be sent again",
+      description:
+        "Why the row can't be published. It is null if the row waits to be sent again",
     }),
   ),
   discarded: nullable(

@@ -40,7 +40,11 @@ export const ListPausesParams = Type.Object(
 export const PauseSchema = Type.Object({
   id: Type.String(),
   service: Type.String(),
-  kind: nullable(Type.String({ description: "Of jobs. null: the service's consumer" })),
+  kind: nullable(
+    Type.String({
+      description: "The paused job type, or null if the service's consumer is paused",
+    }),
+  ),
   reason: Type.String(),
   pausedBy: Type.String(),
   pausedAt: Time,
