@@ -7,18 +7,18 @@ import { onAi } from "./handlers/on-ai.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { lowerBlockIds, lowerRoleIds } from "./lower-ids.ts";
-import { postJob } from "./notices/post-timers.ts";
-import { ensureIndexes, FILES, placePosts } from "./repository.ts";
+import { lowercaseBlockIds, lowercaseRoleIds } from "./lower-ids.ts";
+import { postTimerJob } from "./notices/post-timers.ts";
+import { addSortKeys, ensureIndexes, FILES } from "./repository.ts";
 
 export default domain(community, {
   indexes: ensureIndexes,
-  migrations: [placePosts, lowerBlockIds, lowerRoleIds],
+  migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds],
   async prepare({ database, clock }) {
     await dropOrphans(database("community"), FILES, clock(), ["_id", "contentId"]);
   },
   deps: ({ backbone: { env } }) => ({ isLimited: env.RATE_LIMIT_PER_MINUTE > 0 }),
-  jobs: [postJob, dropFileJob],
+  jobs: [postTimerJob, dropFileJob],
   actions,
   handlers: {
     ...onAi,

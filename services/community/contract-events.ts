@@ -1,4 +1,4 @@
-/** Events of community. */
+/** Declares the events that the community service publishes, with their schemas. */
 import Type from "typebox";
 import { event } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -20,9 +20,9 @@ const revision = Type.Integer({
 const mentions = Type.Array(Id, {
   description: "Mentioned members. `mention.created` notifies them.",
 });
-const post = { postId: Id, buildingId: Id };
-const postText = {
-  ...post,
+const postIds = { postId: Id, buildingId: Id };
+const postFields = {
+  ...postIds,
   authorId: Id,
   kind: PostKindSchema,
   audience: AudienceSchema,
@@ -46,11 +46,11 @@ const postText = {
     ),
   ),
 };
-const commentText = {
+const commentFields = {
   commentId: Id,
-  ...post,
+  ...postIds,
   authorId: Id,
-  /** Author of the post. null: a former resident. */
+  /** The author of the post that was commented on, or null if that author has left the building. */
   postAuthorId: nullable(Id),
   postTitle: Type.String(),
   body: Type.String(),
@@ -58,38 +58,41 @@ const commentText = {
   revision,
   version,
 };
-const statusStep = {
-  /** null: a former resident. */
+const statusChangeFields = {
+  /** The author of the text, or null if the author has deleted their account. */
   authorId: nullable(Id),
   from: ContentStatusSchema,
   to: ContentStatusSchema,
-  /** A person, or an automatic decision: `system:flags`, `system:ai`. */
+  /** Who changed the status: a user's id, or `system:flags` or `system:ai` if the text was hidden automatically. */
   actorId: Type.String(),
   revision,
   version,
 };
-/** The text stays in the building; its copies in events are erased. */
-const postIsOf = {
+/**
+ * Says which fields of stored post events are blanked when the author deletes their account. The post itself stays
+ * readable in the building.
+ */
+const postErasure = {
   personal: { of: "authorId" as const, blank: { title: "", body: "", mentions: [] } },
 };
-const commentIsOf = {
+const commentErasure = {
   personal: { of: "authorId" as const, blank: { body: "", mentions: [] } },
 };
 
 export const events = {
-  "post.created": event(postText, postIsOf),
-  "post.updated": event(postText, postIsOf),
+  "post.created": event(postFields, postErasure),
+  "post.updated": event(postFields, postErasure),
   "post.status_changed": event(
-    { ...post, kind: PostKindSchema, title: Type.String(), ...statusStep },
+    { ...postIds, kind: PostKindSchema, title: Type.String(), ...statusChangeFields },
     {
       personal: { of: "authorId", blank: { title: "" } },
     },
   ),
-  /** The post leaves the feed and the search, but can still be opened by its id. */
-  "post.expired": event({ ...post, version }),
-  "comment.created": event(commentText, commentIsOf),
-  "comment.updated": event(commentText, commentIsOf),
-  "comment.status_changed": event({ commentId: Id, ...post, ...statusStep }),
+  /** Published when a post expires. The post leaves the feed and the search, but can still be opened by its id. */
+  "post.expired": event({ ...postIds, version }),
+  "comment.created": event(commentFields, commentErasure),
+  "comment.updated": event(commentFields, commentErasure),
+  "comment.status_changed": event({ commentId: Id, ...postIds, ...statusChangeFields }),
   "message.sent": event(
     {
       messageId: Id,
@@ -105,7 +108,7 @@ export const events = {
     messageId: Id,
     conversationId: Id,
     buildingId: Id,
-    ...statusStep,
+    ...statusChangeFields,
   }),
   "content.flagged": event({
     contentType: ContentTypeSchema,
@@ -120,7 +123,7 @@ export const events = {
   "mention.created": event({
     contentType: oneOf("post", "comment"),
     contentId: Id,
-    ...post,
+    ...postIds,
     postTitle: Type.String(),
     authorId: Id,
     userIds: Type.Array(Id, {
@@ -128,7 +131,7 @@ export const events = {
         "Mentioned members who may read the text and have not blocked the author or been blocked.",
     }),
   }),
-  /** The member may not write in the building until then. */
+  /** Published when a manager silences a member, who may then not write in the building before `until`. */
   "silence.created": event(
     { buildingId: Id, userId: Id, until: Time, reason: Type.String() },
     {

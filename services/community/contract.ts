@@ -20,7 +20,7 @@ import {
   PostSchema,
   RevisionSchema,
 } from "./schemas.ts";
-import { content, flag, moderationCase } from "./states.ts";
+import { caseStates, contentStates, flagStates } from "./states.ts";
 import { SilenceSchema, silenceActions } from "./writing-limits/contract.ts";
 
 export const community = defineContract({
@@ -71,9 +71,9 @@ export const community = defineContract({
     "resident.unverified",
   ],
   states: {
-    "a post, comment or message": content,
-    "a moderation case": moderationCase,
-    "a flag": flag,
+    "a post, comment or message": contentStates,
+    "a moderation case": caseStates,
+    "a flag": flagStates,
   },
   actions: {
     ...postActions,

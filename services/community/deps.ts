@@ -1,6 +1,6 @@
-/** Dependencies of the service's parts. */
+/** The dependencies that the community service passes to its actions and handlers. */
 export interface CommunityDeps {
-  /** Whether writing is limited. Disabled together with the request limits. */
+  /** Whether the limits on writing posts, comments and messages apply. `RATE_LIMIT_PER_MINUTE=0` turns them off. */
   isLimited: boolean;
 }
 

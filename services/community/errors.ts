@@ -64,7 +64,7 @@ export const SameTextError = conflict(
   "SAME_TEXT",
   "You have already written this today. Please post it only once.",
 );
-const inWords = (seconds: number): string =>
+const formatDuration = (seconds: number): string =>
   seconds < 120
     ? `${seconds} seconds`
     : seconds < 7_200
@@ -73,13 +73,13 @@ const inWords = (seconds: number): string =>
 export const FirstDayError = rateLimited(
   "FIRST_DAY_LIMIT",
   (what: string, seconds: number) =>
-    `Welcome! To prevent spam, new accounts can write up to ${what} on their first day. You can continue in ${inWords(seconds)}.`,
+    `Welcome! To prevent spam, new accounts can write up to ${what} on their first day. You can continue in ${formatDuration(seconds)}.`,
   (_what, retryAfter) => ({ retryAfter }),
 );
 export const WritingTooFastError = rateLimited(
   "WRITING_TOO_FAST",
   (what: string, minutes: number, seconds: number) =>
-    `You have written ${what} within ${minutes} minutes. You can continue in ${inWords(seconds)}.`,
+    `You have written ${what} within ${minutes} minutes. You can continue in ${formatDuration(seconds)}.`,
   (_what, _minutes, retryAfter) => ({ retryAfter }),
 );
 export const FileUnknownError = invalid(
@@ -89,7 +89,7 @@ export const FileUnknownError = invalid(
 );
 export const TooManyFilesError = conflict(
   "TOO_MANY_FILES",
-  (most: number) => `You have ${most} unused files. Use or delete some of them.`,
+  (maxFiles: number) => `You have ${maxFiles} unused files. Use or delete some of them.`,
 );
 export const MembersOnlyError = forbidden(
   "MEMBERS_ONLY",
@@ -136,7 +136,7 @@ export const OwnSelfError = invalid(
   "You can't choose yourself.",
   (path: string) => at(path, "is the caller"),
 );
-/** The same message in both directions, so that nobody learns that they were blocked. */
+/** The blocker and the blocked person get the same error, so that the error doesn't reveal who has blocked whom. */
 export const MessageBlockedError = forbidden(
   "MESSAGE_BLOCKED",
   "You can't exchange messages with this person.",

@@ -1,4 +1,4 @@
-/** Publishes events of community. */
+/** Functions that build the community service's events and add them to the transaction's outbox. */
 
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
@@ -10,7 +10,7 @@ import type {
   PostDoc,
 } from "./model.ts";
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
-import { undoUntil } from "./notices/notices.ts";
+import { computeUndoDeadline } from "./notices/notices.ts";
 import { type Directory, viewAuthor } from "./people/people.ts";
 import type { SilenceDoc } from "./writing-limits/voice.ts";
 
@@ -21,11 +21,11 @@ export function publishSilence(
   tx: CommunityTx,
   { buildingId, userId, until, reason }: SilenceDoc,
 ): void {
-  const about = { buildingId, userId, until: until.toISOString(), reason };
-  tx.publish("silence.created", about, { aggregateId: userId });
+  const payload = { buildingId, userId, until: until.toISOString(), reason };
+  tx.publish("silence.created", payload, { aggregateId: userId });
 }
 
-/** The post has expired: it can still be opened, but not found. */
+/** Publishes `post.expired`, which removes the post from the search. The post can still be opened by its id. */
 export function publishExpired(tx: CommunityTx, post: PostDoc): void {
   const { _id: postId, buildingId, version } = post;
   tx.publish("post.expired", { postId, buildingId, version }, aggregateOf(post));
@@ -42,7 +42,7 @@ export function publishPost(
     buildingId,
     kind,
     audience,
-    public: open,
+    public: isPublic,
     title,
     body,
     mentions,
@@ -50,17 +50,17 @@ export function publishPost(
     version,
   } = post;
   const text = { title, body, mentions, revision, version };
-  const until = change === "created" ? undoUntil(post) : null;
-  const head = { postId, buildingId, authorId, kind, audience, public: open };
-  const batch = post.batchId !== undefined && { batchId: post.batchId };
+  const undoDeadline = change === "created" ? computeUndoDeadline(post) : null;
+  const postFields = { postId, buildingId, authorId, kind, audience, public: isPublic };
+  const batchField = post.batchId !== undefined && { batchId: post.batchId };
   tx.publish(
     `post.${change}`,
     {
-      ...head,
+      ...postFields,
       ...text,
-      ...batch,
+      ...batchField,
       ...(post.expiresAt && { expiresAt: post.expiresAt.toISOString() }),
-      ...(until && { undoUntil: until.toISOString() }),
+      ...(undoDeadline && { undoUntil: undoDeadline.toISOString() }),
     },
     aggregateOf(post),
   );
@@ -83,20 +83,21 @@ export function publishComment(
     revision,
     version,
   } = comment;
-  // An author who has left the building can't read the comment, and must not be sent it.
-  const answered = {
+  // `viewAuthor` gives a null id if the post's author has left the building. That author can't read the comment, and so
+  // must not be notified of it.
+  const parentPostFields = {
     postAuthorId: viewAuthor(post, people).authorId,
     postTitle: post.title,
   };
   const text = { body, mentions, revision, version };
   tx.publish(
     `comment.${change}`,
-    { commentId, postId, buildingId, authorId, ...answered, ...text },
+    { commentId, postId, buildingId, authorId, ...parentPostFields, ...text },
     aggregateOf(comment),
   );
 }
 
-/** Notifies the people mentioned in a text. */
+/** Publishes `mention.created`, which notifies the users who are mentioned in a post or comment. */
 export function publishMentions(
   tx: CommunityTx,
   doc: PostDoc | CommentDoc,
@@ -106,10 +107,14 @@ export function publishMentions(
 ): void {
   if (userIds.length === 0) return;
   const contentType = doc === post ? ("post" as const) : ("comment" as const);
-  const where = { postId: post._id, buildingId: post.buildingId, postTitle: post.title };
+  const postFields = {
+    postId: post._id,
+    buildingId: post.buildingId,
+    postTitle: post.title,
+  };
   tx.publish(
     "mention.created",
-    { contentType, contentId: doc._id, ...where, authorId, userIds },
+    { contentType, contentId: doc._id, ...postFields, authorId, userIds },
     aggregateOf(doc),
   );
 }
@@ -122,7 +127,7 @@ export function publishStatus(
   actorId: string,
 ): void {
   const { buildingId, authorId, revision, version } = after;
-  const step = {
+  const statusChange = {
     buildingId,
     authorId,
     from: before.status,
@@ -133,11 +138,11 @@ export function publishStatus(
   };
   if (contentType === "post") {
     const { _id: postId, kind, title, publishAt } = after as PostDoc;
-    // Nothing was published yet.
+    // A post with `publishAt` is still scheduled. Other services don't know of the post yet, so they need no event.
     if (publishAt) return;
     tx.publish(
       "post.status_changed",
-      { postId, kind, title, ...step },
+      { postId, kind, title, ...statusChange },
       aggregateOf(after),
     );
   }
@@ -145,7 +150,7 @@ export function publishStatus(
     const { _id: commentId, postId } = after as CommentDoc;
     tx.publish(
       "comment.status_changed",
-      { commentId, postId, ...step },
+      { commentId, postId, ...statusChange },
       aggregateOf(after),
     );
   }
@@ -153,7 +158,7 @@ export function publishStatus(
     const { _id: messageId, conversationId } = after as MessageDoc;
     tx.publish(
       "message.status_changed",
-      { messageId, conversationId, ...step },
+      { messageId, conversationId, ...statusChange },
       aggregateOf(after),
     );
   }

@@ -1,18 +1,22 @@
-/** Migrations of ids in upper case. Requests and events name ids in lower case, so nothing could remove these entries. */
+/**
+ * Migrations that convert to lower case the ids that earlier releases stored in upper case, in blocks and roles.
+ * Requests and events carry lower-case ids, so without the migrations they could never remove such a block or role.
+ */
 
 import { type Migration, upgradeDocuments } from "#backbone/support";
 import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
-import { type BlockDoc, blockId } from "./messages/conversations.ts";
-import type { KnownRole } from "./people/people.ts";
+import { type BlockDoc, buildBlockId } from "./messages/conversations.ts";
+import type { StoredRole } from "./people/people.ts";
 import { blocks, people } from "./repository.ts";
 
-export const lowerBlockIds: Migration = (db, logger) => {
-  const lower = async ({ _id, ...block }: BlockDoc): Promise<void> => {
+export const lowercaseBlockIds: Migration = (db, logger) => {
+  const migrateBlock = async ({ _id, ...block }: BlockDoc): Promise<void> => {
     const blockedId = block.blockedId.toLowerCase();
-    // In upper case, the own id passed the check against blocking oneself.
+    // A user could block themselves by sending their own id in upper case. Such a block is deleted without a
+    // replacement.
     if (blockedId !== block.blockerId)
       await blocks(db).updateOne(
-        { _id: blockId(block.blockerId, blockedId) },
+        { _id: buildBlockId(block.blockerId, blockedId) },
         { $setOnInsert: { ...block, blockedId } },
         { upsert: true },
       );
@@ -21,22 +25,23 @@ export const lowerBlockIds: Migration = (db, logger) => {
   return upgradeDocuments(
     blocks(db).find({ blockedId: UPPER_CASE }),
     async (batch) => {
-      for (const block of batch) await lower(block);
+      for (const block of batch) await migrateBlock(block);
     },
     logger,
   );
 };
 
-export const lowerRoleIds: Migration = (db, logger) => {
+export const lowercaseRoleIds: Migration = (db, logger) => {
   return upgradeDocuments(
     people(db).find({ "roles.buildingId": UPPER_CASE }),
     (batch) =>
       people(db).bulkWrite(
         batch.map(({ _id, roles }) => ({
-          // The filter keeps a change of roles that happens meanwhile.
+          // The filter includes the roles as they were read, so that the update doesn't overwrite a concurrent change
+          // of roles.
           updateOne: {
             filter: { _id, roles },
-            update: { $set: { roles: lowered(roles) } },
+            update: { $set: { roles: lowercaseRoles(roles) } },
           },
         })),
       ),
@@ -44,20 +49,26 @@ export const lowerRoleIds: Migration = (db, logger) => {
   );
 };
 
-const isUpper = ({ buildingId }: KnownRole): boolean => UPPER_CASE.test(buildingId ?? "");
-const heldOf = ({ granted, version }: KnownRole) => ({ held: granted, version });
+const hasUppercaseId = ({ buildingId }: StoredRole): boolean =>
+  UPPER_CASE.test(buildingId ?? "");
+const toGrantState = ({ granted, version }: StoredRole) => ({ held: granted, version });
 
-function lowered(roles: readonly KnownRole[]): KnownRole[] {
-  let kept = roles.filter((one) => !isUpper(one));
-  for (const upper of roles.filter(isUpper)) {
-    const { role } = upper;
-    const buildingId = upper.buildingId?.toLowerCase() ?? null;
-    const twin = kept.find((one) => one.role === role && one.buildingId === buildingId);
-    const { held, version } = mergeHeld(heldOf(upper), twin && heldOf(twin));
-    kept = [
-      ...kept.filter((one) => one !== twin),
+function lowercaseRoles(roles: readonly StoredRole[]): StoredRole[] {
+  let result = roles.filter((entry) => !hasUppercaseId(entry));
+  for (const uppercaseRole of roles.filter(hasUppercaseId)) {
+    const { role } = uppercaseRole;
+    const buildingId = uppercaseRole.buildingId?.toLowerCase() ?? null;
+    const duplicate = result.find(
+      (entry) => entry.role === role && entry.buildingId === buildingId,
+    );
+    const { held, version } = mergeHeld(
+      toGrantState(uppercaseRole),
+      duplicate && toGrantState(duplicate),
+    );
+    result = [
+      ...result.filter((entry) => entry !== duplicate),
       { role, buildingId, granted: held, version },
     ];
   }
-  return kept;
+  return result;
 }

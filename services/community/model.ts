@@ -1,4 +1,4 @@
-/** Types and rules for posts, comments and messages. */
+/** Types and pure functions for creating, editing and removing posts, comments and messages. */
 import { type Actor, isManagerOf } from "#shared/actor";
 import { revise } from "#shared/revise";
 import {
@@ -8,9 +8,14 @@ import {
   NotAuthorError,
   NotPublishedError,
 } from "./errors.ts";
-import { checkKind, placeOfPost, type Times, timesOf } from "./notices/notices.ts";
-import { content } from "./states.ts";
-import { type AudienceParams, audienceOf, isPublic } from "./texts/audience.ts";
+import {
+  buildSortKey,
+  checkMayWriteKind,
+  parseSchedule,
+  type ScheduleParams,
+} from "./notices/notices.ts";
+import { contentStates } from "./states.ts";
+import { type AudienceParams, parseAudience, resolvePublic } from "./texts/audience.ts";
 import type {
   ContentDoc,
   ContentStatus,
@@ -33,7 +38,7 @@ export interface CommentDoc extends ContentDoc {
 }
 export interface MessageDoc extends ContentDoc {
   conversationId: string;
-  /** The recipients. */
+  /** The users who received the message. Participants who had left or were blocked when it was sent are not listed. */
   recipientIds: string[];
 }
 export interface RevisionDoc {
@@ -55,8 +60,8 @@ export interface NewPost {
   body: string;
   mentions?: string[];
 }
-export type PostParams = NewPost & Times;
-const fresh = (authorId: string, now: Date) => ({
+export type PostParams = NewPost & ScheduleParams;
+const buildInitialFields = (authorId: string, now: Date) => ({
   authorId,
   revision: 1,
   editedAt: null,
@@ -68,62 +73,76 @@ const fresh = (authorId: string, now: Date) => ({
   updatedAt: now,
 });
 
-/** @throws ManagersOnlyError, AudienceUnnamedError, AudienceNotForKindError, PublicNotForAllError, TimeOrderError */
+/**
+ * Validates the parameters of a new post, and builds its document.
+ * @throws ManagersOnlyError, AudienceUnnamedError, AudienceNotForKindError, PublicNotForAllError, TimeOrderError
+ */
 export function newPost(
   id: string,
-  asked: PostParams,
+  params: PostParams,
   buildingId: string,
   actor: Actor,
   now: Date,
 ): PostDoc {
-  const { kind = "post", title, body, mentions = [], pinnedUntil } = asked;
-  checkKind(kind, actor, buildingId);
+  const { kind = "post", title, body, mentions = [], pinnedUntil } = params;
+  checkMayWriteKind(kind, actor, buildingId);
   if (pinnedUntil !== undefined && !isManagerOf(actor, buildingId))
     throw new ManagersOnlyError("pin posts");
-  const times = timesOf(asked, now);
-  const audience = audienceOf(asked.audience, kind);
-  const open = isPublic(asked.public, kind, audience);
+  const times = parseSchedule(params, now);
+  const audience = parseAudience(params.audience, kind);
+  const isPublicPost = resolvePublic(params.public, kind, audience);
   const text = { title, body, mentions, summary: null };
   return {
     _id: id,
     buildingId,
     kind,
     audience,
-    public: open,
+    public: isPublicPost,
     ...text,
-    ...fresh(actor.userId, now),
+    ...buildInitialFields(actor.userId, now),
     ...times,
-    // Scheduled posts are hidden, like those under review.
+    // A scheduled post is stored as `hidden`, so that only its author and the managers see it until it is published.
     status: times.publishAt ? "hidden" : "visible",
     publishedAt: now,
-    place: placeOfPost(id, times.pinnedUntil !== undefined),
+    place: buildSortKey(id, times.pinnedUntil !== undefined),
   };
 }
 
-export interface Text {
+export interface TextParams {
   body: string;
   mentions?: string[];
 }
 
-/** @throws ContentRemovedError */
+/**
+ * Builds the document of a new comment on a post.
+ * @throws ContentRemovedError if the post was removed
+ * @throws NotPublishedError if the post is still scheduled
+ */
 export function newComment(
   id: string,
   post: PostDoc,
-  asked: Text,
+  params: TextParams,
   actor: Actor,
   now: Date,
 ): CommentDoc {
   if (post.status === "removed") throw new ContentRemovedError();
   if (post.publishAt) throw new NotPublishedError();
   const { _id: postId, buildingId } = post;
-  const { body, mentions = [] } = asked;
-  return { _id: id, postId, buildingId, body, mentions, ...fresh(actor.userId, now) };
+  const { body, mentions = [] } = params;
+  return {
+    _id: id,
+    postId,
+    buildingId,
+    body,
+    mentions,
+    ...buildInitialFields(actor.userId, now),
+  };
 }
 
 export const newMessage = (
   id: string,
   conversation: { _id: string; buildingId: string },
-  to: { body: string; recipientIds: string[] },
+  fields: { body: string; recipientIds: string[] },
   actor: Actor,
   now: Date,
 ): MessageDoc => ({
@@ -131,21 +150,27 @@ export const newMessage = (
   conversationId: conversation._id,
   buildingId: conversation.buildingId,
   mentions: [],
-  ...to,
-  ...fresh(actor.userId, now),
+  ...fields,
+  ...buildInitialFields(actor.userId, now),
 });
 
 const isAuthor = (doc: ContentDoc, actor: Actor): boolean =>
   doc.authorId === actor.userId;
 
-/** Authors can read their own texts, managers all. Others can't read texts under review. */
+/**
+ * Returns whether the actor may read the text, judging by its status. A hidden text can be read only by its author and
+ * the building's managers, and a removed text by nobody.
+ */
 export const mayRead = (doc: ContentDoc, actor: Actor): boolean =>
   doc.status === "visible" ||
   (doc.status === "hidden" &&
     (isAuthor(doc, actor) || isManagerOf(actor, doc.buildingId)));
 
-/** @throws NotAuthorError, ContentRemovedError */
-export function edit<D extends ContentDoc>(
+/**
+ * Applies the author's changes to a post or comment, and increases `revision`, the version of the text.
+ * @throws NotAuthorError, ContentRemovedError
+ */
+export function editContent<D extends ContentDoc>(
   doc: D,
   changes: Partial<D>,
   actor: Actor,
@@ -156,14 +181,19 @@ export function edit<D extends ContentDoc>(
   return revise(doc, now, { ...changes, revision: doc.revision + 1, editedAt: now });
 }
 
-/** The summary changes the post's version, but not the text's. */
+/**
+ * Returns the post with an AI summary. The post's `version` increases, but `revision` doesn't, because the text is
+ * unchanged.
+ */
 export const withSummary = (post: PostDoc, summary: Summary, now: Date): PostDoc =>
   revise(post, now, { summary });
 
 /**
- * Allowed for the author and managers; for messages, only for the sender. @throws NotAuthorError, ContentRemovedError
+ * Returns the content with the status `removed`. A post or comment can be removed by its author or a manager, and a
+ * private message only by its sender.
+ * @throws NotAuthorError, ContentRemovedError
  */
-export function remove<D extends ContentDoc>(
+export function markRemoved<D extends ContentDoc>(
   doc: D,
   contentType: ContentType,
   actor: Actor,
@@ -174,12 +204,20 @@ export function remove<D extends ContentDoc>(
     (contentType !== "message" && isManagerOf(actor, doc.buildingId));
   if (!mayRemove) throw new NotAuthorError("remove this");
   if (doc.status === "removed") throw new ContentRemovedError();
-  return step(doc, "removed", now);
+  return withStatus(doc, "removed", now);
 }
 
-/** @throws IllegalContentStepError */
-export function step<D extends ContentDoc>(doc: D, to: ContentStatus, now: Date): D {
-  const legal = content.steps[doc.status];
-  if (!legal.includes(to)) throw new IllegalContentStepError(doc.status, to, legal);
-  return revise({ ...doc, status: to }, now);
+/**
+ * Returns the content with a new status.
+ * @throws IllegalContentStepError if the state machine doesn't allow this change of status
+ */
+export function withStatus<D extends ContentDoc>(
+  doc: D,
+  newStatus: ContentStatus,
+  now: Date,
+): D {
+  const legalStatuses = contentStates.steps[doc.status];
+  if (!legalStatuses.includes(newStatus))
+    throw new IllegalContentStepError(doc.status, newStatus, legalStatuses);
+  return revise({ ...doc, status: newStatus }, now);
 }

@@ -7,7 +7,7 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { FileDoc } from "./files/file-doc.ts";
 import {
   type BlockDoc,
-  blockId,
+  buildBlockId,
   type ConversationDoc,
 } from "./messages/conversations.ts";
 import type {
@@ -21,19 +21,19 @@ import type {
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
 import { type Directory, newPerson, type PersonDoc } from "./people/people.ts";
 import type { Viewer } from "./texts/audience.ts";
-import type { SilenceDoc, VoiceDoc } from "./writing-limits/voice.ts";
+import type { SilenceDoc, WritingLogDoc } from "./writing-limits/voice.ts";
 
 export const FILES = "content_files";
 export const CONVERSATIONS = "conversations";
-export const CONTENT: Readonly<Record<ContentType, string>> = {
+export const CONTENT_COLLECTIONS: Readonly<Record<ContentType, string>> = {
   post: "posts",
   comment: "comments",
   message: "messages",
 };
 
-export const posts = declareCollection<PostDoc>(CONTENT.post);
-export const comments = declareCollection<CommentDoc>(CONTENT.comment);
-export const messages = declareCollection<MessageDoc>(CONTENT.message);
+export const posts = declareCollection<PostDoc>(CONTENT_COLLECTIONS.post);
+export const comments = declareCollection<CommentDoc>(CONTENT_COLLECTIONS.comment);
+export const messages = declareCollection<MessageDoc>(CONTENT_COLLECTIONS.message);
 export const people = declareCollection<PersonDoc>("people");
 export const revisions = declareCollection<RevisionDoc>("revisions");
 export const flags = declareCollection<FlagDoc>("flags");
@@ -43,11 +43,12 @@ export const files = declareCollection<FileDoc>(FILES);
 export const reads = declareCollection<ReadDoc>("reads");
 export const conversations = declareCollection<ConversationDoc>(CONVERSATIONS);
 export const blocks = declareCollection<BlockDoc>("blocks");
-export const voices = declareCollection<VoiceDoc>("voices");
+/** What each user has written in the last 24 hours, which is needed to enforce the writing limits. */
+export const writingLogs = declareCollection<WritingLogDoc>("voices");
 
-/** Records that somebody has read a post. */
+/** Records that a user has read a post, and when they first did. */
 export interface ReadDoc {
-  /** `{postId}/{userId}` */
+  /** The id has the form `{postId}/{userId}`. */
   _id: string;
   postId: string;
   userId: string;
@@ -70,7 +71,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       })),
       { key: { buildingId: 1, updatedAt: 1, _id: 1 } },
       { key: { authorId: 1, place: -1 } },
-      // A tradesperson reads only the posts to their role.
+      // For the feed of a service provider, who sees only the posts that are addressed to the role `provider`.
       { key: { buildingId: 1, "audience.roles": 1, place: -1 } },
       { key: { mentions: 1 } },
       { key: { batchId: 1 }, sparse: true },
@@ -85,8 +86,9 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "subject.id": 1 } },
       { key: { contentId: 1 }, sparse: true },
     ]),
-    // Created at the start, because creating a collection in a transaction blocks all others.
-    makeIndexes(voices(db), [{ key: { lastAt: 1 }, expireAfterSeconds: 86_400 }]),
+    // This also creates the collection at startup, because creating it in a transaction would block the other
+    // transactions.
+    makeIndexes(writingLogs(db), [{ key: { lastAt: 1 }, expireAfterSeconds: 86_400 }]),
     reads(db).createIndexes([{ key: { postId: 1 } }, { key: { userId: 1 } }]),
     comments(db).createIndexes([
       { key: { postId: 1, _id: -1 } },
@@ -130,23 +132,25 @@ export async function ensureIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** Adds the sort key to older posts. */
-export async function placePosts(db: Db): Promise<void> {
+/** Migration that adds the feed's sort key `place`, and `publishedAt`, to posts that an earlier release has stored. */
+export async function addSortKeys(db: Db): Promise<void> {
   await posts(db).updateMany({ place: { $exists: false } }, [
     { $set: { place: "$_id", publishedAt: "$createdAt" } },
   ]);
 }
 
-/** Updates the existing fields. */
+/** Saves a post, comment or message with `$set`, so stored fields that the given document lacks are kept. */
 export async function saveContent(
   tx: Tx<"community">,
   type: ContentType,
   { _id, ...fields }: ContentDoc,
 ): Promise<void> {
-  await tx.collection<ContentDoc>(CONTENT[type]).updateOne({ _id }, { $set: fields });
+  await tx
+    .collection<ContentDoc>(CONTENT_COLLECTIONS[type])
+    .updateOne({ _id }, { $set: fields });
 }
 
-interface Contents {
+interface DocByContentType {
   post: PostDoc;
   comment: CommentDoc;
   message: MessageDoc;
@@ -157,60 +161,72 @@ export const loadContent = <T extends ContentType>(
   type: T,
   id: string,
 ) =>
-  tx.collection<ContentDoc>(CONTENT[type]).findOne({ _id: id }) as Promise<
-    Contents[T] | null
+  tx.collection<ContentDoc>(CONTENT_COLLECTIONS[type]).findOne({ _id: id }) as Promise<
+    DocByContentType[T] | null
   >;
 
-/** Directory entries by id. Unknown people are missing. */
-export async function directoryOf(
+/**
+ * Loads the stored records (name, roles and residencies) of the given users, as a map by user id. Null and unknown ids
+ * are skipped.
+ */
+export async function loadDirectory(
   db: Db,
   ids: readonly (string | null)[],
 ): Promise<Directory> {
-  const wanted = [...new Set(ids.flatMap((id) => id ?? []))];
-  if (wanted.length === 0) return new Map();
-  const found = await people(db)
-    .find({ _id: { $in: wanted } })
+  const uniqueIds = [...new Set(ids.flatMap((id) => id ?? []))];
+  if (uniqueIds.length === 0) return new Map();
+  const personDocs = await people(db)
+    .find({ _id: { $in: uniqueIds } })
     .toArray();
-  return new Map(found.map((person) => [person._id, person]));
+  return new Map(personDocs.map((person) => [person._id, person]));
 }
 
-/** The caller, with their homes and the buildings in which their claim is not verified yet. */
-export async function viewerOf(
+/**
+ * Loads what is needed to decide which posts the caller may see: the units in which they live, and the buildings in
+ * which their residency is not verified yet.
+ */
+export async function loadViewer(
   db: Db,
   actor: Actor,
   call: Call,
-  readHomes = homesOrNone,
+  loadHomes = homesOrNone,
 ): Promise<Viewer> {
   if (isAdmin(actor) || isKey(actor)) return { actor, waiting: [], homes: [] };
   const [person, homes] = await Promise.all([
     people(db).findOne({ _id: actor.userId }),
-    readHomes(call, actor),
+    loadHomes(call, actor),
   ]);
   const residencies = person?.residencies ?? [];
-  const waiting = residencies.flatMap(({ state, buildingId }) =>
+  const unverifiedBuildingIds = residencies.flatMap(({ state, buildingId }) =>
     state === "waiting" ? [buildingId] : [],
   );
-  return { actor, waiting, homes };
+  return { actor, waiting: unverifiedBuildingIds, homes };
 }
 
-/** The people among `others` who have blocked `userId` or are blocked by them. */
-export async function blockedAmong(
+/** Returns those of `otherIds` who have blocked `userId`, or whom `userId` has blocked. */
+export async function findBlockedIds(
   db: Db,
   userId: string,
-  others: readonly string[],
+  otherIds: readonly string[],
 ): Promise<Set<string>> {
-  const ids = others.flatMap((other) => [blockId(userId, other), blockId(other, userId)]);
-  const found = await blocks(db)
+  const ids = otherIds.flatMap((otherId) => [
+    buildBlockId(userId, otherId),
+    buildBlockId(otherId, userId),
+  ]);
+  const blockDocs = await blocks(db)
     .find({ _id: { $in: ids } })
     .toArray();
   return new Set(
-    found.map(({ blockerId, blockedId }) =>
+    blockDocs.map(({ blockerId, blockedId }) =>
       blockerId === userId ? blockedId : blockerId,
     ),
   );
 }
 
-/** Reads a person, lets `change` decide, and saves changes. @returns the new state */
+/**
+ * Loads a person's record, or starts an empty record, applies `change` to it, and saves the result if it differs.
+ * @returns the record after the change
+ */
 export async function changePerson(
   tx: Tx<"community">,
   userId: string,

@@ -1,4 +1,4 @@
-/** Schemas for what community returns and publishes. */
+/** The schemas that the community service's responses and events use. */
 
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
@@ -41,14 +41,17 @@ export const AudienceSchema = Type.Object({
   ),
 });
 
-/** `authorId` is null, and the name is "Former resident", after the author has left the building. */
-const author = { authorId: nullable(Id), authorName: Type.String() };
-const Text = nullable(
+/**
+ * The author of a post or comment. After the author has left the building, `authorId` is null and `authorName` is
+ * "Former resident".
+ */
+const authorFields = { authorId: nullable(Id), authorName: Type.String() };
+const TextOrNull = nullable(
   Type.String({
     description: "Plain text as written, never HTML. null: the text was removed.",
   }),
 );
-const written = {
+const textFields = {
   mentions: Type.Array(Id),
   revision: Type.Integer({ description: "Version of the text, from 1." }),
   editedAt: nullable(Time),
@@ -58,16 +61,16 @@ const written = {
 export const PostSchema = Type.Object({
   ...resource,
   buildingId: Id,
-  ...author,
+  ...authorFields,
   kind: PostKindSchema,
   audience: AudienceSchema,
   public: Type.Boolean({
     description: "Also visible to people whose residency is not verified yet.",
   }),
-  title: Text,
-  body: Text,
+  title: TextOrNull,
+  body: TextOrNull,
   files: FilesSchema,
-  ...written,
+  ...textFields,
   publishAt: nullable(
     described(Time, "Scheduled: visible only to its author and the managers until then."),
   ),
@@ -106,10 +109,10 @@ export const CommentSchema = Type.Object({
   ...resource,
   postId: Id,
   buildingId: Id,
-  ...author,
-  body: Text,
+  ...authorFields,
+  body: TextOrNull,
   files: FilesSchema,
-  ...written,
+  ...textFields,
 });
 
 export const RevisionSchema = Type.Object({
@@ -153,7 +156,7 @@ export const CaseInQueueSchema = Type.Object({
     }),
   ),
   content: Type.Object({
-    ...author,
+    ...authorFields,
     title: nullable(Type.String()),
     body: Type.String(),
     files: FilesSchema,
@@ -193,7 +196,7 @@ export const MessageSchema = Type.Object({
   conversationId: Id,
   senderId: nullable(Id),
   senderName: Type.String(),
-  body: Text,
+  body: TextOrNull,
   files: FilesSchema,
   status: ContentStatusSchema,
 });

@@ -1,23 +1,29 @@
-/** State machines of community. */
+/** The state machines of the community service. Each lists the statuses that may follow a status. */
 import { stateMachine } from "#shared/states";
 
-/** For posts, comments and messages. `removed` is final. */
-export const content = stateMachine(["visible"], {
+/** The statuses of a post, comment or message. A hidden text can become visible again, but `removed` is final. */
+export const contentStates = stateMachine(["visible"], {
   visible: ["hidden", "removed"],
   hidden: ["visible", "removed"],
   removed: [],
 });
 
-/** For moderation cases. approved shows the content again, rejected keeps it hidden, removed deletes it. */
-export const moderationCase = stateMachine(["pending"], {
+/**
+ * The statuses of a moderation case. `approved` makes the content visible, `rejected` hides it, and `removed` removes
+ * it for good.
+ */
+export const caseStates = stateMachine(["pending"], {
   pending: ["approved", "rejected", "removed"],
   approved: [],
   rejected: [],
   removed: [],
 });
 
-/** For reports: justified, not justified, or the content was removed before a decision. */
-export const flag = stateMachine(["open"], {
+/**
+ * The statuses of a member's report about a text. `upheld` means that the report was justified, and `dismissed` that it
+ * was not. `lapsed` means that the author removed the text before a decision.
+ */
+export const flagStates = stateMachine(["open"], {
   open: ["upheld", "dismissed", "lapsed"],
   upheld: [],
   dismissed: [],

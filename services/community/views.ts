@@ -1,9 +1,9 @@
-/** Converts stored documents to results. */
+/** Converts stored posts, comments and messages to API responses. */
 import type { Static } from "typebox";
 import { viewResource } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { CommentDoc, ContentDoc, MessageDoc, PostDoc } from "./model.ts";
-import { undoUntil } from "./notices/notices.ts";
+import { computeUndoDeadline } from "./notices/notices.ts";
 import { type Directory, viewAuthor } from "./people/people.ts";
 import { type PostSchema, RevisionSchema } from "./schemas.ts";
 
@@ -21,8 +21,8 @@ const viewText = (doc: ContentDoc, people: Directory) => ({
   status: doc.status,
 });
 
-/** A placeholder shows that a text existed, without its content. */
-const placeholder = (doc: ContentDoc) => ({
+/** Builds the response for a removed or hidden text. It shows that the text exists, but not its content or author. */
+const viewPlaceholder = (doc: ContentDoc) => ({
   ...viewResource(doc),
   buildingId: doc.buildingId,
   authorId: null,
@@ -38,39 +38,53 @@ const placeholder = (doc: ContentDoc) => ({
 export function viewPost(
   doc: PostDoc,
   people: Directory,
-  readable = doc.status !== "removed",
+  isReadable = doc.status !== "removed",
 ): PostView {
-  const { kind, audience, public: open, title, summary } = doc;
-  const head = { kind, audience, public: open, ...viewTimes(doc), readCount: null };
-  if (!readable) return { ...placeholder(doc), ...head, title: null, summary: null };
-  return { ...viewText(doc, people), ...head, title, summary };
+  const { kind, audience, public: isPublic, title, summary } = doc;
+  const postFields = {
+    kind,
+    audience,
+    public: isPublic,
+    ...viewTimes(doc),
+    readCount: null,
+  };
+  if (!isReadable)
+    return { ...viewPlaceholder(doc), ...postFields, title: null, summary: null };
+  return { ...viewText(doc, people), ...postFields, title, summary };
 }
 
-const iso = (time: Date | null | undefined): string | null => time?.toISOString() ?? null;
+const toIsoOrNull = (time: Date | null | undefined): string | null =>
+  time?.toISOString() ?? null;
 
 const viewTimes = (doc: PostDoc) => ({
-  publishAt: iso(doc.publishAt),
+  publishAt: toIsoOrNull(doc.publishAt),
   publishedAt: doc.publishedAt.toISOString(),
-  expiresAt: iso(doc.expiresAt),
+  expiresAt: toIsoOrNull(doc.expiresAt),
   expired: doc.expired ?? false,
   pinned: doc.pinnedUntil !== undefined,
-  pinnedUntil: iso(doc.pinnedUntil),
-  undoUntil: iso(undoUntil(doc)),
+  pinnedUntil: toIsoOrNull(doc.pinnedUntil),
+  undoUntil: toIsoOrNull(computeUndoDeadline(doc)),
 });
 
-/** For people whose claim is not verified yet: the notice without the members' comments. */
-export const asNotice = (view: PostView): PostView => ({ ...view, summary: null });
+/**
+ * Removes a post's AI summary for readers who may not read the comments, such as unverified residents. The summary
+ * would reveal what the comments say.
+ */
+export const withoutSummary = (view: PostView): PostView => ({ ...view, summary: null });
 
-/** @param readable false: show a placeholder */
-export const viewComment = (doc: CommentDoc, people: Directory, readable: boolean) => ({
-  ...(readable ? viewText(doc, people) : placeholder(doc)),
+/**
+ * Converts a stored comment to a response.
+ * @param isReadable false to return a placeholder without the text and the author
+ */
+export const viewComment = (doc: CommentDoc, people: Directory, isReadable: boolean) => ({
+  ...(isReadable ? viewText(doc, people) : viewPlaceholder(doc)),
   postId: doc.postId,
 });
 
-export function viewMessage(doc: MessageDoc, people: Directory, readable: boolean) {
-  const { authorId, authorName, ...rest } = readable
+export function viewMessage(doc: MessageDoc, people: Directory, isReadable: boolean) {
+  const { authorId, authorName, ...rest } = isReadable
     ? viewText(doc, people)
-    : placeholder(doc);
+    : viewPlaceholder(doc);
   return {
     ...rest,
     conversationId: doc.conversationId,

@@ -1,4 +1,4 @@
-/** Transactions that compete for the same documents. */
+/** Runs transactions that compete for the same documents, such as two customers who accept offers for the same hours. */
 
 import type { Store } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
@@ -6,21 +6,26 @@ import { Serial } from "#shared/flow/serial";
 import { ContestedError } from "./errors.ts";
 import type { MarketTx } from "./repository.ts";
 
-/** After every failed attempt, another transaction has succeeded. */
-const TRIES = 20;
-const serial = new Serial();
+/**
+ * How often a transaction is attempted if it keeps failing with a duplicate key. Each such failure means that a
+ * competing transaction has committed, so the system as a whole makes progress.
+ */
+const MAX_ATTEMPTS = 20;
+const queue = new Serial();
 
 /**
- * Tasks with the same key run one after the other within this process. Against other processes, unique indexes decide:
- * the loser reads again and gets the current state. @throws ContestedError after too many attempts
+ * Runs `work` in a transaction, after all earlier calls with the same key in this process have finished. A race with
+ * another process ends in a duplicate key error. The transaction is then repeated, and reads what the other process has
+ * written.
+ * @throws ContestedError after too many attempts, or if a write conflict persists
  */
-export const inTurn = <R>(
+export const inSerialTransaction = <R>(
   store: Store<"marketplace">,
   key: string,
   work: (tx: MarketTx) => Promise<R>,
 ): Promise<R> =>
-  serial.run(key, async () => {
-    for (let attempt = 1; attempt <= TRIES; attempt++) {
+  queue.run(key, async () => {
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       try {
         return await store.inTransaction(work);
       } catch (error) {

@@ -1,4 +1,4 @@
-/** The metrics of marketplace. */
+/** Declares the metrics of the marketplace service. */
 import type { MetricsOf, MetricTable } from "#backbone/support";
 
 export const metrics = {

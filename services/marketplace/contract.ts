@@ -1,4 +1,6 @@
-/** The contract of the marketplace, assembled from its parts. */
+/**
+ * The contract of the marketplace service. It combines the actions and events of providers, listings, quotes and jobs.
+ */
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
@@ -9,7 +11,11 @@ import { JobSchema } from "./jobs/schemas.ts";
 import { listingActions, listingEvents } from "./listings/contract.ts";
 import { CatalogueSchema, ListingSchema, PhotoSchema } from "./listings/schemas.ts";
 import { opsActions } from "./ops/contract.ts";
-import { PlaceSchema, providerActions, providerEvents } from "./providers/contract.ts";
+import {
+  MarketSettingsSchema,
+  providerActions,
+  providerEvents,
+} from "./providers/contract.ts";
 import { ProviderSchema } from "./providers/schemas.ts";
 import { quoteActions, quoteEvents } from "./quotes/contract.ts";
 import { QuoteSchema } from "./quotes/schemas.ts";
@@ -54,7 +60,7 @@ export const marketplace = defineContract({
     Quote: QuoteSchema,
     Job: JobSchema,
     Review: ReviewSchema,
-    ProviderPlace: PlaceSchema,
+    ProviderPlace: MarketSettingsSchema,
   },
   states: {
     "a provider": providerStates,

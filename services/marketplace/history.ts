@@ -1,33 +1,47 @@
-/** Who has done what with a building's order, from the request to the end of its job. */
+/**
+ * The history of an order whose customer is a building. It records who did what, from the request for a quote to the
+ * end of the job.
+ */
 import type { Db } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { isId, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import type { JobDoc } from "./jobs/model.ts";
-import { type QuoteDoc, sideOf } from "./quotes/model.ts";
+import { getActorSide, type QuoteDoc } from "./quotes/model.ts";
 
-export const history = declareCollection<StepDoc>("order_history");
+export const history = declareCollection<HistoryEntryDoc>("order_history");
 
-export interface StepDoc {
+export interface HistoryEntryDoc {
   _id: string;
   quoteId: string;
   at: Date;
   step: string;
-  /** A person, `system:marketplace`, or null for somebody who has left. */
+  /**
+   * Who took the step: a user's id, `system:marketplace` for an automatic step, or null if the user has deleted their
+   * account.
+   */
   actorId: string | null;
 }
 
 type Order = QuoteDoc | JobDoc;
 
-const toQuoteId = (order: Order): string =>
+const getQuoteId = (order: Order): string =>
   "quoteId" in order ? order.quoteId : order._id;
 
 export const ensureHistoryIndexes = (db: Db): Promise<string[]> =>
   history(db).createIndexes([{ key: { quoteId: 1, _id: 1 } }, { key: { actorId: 1 } }]);
 
-/** It has the quote's id, so it comes first, also if the order became the building's only when it was accepted. */
-export const toRequestStep = ({ _id, createdAt, customerId }: QuoteDoc): StepDoc => ({
+/**
+ * Builds the history entry for the request of a quote. Entries are sorted by their time-ordered ids, and this entry
+ * reuses the quote's id. So the entry comes first even if it is inserted later, when a private quote becomes a
+ * building's order.
+ */
+export const toRequestEntry = ({
+  _id,
+  createdAt,
+  customerId,
+}: QuoteDoc): HistoryEntryDoc => ({
   _id,
   quoteId: _id,
   at: createdAt,
@@ -39,45 +53,49 @@ export async function recordRequest(
   tx: Tx<"marketplace">,
   quote: QuoteDoc,
 ): Promise<void> {
-  await history(tx).insertOne(toRequestStep(quote));
+  await history(tx).insertOne(toRequestEntry(quote));
 }
 
-/** A person's own order has one customer, and needs no history. */
-export async function recordStep(
+/**
+ * Adds an entry to the history of a building's order. Does nothing for a private order, which has only one customer and
+ * so needs no history.
+ */
+export async function recordHistory(
   tx: Tx<"marketplace">,
   order: Order,
   actorId: string,
   step: string = order.status,
 ): Promise<void> {
   if (!order.forBuilding) return;
-  const doc = { _id: newId(), quoteId: toQuoteId(order), at: tx.now, step, actorId };
+  const doc = { _id: newId(), quoteId: getQuoteId(order), at: tx.now, step, actorId };
   await history(tx).insertOne(doc);
 }
 
-/** The latest steps that are shown. */
-const MOST = 200;
+/** The maximum number of history entries in a response. The newest entries are returned. */
+const MAX_HISTORY_ENTRIES = 200;
 
 export async function loadHistory(db: Db, call: Call, order: Order, actor: Actor) {
-  if (!order.forBuilding || sideOf(order, actor) !== "customer") return {};
+  if (!order.forBuilding || getActorSide(order, actor) !== "customer") return {};
   const steps = await history(db)
-    .find({ quoteId: toQuoteId(order) }, { sort: { _id: -1 }, limit: MOST })
+    .find(
+      { quoteId: getQuoteId(order) },
+      { sort: { _id: -1 }, limit: MAX_HISTORY_ENTRIES },
+    )
     .toArray();
-  const people = [...new Set(steps.map(({ actorId }) => actorId))].filter(isId);
+  const userIds = [...new Set(steps.map(({ actorId }) => actorId))].filter(isId);
   const { names } =
-    people.length > 0
-      ? await call("iam.displayNames", { userIds: people })
-      : { names: [] };
+    userIds.length > 0 ? await call("iam.displayNames", { userIds }) : { names: [] };
   const entries = steps.reverse().map(({ at, step, actorId }) => {
     const person = names.find(({ id }) => id === actorId);
-    const nobody = actorId?.startsWith("system:") ? "System" : FORMER;
+    const fallbackName = actorId?.startsWith("system:") ? "System" : DELETED_ACCOUNT_NAME;
     return {
       at: at.toISOString(),
       step,
       actorId: person?.id ?? null,
-      actorName: person?.name ?? nobody,
+      actorName: person?.name ?? fallbackName,
     };
   });
   return { history: entries };
 }
 
-const FORMER = "Deleted account";
+const DELETED_ACCOUNT_NAME = "Deleted account";

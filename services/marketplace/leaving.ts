@@ -1,45 +1,71 @@
-/** Ends the quotes and jobs of people who leave. */
+/** Ends the quotes and jobs of a customer or provider who moves out or deletes their account. */
 import type { Filter } from "mongodb";
-import { stepJob } from "./jobs/change.ts";
+import { saveJobTransition } from "./jobs/change.ts";
 import { cancel } from "./jobs/decisions.ts";
-import { type JobDoc, type JobStatus, type Party, step } from "./jobs/model.ts";
-import { stepQuote } from "./quotes/change.ts";
-import { abandon } from "./quotes/decisions.ts";
-import { OPEN, type QuoteDoc } from "./quotes/model.ts";
+import { type JobDoc, type JobStatus, type Party, withStatus } from "./jobs/model.ts";
+import { saveQuoteTransition } from "./quotes/change.ts";
+import { withdrawAutomatically } from "./quotes/decisions.ts";
+import { OPEN_STATUSES, type QuoteDoc } from "./quotes/model.ts";
 import { jobs, type MarketTx, quotes } from "./repository.ts";
-import { SYSTEM } from "./system.ts";
+import { SYSTEM_ACTOR_ID } from "./system.ts";
 
-/** The orders of a building go on, whoever leaves. */
-export const PRIVATE = { forBuilding: { $ne: true } } as const;
+/**
+ * Matches the quotes and jobs whose customer is a person, not a building. A building's orders continue when the person
+ * who placed them leaves.
+ */
+export const PRIVATE_ORDERS = { forBuilding: { $ne: true } } as const;
 
-const UNBEGUN: readonly JobStatus[] = ["payment_pending", "booked"];
+const NOT_STARTED_STATUSES: readonly JobStatus[] = ["payment_pending", "booked"];
 
-/** @param side who leaves: customers get a refund by the policy, providers refund everything */
-export async function endAffairs(
+/**
+ * Cancels the person's jobs that have not begun, and withdraws their undecided quotes.
+ * @param side the side that the person is on. If the customer leaves, the cancellation policy determines the refund. If
+ * the provider leaves, the customer gets the full amount back.
+ */
+export async function cancelOpenOrders(
   tx: MarketTx,
   side: Exclude<Party, "manager">,
-  whose: Filter<QuoteDoc> & Filter<JobDoc>,
+  personFilter: Filter<QuoteDoc> & Filter<JobDoc>,
   reason: string,
 ): Promise<void> {
-  // Jobs come first, because unpaid ones reopen their quotes, which are then ended.
-  const unbegun = { ...whose, status: { $in: [...UNBEGUN] } } as Filter<JobDoc>;
-  for (const job of await jobs(tx).find(unbegun).toArray())
-    await stepJob(tx, job, cancel(job, side, reason, tx.now), SYSTEM);
-  const open = { ...whose, status: { $in: [...OPEN, "closed"] } } as Filter<QuoteDoc>;
-  for (const quote of await quotes(tx).find(open).toArray())
-    await stepQuote(tx, quote, abandon(quote, reason, tx.now), SYSTEM);
+  // Jobs are cancelled first, because cancelling an unpaid job reopens its quote, which the second loop then withdraws.
+  const notStartedJobs = {
+    ...personFilter,
+    status: { $in: [...NOT_STARTED_STATUSES] },
+  } as Filter<JobDoc>;
+  for (const job of await jobs(tx).find(notStartedJobs).toArray())
+    await saveJobTransition(tx, job, cancel(job, side, reason, tx.now), SYSTEM_ACTOR_ID);
+  const openQuotes = {
+    ...personFilter,
+    status: { $in: [...OPEN_STATUSES, "closed"] },
+  } as Filter<QuoteDoc>;
+  for (const quote of await quotes(tx).find(openQuotes).toArray())
+    await saveQuoteTransition(
+      tx,
+      quote,
+      withdrawAutomatically(quote, reason, tx.now),
+      SYSTEM_ACTOR_ID,
+    );
 }
 
-/** Work in progress can't be cancelled automatically, so a manager decides about the money. */
-export async function handOver(
+/**
+ * Marks the matching jobs that are in progress as disputed. The work is partly done, so a manager must decide who gets
+ * the money.
+ */
+export async function disputeStartedJobs(
   tx: MarketTx,
-  whose: Filter<JobDoc>,
+  personFilter: Filter<JobDoc>,
   reason: string,
 ): Promise<void> {
-  const begun = {
-    ...whose,
+  const startedJobs = {
+    ...personFilter,
     status: { $in: ["in_progress", "changes_requested"] as JobStatus[] },
   };
-  for (const job of await jobs(tx).find(begun).toArray())
-    await stepJob(tx, job, step(job, "disputed", { reason }, tx.now), SYSTEM);
+  for (const job of await jobs(tx).find(startedJobs).toArray())
+    await saveJobTransition(
+      tx,
+      job,
+      withStatus(job, "disputed", { reason }, tx.now),
+      SYSTEM_ACTOR_ID,
+    );
 }

@@ -1,12 +1,19 @@
-/** Migration: releases up to 1.1.0 kept a building's orders as those of whoever had placed them. */
+/**
+ * Migration that sets `forBuilding` on the quotes and jobs whose customer is a building. Releases up to 1.1.0 stored
+ * these as private orders of the person who placed them.
+ */
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { history, type StepDoc, toRequestStep } from "./history.ts";
+import { type HistoryEntryDoc, history, toRequestEntry } from "./history.ts";
 import type { JobDoc } from "./jobs/model.ts";
-import { PRIVATE } from "./leaving.ts";
+import { PRIVATE_ORDERS } from "./leaving.ts";
 import type { QuoteDoc } from "./quotes/model.ts";
 import { jobs, quotes } from "./repository.ts";
 
-/** A request to the firm's tradesperson is the building's, unless the manager has paid it and got the invoice. */
+/**
+ * Returns whether an order is a building's: it is for a ticket, or its job was ordered on account. A direct request
+ * without a listing (`listingId` equals `providerId`) also counts while it has no job. If its job was paid online, the
+ * order is the manager's own.
+ */
 const isBuildingOrder = (
   quote: Pick<QuoteDoc, "ticketId" | "listingId" | "providerId">,
   job: Pick<JobDoc, "onAccount"> | undefined,
@@ -15,45 +22,50 @@ const isBuildingOrder = (
   (job ? job.onAccount === true : quote.listingId === quote.providerId);
 
 export const markBuildingOrders: Migration = async (db, logger) => {
-  const mark = { $set: { forBuilding: true as const } };
+  const markUpdate = { $set: { forBuilding: true as const } };
   async function upgrade(batch: readonly QuoteDoc[]): Promise<void> {
-    const made = await jobs(db)
+    const batchJobs = await jobs(db)
       .find({ _id: { $in: batch.flatMap(({ jobId }) => jobId ?? []) } })
       .toArray();
-    const byQuote = new Map(made.map((job) => [job.quoteId, job]));
+    const jobByQuoteId = new Map(batchJobs.map((job) => [job.quoteId, job]));
     const orders = batch.filter((quote) =>
-      isBuildingOrder(quote, byQuote.get(quote._id)),
+      isBuildingOrder(quote, jobByQuoteId.get(quote._id)),
     );
     if (orders.length === 0) return;
-    const steps = orders.flatMap((quote): StepDoc[] => {
-      const [request, job] = [toRequestStep(quote), byQuote.get(quote._id)];
+    const entries = orders.flatMap((quote): HistoryEntryDoc[] => {
+      const [request, job] = [toRequestEntry(quote), jobByQuoteId.get(quote._id)];
       return job
         ? [request, { ...request, _id: job._id, at: job.createdAt, step: "accepted" }]
         : [request];
     });
     await history(db).bulkWrite(
-      steps.map(({ _id, ...step }) => ({
-        updateOne: { filter: { _id }, update: { $setOnInsert: step }, upsert: true },
+      entries.map(({ _id, ...entry }) => ({
+        updateOne: { filter: { _id }, update: { $setOnInsert: entry }, upsert: true },
       })),
     );
-    const ids = { $in: orders.map(({ _id }) => _id) };
-    // Nothing says in which role they were placed, so these count as a caretaker's if they can have been.
-    const open = orders.flatMap(({ _id, listingId, providerId }) =>
-      listingId === providerId || byQuote.get(_id)?.onAccount ? [] : _id,
+    const orderIds = { $in: orders.map(({ _id }) => _id) };
+    // The old data don't say in which role a person placed an order. So every order counts as a caretaker's, except
+    // direct requests and orders on account, which only managers can place.
+    const caretakerOrderIds = orders.flatMap(({ _id, listingId, providerId }) =>
+      listingId === providerId || jobByQuoteId.get(_id)?.onAccount ? [] : _id,
     );
     await jobs(db).updateMany(
-      { quoteId: { $in: open } },
+      { quoteId: { $in: caretakerOrderIds } },
       { $set: { byCaretaker: true } },
     );
-    await quotes(db).updateMany({ _id: { $in: open } }, { $set: { byCaretaker: true } });
-    // The quotes come last, so that an interrupted batch is found again.
-    await jobs(db).updateMany({ quoteId: ids }, mark);
-    await quotes(db).updateMany({ _id: ids }, mark);
+    await quotes(db).updateMany(
+      { _id: { $in: caretakerOrderIds } },
+      { $set: { byCaretaker: true } },
+    );
+    // The quotes are marked last. The migration looks for unmarked quotes, so it repeats a batch that was interrupted.
+    await jobs(db).updateMany({ quoteId: orderIds }, markUpdate);
+    await quotes(db).updateMany({ _id: orderIds }, markUpdate);
   }
-  await upgradeDocuments(quotes(db).find(PRIVATE), upgrade, logger);
-  // An old node makes an unmarked job of a marked quote.
+  await upgradeDocuments(quotes(db).find(PRIVATE_ORDERS), upgrade, logger);
+  // A node of an earlier release creates an unmarked job even if the quote is already marked, so such jobs are marked
+  // here.
   await jobs(db).updateMany(
-    { ...PRIVATE, $or: [{ onAccount: true }, { ticketId: { $ne: null } }] },
-    mark,
+    { ...PRIVATE_ORDERS, $or: [{ onAccount: true }, { ticketId: { $ne: null } }] },
+    markUpdate,
   );
 };

@@ -30,14 +30,17 @@ export const documentFiles = storedFiles("document_files");
 
 export type MarketTx = Tx<"marketplace">;
 
-/** For the orders of some buildings, and of all. */
+/**
+ * The indexes for listing the quotes and jobs whose customer is a building. Managers filter by building and
+ * administrators don't, and both may filter by status.
+ */
 const ORDER_INDEXES = [
   { buildingId: 1 },
   { buildingId: 1, status: 1 },
   {},
   { status: 1 },
-].map((first) => ({
-  key: { forBuilding: 1, ...first, _id: -1 } as Record<string, 1 | -1>,
+].map((leadingFields) => ({
+  key: { forBuilding: 1, ...leadingFields, _id: -1 } as Record<string, 1 | -1>,
   partialFilterExpression: { forBuilding: true },
 }));
 
@@ -60,7 +63,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { userId: 1, _id: -1 } },
     ]),
     quotes(db).createIndexes([
-      // Ensures that a request goes to a limited number of providers.
+      // Each quote of a request gets a number (`seat`) from 0 to 4, so this index limits a request to five providers.
       { key: { requestId: 1, seat: 1 }, unique: true },
       { key: { requestId: 1, providerId: 1 }, unique: true },
       { key: { customerId: 1, _id: -1 } },
@@ -95,55 +98,65 @@ export async function ensureIndexes(db: Db): Promise<void> {
     documentFiles.ensureIndexes(db),
     ensureHistoryIndexes(db),
     makeIndexes(claims(db), [
-      // Ensures that no quarter of an hour of a provider is claimed twice.
+      // Ensures that no two jobs of a provider reserve the same 15-minute slot.
       { key: { providerId: 1, slots: 1 }, unique: true },
       { key: { to: 1 }, expireAfterSeconds: DAY_S },
     ]),
   ]);
 }
 
-/** @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads a document by its id, and checks the caller's access with `isAllowed`.
+ * @throws NotFoundError if the document doesn't exist, or `isAllowed` returns false
+ */
 export async function findVisible<D extends Doc>(
   db: Db,
-  { collection, name }: Kind<D>,
+  { collection, name }: EntityType<D>,
   id: string,
-  allowed: (doc: D) => boolean,
+  isAllowed: (doc: D) => boolean,
 ): Promise<D> {
   const doc = (await collection(db).findOne({ _id: id } as Filter<D>)) as D | null;
-  if (!doc || !allowed(doc)) throw new NotFoundError(name);
+  if (!doc || !isAllowed(doc)) throw new NotFoundError(name);
   return doc;
 }
 
-/** A kind of document with its collection and its name in error messages. */
-export interface Kind<D extends Doc> {
+/** Describes one type of document: its collection, and what error messages call such a document. */
+export interface EntityType<D extends Doc> {
   readonly collection: DeclaredCollection<D>;
   readonly name: string;
 }
-export const PROVIDER: Kind<ProviderDoc> = {
+export const PROVIDER: EntityType<ProviderDoc> = {
   collection: providers,
   name: "The provider",
 };
-export const LISTING: Kind<ListingDoc> = { collection: listings, name: "The listing" };
-export const QUOTE: Kind<QuoteDoc> = { collection: quotes, name: "The quote" };
-export const REVIEW: Kind<ReviewDoc> = { collection: reviews, name: "The review" };
-export const JOB: Kind<JobDoc> = { collection: jobs, name: "The job" };
+export const LISTING: EntityType<ListingDoc> = {
+  collection: listings,
+  name: "The listing",
+};
+export const QUOTE: EntityType<QuoteDoc> = { collection: quotes, name: "The quote" };
+export const REVIEW: EntityType<ReviewDoc> = { collection: reviews, name: "The review" };
+export const JOB: EntityType<JobDoc> = { collection: jobs, name: "The job" };
 
 export interface ChangeRequest {
   id: string;
   actor: Actor;
-  /** From `If-Match`. */
+  /** The version from the request's `If-Match` header, or undefined if the request has no such header. */
   ifMatch: number | undefined;
 }
 
-/** @throws NotFoundError, VersionMismatchError */
-export async function readForChange<D extends Doc & { version: number }>(
+/**
+ * Loads a document in the transaction that will change it, and checks the caller's access and the expected version.
+ * @throws NotFoundError if the document doesn't exist, or `isAllowed` returns false
+ * @throws VersionMismatchError if the document's version differs from `ifMatch`
+ */
+export async function loadForChange<D extends Doc & { version: number }>(
   tx: MarketTx,
-  { collection, name }: Kind<D>,
+  { collection, name }: EntityType<D>,
   { id, actor, ifMatch }: ChangeRequest,
-  allowed: (doc: D, actor: Actor) => boolean,
+  isAllowed: (doc: D, actor: Actor) => boolean,
 ): Promise<D> {
   const doc = (await collection(tx).findOne({ _id: id } as Filter<D>)) as D | null;
-  if (!doc || !allowed(doc, actor)) throw new NotFoundError(name);
+  if (!doc || !isAllowed(doc, actor)) throw new NotFoundError(name);
   checkVersion(doc, ifMatch);
   return doc;
 }

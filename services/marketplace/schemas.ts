@@ -1,4 +1,4 @@
-/** Schema pieces shared by providers, listings, quotes and jobs. */
+/** Schema parts that providers, listings, quotes and jobs share. */
 
 import Type from "typebox";
 import { closed, described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -20,7 +20,7 @@ export const categories = [
 ] as const;
 export const CategorySchema = oneOf(...categories);
 
-/** Limit of a single payment, in minor units. */
+/** The largest amount that a single payment can have, in minor units such as cents. */
 export const MAX_AMOUNT = 99_999_999;
 export const Price = Type.Integer({
   minimum: 1,
@@ -44,10 +44,10 @@ export const Version = Type.Integer({
 export const Actor = Type.String({
   description: "A user's id, or `system:marketplace`.",
 });
-/** null: somebody who has left. */
-export const Person = nullable(Id);
+/** A user's id, or null if that user has deleted their account. */
+export const UserIdOrNull = nullable(Id);
 
-export const TierSchema = Type.Object(
+export const RefundTierSchema = Type.Object(
   {
     hoursBefore: Type.Integer({
       minimum: 0,
@@ -59,7 +59,7 @@ export const TierSchema = Type.Object(
   },
   closed,
 );
-export const PolicySchema = Type.Array(TierSchema, {
+export const PolicySchema = Type.Array(RefundTierSchema, {
   maxItems: 10,
   description:
     "The refund when the customer cancels: the tier with the longest notice that the cancellation still meets.",
@@ -72,15 +72,20 @@ export const RatingSchema = Type.Object({
   ),
 });
 
-export const span = { from: Time, to: Time };
+export const timeSpanFields = { from: Time, to: Time };
 
-const FOR_BUILDING =
+const FOR_BUILDING_DESCRIPTION =
   "The building is the customer, and its managers act for it. `customerId` is who placed or accepted the order.";
-export const ForBuilding = Type.Optional(Type.Boolean({ description: FOR_BUILDING }));
+export const ForBuilding = Type.Optional(
+  Type.Boolean({ description: FOR_BUILDING_DESCRIPTION }),
+);
 
-/** Whose a quote or job is, and who has acted on it. */
+/**
+ * The response fields that quotes and jobs share: whether a building is the customer, which side the caller is on, and
+ * who did what.
+ */
 export const orderFields = {
-  forBuilding: Type.Boolean({ description: FOR_BUILDING }),
+  forBuilding: Type.Boolean({ description: FOR_BUILDING_DESCRIPTION }),
   side: nullable(
     described(
       oneOf("customer", "provider"),

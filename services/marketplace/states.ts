@@ -1,6 +1,9 @@
 import { stateMachine } from "#shared/states";
 
-/** A firm's own tradesperson begins as `verified`. `closed`: the provider has deleted their account. */
+/**
+ * The statuses of a provider. An applicant starts as `draft`, and a tradesperson whom the managers have invited starts
+ * as `verified`. `closed` means that the provider has deleted their account.
+ */
 export const providerStates = stateMachine(["draft", "verified"], {
   draft: ["pending_review", "closed"],
   pending_review: ["verified", "rejected", "closed"],
@@ -18,8 +21,8 @@ export const listingStates = stateMachine(["draft", "published"], {
 });
 
 /**
- * An accepted quote returns to `offered` if its job does not come about. `closed`: a competing quote was accepted; if
- * that job does not come about, the quote opens again.
+ * The statuses of a quote. `closed` means that the customer has accepted another quote for the same request. If the job
+ * of an accepted quote is cancelled unpaid, that quote returns to `offered`, and the closed quotes are reopened.
  */
 export const quoteStates = stateMachine(["requested"], {
   requested: ["offered", "declined", "withdrawn", "expired", "closed"],
@@ -48,7 +51,10 @@ export const quoteStates = stateMachine(["requested"], {
   expired: [],
 });
 
-/** A completed job can be disputed until the provider is paid. */
+/**
+ * The statuses of a marketplace job. `completed` is not final, because the customer can still dispute the job for two
+ * days, before the provider is paid.
+ */
 export const jobStates = stateMachine(["payment_pending"], {
   payment_pending: ["booked", "cancelled"],
   booked: ["in_progress", "delivered", "cancelled", "disputed"],

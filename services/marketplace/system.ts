@@ -1,2 +1,2 @@
-/** The actor of automatic changes. */
-export const SYSTEM = "system:marketplace";
+/** The `actorId` that is recorded for changes which the marketplace makes automatically, such as an expiry. */
+export const SYSTEM_ACTOR_ID = "system:marketplace";

@@ -13,13 +13,13 @@ import {
 } from "../../services/community/people/people.ts";
 import {
   type Audience,
-  audienceOf,
+  buildFeedFilter,
   canSee,
-  feedFilter,
-  isPublic,
+  parseAudience,
+  resolvePublic,
 } from "../../services/community/texts/audience.ts";
-import { isAddressed } from "../../services/community/texts/mentions.ts";
-import { placeOf } from "../../services/community/texts/place.ts";
+import { isInAudience } from "../../services/community/texts/mentions.ts";
+import { resolveBuildingId } from "../../services/community/texts/place.ts";
 
 const now = new Date("2026-03-02T10:00:00Z");
 
@@ -150,7 +150,7 @@ describe("who sees a post", () => {
         movingIn,
         (who, doc, waiting, since) => {
           const viewer = { actor: who, waiting, homes: homesOf(who, since) };
-          expect(matches(doc, feedFilter(viewer))).toBe(canSee(viewer, doc));
+          expect(matches(doc, buildFeedFilter(viewer))).toBe(canSee(viewer, doc));
         },
       ),
       { numRuns: 3_000 },
@@ -167,7 +167,7 @@ describe("who sees a post", () => {
           status: "visible" as const,
           public: false,
         };
-        expect(isAddressed(personOf(who), other, homes)).toBe(
+        expect(isInAudience(personOf(who), other, homes)).toBe(
           canSee({ actor: who, waiting: [], homes }, other),
         );
       }),
@@ -188,24 +188,24 @@ describe("who sees a post", () => {
   });
 
   it("an audience without anybody, an emergency for some, a public post are refused", () => {
-    expect(() => audienceOf({ type: "unit" }, "post")).toThrow(
+    expect(() => parseAudience({ type: "unit" }, "post")).toThrow(
       expect.objectContaining({ code: "AUDIENCE_UNNAMED" }),
     );
-    expect(() => audienceOf({ type: "role", roles: [] }, "post")).toThrow(
+    expect(() => parseAudience({ type: "role", roles: [] }, "post")).toThrow(
       expect.objectContaining({ code: "AUDIENCE_UNNAMED" }),
     );
-    expect(() => audienceOf({ type: "role", roles: ["staff"] }, "emergency")).toThrow(
+    expect(() => parseAudience({ type: "role", roles: ["staff"] }, "emergency")).toThrow(
       expect.objectContaining({ code: "EMERGENCY_FOR_ALL" }),
     );
-    const all = audienceOf(undefined, "emergency");
-    expect(isPublic(undefined, "emergency", all)).toBe(true);
-    expect(isPublic(false, "emergency", all)).toBe(false);
-    expect(isPublic(undefined, "announcement", all)).toBe(false);
-    expect(() => isPublic(true, "post", all)).toThrow(
+    const all = parseAudience(undefined, "emergency");
+    expect(resolvePublic(undefined, "emergency", all)).toBe(true);
+    expect(resolvePublic(false, "emergency", all)).toBe(false);
+    expect(resolvePublic(undefined, "announcement", all)).toBe(false);
+    expect(() => resolvePublic(true, "post", all)).toThrow(
       expect.objectContaining({ code: "NOT_PUBLIC" }),
     );
     expect(
-      audienceOf({ type: "building", unitIds: ["x"], roles: ["staff"] }, "post"),
+      parseAudience({ type: "building", unitIds: ["x"], roles: ["staff"] }, "post"),
     ).toEqual({
       type: "building",
       unitIds: [],
@@ -214,9 +214,9 @@ describe("who sees a post", () => {
   });
 
   it("who belongs to one building need not name it", () => {
-    expect(placeOf(livesIn("ann"), undefined)).toBe("lime");
-    expect(placeOf(livesIn("ann"), "lime")).toBe("lime");
-    expect(() => placeOf(livesIn("ann"), "oak")).toThrow(
+    expect(resolveBuildingId(livesIn("ann"), undefined)).toBe("lime");
+    expect(resolveBuildingId(livesIn("ann"), "lime")).toBe("lime");
+    expect(() => resolveBuildingId(livesIn("ann"), "oak")).toThrow(
       expect.objectContaining({ code: "NOT_FOUND" }),
     );
     const both = { ...manager, memberships: livesIn("x", "oak-1").memberships };
@@ -225,7 +225,7 @@ describe("who sees a post", () => {
       actor("nobody"),
       actor("root", { roles: [{ role: "admin", buildingId: null }] }),
     ])
-      expect(() => placeOf(who, undefined)).toThrow(
+      expect(() => resolveBuildingId(who, undefined)).toThrow(
         expect.objectContaining({ code: "BUILDING_UNNAMED" }),
       );
   });

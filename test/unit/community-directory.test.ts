@@ -4,8 +4,8 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Role } from "#shared/actor";
 import {
-  FORMER,
-  forgotten,
+  buildTombstone,
+  FORMER_RESIDENT_NAME,
   hasLeft,
   isMember,
   newPerson,
@@ -51,8 +51,8 @@ describe("the directory", () => {
   });
 
   it("takes nothing about somebody who was deleted", () => {
-    const gone = news.reduce((known, change) => change(known), forgotten("ann"));
-    expect(gone).toEqual(forgotten("ann"));
+    const gone = news.reduce((known, change) => change(known), buildTombstone("ann"));
+    expect(gone).toEqual(buildTombstone("ann"));
     expect(hasLeft(gone, "lime")).toBe(true);
   });
 
@@ -119,9 +119,9 @@ describe("the directory", () => {
     ]);
     const of = (authorId: string | null, buildingId = "lime") =>
       viewAuthor({ authorId, buildingId }, people);
-    expect(of("ann")).toEqual({ authorId: null, authorName: FORMER });
+    expect(of("ann")).toEqual({ authorId: null, authorName: FORMER_RESIDENT_NAME });
     expect(of("ann", "oak")).toEqual({ authorId: "ann", authorName: "Ann" });
-    expect(of(null)).toEqual({ authorId: null, authorName: FORMER });
+    expect(of(null)).toEqual({ authorId: null, authorName: FORMER_RESIDENT_NAME });
     expect(of("new")).toEqual({ authorId: "new", authorName: "" });
   });
 });

@@ -2,33 +2,37 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "#shared/actor";
 import {
+  buildPairKey,
+  markRead,
   newConversation,
-  pairKey,
-  recipientsOf,
+  removeParticipant,
+  selectRecipients,
   viewConversation,
   withMessage,
-  withoutPerson,
-  withRead,
 } from "../../services/community/messages/conversations.ts";
 import {
-  edit,
+  editContent,
+  markRemoved,
   newComment,
   newPost,
   type PostDoc,
-  remove,
-  step,
+  withStatus,
 } from "../../services/community/model.ts";
 import {
+  AUTO_HIDE_SCORE,
+  computeFlagWeight,
+  DECISION_OUTCOMES,
   decide,
-  HIDE_AT,
-  mayHide,
-  moreOf,
+  mayHideAutomatically,
   newCase,
-  OUTCOMES,
-  weightOf,
+  updateCase,
 } from "../../services/community/moderation/moderation.ts";
-import { FORMER, newPerson, withName } from "../../services/community/people/people.ts";
-import { content, moderationCase } from "../../services/community/states.ts";
+import {
+  FORMER_RESIDENT_NAME,
+  newPerson,
+  withName,
+} from "../../services/community/people/people.ts";
+import { caseStates, contentStates } from "../../services/community/states.ts";
 import { viewComment, viewPost } from "../../services/community/views.ts";
 
 const now = new Date("2026-03-02T10:00:00Z");
@@ -59,13 +63,13 @@ const post = (changes: Partial<PostDoc> = {}): PostDoc => ({
 
 describe("content", () => {
   it("takes the steps of its table and no other", () => {
-    for (const [from, legal] of Object.entries(content.steps))
-      for (const to of Object.keys(content.steps) as PostDoc["status"][]) {
+    for (const [from, legal] of Object.entries(contentStates.steps))
+      for (const to of Object.keys(contentStates.steps) as PostDoc["status"][]) {
         const doc = post({ status: from as PostDoc["status"] });
         if ((legal as string[]).includes(to))
-          expect(step(doc, to, now)).toMatchObject({ status: to, version: 2 });
+          expect(withStatus(doc, to, now)).toMatchObject({ status: to, version: 2 });
         else
-          expect(() => step(doc, to, now)).toThrow(
+          expect(() => withStatus(doc, to, now)).toThrow(
             expect.objectContaining({ code: "ILLEGAL_CONTENT_STEP", data: { legal } }),
           );
       }
@@ -73,26 +77,26 @@ describe("content", () => {
 
   it("is edited by its author alone, removed by the author and managers, a message by its sender alone", () => {
     const doc = post();
-    expect(edit(doc, { body: "New." }, livesIn("ann"), now)).toMatchObject({
+    expect(editContent(doc, { body: "New." }, livesIn("ann"), now)).toMatchObject({
       revision: 2,
       version: 2,
       editedAt: now,
     });
     for (const who of [livesIn("bob"), manager])
-      expect(() => edit(doc, {}, who, now)).toThrow(
+      expect(() => editContent(doc, {}, who, now)).toThrow(
         expect.objectContaining({ code: "AUTHOR_ONLY" }),
       );
-    expect(remove(doc, "post", manager, now).status).toBe("removed");
-    expect(() => remove(doc, "message", manager, now)).toThrow(
+    expect(markRemoved(doc, "post", manager, now).status).toBe("removed");
+    expect(() => markRemoved(doc, "message", manager, now)).toThrow(
       expect.objectContaining({ code: "AUTHOR_ONLY" }),
     );
-    expect(() => remove(doc, "post", livesIn("bob"), now)).toThrow(
+    expect(() => markRemoved(doc, "post", livesIn("bob"), now)).toThrow(
       expect.objectContaining({ code: "AUTHOR_ONLY" }),
     );
     const gone = { ...doc, status: "removed" as const };
     for (const late of [
-      () => edit(gone, {}, livesIn("ann"), now),
-      () => remove(gone, "post", livesIn("ann"), now),
+      () => editContent(gone, {}, livesIn("ann"), now),
+      () => markRemoved(gone, "post", livesIn("ann"), now),
       () => newComment("c", gone, { body: "?" }, livesIn("bob"), now),
     ])
       expect(late).toThrow(expect.objectContaining({ code: "CONTENT_REMOVED" }));
@@ -136,22 +140,22 @@ describe("moderation", () => {
   const nobody = { isStaff: false, upheld: 0, dismissed: 0 };
 
   it("weighs a flag by its reason and its reporter", () => {
-    expect(weightOf("spam", nobody)).toBe(1);
-    expect(weightOf("hate", nobody)).toBe(3);
-    expect(weightOf("hate", { ...nobody, isStaff: true })).toBeGreaterThanOrEqual(
-      HIDE_AT,
-    );
-    expect(weightOf("hate", { ...nobody, dismissed: 3 })).toBe(1.5);
-    expect(weightOf("hate", { ...nobody, dismissed: 3, upheld: 3 })).toBe(3);
+    expect(computeFlagWeight("spam", nobody)).toBe(1);
+    expect(computeFlagWeight("hate", nobody)).toBe(3);
+    expect(
+      computeFlagWeight("hate", { ...nobody, isStaff: true }),
+    ).toBeGreaterThanOrEqual(AUTO_HIDE_SCORE);
+    expect(computeFlagWeight("hate", { ...nobody, dismissed: 3 })).toBe(1.5);
+    expect(computeFlagWeight("hate", { ...nobody, dismissed: 3, upheld: 3 })).toBe(3);
   });
 
   it("hides posts of residents that no moderator has approved as they stand, and never a notice", () => {
-    expect(mayHide(post())).toBe(true);
-    expect(mayHide(post({ approvedRevision: 1 }))).toBe(false);
-    expect(mayHide(post({ approvedRevision: 1, revision: 2 }))).toBe(true);
-    expect(mayHide(post({ status: "hidden" }))).toBe(false);
+    expect(mayHideAutomatically(post())).toBe(true);
+    expect(mayHideAutomatically(post({ approvedRevision: 1 }))).toBe(false);
+    expect(mayHideAutomatically(post({ approvedRevision: 1, revision: 2 }))).toBe(true);
+    expect(mayHideAutomatically(post({ status: "hidden" }))).toBe(false);
     for (const kind of ["announcement", "emergency"] as const)
-      expect(mayHide(post({ kind }))).toBe(false);
+      expect(mayHideAutomatically(post({ kind }))).toBe(false);
   });
 
   it("decides a case once, each decision with its outcome, and more reasons make another version", () => {
@@ -169,7 +173,7 @@ describe("moderation", () => {
       open: "post/p",
       version: 1,
     });
-    const more = moreOf(
+    const more = updateCase(
       fresh,
       post({ flagScore: 4, revision: 2 }),
       ["spam", "hate"],
@@ -181,7 +185,7 @@ describe("moderation", () => {
       reasons: ["spam", "hate"],
       version: 2,
     });
-    for (const decision of moderationCase.steps.pending as readonly (
+    for (const decision of caseStates.steps.pending as readonly (
       | "approved"
       | "rejected"
       | "removed"
@@ -196,7 +200,7 @@ describe("moderation", () => {
       expect(() => decide(decided, "approved", { actorId: "x" }, now)).toThrow(
         expect.objectContaining({ code: "CASE_DECIDED" }),
       );
-      expect(content.steps).toHaveProperty(OUTCOMES[decision].content);
+      expect(contentStates.steps).toHaveProperty(DECISION_OUTCOMES[decision].content);
     }
   });
 });
@@ -207,23 +211,23 @@ describe("conversations", () => {
 
   it("of two have a key, the same whoever begins", () => {
     expect(newConversation("c", "lime", ["b", "a"], undefined, now).pair).toBe(
-      pairKey("lime", "a", "b"),
+      buildPairKey("lime", "a", "b"),
     );
-    expect(pairKey("lime", "b", "a")).toBe(pairKey("lime", "a", "b"));
+    expect(buildPairKey("lime", "b", "a")).toBe(buildPairKey("lime", "a", "b"));
     expect(three).not.toHaveProperty("pair");
   });
 
   it("reach everybody but the sender, those who have left, and those who are not on speaking terms", () => {
-    expect(recipientsOf(three, "ann", none)).toEqual(["bob", "cleo"]);
-    expect(recipientsOf(three, "ann", new Set(["bob"]))).toEqual(["cleo"]);
-    const left = withoutPerson(three, "cleo", now);
-    expect(recipientsOf(left, "ann", none)).toEqual(["bob"]);
-    expect(() => recipientsOf(left, "ann", new Set(["bob"]))).toThrow(
+    expect(selectRecipients(three, "ann", none)).toEqual(["bob", "cleo"]);
+    expect(selectRecipients(three, "ann", new Set(["bob"]))).toEqual(["cleo"]);
+    const left = removeParticipant(three, "cleo", now);
+    expect(selectRecipients(left, "ann", none)).toEqual(["bob"]);
+    expect(() => selectRecipients(left, "ann", new Set(["bob"]))).toThrow(
       expect.objectContaining({ code: "MESSAGE_BLOCKED" }),
     );
-    expect(() => recipientsOf(withoutPerson(left, "bob", now), "ann", none)).toThrow(
-      expect.objectContaining({ code: "NOBODY_LEFT" }),
-    );
+    expect(() =>
+      selectRecipients(removeParticipant(left, "bob", now), "ann", none),
+    ).toThrow(expect.objectContaining({ code: "NOBODY_LEFT" }));
   });
 
   it("count what came since somebody has read", () => {
@@ -235,16 +239,16 @@ describe("conversations", () => {
       now,
     );
     expect([unread(two), two.activity, two.version]).toEqual([[0, 2, 1], "m2", 3]);
-    expect(unread(withRead(two, "bob", 1, now))).toEqual([0, 1, 1]);
+    expect(unread(markRead(two, "bob", 1, now))).toEqual([0, 1, 1]);
   });
 
   it("show no one who has left", () => {
-    const left = withoutPerson(three, "bob", now, { forget: true });
+    const left = removeParticipant(three, "bob", now, { forget: true });
     expect(left.participants[1]).toEqual({ userId: null, left: true, unread: 0 });
     const ann = withName(newPerson("ann"), "Ann", 1);
     expect(viewConversation(left, new Map([["ann", ann]]), "ann").participants).toEqual([
       { userId: "ann", name: "Ann", left: false },
-      { userId: null, name: FORMER, left: true },
+      { userId: null, name: FORMER_RESIDENT_NAME, left: true },
       { userId: "cleo", name: "", left: false },
     ]);
   });

@@ -9,16 +9,16 @@ import {
 } from "../../services/community/model.ts";
 import {
   checkUndo,
-  dueOf,
+  computeNextChange,
+  computeUndoDeadline,
   expire,
-  PLACE,
+  parseSchedule,
   pin,
   publish,
-  timesOf,
-  undoUntil,
+  SORT_KEY_PATTERN,
   unpin,
 } from "../../services/community/notices/notices.ts";
-import { liesIn } from "../../services/community/texts/audience.ts";
+import { matchesLocation } from "../../services/community/texts/audience.ts";
 import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-28T00:59:50Z");
@@ -41,40 +41,43 @@ const post = (more: Partial<PostParams> = {}, by = manager): PostDoc =>
 describe("a post", () => {
   it("that is scheduled is hidden until then, and new in the feed when it comes", () => {
     const waiting = post({ publishAt: at(60).toISOString() });
-    expect([waiting.status, dueOf(waiting)]).toEqual([
+    expect([waiting.status, computeNextChange(waiting)]).toEqual([
       "hidden",
       { step: "publish", at: at(60) },
     ]);
     const other = post();
     const there = publish(waiting, newId(), at(60));
     expect(there).toMatchObject({ status: "visible", publishedAt: at(60), version: 2 });
-    expect([there.publishAt, dueOf(there), there.place > other.place]).toEqual([
-      undefined,
-      undefined,
-      true,
-    ]);
+    expect([
+      there.publishAt,
+      computeNextChange(there),
+      there.place > other.place,
+    ]).toEqual([undefined, undefined, true]);
   });
 
   it("that is pinned stands above newer ones, until its time or somebody takes it down", () => {
     const pinned = pin(post(), at(60), now);
     const newer = post();
-    expect([pinned.place > newer.place, PLACE.test(pinned.place)]).toEqual([true, true]);
-    expect(dueOf(pinned)).toEqual({ step: "unpin", at: at(60) });
-    const down = unpin(pinned, at(60));
-    expect([down.place < newer.place, PLACE.test(down.place), dueOf(down)]).toEqual([
+    expect([pinned.place > newer.place, SORT_KEY_PATTERN.test(pinned.place)]).toEqual([
       true,
       true,
-      undefined,
     ]);
+    expect(computeNextChange(pinned)).toEqual({ step: "unpin", at: at(60) });
+    const down = unpin(pinned, at(60));
+    expect([
+      down.place < newer.place,
+      SORT_KEY_PATTERN.test(down.place),
+      computeNextChange(down),
+    ]).toEqual([true, true, undefined]);
     expect(pin(pin(post(), null, now), null, now).place.match(/pinned/g)).toHaveLength(1);
-    expect(dueOf(pin(post(), null, now))).toBeUndefined();
+    expect(computeNextChange(pin(post(), null, now))).toBeUndefined();
   });
 
   it("expires once, off its pin, and is not pinned again", () => {
     const due = { expiresAt: at(100).toISOString(), pinnedUntil: at(200).toISOString() };
     const old = expire(post(due), at(100));
-    expect(dueOf(post(due))).toEqual({ step: "expire", at: at(100) });
-    expect([old.expired, old.pinnedUntil, dueOf(old)]).toEqual([
+    expect(computeNextChange(post(due))).toEqual({ step: "expire", at: at(100) });
+    expect([old.expired, old.pinnedUntil, computeNextChange(old)]).toEqual([
       true,
       undefined,
       undefined,
@@ -86,7 +89,7 @@ describe("a post", () => {
   });
 
   it("has times that follow each other", () => {
-    const order = (times: object) => codeOf(() => timesOf(times, now));
+    const order = (times: object) => codeOf(() => parseSchedule(times, now));
     expect(order({ publishAt: now.toISOString() })).toBe("TIME_ORDER");
     expect(
       order({ publishAt: at(10).toISOString(), expiresAt: at(10).toISOString() }),
@@ -103,7 +106,7 @@ describe("a post", () => {
 
   it("of a manager can be taken back for 15 seconds, by its author; an emergency can't", () => {
     const news = post();
-    expect(undoUntil(news)).toEqual(at(15));
+    expect(computeUndoDeadline(news)).toEqual(at(15));
     expect(codeOf(() => checkUndo(news, manager, at(14)))).toBe("");
     expect(codeOf(() => checkUndo(news, manager, at(15)))).toBe("UNDO_TOO_LATE");
     expect(codeOf(() => checkUndo(news, person("max", "manager"), now))).toBe(
@@ -134,13 +137,15 @@ describe("a post", () => {
 describe("floors and sections", () => {
   it("both hold where both are named", () => {
     const unit = { name: "B 2.01", floor: 2 };
-    expect(liesIn({ floors: [2, 3] })(unit)).toBe(true);
-    expect(liesIn({ sections: ["b"] })(unit)).toBe(true);
-    expect(liesIn({ floors: [1], sections: ["B"] })(unit)).toBe(false);
-    expect(liesIn({ floors: [2] })({ name: "Cellar", floor: null })).toBe(false);
+    expect(matchesLocation({ floors: [2, 3] })(unit)).toBe(true);
+    expect(matchesLocation({ sections: ["b"] })(unit)).toBe(true);
+    expect(matchesLocation({ floors: [1], sections: ["B"] })(unit)).toBe(false);
+    expect(matchesLocation({ floors: [2] })({ name: "Cellar", floor: null })).toBe(false);
     const units = ["A 1", "a\u00a01.03", "A 10", "A 12.1", "AB 1", "B 1"];
     const of = (section: string) =>
-      units.filter((name) => liesIn({ sections: [section] })({ name, floor: null }));
+      units.filter((name) =>
+        matchesLocation({ sections: [section] })({ name, floor: null }),
+      );
     expect(of("A 1")).toEqual(["A 1", "a\u00a01.03"]);
     expect(of("A")).toEqual(["A 1", "a\u00a01.03", "A 10", "A 12.1"]);
   });

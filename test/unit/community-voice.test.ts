@@ -3,16 +3,19 @@ import { describe, expect, it } from "@jest/globals";
 import { firstIdAt } from "#backbone/basics";
 import {
   checkSilence,
-  speak,
-  type VoiceDoc,
-  type Words,
+  recordText,
+  type SubmittedText,
+  type WritingLogDoc,
 } from "../../services/community/writing-limits/voice.ts";
 
 const now = new Date("2027-10-31T00:30:00Z");
 const HOUR = 3_600_000;
 const at = (hours: number) => new Date(now.getTime() + hours * HOUR);
 /** Made so many hours ago. */
-const account = (age: number): VoiceDoc => ({ _id: firstIdAt(at(-age)), written: [] });
+const account = (age: number): WritingLogDoc => ({
+  _id: firstIdAt(at(-age)),
+  written: [],
+});
 const codeOf = (make: () => unknown): [string, number?] => {
   try {
     make();
@@ -23,10 +26,15 @@ const codeOf = (make: () => unknown): [string, number?] => {
   }
 };
 /** Says so many different things, one a minute. */
-const say = (voice: VoiceDoc, type: Words["type"], count: number, from = now): VoiceDoc =>
-  Array.from({ length: count }).reduce<VoiceDoc>(
+const say = (
+  voice: WritingLogDoc,
+  type: SubmittedText["type"],
+  count: number,
+  from = now,
+): WritingLogDoc =>
+  Array.from({ length: count }).reduce<WritingLogDoc>(
     (so, _, index) =>
-      speak(
+      recordText(
         so,
         { type, text: `Number ${index} of something` },
         new Date(from.getTime() + index * 60_000),
@@ -34,60 +42,63 @@ const say = (voice: VoiceDoc, type: Words["type"], count: number, from = now): V
     voice,
   );
 const words = (
-  type: Words["type"],
+  type: SubmittedText["type"],
   text = "A text that nobody has written yet",
-): Words => ({ type, text });
+): SubmittedText => ({ type, text });
 
 describe("an account", () => {
   it("of its first day writes three posts and ten comments, and is told when it may go on", () => {
     const fresh = account(1);
-    expect(codeOf(() => speak(say(fresh, "post", 3), words("post"), at(2)))).toEqual([
-      "FIRST_DAY_LIMIT",
-      21 * 3_600,
-    ]);
+    expect(codeOf(() => recordText(say(fresh, "post", 3), words("post"), at(2)))).toEqual(
+      ["FIRST_DAY_LIMIT", 21 * 3_600],
+    );
     expect(
-      codeOf(() => speak(say(fresh, "comment", 10), words("comment"), at(2)))[0],
+      codeOf(() => recordText(say(fresh, "comment", 10), words("comment"), at(2)))[0],
     ).toBe("FIRST_DAY_LIMIT");
     expect(
-      codeOf(() => speak(say(fresh, "message", 20), words("message"), at(2))),
+      codeOf(() => recordText(say(fresh, "message", 20), words("message"), at(2))),
     ).toEqual([""]);
     // It was made long before its first post.
     expect(
-      codeOf(() => speak(say(account(25), "post", 3), words("post"), at(2))),
+      codeOf(() => recordText(say(account(25), "post", 3), words("post"), at(2))),
     ).toEqual([""]);
   });
 
   it("writes ten posts an hour: the next one is possible when the first of them is an hour old", () => {
     const busy = say(account(100), "post", 10);
-    expect(codeOf(() => speak(busy, words("post"), at(0.5)))).toEqual([
+    expect(codeOf(() => recordText(busy, words("post"), at(0.5)))).toEqual([
       "WRITING_TOO_FAST",
       1_800,
     ]);
-    expect(codeOf(() => speak(busy, words("comment"), at(0.5)))).toEqual([""]);
-    expect(codeOf(() => speak(busy, words("post"), at(1)))).toEqual([""]);
+    expect(codeOf(() => recordText(busy, words("comment"), at(0.5)))).toEqual([""]);
+    expect(codeOf(() => recordText(busy, words("post"), at(1)))).toEqual([""]);
   });
 
   it("does not write the same twice a day, however it spaces it; a short thanks is no copy", () => {
-    const once = speak(account(100), words("post", "Cheap  loans\nfor everybody!"), now);
+    const once = recordText(
+      account(100),
+      words("post", "Cheap  loans\nfor everybody!"),
+      now,
+    );
     const again = words("post", " cheap loans for EVERYBODY! ");
-    expect(codeOf(() => speak(once, again, at(23)))).toEqual(["SAME_TEXT"]);
-    expect(codeOf(() => speak(once, again, at(25)))).toEqual([""]);
-    const thanks = speak(account(100), words("comment", "Thank you!"), now);
-    expect(codeOf(() => speak(thanks, words("comment", "Thank you!"), now))).toEqual([
-      "",
-    ]);
+    expect(codeOf(() => recordText(once, again, at(23)))).toEqual(["SAME_TEXT"]);
+    expect(codeOf(() => recordText(once, again, at(25)))).toEqual([""]);
+    const thanks = recordText(account(100), words("comment", "Thank you!"), now);
+    expect(codeOf(() => recordText(thanks, words("comment", "Thank you!"), now))).toEqual(
+      [""],
+    );
   });
 
   it("sends the same message to a few people, not to the whole house", () => {
     const invitation = words("message", "We celebrate on Saturday, do come!");
     let voice = account(100);
-    for (let n = 0; n < 5; n++) voice = speak(voice, invitation, now);
-    expect(codeOf(() => speak(voice, invitation, now))).toEqual(["SAME_TEXT"]);
+    for (let n = 0; n < 5; n++) voice = recordText(voice, invitation, now);
+    expect(codeOf(() => recordText(voice, invitation, now))).toEqual(["SAME_TEXT"]);
   });
 
   it("keeps of what it wrote a digest and a day", () => {
-    const voice = speak(
-      speak(account(100), words("post"), now),
+    const voice = recordText(
+      recordText(account(100), words("post"), now),
       words("post", "Another one of them"),
       at(25),
     );

@@ -4,28 +4,28 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   book,
-  cancellationOf,
+  computeRefund,
   move,
   transition,
 } from "../../services/marketplace/jobs/decisions.ts";
 import {
-  hasBegunUnpaid,
+  isTooLateToBook,
   type JobDoc,
   type JobStatus,
   newJob,
 } from "../../services/marketplace/jobs/model.ts";
-import { partOf } from "../../services/marketplace/jobs/policy.ts";
-import { HIDDEN, maskContacts } from "../../services/marketplace/mask.ts";
+import { computeShare } from "../../services/marketplace/jobs/policy.ts";
+import { CONTACT_PLACEHOLDER, maskContacts } from "../../services/marketplace/mask.ts";
 import {
   admit,
   changeProfile,
   dismiss,
+  listWorkingBuildings,
   suspend,
   verify,
-  worksIn,
 } from "../../services/marketplace/providers/model.ts";
 import { accept, makeOffer } from "../../services/marketplace/quotes/decisions.ts";
-import { seatAmong } from "../../services/marketplace/quotes/seats.ts";
+import { pickFreeSeat } from "../../services/marketplace/quotes/seats.ts";
 import { jobStates } from "../../services/marketplace/states.ts";
 import { codeOf } from "../support/code-of.ts";
 import {
@@ -44,19 +44,19 @@ const nick = someone("nick", ["oak"]);
 
 describe("a provider", () => {
   it("works where managers have admitted them, while verified", () => {
-    expect(worksIn(verified)).toEqual(["lime"]);
+    expect(listWorkingBuildings(verified)).toEqual(["lime"]);
     const both = admit(verified, "oak", nick, start);
-    expect(worksIn(both)).toEqual(["lime", "oak"]);
-    expect(worksIn(dismiss(both, "lime", start))).toEqual(["oak"]);
-    expect(worksIn(changeProfile(both, { buildingIds: ["oak"] }, start))).toEqual([
-      "oak",
-    ]);
-    expect(worksIn({ ...both, status: "suspended" })).toEqual([]);
+    expect(listWorkingBuildings(both)).toEqual(["lime", "oak"]);
+    expect(listWorkingBuildings(dismiss(both, "lime", start))).toEqual(["oak"]);
+    expect(
+      listWorkingBuildings(changeProfile(both, { buildingIds: ["oak"] }, start)),
+    ).toEqual(["oak"]);
+    expect(listWorkingBuildings({ ...both, status: "suspended" })).toEqual([]);
   });
 
   it("is suspended by a manager only in that manager's buildings, and never judges themselves", () => {
     const both = admit(verified, "oak", nick, start);
-    expect(worksIn(suspend(both, mara, "No.", start))).toEqual(["oak"]);
+    expect(listWorkingBuildings(suspend(both, mara, "No.", start))).toEqual(["oak"]);
     expect(suspend(verified, mara, "No.", start).status).toBe("suspended");
     const pat = someone("pat", ["lime", "oak"]);
     expect(codeOf(() => verify({ ...draft, status: "pending_review" }, pat, start))).toBe(
@@ -75,24 +75,24 @@ describe("a request", () => {
       providerId,
       status: "requested" as const,
     }));
-    expect(seatAmong(rivals.slice(1), "e")).toBe(0);
-    expect(seatAmong(rivals, "e")).toBe(4);
+    expect(pickFreeSeat(rivals.slice(1), "e")).toBe(0);
+    expect(pickFreeSeat(rivals, "e")).toBe(4);
     const full = [...rivals, { seat: 4, providerId: "e", status: "declined" as const }];
-    expect(codeOf(() => seatAmong(full, "f"))).toBe("RIVALS_TOO_MANY");
-    expect(codeOf(() => seatAmong(rivals, "a"))).toBe("PROVIDER_ASKED_TWICE");
+    expect(codeOf(() => pickFreeSeat(full, "f"))).toBe("RIVALS_TOO_MANY");
+    expect(codeOf(() => pickFreeSeat(rivals, "a"))).toBe("PROVIDER_ASKED_TWICE");
     expect(
-      codeOf(() => seatAmong([{ seat: 0, providerId: "a", status: "accepted" }], "f")),
+      codeOf(() => pickFreeSeat([{ seat: 0, providerId: "a", status: "accepted" }], "f")),
     ).toBe("REQUEST_DECIDED");
   });
 });
 
 describe("contact data in texts", () => {
   it.each([
-    ["ann@example.com", HIDDEN],
-    ["ann (at) example (dot) com", HIDDEN],
-    ["call 0170/1234567 today", `call ${HIDDEN} today`],
-    ["+49 (30) 901-820", HIDDEN],
-    ["0049 30 901820", HIDDEN],
+    ["ann@example.com", CONTACT_PLACEHOLDER],
+    ["ann (at) example (dot) com", CONTACT_PLACEHOLDER],
+    ["call 0170/1234567 today", `call ${CONTACT_PLACEHOLDER} today`],
+    ["+49 (30) 901-820", CONTACT_PLACEHOLDER],
+    ["0049 30 901820", CONTACT_PLACEHOLDER],
     [
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
@@ -115,7 +115,7 @@ describe("a job", () => {
 
   it("can still be booked by a payment that arrives five minutes after its start", () => {
     const isTooLate = (ms: number) =>
-      hasBegunUnpaid(pending, new Date(span.from.getTime() + ms));
+      isTooLateToBook(pending, new Date(span.from.getTime() + ms));
     expect([0, 300_000, 300_001].map(isTooLate)).toEqual([false, false, true]);
   });
 
@@ -125,25 +125,27 @@ describe("a job", () => {
         fc.integer({ min: 1, max: 99_999_999 }),
         fc.integer({ min: 0, max: 5_000 }),
         (amount, rate) => {
-          const commission = partOf(amount, rate, 10_000);
+          const commission = computeShare(amount, rate, 10_000);
           expect(
             Number.isSafeInteger(commission) && commission >= 0 && commission <= amount,
           ).toBe(true);
         },
       ),
     );
-    expect([partOf(1, 1_000, 10_000), partOf(1, 5_000, 10_000)]).toEqual([0, 1]);
+    expect([computeShare(1, 1_000, 10_000), computeShare(1, 5_000, 10_000)]).toEqual([
+      0, 1,
+    ]);
   });
 
   it("gives all back when the provider cancels, by the policy when the customer does", () => {
     const hoursBefore = (hours: number) => new Date(span.from.getTime() - hours * HOUR);
     const refund = (by: "customer" | "provider", at: Date) =>
-      cancellationOf(booked, by, at).refundAmount;
+      computeRefund(booked, by, at).refundAmount;
     expect([24, 23, 2, 1].map((hours) => refund("customer", hoursBefore(hours)))).toEqual(
       [1_000, 500, 500, 0],
     );
     expect(refund("provider", hoursBefore(1))).toBe(1_000);
-    expect(cancellationOf(pending, "provider", start).refundAmount).toBe(0);
+    expect(computeRefund(pending, "provider", start).refundAmount).toBe(0);
   });
 
   it("is moved once both sides have named the same hours, as long as the work has not begun", () => {

@@ -2,30 +2,30 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { slotsOf } from "../../services/marketplace/jobs/claims.ts";
+import { computeSlots } from "../../services/marketplace/jobs/claims.ts";
 import { book, cancel, transition } from "../../services/marketplace/jobs/decisions.ts";
 import {
-  dueOf,
+  computeNextTransition,
   type JobDoc,
   type JobStatus,
   newJob,
-  step,
+  withStatus,
 } from "../../services/marketplace/jobs/model.ts";
 import {
   accept,
-  closeRival,
+  closeCompetingQuote,
   decline,
   expire,
-  makeCounter,
+  makeCounterOffer,
   makeOffer,
-  dueOf as quoteDueOf,
-  release,
-  reopenRival,
+  getExpiry as quoteDueOf,
+  reopenAcceptedQuote,
+  reopenCompetingQuote,
   withdraw,
 } from "../../services/marketplace/quotes/decisions.ts";
 import {
-  OPEN,
-  offerOf,
+  getLatestOffer,
+  OPEN_STATUSES,
   type QuoteDoc,
   type Side,
 } from "../../services/marketplace/quotes/model.ts";
@@ -63,18 +63,19 @@ class Market {
   claimed = (providerId: string): number[] =>
     [...this.jobs.values()]
       .filter((job) => job.providerId === providerId && job.status !== "cancelled")
-      .flatMap((job) => slotsOf(job));
+      .flatMap((job) => computeSlots(job));
 
   accept(quote: QuoteDoc, offerVersion: number): void {
     const id = `job-${this.jobs.size}`;
     const accepted = accept(quote, { offerVersion }, id, this.now);
     const job = newJob(id, accepted.quote, accepted.offer, accepted.span, this.now);
     const taken = new Set(this.claimed(job.providerId));
-    if (slotsOf(job).some((slot) => taken.has(slot))) throw new Error("HOURS_TAKEN");
+    if (computeSlots(job).some((slot) => taken.has(slot))) throw new Error("HOURS_TAKEN");
     this.jobs.set(id, job);
     this.put(accepted.quote);
     for (const rival of this.rivals(quote))
-      if (OPEN.includes(rival.status)) this.put(closeRival(rival, this.now));
+      if (OPEN_STATUSES.includes(rival.status))
+        this.put(closeCompetingQuote(rival, this.now));
   }
 
   end(job: JobDoc): void {
@@ -82,10 +83,10 @@ class Market {
     const quote = this.quotes.get(job.quoteId);
     if (job.status !== "cancelled" || job.paymentId !== null || quote?.jobId !== job._id)
       return;
-    this.put(release(quote, "Not paid.", this.now));
+    this.put(reopenAcceptedQuote(quote, "Not paid.", this.now));
     this.released++;
     for (const rival of this.rivals(quote))
-      if (rival.status === "closed") this.put(reopenRival(rival, this.now));
+      if (rival.status === "closed") this.put(reopenCompetingQuote(rival, this.now));
   }
 
   pay(quoteId: string): void {
@@ -100,12 +101,12 @@ class Market {
   pass(ms: number): void {
     this.now = new Date(this.now.getTime() + ms);
     for (const job of [...this.jobs.values()]) {
-      const due = dueOf(job);
+      const due = computeNextTransition(job);
       if (!due || due.at > this.now) continue;
       this.end(
         due.to === "cancelled"
           ? cancel(job, "customer", due.reason, this.now)
-          : step(job, due.to, {}, this.now),
+          : withStatus(job, due.to, {}, this.now),
       );
     }
     for (const quote of [...this.quotes.values()]) {
@@ -140,14 +141,14 @@ const moves: fc.Arbitrary<Move> = fc.oneof(
   often(
     fc.tuple(ids, fc.integer({ min: 0, max: 1 })).map(([id, behind]) => (market) => {
       const quote = quoteIn(market, id);
-      market.accept(quote, (offerOf(quote)?.version ?? 1) - behind);
+      market.accept(quote, (getLatestOffer(quote)?.version ?? 1) - behind);
     }),
   ),
   often(ids.map((id) => (market) => market.pay(id))),
   seldom(
     ids.map(
       (id) => (market) =>
-        market.put(makeCounter(quoteIn(market, id), { amount: 1 }, market.now)),
+        market.put(makeCounterOffer(quoteIn(market, id), { amount: 1 }, market.now)),
     ),
   ),
   seldom(

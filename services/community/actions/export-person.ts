@@ -5,9 +5,9 @@ import {
   blocks,
   comments,
   conversations,
-  directoryOf,
   files,
   flags,
+  loadDirectory,
   messages,
   posts,
   reads,
@@ -18,61 +18,61 @@ import { viewComment, viewMessage, viewPost, viewRevision } from "../views.ts";
 import { viewSilence } from "../writing-limits/silence.ts";
 
 /**
- * Everything the person has written, including hidden texts. Conversations include the participants, but not their
- * messages.
+ * Exports everything that the person has written, including hidden texts. For a conversation, the export lists the
+ * other participants, but not their messages.
  */
 export const exportPerson = implement(
   "community.exportPerson",
   async ({ params: { userId }, store: { db } }) => {
-    const written = { authorId: userId };
-    const sorted = { sort: { _id: 1 } } as const;
+    const byAuthor = { authorId: userId };
+    const oldestFirst = { sort: { _id: 1 } } as const;
     const [
       ownPosts,
       ownComments,
-      earlier,
-      sent,
-      talks,
-      reported,
-      blocked,
-      read,
-      silenced,
-      sentFiles,
+      ownRevisions,
+      sentMessages,
+      ownConversations,
+      ownFlags,
+      ownBlocks,
+      ownReads,
+      ownSilences,
+      ownFiles,
     ] = await Promise.all([
-      posts(db).find(written, sorted).toArray(),
-      comments(db).find(written, sorted).toArray(),
-      revisions(db).find(written, sorted).toArray(),
-      messages(db).find(written, sorted).toArray(),
-      conversations(db).find({ "participants.userId": userId }, sorted).toArray(),
-      flags(db).find({ reporterId: userId }, sorted).toArray(),
-      blocks(db).find({ blockerId: userId }, sorted).toArray(),
-      reads(db).find({ userId }, sorted).toArray(),
-      silences(db).find({ userId }, sorted).toArray(),
-      files(db).find({ ownerId: userId }, sorted).toArray(),
+      posts(db).find(byAuthor, oldestFirst).toArray(),
+      comments(db).find(byAuthor, oldestFirst).toArray(),
+      revisions(db).find(byAuthor, oldestFirst).toArray(),
+      messages(db).find(byAuthor, oldestFirst).toArray(),
+      conversations(db).find({ "participants.userId": userId }, oldestFirst).toArray(),
+      flags(db).find({ reporterId: userId }, oldestFirst).toArray(),
+      blocks(db).find({ blockerId: userId }, oldestFirst).toArray(),
+      reads(db).find({ userId }, oldestFirst).toArray(),
+      silences(db).find({ userId }, oldestFirst).toArray(),
+      files(db).find({ ownerId: userId }, oldestFirst).toArray(),
     ]);
-    const met = talks.flatMap(({ participants }) =>
-      participants.map((one) => one.userId),
+    const participantIds = ownConversations.flatMap(({ participants }) =>
+      participants.map((participant) => participant.userId),
     );
-    const people = await directoryOf(db, [
+    const people = await loadDirectory(db, [
       userId,
-      ...met,
-      ...blocked.map(({ blockedId }) => blockedId),
+      ...participantIds,
+      ...ownBlocks.map(({ blockedId }) => blockedId),
     ]);
     return {
       posts: ownPosts.map((doc) => viewPost(doc, people, true)),
       comments: ownComments.map((doc) => viewComment(doc, people, true)),
-      revisions: earlier.map(viewRevision),
-      messages: sent.map((doc) => viewMessage(doc, people, true)),
-      conversations: talks.map((doc) => viewConversation(doc, people, userId)),
-      flags: reported.map(viewFlag),
-      blocks: blocked.map((doc) => viewBlock(doc, people)),
-      files: sentFiles.map(({ _id: id, name, type, bytes }) => ({
+      revisions: ownRevisions.map(viewRevision),
+      messages: sentMessages.map((doc) => viewMessage(doc, people, true)),
+      conversations: ownConversations.map((doc) => viewConversation(doc, people, userId)),
+      flags: ownFlags.map(viewFlag),
+      blocks: ownBlocks.map((doc) => viewBlock(doc, people)),
+      files: ownFiles.map(({ _id: id, name, type, bytes }) => ({
         id,
         name,
         type,
         bytes,
       })),
-      silences: silenced.map(viewSilence(people)),
-      reads: read.map(({ postId, at }) => ({ postId, at: at.toISOString() })),
+      silences: ownSilences.map(viewSilence(people)),
+      reads: ownReads.map(({ postId, at }) => ({ postId, at: at.toISOString() })),
     };
   },
 );

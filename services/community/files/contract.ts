@@ -1,10 +1,10 @@
-/** Actions for files of posts, comments and messages. */
+/** Declares the actions for the files of posts, comments and messages. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, creation, Id, Time } from "#shared/fields";
 import { linkFields, openByLink, Sha256 } from "#shared/files/file-links";
 
-/** How content shows its files. */
+/** The list of attached files in a response that contains a post, comment or message. */
 export const FilesSchema = Type.Array(
   Type.Object({
     id: Id,
@@ -14,7 +14,7 @@ export const FilesSchema = Type.Array(
   }),
   { description: "Request links to display them." },
 );
-/** The parameter of actions that attach files. */
+/** The `fileIds` parameter of the actions that create a post, comment or message. */
 export const FileIds = Type.Optional(
   Type.Array(Id, {
     minItems: 1,
@@ -24,7 +24,7 @@ export const FileIds = Type.Optional(
   }),
 );
 
-const links = { id: Id, ...linkFields };
+const fileLinkFields = { id: Id, ...linkFields };
 
 export const fileActions = {
   createFile: action({
@@ -41,7 +41,7 @@ export const fileActions = {
       sha256: Sha256,
     },
     result: Type.Object({
-      ...links,
+      ...fileLinkFields,
       name: Type.String(),
       type: Type.String(),
       bytes: Type.Integer(),
@@ -57,7 +57,7 @@ export const fileActions = {
     summary: "Return links to files that the caller may read; others are omitted",
     access: "user",
     params: { ids: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }) },
-    result: Type.Object({ items: Type.Array(Type.Object(links)) }),
+    result: Type.Object({ items: Type.Array(Type.Object(fileLinkFields)) }),
     rest: { method: "POST", path: "/file-links" },
   }),
   deleteFile: action({

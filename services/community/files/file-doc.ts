@@ -1,8 +1,8 @@
-/** A file of a post, comment or message as it is stored. */
+/** The stored record of a file that is uploaded for a post, comment or message. */
 import type { FileFacts } from "#shared/files/file";
 import type { ContentType } from "../texts/content.ts";
 
-/** The text that a file belongs to. */
+/** Identifies the post, comment or message that a file is attached to. */
 export interface FileSubject {
   type: ContentType;
   id: string;
@@ -10,11 +10,14 @@ export interface FileSubject {
 
 export interface FileDoc extends FileFacts {
   _id: string;
-  /** null: a former resident. */
+  /** The user who uploaded the file, or null if that user has deleted their account. */
   ownerId: string | null;
-  /** null: the file is unused. */
+  /** The post, comment or message that the file is attached to, or null if the file is not attached yet. */
   subject: FileSubject | null;
-  /** Id under which the content is stored, if several posts share it. Absent: that of the file. */
+  /**
+   * The id under which the file's bytes are stored, if several posts share these bytes. If the field is absent, the
+   * bytes are stored under `_id`.
+   */
   contentId?: string;
   createdAt: Date;
 }

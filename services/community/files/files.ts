@@ -1,27 +1,38 @@
-/** Files of posts, comments and messages. They are uploaded first, and then belong to the text that uses them. */
+/**
+ * Attaches, shares and deletes the files of posts, comments and messages. A client uploads a file first, and then
+ * attaches the file by sending its id with a new text.
+ */
 
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { dropFile } from "#shared/files/file";
 import { FileUnknownError } from "../errors.ts";
 import type { AttachedFile, ContentDoc } from "../model.ts";
-import { CONTENT, files } from "../repository.ts";
+import { CONTENT_COLLECTIONS, files } from "../repository.ts";
 import type { FileDoc, FileSubject } from "./file-doc.ts";
 
 export type { FileDoc, FileSubject } from "./file-doc.ts";
 
-export const contentIdOf = ({ _id, contentId }: FileDoc): string => contentId ?? _id;
-/** Path of the links. */
-export const LINKS = "/shared-files";
+export const getContentId = ({ _id, contentId }: FileDoc): string => contentId ?? _id;
+/** The URL path under which the signed links to files are served. */
+export const FILE_LINK_PATH = "/shared-files";
 
-export const toAttached = ({ _id: id, name, type, bytes }: FileDoc): AttachedFile => ({
+export const toAttachedFile = ({
+  _id: id,
+  name,
+  type,
+  bytes,
+}: FileDoc): AttachedFile => ({
   id,
   name,
   type,
   bytes,
 });
 
-/** @throws FileUnknownError for missing and used files, and those of others */
+/**
+ * Attaches the owner's uploaded files to a post, comment or message.
+ * @throws FileUnknownError if a file doesn't exist, is already attached, or belongs to another user
+ */
 export async function attachFiles(
   tx: Tx<"community">,
   { ids = [], ownerId }: { ids: readonly string[] | undefined; ownerId: string },
@@ -29,50 +40,60 @@ export async function attachFiles(
 ): Promise<AttachedFile[]> {
   const attached: AttachedFile[] = [];
   for (const [index, _id] of ids.entries()) {
-    const free = { _id, ownerId, subject: null };
-    const file = await files(tx).findOneAndUpdate(free, { $set: { subject } });
+    const unusedFileFilter = { _id, ownerId, subject: null };
+    const file = await files(tx).findOneAndUpdate(unusedFileFilter, {
+      $set: { subject },
+    });
     if (!file) throw new FileUnknownError(index);
-    attached.push(toAttached(file));
+    attached.push(toAttachedFile(file));
   }
   return attached;
 }
 
-/** Gives another post the same files, without storing their content again. */
+/**
+ * Attaches the files of one post to another post too. Each file gets a new record that points to the same stored bytes.
+ */
 export async function shareFiles(
   tx: Tx<"community">,
-  shared: AttachedFile[],
+  originals: AttachedFile[],
   subject: FileSubject,
 ): Promise<AttachedFile[]> {
-  const all = files(tx);
+  const fileCollection = files(tx);
   const copies: AttachedFile[] = [];
-  for (const one of shared) {
-    const file = await all.findOne({ _id: one.id });
+  for (const original of originals) {
+    const file = await fileCollection.findOne({ _id: original.id });
     if (!file) continue;
-    const copy = { ...file, _id: newId(), subject, contentId: contentIdOf(file) };
-    await all.insertOne(copy);
-    copies.push({ ...one, id: copy._id });
+    const copy = { ...file, _id: newId(), subject, contentId: getContentId(file) };
+    await fileCollection.insertOne(copy);
+    copies.push({ ...original, id: copy._id });
   }
   return copies;
 }
 
-const DROP = "drop-file";
-const UNUSED_MS = DAY_MS;
+const DROP_FILE_JOB = "drop-file";
+const UNUSED_FILE_TTL_MS = DAY_MS;
 
-const dropping = (id: string, dueAt: Date): NewJob => ({
-  kind: DROP,
+const buildDropJob = (id: string, dueAt: Date): NewJob => ({
+  kind: DROP_FILE_JOB,
   key: id,
   data: { id },
   dueAt,
 });
-/** Deletes the file later if it is still unused. */
-export const dropUnused = (id: string, now: Date): NewJob =>
-  dropping(id, later(now, UNUSED_MS));
+/** Builds the background job that deletes an uploaded file after a day, unless the file has been attached by then. */
+export const buildUnusedFileJob = (id: string, now: Date): NewJob =>
+  buildDropJob(id, later(now, UNUSED_FILE_TTL_MS));
 
-/** Removes the file from the text. The content is deleted after the commit, unless another post shares it. */
-export async function deleteFile(tx: Tx<"community">, file: FileDoc): Promise<void> {
+/**
+ * Deletes a file's record, and detaches the file from its post, comment or message. A background job deletes the file's
+ * bytes after the commit, unless another post shares them.
+ */
+export async function deleteStoredFile(
+  tx: Tx<"community">,
+  file: FileDoc,
+): Promise<void> {
   await files(tx).deleteOne({ _id: file._id });
   await detachFile(tx, file);
-  await tx.reschedule(dropping(contentIdOf(file), tx.now));
+  await tx.reschedule(buildDropJob(getContentId(file), tx.now));
 }
 
 export async function detachFile(
@@ -86,16 +107,16 @@ export async function detachFile(
     $set: { updatedAt: tx.now },
   };
   await tx
-    .collection<ContentDoc>(CONTENT[subject.type])
+    .collection<ContentDoc>(CONTENT_COLLECTIONS[subject.type])
     .updateOne({ _id: subject.id, "files.id": _id }, change as never);
 }
 
 export const dropFileJob: JobKind<"community", { id: string }> = {
-  kind: DROP,
+  kind: DROP_FILE_JOB,
   async run({ data: { id } }, { store }) {
     await store.inTransaction((tx) => files(tx).deleteOne({ _id: id, subject: null }));
-    const using = { $or: [{ _id: id }, { contentId: id }] };
-    if (!(await files(store.db).findOne(using))) await dropFile(store.db, id);
+    const usesContent = { $or: [{ _id: id }, { contentId: id }] };
+    if (!(await files(store.db).findOne(usesContent))) await dropFile(store.db, id);
     return async () => {};
   },
   ...untilDone,

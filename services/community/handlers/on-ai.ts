@@ -1,21 +1,21 @@
 /**
- * Applies AI results: it can hide a text until a moderator decides, and it writes summaries. Results for earlier
- * versions of a text are ignored.
+ * Handlers for the results of the AI service. A moderation result can hide a text until a moderator decides, and a
+ * summary is stored on its post. A result is ignored if the text has been edited since the AI read it.
  */
 import type { HandlersOf } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { type ContentType, withSummary } from "../model.ts";
-import { suspect } from "../moderation/steps.ts";
-import { CONTENT, comments, loadContent, posts } from "../repository.ts";
+import { requestReview } from "../moderation/steps.ts";
+import { CONTENT_COLLECTIONS, comments, loadContent, posts } from "../repository.ts";
 
-const isContent = (type: string): type is ContentType => type in CONTENT;
+const isContentType = (type: string): type is ContentType => type in CONTENT_COLLECTIONS;
 
 export const onAi = {
   "ai.moderation_result": {
     when: ({ flagged }) => flagged,
     handle: async ({ payload }, tx) => {
       const { subject, revision, categories, advisory = false } = payload;
-      if (!isContent(subject.type)) return;
+      if (!isContentType(subject.type)) return;
       const doc = await loadContent(tx, subject.type, subject.id);
       if (
         doc?.revision !== revision ||
@@ -23,7 +23,7 @@ export const onAi = {
         doc.approvedRevision === revision
       )
         return;
-      await suspect(tx, subject.type, doc, {
+      await requestReview(tx, subject.type, doc, {
         source: "ai",
         reasons: categories,
         hides: !advisory,
@@ -37,10 +37,13 @@ export const onAi = {
       const { subject, revision, summary, sources, provider, model } = payload;
       const post = await loadContent(tx, "post", subject.id);
       if (post?.revision !== revision || post.status === "removed") return;
-      // One of the summarised texts may have been removed in the meantime.
-      const ids = sources.map(({ id }) => id);
-      const gone = { _id: { $in: ids }, status: { $ne: "visible" as const } };
-      if ((await comments(tx).countDocuments(gone)) > 0) return;
+      // Discards the summary if one of the summarised comments has been hidden or removed in the meantime.
+      const sourceIds = sources.map(({ id }) => id);
+      const invisibleSources = {
+        _id: { $in: sourceIds },
+        status: { $ne: "visible" as const },
+      };
+      if ((await comments(tx).countDocuments(invisibleSources)) > 0) return;
       await overwrite(
         tx,
         posts,

@@ -1,4 +1,4 @@
-/** Updates the directory when residencies change. */
+/** Handlers that update the service's own copy of each person's residencies. */
 import type { HandlersOf } from "#backbone";
 import { leaveBuilding } from "../people/departure.ts";
 import { isMember, withResidency } from "../people/people.ts";
@@ -8,30 +8,32 @@ export const onResident = {
   "residency.created": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, status, version } = payload;
     const state = status === "verified" ? ("verified" as const) : ("waiting" as const);
-    const incoming = { residencyId, buildingId, unitId, state, version };
-    await changePerson(tx, userId, (person) => withResidency(person, incoming));
+    const residency = { residencyId, buildingId, unitId, state, version };
+    await changePerson(tx, userId, (person) => withResidency(person, residency));
   },
   "resident.verified": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, version } = payload;
-    const incoming = {
+    const residency = {
       residencyId,
       buildingId,
       unitId,
       state: "verified" as const,
       version,
     };
-    await changePerson(tx, userId, (person) => withResidency(person, incoming));
+    await changePerson(tx, userId, (person) => withResidency(person, residency));
   },
   "resident.unverified": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, version } = payload;
-    const incoming = {
+    const residency = {
       residencyId,
       buildingId,
       unitId,
       state: "ended" as const,
       version,
     };
-    const person = await changePerson(tx, userId, (old) => withResidency(old, incoming));
+    const person = await changePerson(tx, userId, (storedPerson) =>
+      withResidency(storedPerson, residency),
+    );
     if (!isMember(person, buildingId)) await leaveBuilding(tx, userId, buildingId);
   },
 } satisfies HandlersOf<"community">;

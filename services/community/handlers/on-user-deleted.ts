@@ -1,12 +1,12 @@
 import type { HandlersOf } from "#backbone";
-import { forget } from "../people/departure.ts";
-import { forgotten } from "../people/people.ts";
+import { erasePerson } from "../people/departure.ts";
+import { buildTombstone } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
 
 export const onUserDeleted = {
   "user.deleted": async ({ payload }, tx) => {
     const { userId } = payload;
-    await changePerson(tx, userId, () => forgotten(userId));
-    await forget(tx, userId);
+    await changePerson(tx, userId, () => buildTombstone(userId));
+    await erasePerson(tx, userId);
   },
 } satisfies HandlersOf<"community">;

@@ -1,4 +1,4 @@
-/** Updates the directory when names change. */
+/** Handlers that update the service's own copy of each person's name and roles. */
 
 import type { HandlersOf } from "#backbone";
 import { withdrawScheduled } from "../notices/scheduled.ts";
@@ -19,8 +19,10 @@ export const onUser = {
   },
   "user.role_changed": async ({ payload }, tx) => {
     const { userId, role, buildingId, change, version } = payload;
-    const incoming = { role, buildingId, granted: change === "granted", version };
-    const person = await changePerson(tx, userId, (old) => withRole(old, incoming));
+    const roleChange = { role, buildingId, granted: change === "granted", version };
+    const person = await changePerson(tx, userId, (storedPerson) =>
+      withRole(storedPerson, roleChange),
+    );
     if (change === "revoked")
       await withdrawScheduled(tx, person, buildingId, payload.actorId);
     if (buildingId !== null && !isMember(person, buildingId))

@@ -1,10 +1,10 @@
-/** Actions for conversations and their messages. */
+/** Declares the actions for private conversations and their messages. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, creation, Id, line, text } from "#shared/fields";
 import { FileIds } from "../files/contract.ts";
-import { deleting } from "../posts/contract.ts";
+import { declareDeleteAction } from "../posts/contract.ts";
 import { ConversationSchema, MessageSchema } from "../schemas.ts";
 
 export const messageActions = {
@@ -64,7 +64,7 @@ export const messageActions = {
     result: pageOf(MessageSchema),
     rest: { method: "GET", path: "/conversations/{id}/messages" },
   }),
-  deleteMessage: deleting("message", "its sender"),
+  deleteMessage: declareDeleteAction("message", "its sender"),
   readConversation: action({
     summary: "Mark a conversation as read, completely or up to a message",
     access: "user",

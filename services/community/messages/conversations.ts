@@ -1,14 +1,18 @@
-/** Rules for conversations and blocks: participants, recipients, unread messages. */
+/**
+ * Pure functions for private conversations and blocks: who takes part, who receives a message, and how many messages
+ * are unread.
+ */
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { revise } from "#shared/revise";
 import { MessageBlockedError, NobodyLeftError } from "../errors.ts";
-import { type Directory, FORMER, hasLeft } from "../people/people.ts";
+import { type Directory, FORMER_RESIDENT_NAME, hasLeft } from "../people/people.ts";
 
 export interface Participant {
-  /** null: a deleted account. */
+  /** The participant's user id, or null if the participant has deleted their account. */
   userId: string | null;
+  /** True if the participant has left the building or deleted their account. */
   left: boolean;
-  /** Number of messages since their last visit, removed ones included. */
+  /** The number of received messages that the participant has not read, including removed and hidden messages. */
   unread: number;
 }
 export interface ConversationDoc extends ResourceDoc {
@@ -16,25 +20,28 @@ export interface ConversationDoc extends ResourceDoc {
   title: string | null;
   participants: Participant[];
   /**
-   * `{buildingId}/{userId}/{userId}` with a unique index, because two people have only one conversation. Absent after
-   * one has left.
+   * For a conversation between two people, the key `{buildingId}/{userId}/{userId}`. A unique index on this key ensures
+   * that two people have only one conversation in a building. The key is removed when either person leaves.
    */
   pair?: string;
-  /** Id of the last message, or of the conversation. Used for sorting. */
+  /**
+   * The sort key for "latest activity first": the id of the newest message, or the conversation's own id if there is no
+   * message yet. Ids sort by creation time.
+   */
   activity: string;
   lastMessageAt: Date | null;
 }
 export interface BlockDoc {
-  /** `{blockerId}/{blockedId}` */
+  /** The id has the form `{blockerId}/{blockedId}`. */
   _id: string;
   blockerId: string;
   blockedId: string;
   createdAt: Date;
 }
 
-export const blockId = (blockerId: string, blockedId: string): string =>
+export const buildBlockId = (blockerId: string, blockedId: string): string =>
   `${blockerId}/${blockedId}`;
-export const pairKey = (buildingId: string, a: string, b: string): string =>
+export const buildPairKey = (buildingId: string, a: string, b: string): string =>
   [buildingId, ...[a, b].sort()].join("/");
 
 export function newConversation(
@@ -50,7 +57,9 @@ export function newConversation(
     buildingId,
     title: title ?? null,
     participants: userIds.map((userId) => ({ userId, left: false, unread: 0 })),
-    ...(userIds.length === 2 && { pair: pairKey(buildingId, a as string, b as string) }),
+    ...(userIds.length === 2 && {
+      pair: buildPairKey(buildingId, a as string, b as string),
+    }),
     activity: id,
     lastMessageAt: null,
     version: 1,
@@ -59,34 +68,44 @@ export function newConversation(
   };
 }
 
-export const isIn = (conversation: ConversationDoc, userId: string): boolean =>
-  conversation.participants.some((one) => one.userId === userId && !one.left);
+export const isParticipant = (conversation: ConversationDoc, userId: string): boolean =>
+  conversation.participants.some(
+    (participant) => participant.userId === userId && !participant.left,
+  );
 
-/** Removes participants who moved out while the conversation was being created. */
-export const withoutGone = (
+/**
+ * Marks participants as `left` if their record in `people` says that they have left the building. The stored flag can
+ * be out of date for a person who moved out while the conversation was being created.
+ */
+export const markDeparted = (
   conversation: ConversationDoc,
   people: Directory,
 ): ConversationDoc => ({
   ...conversation,
-  participants: conversation.participants.map((one) => {
-    const person = one.userId === null ? undefined : people.get(one.userId);
+  participants: conversation.participants.map((participant) => {
+    const person =
+      participant.userId === null ? undefined : people.get(participant.userId);
     return person && hasLeft(person, conversation.buildingId)
-      ? { ...one, left: true }
-      : one;
+      ? { ...participant, left: true }
+      : participant;
   }),
 });
 
-/** Returns the recipients of a message. @throws NobodyLeftError, MessageBlockedError if all are blocked */
-export function recipientsOf(
+/**
+ * Returns the recipients of a new message: all participants except the sender, people who have left, and `blockedIds`.
+ * @throws NobodyLeftError if all other participants have left
+ * @throws MessageBlockedError if all remaining participants are in `blockedIds`
+ */
+export function selectRecipients(
   conversation: ConversationDoc,
   senderId: string,
-  blocked: ReadonlySet<string>,
+  blockedIds: ReadonlySet<string>,
 ): string[] {
-  const others = conversation.participants.flatMap(({ userId, left }) =>
+  const otherIds = conversation.participants.flatMap(({ userId, left }) =>
     userId !== null && !left && userId !== senderId ? [userId] : [],
   );
-  if (others.length === 0) throw new NobodyLeftError();
-  const recipients = others.filter((userId) => !blocked.has(userId));
+  if (otherIds.length === 0) throw new NobodyLeftError();
+  const recipients = otherIds.filter((userId) => !blockedIds.has(userId));
   if (recipients.length === 0) throw new MessageBlockedError();
   return recipients;
 }
@@ -98,64 +117,68 @@ export function withMessage(
   now: Date,
 ): ConversationDoc {
   return revise(conversation, now, {
-    participants: conversation.participants.map((one) =>
-      one.userId !== null && recipientIds.includes(one.userId)
-        ? { ...one, unread: one.unread + 1 }
-        : one,
+    participants: conversation.participants.map((participant) =>
+      participant.userId !== null && recipientIds.includes(participant.userId)
+        ? { ...participant, unread: participant.unread + 1 }
+        : participant,
     ),
     activity: messageId,
     lastMessageAt: now,
   });
 }
 
-const change = (
+const updateParticipant = (
   conversation: ConversationDoc,
   userId: string,
-  to: Partial<Participant>,
+  changes: Partial<Participant>,
   now: Date,
 ): ConversationDoc =>
   revise(conversation, now, {
-    participants: conversation.participants.map((one) =>
-      one.userId === userId ? { ...one, ...to } : one,
+    participants: conversation.participants.map((participant) =>
+      participant.userId === userId ? { ...participant, ...changes } : participant,
     ),
   });
 
-type Counted = Pick<ConversationDoc, "participants">;
+type WithParticipants = Pick<ConversationDoc, "participants">;
 
-export const getUnread = ({ participants }: Counted, userId: string): number =>
-  participants.find((one) => one.userId === userId)?.unread ?? 0;
+export const getUnreadCount = (
+  { participants }: WithParticipants,
+  userId: string,
+): number =>
+  participants.find((participant) => participant.userId === userId)?.unread ?? 0;
 
-/** The same version with another count. */
-export const withUnread = <C extends Counted>(
+/** Returns a copy of the conversation with another unread count for the user, without increasing the version. */
+export const withUnreadCount = <C extends WithParticipants>(
   conversation: C,
   userId: string,
   unread: number,
 ): C => ({
   ...conversation,
-  participants: conversation.participants.map((one) =>
-    one.userId === userId ? { ...one, unread } : one,
+  participants: conversation.participants.map((participant) =>
+    participant.userId === userId ? { ...participant, unread } : participant,
   ),
 });
 
-export const withRead = (
+export const markRead = (
   conversation: ConversationDoc,
   userId: string,
   unread: number,
   now: Date,
-): ConversationDoc => change(conversation, userId, { unread }, now);
+): ConversationDoc => updateParticipant(conversation, userId, { unread }, now);
 
 /**
- * The person can't read new messages. If the two become neighbours again, they can start a new conversation. @param
- * forget the account was deleted
+ * Marks a participant as having left, so that they receive no new messages. Also removes the unique key `pair`, so that
+ * the same two people can start a new conversation if they become neighbours again.
+ * @param forget true if the account was deleted, in which case the user id is erased too
  */
-export function withoutPerson(
+export function removeParticipant(
   conversation: ConversationDoc,
   userId: string,
   now: Date,
   { forget = false } = {},
 ): ConversationDoc {
   const { pair: _, ...rest } = conversation;
-  return change(
+  return updateParticipant(
     rest,
     userId,
     { left: true, unread: 0, ...(forget && { userId: null }) },
@@ -168,12 +191,12 @@ export function viewConversation(
   people: Directory,
   userId: string,
 ) {
-  const participants = withoutGone(doc, people).participants.map((one) => {
-    const name = people.get(one.userId ?? "")?.displayName ?? "";
+  const participants = markDeparted(doc, people).participants.map((participant) => {
+    const name = people.get(participant.userId ?? "")?.displayName ?? "";
     return {
-      userId: one.left ? null : one.userId,
-      name: one.left ? FORMER : name,
-      left: one.left,
+      userId: participant.left ? null : participant.userId,
+      name: participant.left ? FORMER_RESIDENT_NAME : name,
+      left: participant.left,
     };
   });
   return {
@@ -181,7 +204,7 @@ export function viewConversation(
     buildingId: doc.buildingId,
     title: doc.title,
     participants,
-    unread: getUnread(doc, userId),
+    unread: getUnreadCount(doc, userId),
     lastMessageAt: doc.lastMessageAt?.toISOString() ?? null,
   };
 }

@@ -1,33 +1,43 @@
 import type { Db } from "mongodb";
 import { messages, NOT_VISIBLE } from "../repository.ts";
-import { type ConversationDoc, getUnread, withUnread } from "./conversations.ts";
+import {
+  type ConversationDoc,
+  getUnreadCount,
+  withUnreadCount,
+} from "./conversations.ts";
 
 /**
- * A conversation stores how many of the newest messages a person has not seen. This takes off those that are removed
- * or hidden, for showing only: a hidden one counts again once it is approved. Only conversations that have such a
- * message cost a query of their own.
+ * Returns the conversations with unread counts that leave out removed and hidden messages. The corrected count is not
+ * stored, because a hidden message counts again once a moderator approves it.
+ * One query finds the conversations that have a removed or hidden message, and only these need a further query each.
  */
-export async function withoutRemoved<
+export async function correctUnreadCounts<
   C extends Pick<ConversationDoc, "_id" | "participants">,
->(db: Db, found: readonly C[], userId: string): Promise<C[]> {
-  const waiting = found.filter((one) => getUnread(one, userId) > 0).map(({ _id }) => _id);
-  if (waiting.length === 0) return [...found];
-  const affected = await messages(db).distinct("conversationId", {
-    conversationId: { $in: waiting },
+>(db: Db, conversations: readonly C[], userId: string): Promise<C[]> {
+  const unreadIds = conversations
+    .filter((conversation) => getUnreadCount(conversation, userId) > 0)
+    .map(({ _id }) => _id);
+  if (unreadIds.length === 0) return [...conversations];
+  const affectedIds = await messages(db).distinct("conversationId", {
+    conversationId: { $in: unreadIds },
     recipientIds: userId,
     ...NOT_VISIBLE,
   });
   return Promise.all(
-    found.map(async (one) => {
-      if (!affected.includes(one._id)) return one;
-      const unseen = await messages(db)
+    conversations.map(async (conversation) => {
+      if (!affectedIds.includes(conversation._id)) return conversation;
+      const unreadMessages = await messages(db)
         .find(
-          { conversationId: one._id, recipientIds: userId },
-          { sort: { _id: -1 }, limit: getUnread(one, userId), projection: { status: 1 } },
+          { conversationId: conversation._id, recipientIds: userId },
+          {
+            sort: { _id: -1 },
+            limit: getUnreadCount(conversation, userId),
+            projection: { status: 1 },
+          },
         )
         .toArray();
-      const unread = unseen.filter(({ status }) => status === "visible").length;
-      return withUnread(one, userId, unread);
+      const unread = unreadMessages.filter(({ status }) => status === "visible").length;
+      return withUnreadCount(conversation, userId, unread);
     }),
   );
 }

@@ -1,4 +1,4 @@
-/** Actions to report posts, comments and messages, and to decide about the reports. */
+/** Declares the actions with which members report posts, comments and messages, and managers decide about the reports. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -12,19 +12,19 @@ import {
 } from "../schemas.ts";
 
 const FlagParams = { id: Id, reason: FlagReasonSchema, note: Type.Optional(text(1_000)) };
-const flagging = (what: string) =>
+const declareFlagAction = (contentType: string) =>
   action({
-    summary: `Report a ${what}. It is hidden until a moderator decides if the reports have enough weight`,
+    summary: `Report a ${contentType}. It is hidden until a moderator decides if the reports have enough weight`,
     access: "user",
     params: FlagParams,
     result: FlagSchema,
-    rest: creation(`/${what}s/{id}/flags`, "/flags/{id}", { perMinute: 30 }),
+    rest: creation(`/${contentType}s/{id}/flags`, "/flags/{id}", { perMinute: 30 }),
   });
 
 export const moderationActions = {
-  flagPost: flagging("post"),
-  flagComment: flagging("comment"),
-  flagMessage: flagging("message"),
+  flagPost: declareFlagAction("post"),
+  flagComment: declareFlagAction("comment"),
+  flagMessage: declareFlagAction("message"),
   listFlags: action({
     summary: "List the caller's reports and their results",
     access: "user",

@@ -1,4 +1,7 @@
-/** Rules for reports and cases: weights, automatic hiding, and the effects of decisions. */
+/**
+ * Pure functions for moderation. Members report a text with flags, and a case collects the reports for a moderator's
+ * decision. This file defines the weight of a report, when a text is hidden automatically, and what each decision does.
+ */
 import type { ResourceDoc } from "#shared/fields";
 import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
@@ -6,7 +9,7 @@ import { viewOf } from "#shared/view";
 import { CaseDecidedError } from "../errors.ts";
 import type { ContentDoc, ContentStatus, ContentType, PostDoc } from "../model.ts";
 import { CaseSchema, FlagSchema } from "../schemas.ts";
-import { type flag, moderationCase } from "../states.ts";
+import { caseStates, type flagStates } from "../states.ts";
 
 export type FlagReason =
   | "spam"
@@ -17,27 +20,30 @@ export type FlagReason =
   | "sexual"
   | "private_data"
   | "other";
-export type FlagStatus = StateOf<typeof flag>;
-export type CaseStatus = StateOf<typeof moderationCase>;
+export type FlagStatus = StateOf<typeof flagStates>;
+export type CaseStatus = StateOf<typeof caseStates>;
 export type Decision = Exclude<CaseStatus, "pending">;
 export type CaseSource = "flags" | "ai" | "revision";
 
-export interface Subject {
+export interface ContentRef {
   contentType: ContentType;
   contentId: string;
 }
-export interface FlagDoc extends ResourceDoc, Subject {
+export interface FlagDoc extends ResourceDoc, ContentRef {
   buildingId: string;
-  /** null: a former resident. */
+  /** The user who made the report, or null if that user has deleted their account. */
   reporterId: string | null;
   reason: FlagReason;
   note: string | null;
   weight: number;
   status: FlagStatus;
-  /** `{reporterId}/{contentType}/{contentId}` with a unique index, while the report is open. */
+  /**
+   * The key `{reporterId}/{contentType}/{contentId}`, which is set only while the report is open. A unique index on it
+   * prevents a user from having two open reports about the same text.
+   */
   open?: string;
 }
-export interface CaseDoc extends ResourceDoc, Subject {
+export interface CaseDoc extends ResourceDoc, ContentRef {
   buildingId: string;
   revision: number;
   source: CaseSource;
@@ -46,13 +52,19 @@ export interface CaseDoc extends ResourceDoc, Subject {
   reasons: string[];
   decidedBy: string | null;
   note: string | null;
-  /** Files that the sender has deleted from the message. Moderators see them until they decide. */
+  /**
+   * The files that the sender has deleted from the reported message. They are kept so that moderators can see them
+   * until the case is decided.
+   */
   keptFileIds?: string[];
-  /** `{contentType}/{contentId}` with a unique index, while the case is pending. */
+  /**
+   * The key `{contentType}/{contentId}`, which is set only while the case is pending. A unique index on it prevents two
+   * pending cases for the same text.
+   */
   open?: string;
 }
 
-const WEIGHTS: Readonly<Record<FlagReason, number>> = {
+const REASON_WEIGHTS: Readonly<Record<FlagReason, number>> = {
   spam: 1,
   off_topic: 1,
   other: 1,
@@ -62,51 +74,57 @@ const WEIGHTS: Readonly<Record<FlagReason, number>> = {
   hate: 3,
   violence: 3,
 };
-/** Content with this score is hidden until it has been reviewed. */
-export const HIDE_AT = 5;
+/** When the weights of a text's open reports add up to this score, the text is hidden until a moderator decides. */
+export const AUTO_HIDE_SCORE = 5;
 
 export interface Reporter {
-  /** Staff and managers count double. */
+  /** Whether the reporter is staff or a manager of the building. Reports by these people have double weight. */
   isStaff: boolean;
-  /** Number of the reporter's earlier reports that were justified. */
+  /** The number of the reporter's earlier reports that moderators found justified. */
   upheld: number;
   dismissed: number;
 }
 
-/** Reports of people who were mostly wrong count half. */
-export function weightOf(
+/**
+ * Returns the weight of a report, which depends on its reason and its reporter. Reports by staff count double. A report
+ * counts half if at least three of the reporter's earlier reports were dismissed, and more were dismissed than upheld.
+ */
+export function computeFlagWeight(
   reason: FlagReason,
   { isStaff, upheld, dismissed }: Reporter,
 ): number {
-  const unreliable = dismissed >= 3 && dismissed > upheld;
-  return WEIGHTS[reason] * (isStaff ? 2 : unreliable ? 0.5 : 1);
+  const isUnreliable = dismissed >= 3 && dismissed > upheld;
+  return REASON_WEIGHTS[reason] * (isStaff ? 2 : isUnreliable ? 0.5 : 1);
 }
 
-/** Managers' notices and texts approved by a moderator are never hidden automatically. */
-export function mayHide(doc: ContentDoc): boolean {
+/**
+ * Returns whether a visible text may be hidden without a moderator. Announcements and emergencies may not, and neither
+ * may a text whose current revision a moderator has approved.
+ */
+export function mayHideAutomatically(doc: ContentDoc): boolean {
   const { kind = "post" } = doc as Partial<PostDoc>;
   return (
     kind === "post" && doc.status === "visible" && doc.approvedRevision !== doc.revision
   );
 }
 
-export const caseKey = ({ contentType, contentId }: Subject): string =>
+export const buildCaseKey = ({ contentType, contentId }: ContentRef): string =>
   `${contentType}/${contentId}`;
-export const flagKey = (reporterId: string, subject: Subject): string =>
-  `${reporterId}/${caseKey(subject)}`;
+export const buildFlagKey = (reporterId: string, subject: ContentRef): string =>
+  `${reporterId}/${buildCaseKey(subject)}`;
 
-export interface Suspicion {
+export interface ReviewRequest {
   source: CaseSource;
   reasons: readonly string[];
-  /** Enough by itself to hide the content. */
+  /** True if the content should be hidden at once, whatever the score of its reports. */
   hides?: boolean;
 }
 
 export function newCase(
   id: string,
-  subject: Subject,
+  subject: ContentRef,
   doc: ContentDoc,
-  { source, reasons }: Suspicion,
+  { source, reasons }: ReviewRequest,
   now: Date,
 ): CaseDoc {
   return {
@@ -120,7 +138,7 @@ export function newCase(
     reasons: [...reasons],
     decidedBy: null,
     note: null,
-    open: caseKey(subject),
+    open: buildCaseKey(subject),
     version: 1,
     createdAt: now,
     updatedAt: now,
@@ -128,40 +146,43 @@ export function newCase(
 }
 
 /**
- * Adds a reason or a new text version. This increases the case's version, so a moderator must read it again before
- * deciding.
+ * Updates a pending case with further reasons, and with the text's current revision and score. The case's version
+ * increases, so a decision that is sent with the old version in `If-Match` is rejected.
  */
-export const moreOf = (
-  old: CaseDoc,
+export const updateCase = (
+  storedCase: CaseDoc,
   doc: ContentDoc,
   reasons: readonly string[],
   now: Date,
 ): CaseDoc =>
-  revise(old, now, {
+  revise(storedCase, now, {
     revision: doc.revision,
     score: doc.flagScore,
-    reasons: [...new Set([...old.reasons, ...reasons])],
+    reasons: [...new Set([...storedCase.reasons, ...reasons])],
   });
 
-/** @throws CaseDecidedError */
+/**
+ * Returns the case with a moderator's decision recorded.
+ * @throws CaseDecidedError if the case has already been decided
+ */
 export function decide(
-  old: CaseDoc,
+  storedCase: CaseDoc,
   decision: Decision,
-  by: { actorId: string; note?: string | undefined },
+  decider: { actorId: string; note?: string | undefined },
   now: Date,
 ): CaseDoc {
-  if (!moderationCase.steps[old.status].includes(decision))
-    throw new CaseDecidedError(old.status);
-  const { open: _, ...rest } = old;
+  if (!caseStates.steps[storedCase.status].includes(decision))
+    throw new CaseDecidedError(storedCase.status);
+  const { open: _, ...rest } = storedCase;
   return revise(rest, now, {
     status: decision,
-    decidedBy: by.actorId,
-    note: by.note ?? null,
+    decidedBy: decider.actorId,
+    note: decider.note ?? null,
   });
 }
 
-/** The effect of a decision on the content and its reports. */
-export const OUTCOMES: Readonly<
+/** For each decision of a moderator, the new status of the content and the new status of its open reports. */
+export const DECISION_OUTCOMES: Readonly<
   Record<Decision, { content: ContentStatus; flags: FlagStatus }>
 > = {
   approved: { content: "visible", flags: "dismissed" },

@@ -1,52 +1,55 @@
-/** Moderation steps. Each runs in the transaction of its cause. */
+/**
+ * Functions that open, update and close moderation cases, and change the status of the content. Each function runs in
+ * the transaction of the action or event handler that calls it.
+ */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { overwrite } from "#shared/mongo/save";
 import { publishCase, publishStatus } from "../events.ts";
-import { deleteFile } from "../files/files.ts";
+import { deleteStoredFile } from "../files/files.ts";
 import {
   type CommentDoc,
   type ContentDoc,
   type ContentStatus,
   type ContentType,
-  step,
+  withStatus,
 } from "../model.ts";
 import { cases, files, flags, posts, saveContent } from "../repository.ts";
 import {
+  AUTO_HIDE_SCORE,
+  buildCaseKey,
   type CaseDoc,
-  caseKey,
+  type ContentRef,
   decide,
   type FlagStatus,
-  HIDE_AT,
-  mayHide,
-  moreOf,
+  mayHideAutomatically,
   newCase,
-  type Subject,
-  type Suspicion,
+  type ReviewRequest,
+  updateCase,
 } from "./moderation.ts";
 
 type CommunityTx = Tx<"community">;
 
 export const findOpenCase = (
   tx: CommunityTx,
-  subject: Subject,
-): Promise<CaseDoc | null> => cases(tx).findOne({ open: caseKey(subject) });
+  subject: ContentRef,
+): Promise<CaseDoc | null> => cases(tx).findOne({ open: buildCaseKey(subject) });
 
 async function changeStatus<D extends ContentDoc>(
   tx: CommunityTx,
   contentType: ContentType,
   doc: D,
-  to: ContentStatus,
+  newStatus: ContentStatus,
   actorId: string,
 ): Promise<D> {
-  const after = step(doc, to, tx.now);
-  await saveStep(tx, contentType, doc, after, actorId);
+  const after = withStatus(doc, newStatus, tx.now);
+  await saveStatusChange(tx, contentType, doc, after, actorId);
   return after;
 }
 
-/** Saves a change of status and publishes it. */
-export async function saveStep(
+/** Saves the new status of a post, comment or message, and publishes the `status_changed` event. */
+export async function saveStatusChange(
   tx: CommunityTx,
   contentType: ContentType,
   before: ContentDoc,
@@ -56,11 +59,14 @@ export async function saveStep(
   await saveContent(tx, contentType, after);
   publishStatus(tx, contentType, before, after, actorId);
   if (contentType === "comment" && after.status !== "visible")
-    await dropSummaryWith(tx, after as CommentDoc);
+    await clearPostSummary(tx, after as CommentDoc);
 }
 
-/** A summary must not contain removed or changed texts. */
-export async function dropSummaryWith(
+/**
+ * Deletes the AI summary of the comment's post if the summary is based on this comment. Call it when a comment is
+ * edited, hidden or removed, so that the old text doesn't live on in the summary.
+ */
+export async function clearPostSummary(
   tx: CommunityTx,
   { postId, _id }: CommentDoc,
 ): Promise<void> {
@@ -71,32 +77,33 @@ export async function dropSummaryWith(
 }
 
 /**
- * Opens a case or updates the open one, and hides the content if necessary.
- * @returns the updated content
+ * Opens a moderation case for the content, or updates its pending case. Also hides the content if `shouldHide` is set
+ * or the reports have reached `AUTO_HIDE_SCORE`, provided that `mayHideAutomatically` allows it.
+ * @returns the content, with its new status if it was hidden
  */
-export async function suspect<D extends ContentDoc>(
+export async function requestReview<D extends ContentDoc>(
   tx: CommunityTx,
   contentType: ContentType,
   doc: D,
-  { source, reasons, hides }: Suspicion,
+  { source, reasons, hides: shouldHide }: ReviewRequest,
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
-  const old = await findOpenCase(tx, subject);
-  if (old) await overwrite(tx, cases, moreOf(old, doc, reasons, tx.now));
+  const openCase = await findOpenCase(tx, subject);
+  if (openCase) await overwrite(tx, cases, updateCase(openCase, doc, reasons, tx.now));
   else {
-    const fresh = newCase(newId(), subject, doc, { source, reasons }, tx.now);
-    await cases(tx).insertOne(fresh);
-    publishCase(tx, fresh);
+    const createdCase = newCase(newId(), subject, doc, { source, reasons }, tx.now);
+    await cases(tx).insertOne(createdCase);
+    publishCase(tx, createdCase);
   }
-  const grave = hides || doc.flagScore >= HIDE_AT;
-  return grave && mayHide(doc)
+  const isSerious = shouldHide || doc.flagScore >= AUTO_HIDE_SCORE;
+  return isSerious && mayHideAutomatically(doc)
     ? changeStatus(tx, contentType, doc, "hidden", `system:${source}`)
     : doc;
 }
 
 export async function closeFlags(
   tx: CommunityTx,
-  { contentId }: Subject,
+  { contentId }: ContentRef,
   status: FlagStatus,
 ): Promise<void> {
   await flags(tx).updateMany(
@@ -105,39 +112,43 @@ export async function closeFlags(
   );
 }
 
-/** Removing a text also decides its case. */
+/**
+ * Decides the text's pending moderation case as `removed`, and closes its open reports. Call it when the text is
+ * removed.
+ */
 export async function closeCase(
   tx: CommunityTx,
-  subject: Subject,
-  by: { actorId: string; note: string },
-  flags: FlagStatus,
+  subject: ContentRef,
+  decider: { actorId: string; note: string },
+  flagStatus: FlagStatus,
 ): Promise<void> {
-  const old = await findOpenCase(tx, subject);
-  if (old) await saveDecided(tx, decide(old, "removed", by, tx.now));
-  await closeFlags(tx, subject, flags);
+  const openCase = await findOpenCase(tx, subject);
+  if (openCase) await saveDecidedCase(tx, decide(openCase, "removed", decider, tx.now));
+  await closeFlags(tx, subject, flagStatus);
 }
 
-export async function saveDecided(
+export async function saveDecidedCase(
   tx: CommunityTx,
   { _id, ...fields }: CaseDoc,
 ): Promise<void> {
   for (const id of fields.keptFileIds ?? []) {
     const file = await files(tx).findOne({ _id: id });
-    if (file) await deleteFile(tx, file);
+    if (file) await deleteStoredFile(tx, file);
   }
   await cases(tx).updateOne({ _id }, { $set: fields, $unset: { open: "" } });
 }
 
 /**
- * If the author edits a text that is under review or was rejected, the new version is reviewed.
- * @returns the content, which may be hidden
+ * Sends an edited text to the moderators again if the text has a pending case or is hidden, for example after a
+ * rejection.
+ * @returns the content, which may now be hidden
  */
-export async function reconsider<D extends ContentDoc>(
+export async function reviewAfterEdit<D extends ContentDoc>(
   tx: CommunityTx,
   contentType: ContentType,
   after: D,
 ): Promise<D> {
-  const open = await cases(tx).findOne({ open: `${contentType}/${after._id}` });
-  if (!open && after.status !== "hidden") return after;
-  return suspect(tx, contentType, after, { source: "revision", reasons: [] });
+  const openCase = await cases(tx).findOne({ open: `${contentType}/${after._id}` });
+  if (!openCase && after.status !== "hidden") return after;
+  return requestReview(tx, contentType, after, { source: "revision", reasons: [] });
 }

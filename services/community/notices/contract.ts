@@ -1,18 +1,18 @@
-/** Actions for the schedule, position and read count of posts. */
+/** Declares the actions that withdraw, pin and unpin a post, and that mark a post as read. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { RefusalSchema } from "#shared/domain/refusal";
 import { byId, command, described, Id, nullable, Time } from "#shared/fields";
 import { PostSchema } from "../schemas.ts";
 
-const later = (description: string) => Type.Optional(described(Time, description));
-/** Parameters that schedule a post. */
-export const times = {
-  publishAt: later(
+const optionalTime = (description: string) => Type.Optional(described(Time, description));
+/** The optional parameters that say when a new post is published, expires and is unpinned. */
+export const scheduleParams = {
+  publishAt: optionalTime(
     "Until then it is visible only to its author and the managers, and nobody is notified.",
   ),
-  expiresAt: later("After this time it disappears from the feed and the search."),
-  pinnedUntil: later("For managers: the post stays at the top until then."),
+  expiresAt: optionalTime("After this time it disappears from the feed and the search."),
+  pinnedUntil: optionalTime("For managers: the post stays at the top until then."),
 };
 
 export const noticeActions = {

@@ -1,4 +1,4 @@
-/** Rules for scheduling, pinning, expiring and withdrawing posts. */
+/** Pure functions for scheduling, pinning, expiring and withdrawing posts. */
 
 import { later, UUID } from "#backbone/basics";
 import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
@@ -13,8 +13,16 @@ import {
 } from "../errors.ts";
 import type { PostDoc, PostKind } from "../texts/content.ts";
 
-/** Announcements are for managers, emergencies also for staff. @throws ManagersOnlyError */
-export function checkKind(kind: PostKind, actor: Actor, buildingId: string): void {
+/**
+ * Checks that the actor may write this kind of post. Announcements need a manager, and emergencies need a manager or
+ * staff.
+ * @throws ManagersOnlyError
+ */
+export function checkMayWriteKind(
+  kind: PostKind,
+  actor: Actor,
+  buildingId: string,
+): void {
   if (kind === "post" || isManagerOf(actor, buildingId)) return;
   if (kind === "emergency" && isStaffOf(actor, buildingId)) return;
   if (kind === "emergency")
@@ -22,63 +30,84 @@ export function checkKind(kind: PostKind, actor: Actor, buildingId: string): voi
   throw new ManagersOnlyError("make announcements");
 }
 
-export interface Times {
+export interface ScheduleParams {
   publishAt?: string;
   expiresAt?: string;
   pinnedUntil?: string;
 }
 
-/** @throws TimeOrderError */
-export function timesOf({ publishAt, expiresAt, pinnedUntil }: Times, now: Date) {
-  const [publish, expires, pinned] = [publishAt, expiresAt, pinnedUntil].map(
+/**
+ * Parses the optional times of a new post. `publishAt` must be in the future, and the other two times must be after the
+ * publication.
+ * @throws TimeOrderError
+ */
+export function parseSchedule(
+  { publishAt, expiresAt, pinnedUntil }: ScheduleParams,
+  now: Date,
+) {
+  const [publishTime, expiryTime, unpinTime] = [publishAt, expiresAt, pinnedUntil].map(
     (time) => time && new Date(time),
   );
-  if (publish && publish <= now) throw new TimeOrderError("publishAt", "now");
-  const from = publish || now;
-  if (expires && expires <= from)
-    throw new TimeOrderError("expiresAt", publish ? "publishAt" : "now");
-  if (pinned && pinned <= from)
-    throw new TimeOrderError("pinnedUntil", publish ? "publishAt" : "now");
+  if (publishTime && publishTime <= now) throw new TimeOrderError("publishAt", "now");
+  const visibleFrom = publishTime || now;
+  if (expiryTime && expiryTime <= visibleFrom)
+    throw new TimeOrderError("expiresAt", publishTime ? "publishAt" : "now");
+  if (unpinTime && unpinTime <= visibleFrom)
+    throw new TimeOrderError("pinnedUntil", publishTime ? "publishAt" : "now");
   return {
-    ...(publish && { publishAt: publish }),
-    ...(expires && { expiresAt: expires }),
-    ...(pinned && { pinnedUntil: pinned }),
+    ...(publishTime && { publishAt: publishTime }),
+    ...(expiryTime && { expiresAt: expiryTime }),
+    ...(unpinTime && { pinnedUntil: unpinTime }),
   };
 }
 
-/** Sorts above all ids, because letters come after digits. */
-const PINNED = "pinned-";
-/** Sort key of the feed: pinned posts first, then the newest. */
-export const placeOfPost = (id: string, isPinned: boolean): string =>
-  isPinned ? PINNED + id : id;
-export const PLACE = new RegExp(`^(?:${PINNED})?${UUID}$`);
+/**
+ * The prefix of a pinned post's sort key. "p" sorts after every hex digit, so pinned posts come first in descending
+ * order.
+ */
+const PINNED_PREFIX = "pinned-";
+/**
+ * Builds a post's sort key, which is stored as `place`. In descending order, pinned posts come first, then the newest
+ * posts.
+ */
+export const buildSortKey = (id: string, isPinned: boolean): string =>
+  isPinned ? PINNED_PREFIX + id : id;
+export const SORT_KEY_PATTERN = new RegExp(`^(?:${PINNED_PREFIX})?${UUID}$`);
 
-const next = (post: PostDoc, now: Date) => revise(post, now);
+const nextVersion = (post: PostDoc, now: Date) => revise(post, now);
 
-/** @param until null: until it is unpinned @throws PostExpiredError, NotPublishedError */
+/**
+ * Returns the post pinned to the top of the feed.
+ * @param until when the pin ends, or null to keep the post pinned until a manager unpins it
+ * @throws PostExpiredError, NotPublishedError
+ */
 export function pin(post: PostDoc, until: Date | null, now: Date): PostDoc {
   if (post.expired) throw new PostExpiredError();
   if (post.publishAt) throw new NotPublishedError();
   return {
-    ...next(post, now),
+    ...nextVersion(post, now),
     pinnedUntil: until,
-    place: placeOfPost(post.place.replace(PINNED, ""), true),
+    place: buildSortKey(post.place.replace(PINNED_PREFIX, ""), true),
   };
 }
 
 export function unpin(post: PostDoc, now: Date): PostDoc {
-  const { pinnedUntil, ...rest } = next(post, now);
-  return { ...rest, place: placeOfPost(post.place.replace(PINNED, ""), false) };
+  const { pinnedUntil, ...rest } = nextVersion(post, now);
+  return { ...rest, place: buildSortKey(post.place.replace(PINNED_PREFIX, ""), false) };
 }
 
-/** Publishes a scheduled post as a new one. @param id created now */
+/**
+ * Returns a scheduled post as published now.
+ * @param id a newly generated id for the sort key. Ids sort by time, so the post appears in the feed as the newest
+ * post.
+ */
 export function publish(post: PostDoc, id: string, now: Date): PostDoc {
-  const { publishAt, ...rest } = next(post, now);
+  const { publishAt, ...rest } = nextVersion(post, now);
   return {
     ...rest,
     status: "visible",
     publishedAt: now,
-    place: placeOfPost(id, post.pinnedUntil !== undefined),
+    place: buildSortKey(id, post.pinnedUntil !== undefined),
   };
 }
 
@@ -87,28 +116,48 @@ export const expire = (post: PostDoc, now: Date): PostDoc => ({
   expired: true,
 });
 
-export const isOver = ({ expiresAt }: PostDoc, now: Date): boolean =>
+export const isPastExpiry = ({ expiresAt }: PostDoc, now: Date): boolean =>
   expiresAt !== undefined && expiresAt <= now;
 
-/** The next automatic change. undefined: there is none. */
-export function dueOf({ status, publishAt, expiresAt, expired, pinnedUntil }: PostDoc) {
+/**
+ * Returns the next change that the post's timer must make (publish, unpin or expire) and its time, or undefined if
+ * there is none.
+ */
+export function computeNextChange({
+  status,
+  publishAt,
+  expiresAt,
+  expired,
+  pinnedUntil,
+}: PostDoc) {
   if (status === "removed" || expired) return undefined;
   if (publishAt) return { step: "publish" as const, at: publishAt };
-  const pinEnds = pinnedUntil && (!expiresAt || pinnedUntil < expiresAt) && pinnedUntil;
-  if (pinEnds) return { step: "unpin" as const, at: pinEnds };
+  const unpinAt = pinnedUntil && (!expiresAt || pinnedUntil < expiresAt) && pinnedUntil;
+  if (unpinAt) return { step: "unpin" as const, at: unpinAt };
   return expiresAt && { step: "expire" as const, at: expiresAt };
 }
 
-/** E-mails and push messages of an announcement are delayed so that its author can withdraw it. */
-const UNDO_MS = 15_000;
+/** For how long the author can withdraw a new announcement. Its e-mails and push messages are delayed by this time. */
+const UNDO_WINDOW_MS = 15_000;
 
-/** End of that time. null: the post is not delayed. */
-export const undoUntil = ({ kind, publishAt, publishedAt }: PostDoc): Date | null =>
-  kind === "announcement" && !publishAt ? later(publishedAt, UNDO_MS) : null;
+/**
+ * Returns the time until which the author can withdraw a published announcement. Returns null for other kinds of posts,
+ * and for a post that is still scheduled.
+ */
+export const computeUndoDeadline = ({
+  kind,
+  publishAt,
+  publishedAt,
+}: PostDoc): Date | null =>
+  kind === "announcement" && !publishAt ? later(publishedAt, UNDO_WINDOW_MS) : null;
 
-/** @throws NotAuthorError, UndoTooLateError */
+/**
+ * Checks that the actor may withdraw the post. The author can withdraw a scheduled post until it is published, and an
+ * announcement for 15 seconds after its publication.
+ * @throws NotAuthorError, UndoTooLateError
+ */
 export function checkUndo(post: PostDoc, actor: Actor, now: Date): void {
   if (post.authorId !== actor.userId) throw new NotAuthorError("withdraw this");
-  const until = undoUntil(post);
-  if (!post.publishAt && (!until || now >= until)) throw new UndoTooLateError();
+  const deadline = computeUndoDeadline(post);
+  if (!post.publishAt && (!deadline || now >= deadline)) throw new UndoTooLateError();
 }

@@ -1,55 +1,70 @@
-/** Timers of posts for publishing, unpinning and expiry, stored as jobs. */
+/** The timer of a post: a background job that publishes, unpins or expires the post at the scheduled time. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { publishExpired, publishMentions, publishPost } from "../events.ts";
 import type { PostDoc } from "../model.ts";
 import { posts } from "../repository.ts";
 import { resolveMentions } from "../texts/mentions.ts";
-import { dueOf, expire, isOver, publish, unpin } from "./notices.ts";
+import { computeNextChange, expire, isPastExpiry, publish, unpin } from "./notices.ts";
 
-const KIND = "post";
+const POST_TIMER_JOB = "post";
 
-/** Replaces the whole post, including absent fields. */
+/**
+ * Saves a post, and removes `publishAt` and `pinnedUntil` from the stored document if the new state doesn't have them.
+ */
 export async function savePost(
   tx: Tx<"community">,
   { _id, ...fields }: PostDoc,
 ): Promise<void> {
-  const gone = {
+  const fieldsToUnset = {
     ...(fields.publishAt === undefined && { publishAt: "" as const }),
     ...(fields.pinnedUntil === undefined && { pinnedUntil: "" as const }),
   };
-  const change = { $set: fields, ...(Object.keys(gone).length > 0 && { $unset: gone }) };
+  const change = {
+    $set: fields,
+    ...(Object.keys(fieldsToUnset).length > 0 && { $unset: fieldsToUnset }),
+  };
   await posts(tx).updateOne({ _id }, change);
 }
 
-/** Sets the timer for the post's current state, replacing the previous one. */
+/**
+ * Schedules the job for the post's next automatic change, replacing any earlier job. Cancels the job if no change is
+ * left.
+ */
 export async function setPostTimer(tx: Tx<"community">, post: PostDoc): Promise<void> {
-  const job = { kind: KIND, key: post._id };
-  const due = dueOf(post);
-  if (due) await tx.reschedule({ ...job, data: { postId: post._id }, dueAt: due.at });
+  const job = { kind: POST_TIMER_JOB, key: post._id };
+  const nextChange = computeNextChange(post);
+  if (nextChange)
+    await tx.reschedule({ ...job, data: { postId: post._id }, dueAt: nextChange.at });
   else await tx.unschedule(job);
 }
 
-export const postJob: JobKind<"community", { postId: string }> = {
-  kind: KIND,
+export const postTimerJob: JobKind<"community", { postId: string }> = {
+  kind: POST_TIMER_JOB,
   run: async (
     { data: { postId } },
     { store: { db }, call },
   ): Promise<Settle<"community">> => {
-    const known = await posts(db).findOne({ _id: postId });
-    // Mentioned people may have left since the post was written.
-    const { authorId, mentions = [] } = known ?? {};
-    const told =
-      known?.publishAt && authorId
-        ? await resolveMentions({ db, call }, known, authorId, mentions).catch(() => [])
+    const storedPost = await posts(db).findOne({ _id: postId });
+    // The mentions are checked again, because a mentioned person may have left since the post was written.
+    const { authorId, mentions = [] } = storedPost ?? {};
+    const notifyIds =
+      storedPost?.publishAt && authorId
+        ? await resolveMentions({ db, call }, storedPost, authorId, mentions).catch(
+            () => [],
+          )
         : [];
     return async (tx) => {
       const post = await posts(tx).findOne({ _id: postId });
-      const due = post && dueOf(post);
-      if (!due) return;
-      if (due.at > tx.now) return setPostTimer(tx, post);
-      // After an outage, a planned notice may be over before it was published. Then nobody is told of it.
-      const step = due.step === "publish" && isOver(post, tx.now) ? "miss" : due.step;
+      const nextChange = post && computeNextChange(post);
+      if (!nextChange) return;
+      if (nextChange.at > tx.now) return setPostTimer(tx, post);
+      // After an outage, a scheduled post's expiry may have passed before the post was published. The step "miss" then
+      // expires the post at once, without notifying anybody.
+      const step =
+        nextChange.step === "publish" && isPastExpiry(post, tx.now)
+          ? "miss"
+          : nextChange.step;
       const after = {
         miss: () => expire(publish(post, newId(), tx.now), tx.now),
         publish: () => publish(post, newId(), tx.now),
@@ -60,7 +75,7 @@ export const postJob: JobKind<"community", { postId: string }> = {
       if (after.expired) publishExpired(tx, after);
       if (step === "publish" && after.authorId !== null) {
         publishPost(tx, "created", after, after.authorId);
-        publishMentions(tx, after, after, after.authorId, told);
+        publishMentions(tx, after, after, after.authorId, notifyIds);
       }
       await setPostTimer(tx, after);
     };

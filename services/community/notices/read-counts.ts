@@ -1,26 +1,29 @@
-/** Counts the readers of a post, for its author and the managers. */
+/** Counts the readers of a post. Only the post's author and the building's managers may see this number. */
 import type { Db } from "mongodb";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { PostDoc } from "../model.ts";
 import { reads } from "../repository.ts";
 
-/** Numbers by post, only for posts whose readers the caller may see. */
-export async function readCounts(
+/**
+ * Returns the number of readers by post id. The map contains only posts that the caller has written or whose building
+ * they manage.
+ */
+export async function countReaders(
   db: Db,
   actor: Actor,
-  of: readonly PostDoc[],
+  posts: readonly PostDoc[],
 ): Promise<Map<string, number>> {
-  const shown = of.filter(
+  const permittedPosts = posts.filter(
     (post) => post.authorId === actor.userId || isManagerOf(actor, post.buildingId),
   );
-  if (shown.length === 0) return new Map();
-  const ids = shown.map(({ _id }) => _id);
-  const counted = await reads(db)
+  if (permittedPosts.length === 0) return new Map();
+  const ids = permittedPosts.map(({ _id }) => _id);
+  const rows = await reads(db)
     .aggregate<{ _id: string; count: number }>([
       { $match: { postId: { $in: ids } } },
       { $group: { _id: "$postId", count: { $sum: 1 } } },
     ])
     .toArray();
-  const counts = new Map(counted.map(({ _id, count }) => [_id, count]));
+  const counts = new Map(rows.map(({ _id, count }) => [_id, count]));
   return new Map(ids.map((id) => [id, counts.get(id) ?? 0]));
 }

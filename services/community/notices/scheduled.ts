@@ -1,27 +1,30 @@
-/** A scheduled announcement or emergency ends with the right to write it. */
+/** Withdraws a scheduled announcement or emergency when its author loses the role that is needed to write it. */
 
 import type { Tx } from "#backbone";
 import type { Role } from "#shared/actor";
-import { step } from "../model.ts";
-import { saveStep } from "../moderation/steps.ts";
-import { type PersonDoc, rolesOf } from "../people/people.ts";
+import { withStatus } from "../model.ts";
+import { saveStatusChange } from "../moderation/steps.ts";
+import { listRoles, type PersonDoc } from "../people/people.ts";
 import { posts } from "../repository.ts";
 import type { PostKind } from "../texts/content.ts";
 import { setPostTimer } from "./post-timers.ts";
 
-const WRITERS: Record<Exclude<PostKind, "post">, readonly Role[]> = {
+const ALLOWED_ROLES: Record<Exclude<PostKind, "post">, readonly Role[]> = {
   announcement: ["admin", "manager"],
   emergency: ["admin", "manager", "staff"],
 };
 
-/** @param buildingId where the person has lost a role; null: for the whole platform */
+/**
+ * Removes the person's scheduled announcements and emergencies that their remaining roles don't allow.
+ * @param buildingId the building in which the person has lost a role, or null for a platform-wide role
+ */
 export async function withdrawScheduled(
   tx: Tx<"community">,
   person: PersonDoc,
   buildingId: string | null,
   actorId: string,
 ): Promise<void> {
-  const scheduled = await posts(tx)
+  const scheduledPosts = await posts(tx)
     .find({
       authorId: person._id,
       ...(buildingId !== null && { buildingId }),
@@ -29,12 +32,13 @@ export async function withdrawScheduled(
       status: { $ne: "removed" },
     })
     .toArray();
-  for (const before of scheduled) {
+  for (const before of scheduledPosts) {
     const { kind } = before;
-    const roles = rolesOf(person, before.buildingId);
-    if (kind === "post" || WRITERS[kind].some((role) => roles.includes(role))) continue;
-    const after = step(before, "removed", tx.now);
-    await saveStep(tx, "post", before, after, actorId);
+    const roles = listRoles(person, before.buildingId);
+    if (kind === "post" || ALLOWED_ROLES[kind].some((role) => roles.includes(role)))
+      continue;
+    const after = withStatus(before, "removed", tx.now);
+    await saveStatusChange(tx, "post", before, after, actorId);
     await setPostTimer(tx, after);
   }
 }

@@ -1,4 +1,4 @@
-/** Actions for the members of a building, and for blocking somebody. */
+/** Declares the actions that list the members of a building, and that block or unblock a user. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";

@@ -1,12 +1,12 @@
-/** Handles people who leave a building or delete their account. */
+/** Updates the community's data when a person leaves a building or deletes their account. */
 import type { Tx } from "#backbone";
-import { deleteFile } from "../files/files.ts";
-import { withoutPerson } from "../messages/conversations.ts";
+import { deleteStoredFile } from "../files/files.ts";
+import { removeParticipant } from "../messages/conversations.ts";
 import type { ContentDoc } from "../model.ts";
 import { closeCase } from "../moderation/steps.ts";
 import {
   blocks,
-  CONTENT,
+  CONTENT_COLLECTIONS,
   cases,
   conversations,
   files,
@@ -16,23 +16,25 @@ import {
   reads,
   revisions,
   silences,
-  voices,
+  writingLogs,
 } from "../repository.ts";
 
 type CommunityTx = Tx<"community">;
 
-/** Removes the person from the conversations of a building, or of all buildings. */
-async function leave(
+/** Marks the person as having left their conversations in one building, or in all buildings if the filter is empty. */
+async function leaveConversations(
   tx: CommunityTx,
   userId: string,
-  where: { buildingId?: string },
-  forget: boolean,
+  buildingFilter: { buildingId?: string },
+  isAccountDeleted: boolean,
 ): Promise<void> {
-  const found = await conversations(tx)
-    .find({ ...where, "participants.userId": userId })
+  const ownConversations = await conversations(tx)
+    .find({ ...buildingFilter, "participants.userId": userId })
     .toArray();
-  for (const old of found) {
-    const { _id, ...fields } = withoutPerson(old, userId, tx.now, { forget });
+  for (const conversation of ownConversations) {
+    const { _id, ...fields } = removeParticipant(conversation, userId, tx.now, {
+      forget: isAccountDeleted,
+    });
     await conversations(tx).updateOne({ _id }, { $set: fields, $unset: { pair: "" } });
   }
 }
@@ -41,49 +43,66 @@ export const leaveBuilding = (
   tx: CommunityTx,
   userId: string,
   buildingId: string,
-): Promise<void> => leave(tx, userId, { buildingId }, false);
+): Promise<void> => leaveConversations(tx, userId, { buildingId }, false);
 
-/** Keeps files of visible texts. Deletes unused files, those of removed texts, and those kept for moderators. */
-async function forgetFiles(tx: CommunityTx, userId: string): Promise<void> {
+/**
+ * Deletes the files of a deleted account, except those that are still attached to a text that has not been removed. The
+ * remaining files lose their owner. Files that were kept only as evidence for moderators are deleted too.
+ */
+async function eraseFiles(tx: CommunityTx, userId: string): Promise<void> {
   for (const file of await files(tx).find({ ownerId: userId }).toArray()) {
-    const shown =
+    const content =
       file.subject && (await loadContent(tx, file.subject.type, file.subject.id));
-    const isShown =
-      shown?.status !== "removed" && shown?.files?.some(({ id }) => id === file._id);
-    if (!isShown) await deleteFile(tx, file);
+    const isStillAttached =
+      content?.status !== "removed" && content?.files?.some(({ id }) => id === file._id);
+    if (!isStillAttached) await deleteStoredFile(tx, file);
   }
   await files(tx).updateMany({ ownerId: userId }, { $set: { ownerId: null } });
 }
 
-/** A deleted message that was kept for moderators is erased too, which leaves nothing to decide. */
-async function closeKeptCases(tx: CommunityTx, userId: string): Promise<void> {
-  const deleted = await messages(tx)
+/**
+ * Closes the pending moderation cases about messages that the user has deleted. The text of such a message is erased
+ * with the account, so the moderators have nothing left to judge.
+ */
+async function closeCasesOfDeletedMessages(
+  tx: CommunityTx,
+  userId: string,
+): Promise<void> {
+  const deletedMessages = await messages(tx)
     .find({ authorId: userId, status: "removed" })
     .toArray();
-  const ids = deleted.map(({ _id }) => _id);
-  const by = { actorId: userId, note: "Removed by its author." };
-  const pending = { contentId: { $in: ids }, status: "pending" as const };
-  for (const kept of await cases(tx).find(pending).toArray())
-    await closeCase(tx, kept, by, "lapsed");
+  const ids = deletedMessages.map(({ _id }) => _id);
+  const decider = { actorId: userId, note: "Removed by its author." };
+  const pendingFilter = { contentId: { $in: ids }, status: "pending" as const };
+  for (const pendingCase of await cases(tx).find(pendingFilter).toArray())
+    await closeCase(tx, pendingCase, decider, "lapsed");
 }
 
-/** Texts remain under "former resident". Removed texts and personal data are deleted. */
-export async function forget(tx: CommunityTx, userId: string): Promise<void> {
-  await leave(tx, userId, {}, true);
-  const written = { authorId: userId };
-  await forgetFiles(tx, userId);
-  await closeKeptCases(tx, userId);
-  for (const name of Object.values(CONTENT)) {
-    const collection = tx.collection<ContentDoc & { title?: string }>(name);
+/**
+ * Erases the personal data of a deleted account. The person's posts, comments and messages stay, and show "Former
+ * resident" as their author. Texts that had been removed are blanked.
+ */
+export async function erasePerson(tx: CommunityTx, userId: string): Promise<void> {
+  await leaveConversations(tx, userId, {}, true);
+  const byAuthor = { authorId: userId };
+  await eraseFiles(tx, userId);
+  await closeCasesOfDeletedMessages(tx, userId);
+  for (const collectionName of Object.values(CONTENT_COLLECTIONS)) {
+    const collection = tx.collection<ContentDoc & { title?: string }>(collectionName);
     await collection.updateMany(
-      { ...written, status: "removed" },
-      { $set: { body: "", ...(name === CONTENT.post && { title: "" }) } },
+      { ...byAuthor, status: "removed" },
+      {
+        $set: {
+          body: "",
+          ...(collectionName === CONTENT_COLLECTIONS.post && { title: "" }),
+        },
+      },
     );
-    await collection.updateMany(written, {
+    await collection.updateMany(byAuthor, {
       $set: { authorId: null },
       $inc: { version: 1 },
     });
-    if (name !== CONTENT.message)
+    if (collectionName !== CONTENT_COLLECTIONS.message)
       await collection.updateMany(
         { mentions: userId },
         { $pull: { mentions: userId }, $inc: { version: 1 } },
@@ -93,9 +112,9 @@ export async function forget(tx: CommunityTx, userId: string): Promise<void> {
     { recipientIds: userId },
     { $pull: { recipientIds: userId } },
   );
-  await revisions(tx).deleteMany(written);
+  await revisions(tx).deleteMany(byAuthor);
   await reads(tx).deleteMany({ userId });
-  await voices(tx).deleteOne({ _id: userId });
+  await writingLogs(tx).deleteOne({ _id: userId });
   await silences(tx).deleteMany({ userId });
   await silences(tx).updateMany({ byId: userId }, { $set: { byId: null } });
   await flags(tx).updateMany(

@@ -1,31 +1,34 @@
-/** The directory of people with their names and buildings, based on events of iam and residency. */
+/**
+ * The directory: this service's own copy of each person's name, roles and residencies. It is built from the events of
+ * the `iam` and `residency` services.
+ */
 import { can } from "#shared/access/rights";
 import type { Role } from "#shared/actor";
 import type { AudienceRole } from "../texts/audience.ts";
 
-export interface KnownResidency {
+export interface StoredResidency {
   residencyId: string;
   buildingId: string;
   unitId: string;
-  /** `waiting`: the claim is not verified yet. */
+  /** `waiting` means that the person says they live in the unit, but no manager has verified that yet. */
   state: "waiting" | "verified" | "ended";
   version: number;
 }
-export interface KnownRole {
+export interface StoredRole {
   role: Role;
-  /** null: the whole platform. */
+  /** The building in which the role applies, or null for a platform-wide role such as `admin`. */
   buildingId: string | null;
   granted: boolean;
   version: number;
 }
 export interface PersonDoc {
-  /** The userId. */
+  /** The person's user id. */
   _id: string;
   displayName: string;
   nameVersion: number;
   deleted: boolean;
-  residencies: KnownResidency[];
-  roles: KnownRole[];
+  residencies: StoredResidency[];
+  roles: StoredRole[];
 }
 export type Directory = ReadonlyMap<string, PersonDoc>;
 
@@ -38,25 +41,35 @@ export const newPerson = (userId: string): PersonDoc => ({
   roles: [],
 });
 
-/** Events may arrive out of order, so the version decides. */
-export function withResidency(person: PersonDoc, incoming: KnownResidency): PersonDoc {
-  const old = person.residencies.find(
-    ({ residencyId }) => residencyId === incoming.residencyId,
+/**
+ * Returns the person with the residency added or updated. Events may arrive out of order, so the update is ignored
+ * unless its version is higher than the stored residency's version.
+ */
+export function withResidency(person: PersonDoc, update: StoredResidency): PersonDoc {
+  const storedEntry = person.residencies.find(
+    ({ residencyId }) => residencyId === update.residencyId,
   );
-  if (person.deleted || (old && old.version >= incoming.version)) return person;
+  if (person.deleted || (storedEntry && storedEntry.version >= update.version))
+    return person;
   return {
     ...person,
-    residencies: [...person.residencies.filter((one) => one !== old), incoming],
+    residencies: [
+      ...person.residencies.filter((residency) => residency !== storedEntry),
+      update,
+    ],
   };
 }
 
-export function withRole(person: PersonDoc, incoming: KnownRole): PersonDoc {
-  const old = person.roles.find(
-    ({ role, buildingId }) =>
-      role === incoming.role && buildingId === incoming.buildingId,
+export function withRole(person: PersonDoc, update: StoredRole): PersonDoc {
+  const storedEntry = person.roles.find(
+    ({ role, buildingId }) => role === update.role && buildingId === update.buildingId,
   );
-  if (person.deleted || (old && old.version >= incoming.version)) return person;
-  return { ...person, roles: [...person.roles.filter((one) => one !== old), incoming] };
+  if (person.deleted || (storedEntry && storedEntry.version >= update.version))
+    return person;
+  return {
+    ...person,
+    roles: [...person.roles.filter((entry) => entry !== storedEntry), update],
+  };
 }
 
 export function withName(
@@ -68,66 +81,82 @@ export function withName(
   return { ...person, displayName, nameVersion: version };
 }
 
-/** Keeps only a marker, so that late events can't restore the person. */
-export const forgotten = (userId: string): PersonDoc => ({
+/**
+ * Builds the empty record that replaces a deleted person. The flag `deleted` prevents late events from restoring the
+ * person's data.
+ */
+export const buildTombstone = (userId: string): PersonDoc => ({
   ...newPerson(userId),
   deleted: true,
 });
 
-export const rolesOf = (person: PersonDoc, buildingId: string): Role[] =>
+export const listRoles = (person: PersonDoc, buildingId: string): Role[] =>
   person.roles
     .filter(
-      // Observers do not belong to buildings.
-      (one) => one.granted && (one.buildingId === buildingId || one.role === "admin"),
+      // Of the platform-wide roles, only `admin` counts in a building. The role `observer` gives no rights there.
+      (entry) =>
+        entry.granted && (entry.buildingId === buildingId || entry.role === "admin"),
     )
     .map(({ role }) => role);
 
-export const unitsOf = (person: PersonDoc, buildingId: string): string[] =>
+export const listUnitIds = (person: PersonDoc, buildingId: string): string[] =>
   person.residencies
-    .filter((one) => one.state === "verified" && one.buildingId === buildingId)
+    .filter(
+      (residency) =>
+        residency.state === "verified" && residency.buildingId === buildingId,
+    )
     .map(({ unitId }) => unitId);
 
-/** What decides their rights, as far as the events have told. */
-export const toFacts = ({ _id, residencies, roles }: PersonDoc) => ({
+/**
+ * Converts a stored person to the input of the permission checks: their granted roles and verified residencies. The
+ * result can be slightly out of date, because the stored person is updated by events.
+ */
+export const toAccessFacts = ({ _id, residencies, roles }: PersonDoc) => ({
   userId: _id,
   roles: roles.filter(({ granted }) => granted),
   memberships: residencies.filter(({ state }) => state === "verified"),
 });
 
 export const isMember = (person: PersonDoc, buildingId: string): boolean =>
-  !person.deleted && can(toFacts(person), "visit", buildingId);
+  !person.deleted && can(toAccessFacts(person), "visit", buildingId);
 
-/** True only if an event says so, because the directory may be slightly behind. */
+/**
+ * Returns true if the account is deleted, or if the person's membership in the building has ended. A person without any
+ * record for the building has not left, because the event about a new member may still be on its way.
+ */
 export function hasLeft(person: PersonDoc, buildingId: string): boolean {
   if (person.deleted) return true;
-  const ended =
+  const hasEndedMembership =
     person.residencies.some(
-      (one) => one.buildingId === buildingId && one.state === "ended",
-    ) || person.roles.some((one) => one.buildingId === buildingId && !one.granted);
-  return ended && !isMember(person, buildingId);
+      (residency) => residency.buildingId === buildingId && residency.state === "ended",
+    ) || person.roles.some((entry) => entry.buildingId === buildingId && !entry.granted);
+  return hasEndedMembership && !isMember(person, buildingId);
 }
 
-const SHOWN: readonly AudienceRole[] = ["staff", "manager", "provider"];
+const DISPLAYED_ROLES: readonly AudienceRole[] = ["staff", "manager", "provider"];
 
 export function viewMember(person: PersonDoc, buildingId: string) {
-  const held = rolesOf(person, buildingId);
-  const lives = unitsOf(person, buildingId).length > 0;
+  const grantedRoles = listRoles(person, buildingId);
+  const isResident = listUnitIds(person, buildingId).length > 0;
   const roles = [
-    ...(lives ? (["resident"] as const) : []),
-    ...SHOWN.filter((role) => held.includes(role)),
+    ...(isResident ? (["resident"] as const) : []),
+    ...DISPLAYED_ROLES.filter((role) => grantedRoles.includes(role)),
   ];
   return { userId: person._id, displayName: person.displayName, roles };
 }
 
-export const FORMER = "Former resident";
+export const FORMER_RESIDENT_NAME = "Former resident";
 
-/** How an author is shown. Former residents have no name. */
+/**
+ * Returns the author's id and name for a response. An author who has left the building is shown as "Former resident",
+ * without an id.
+ */
 export function viewAuthor(
   { authorId, buildingId }: { authorId: string | null; buildingId: string },
   people: Directory,
 ): { authorId: string | null; authorName: string } {
   const person = authorId === null ? undefined : people.get(authorId);
   if (authorId === null || (person && hasLeft(person, buildingId)))
-    return { authorId: null, authorName: FORMER };
+    return { authorId: null, authorName: FORMER_RESIDENT_NAME };
   return { authorId, authorName: person?.displayName ?? "" };
 }

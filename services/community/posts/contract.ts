@@ -1,4 +1,4 @@
-/** Actions for posts and their comments. */
+/** Declares the actions for posts and their comments. */
 
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
@@ -18,7 +18,7 @@ import {
 } from "#shared/fields";
 import { coverParams } from "#shared/files/file-links";
 import { FileIds } from "../files/contract.ts";
-import { noticeActions, times } from "../notices/contract.ts";
+import { noticeActions, scheduleParams } from "../notices/contract.ts";
 import {
   AudienceRoleSchema,
   CommentSchema,
@@ -38,7 +38,7 @@ const Mentions = Type.Optional(
     description: "Members mentioned in the text.",
   }),
 );
-const audienceParts = {
+const audienceFields = {
   roles: Type.Optional(
     Type.Array(AudienceRoleSchema, { minItems: 1, maxItems: 4, uniqueItems: true }),
   ),
@@ -59,37 +59,43 @@ const audienceParts = {
     }),
   ),
 };
-/** Fields that the type does not use are omitted. */
+/**
+ * The `audience` parameter of a new post. Fields that the chosen `type` doesn't use are dropped, such as `roles` for
+ * the type `unit`.
+ */
 const AudienceParams = Type.Object(
   {
     type: oneOf("building", "unit", "role", "floor"),
     unitIds: Type.Optional(
       Type.Array(Id, { minItems: 1, maxItems: 1_000, uniqueItems: true }),
     ),
-    ...audienceParts,
+    ...audienceFields,
   },
   closed,
 );
-/** Units belong to one building only. */
-const AudienceInEach = Type.Object(
-  { type: oneOf("building", "role", "floor"), ...audienceParts },
+/**
+ * The `audience` of an announcement to several buildings. It has no type `unit`, because a unit belongs to only one
+ * building.
+ */
+const MultiBuildingAudience = Type.Object(
+  { type: oneOf("building", "role", "floor"), ...audienceFields },
   closed,
 );
-/** For posts, comments and messages. */
-export const deleting = (what: string, who: string) =>
+/** Declares the action that removes a post, a comment or a message. */
+export const declareDeleteAction = (contentType: string, allowedUsers: string) =>
   action({
-    summary: `Remove a ${what}. Allowed for ${who}; a placeholder remains`,
+    summary: `Remove a ${contentType}. Allowed for ${allowedUsers}; a placeholder remains`,
     access: "user",
     params: byId,
-    rest: { method: "DELETE", path: `/${what}s/{id}`, status: 204 },
+    rest: { method: "DELETE", path: `/${contentType}s/{id}`, status: 204 },
   });
-const revisionsOf = (what: string) =>
+const declareRevisionsAction = (contentType: string) =>
   action({
-    summary: `List earlier versions of a ${what}, newest first, for its author and for managers`,
+    summary: `List earlier versions of a ${contentType}, newest first, for its author and for managers`,
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(RevisionSchema),
-    rest: { method: "GET", path: `/${what}s/{id}/revisions` },
+    rest: { method: "GET", path: `/${contentType}s/{id}/revisions` },
   });
 
 export const postActions = {
@@ -113,7 +119,7 @@ export const postActions = {
       body: Body,
       mentions: Mentions,
       fileIds: FileIds,
-      ...times,
+      ...scheduleParams,
     },
     result: PostSchema,
     rest: creation("/posts", "/posts/{id}", { perMinute: 30 }),
@@ -125,12 +131,12 @@ export const postActions = {
     params: {
       buildingIds: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }),
       kind: Type.Optional(oneOf("announcement", "emergency")),
-      audience: Type.Optional(AudienceInEach),
+      audience: Type.Optional(MultiBuildingAudience),
       public: Type.Optional(Type.Boolean()),
       title: Title,
       body: Body,
       fileIds: FileIds,
-      ...times,
+      ...scheduleParams,
     },
     result: Type.Object({
       posts: Type.Array(
@@ -189,8 +195,8 @@ export const postActions = {
     rest: { method: "PATCH", path: "/posts/{id}" },
   }),
   ...noticeActions,
-  deletePost: deleting("post", "its author and managers"),
-  listPostRevisions: revisionsOf("post"),
+  deletePost: declareDeleteAction("post", "its author and managers"),
+  listPostRevisions: declareRevisionsAction("post"),
   thread: action({
     summary:
       "Return a post with its comments, as far as everybody who sees the post may read them",
@@ -231,6 +237,6 @@ export const postActions = {
     result: CommentSchema,
     rest: { method: "PATCH", path: "/comments/{id}" },
   }),
-  deleteComment: deleting("comment", "its author and managers"),
-  listCommentRevisions: revisionsOf("comment"),
+  deleteComment: declareDeleteAction("comment", "its author and managers"),
+  listCommentRevisions: declareRevisionsAction("comment"),
 };

@@ -1,4 +1,7 @@
-/** Loads content that the caller may see. For others it does not exist. */
+/**
+ * Loads posts, comments, conversations and messages for a caller. If the caller may not see an item, these functions
+ * throw `NotFoundError`, so that the response doesn't reveal that the item exists.
+ */
 
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
@@ -6,7 +9,7 @@ import { NotFoundError } from "#backbone/basics";
 import { can } from "#shared/access/rights";
 import { type Actor, belongsTo } from "#shared/actor";
 import { MembersOnlyError } from "../errors.ts";
-import { type ConversationDoc, isIn } from "../messages/conversations.ts";
+import { type ConversationDoc, isParticipant } from "../messages/conversations.ts";
 import {
   type CommentDoc,
   type ContentDoc,
@@ -15,10 +18,13 @@ import {
   mayRead,
   type PostDoc,
 } from "../model.ts";
-import { comments, conversations, messages, posts, viewerOf } from "../repository.ts";
+import { comments, conversations, loadViewer, messages, posts } from "../repository.ts";
 import { canSee, type Viewer } from "./audience.ts";
 
-/** @throws NotFoundError */
+/**
+ * Loads a post that the viewer may see.
+ * @throws NotFoundError if the post doesn't exist, or the viewer may not see it
+ */
 export async function findPost(db: Db, id: string, viewer: Viewer): Promise<PostDoc> {
   const post = await posts(db).findOne({ _id: id });
   if (!post || !canSee(viewer, post)) throw new NotFoundError("The post");
@@ -30,7 +36,11 @@ export interface CommentOfPost {
   post: PostDoc;
 }
 
-/** Also returns placeholders. @throws NotFoundError */
+/**
+ * Loads a comment with its post. Hidden and removed comments are returned too, so check the status before showing the
+ * text.
+ * @throws NotFoundError if the comment doesn't exist, or the viewer may not see its post
+ */
 export async function findComment(
   db: Db,
   id: string,
@@ -42,32 +52,46 @@ export async function findComment(
   return { comment, post };
 }
 
-/** The caller must be a participant and still belong to the building. @throws NotFoundError */
+/**
+ * Loads a conversation in which the caller takes part.
+ * @throws NotFoundError if the caller is not a participant, or has left the building
+ */
 export async function findConversation(
   db: Db,
   id: string,
   actor: Actor,
 ): Promise<ConversationDoc> {
-  const found = await conversations(db).findOne({ _id: id });
-  if (!found || !isIn(found, actor.userId) || !can(actor, "visit", found.buildingId))
+  const conversation = await conversations(db).findOne({ _id: id });
+  if (
+    !conversation ||
+    !isParticipant(conversation, actor.userId) ||
+    !can(actor, "visit", conversation.buildingId)
+  )
     throw new NotFoundError("The conversation");
-  return found;
+  return conversation;
 }
 
-/** The caller must have sent or received it. @throws NotFoundError */
+/**
+ * Loads a message that the caller has sent or received.
+ * @throws NotFoundError for any other message, or if the caller has left the conversation
+ */
 export async function findMessage(db: Db, id: string, actor: Actor): Promise<MessageDoc> {
   const message = await messages(db).findOne({ _id: id });
-  const concerns =
+  const isSenderOrRecipient =
     message &&
     (message.authorId === actor.userId || message.recipientIds.includes(actor.userId));
-  if (!message || !concerns) throw new NotFoundError("The message");
+  if (!message || !isSenderOrRecipient) throw new NotFoundError("The message");
   await findConversation(db, message.conversationId, actor).catch(() => {
     throw new NotFoundError("The message");
   });
   return message;
 }
 
-/** Returns content on which the caller may act. @throws NotFoundError, MembersOnlyError */
+/**
+ * Loads a post, comment or message that the caller wants to act on, for example to report or remove it.
+ * @throws NotFoundError if the caller may not see it
+ * @throws MembersOnlyError for a post or comment, if the caller is not a verified resident or staff of the building
+ */
 export async function findContent(
   db: Db,
   contentType: ContentType,
@@ -76,7 +100,7 @@ export async function findContent(
   call: Call,
 ): Promise<ContentDoc> {
   if (contentType === "message") return findMessage(db, id, actor);
-  const viewer = await viewerOf(db, actor, call);
+  const viewer = await loadViewer(db, actor, call);
   const doc =
     contentType === "post"
       ? await findPost(db, id, viewer)

@@ -1,4 +1,7 @@
-/** Decides who can see a post, for a single post and as a query filter. Both must give the same result. */
+/**
+ * Decides who can see a post. `canSee` checks a single post, and `buildFeedFilter` expresses the same rule as a MongoDB
+ * filter, so the two functions must be changed together.
+ */
 
 import type { Filter } from "mongodb";
 import { type Home, livedIn } from "#shared/access/homes";
@@ -10,34 +13,48 @@ import {
   AudienceUnnamedError,
   PublicNotForAllError,
 } from "../errors.ts";
-import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content.ts";
+import type {
+  Audience,
+  AudienceRole,
+  PostDoc,
+  PostKind,
+  UnitLocation,
+} from "./content.ts";
 
-export type { Audience, AudienceRole, Place } from "./content.ts";
+export type { Audience, AudienceRole, UnitLocation } from "./content.ts";
 
 export type AudienceParams = {
   type: Audience["type"] | "floor";
   unitIds?: string[];
   roles?: AudienceRole[];
-} & Place;
+} & UnitLocation;
 
-/** @throws AudienceUnnamedError, AudienceNotForKindError (emergencies are for everybody) */
-export function audienceOf(asked: AudienceParams | undefined, kind: PostKind): Audience {
+/**
+ * Validates the `audience` parameter of a new post, and converts it to the stored form. The default is the whole
+ * building.
+ * @throws AudienceUnnamedError if the list that the audience's type needs is empty
+ * @throws AudienceNotForKindError if an emergency is not addressed to the whole building
+ */
+export function parseAudience(
+  params: AudienceParams | undefined,
+  kind: PostKind,
+): Audience {
   const {
     type,
     unitIds = [],
     roles = [],
     floors = [],
     sections = [],
-  } = asked ?? { type: "building" };
+  } = params ?? { type: "building" };
   if (kind === "emergency" && type !== "building") throw new AudienceNotForKindError();
   if (type === "floor") {
     if (floors.length + sections.length === 0) throw new AudienceUnnamedError("floors");
-    const place = {
+    const location = {
       ...(floors.length > 0 && { floors }),
       ...(sections.length > 0 && { sections }),
     };
-    // residency determines the units.
-    return { type: "unit", unitIds: [], roles: [], ...place };
+    // `unitIds` is filled in later, when the residency service has been asked for the matching units.
+    return { type: "unit", unitIds: [], roles: [], ...location };
   }
   if (type === "unit" && unitIds.length === 0) throw new AudienceUnnamedError("unitIds");
   if (type === "role" && roles.length === 0) throw new AudienceUnnamedError("roles");
@@ -48,111 +65,129 @@ export function audienceOf(asked: AudienceParams | undefined, kind: PostKind): A
   };
 }
 
-/** Compares whole numbers and words: `A 1` matches `a 1.03`, but not `A 10`. */
+/**
+ * Returns whether a unit's name begins with `section`, without splitting a number or a word. For example, the section
+ * `A 1` matches the unit `a 1.03`, but not the unit `A 10`.
+ */
 function beginsWith(name: string, section: string): boolean {
-  const [whole, part] = [unitKey(name), unitKey(section)];
-  const border = part.slice(-1) + whole.charAt(part.length);
-  return whole.startsWith(part) && !/\d\d|\p{L}\p{L}/u.test(border);
+  const [nameKey, sectionKey] = [unitKey(name), unitKey(section)];
+  const boundaryChars = sectionKey.slice(-1) + nameKey.charAt(sectionKey.length);
+  return nameKey.startsWith(sectionKey) && !/\d\d|\p{L}\p{L}/u.test(boundaryChars);
 }
 
-/** Matches one of the floors and one of the sections, if they are given. */
-export const liesIn =
-  ({ floors, sections }: Place) =>
+/**
+ * Returns a predicate for units that are on one of the `floors` and in one of the `sections`. An absent list matches
+ * every unit.
+ */
+export const matchesLocation =
+  ({ floors, sections }: UnitLocation) =>
   ({ name, floor }: { name: string; floor: number | null }): boolean =>
     (!floors || (floor !== null && floors.includes(floor))) &&
     (!sections || sections.some((section) => beginsWith(name, section)));
 
-/** Emergencies are public by default. @throws PublicNotForAllError */
-export function isPublic(
-  asked: boolean | undefined,
+/**
+ * Returns whether a new post is public, which means that unverified residents can see it too. Emergencies are public by
+ * default.
+ * @throws PublicNotForAllError if a public post is not an announcement or emergency for the whole building
+ */
+export function resolvePublic(
+  requestedPublic: boolean | undefined,
   kind: PostKind,
   audience: Audience,
 ): boolean {
-  const wanted = asked ?? kind === "emergency";
-  if (wanted && (kind === "post" || audience.type !== "building"))
+  const isPublic = requestedPublic ?? kind === "emergency";
+  if (isPublic && (kind === "post" || audience.type !== "building"))
     throw new PublicNotForAllError();
-  return wanted;
+  return isPublic;
 }
 
 const AUDIENCE_ROLES: readonly AudienceRole[] = ["staff", "manager", "provider"];
-const rolesIn = (actor: Facts, buildingId: string): AudienceRole[] => [
+const listAudienceRoles = (actor: Facts, buildingId: string): AudienceRole[] => [
   ...(isResidentOf(actor, buildingId) ? (["resident"] as const) : []),
   ...AUDIENCE_ROLES.filter((role) => hasRole(actor, buildingId, [role])),
 ];
 
-/** A person with access. `waiting`: buildings in which their claim is not verified yet. */
+/** A caller, with the additional data that decide which posts they can see. */
 export interface Viewer {
   actor: Actor;
+  /** The buildings in which the caller says they live, but no manager has verified that yet. */
   waiting: readonly string[];
+  /** The units in which the caller lives, each with the time since when. */
   homes: readonly Home[];
 }
 
-type Seen = Pick<
+type VisibilityFields = Pick<
   PostDoc,
   "authorId" | "buildingId" | "audience" | "public" | "status" | "publishedAt"
 >;
 
 /**
- * Managers see everything, authors their own posts, and others visible posts addressed to them. A post to a unit is
- * addressed to those who lived there when it was published.
+ * Returns whether a viewer may see a post. Managers see all posts of their building, and authors see their own. Other
+ * people see a post if it is addressed to them and not hidden. A post to a unit is addressed to the residents who
+ * already lived there when the post was published.
  */
 export function canSee(
   {
     actor,
-    waiting,
+    waiting: unverifiedBuildingIds,
     homes,
   }: Omit<Viewer, "actor"> & { actor: Facts & { userId: string } },
-  post: Seen,
+  post: VisibilityFields,
 ): boolean {
   const { buildingId, audience, status } = post;
   if (isManagerOf(actor, buildingId)) return true;
-  const roles = rolesIn(actor, buildingId);
+  const roles = listAudienceRoles(actor, buildingId);
   if (roles.length > 0 && post.authorId === actor.userId) return true;
   if (status === "hidden") return false;
-  if (post.public && waiting.includes(buildingId)) return true;
+  if (post.public && unverifiedBuildingIds.includes(buildingId)) return true;
   if (audience.type === "building") return can(actor, "community", buildingId);
   if (audience.type === "unit") return livedIn(homes, audience.unitIds, post.publishedAt);
   return audience.roles.some((role) => roles.includes(role));
 }
 
 /**
- * The same rule as a filter for the feed, without removed posts.
- * @param withGone include hidden and removed posts as placeholders, for clients that keep a copy
+ * Builds the MongoDB filter for the posts that a viewer may see in the feed. It follows the rule of `canSee`, but
+ * leaves out removed posts by default.
+ * @param includeInvisible true to match hidden and removed posts too, so that a syncing client learns to drop them
  */
-export function feedFilter(
-  { actor, waiting, homes }: Viewer,
-  withGone = false,
+export function buildFeedFilter(
+  { actor, waiting: unverifiedBuildingIds, homes }: Viewer,
+  includeInvisible = false,
 ): Filter<PostDoc> {
-  const there = withGone
+  const statusFilter = includeInvisible
     ? {}
     : { status: { $in: ["visible" as const, "hidden" as const] } };
-  if (isAdmin(actor)) return there;
-  const mine = listBuildings(actor, "visit");
-  const visible = withGone ? {} : { status: "visible" as const };
-  const managed = mine.filter((buildingId) => isManagerOf(actor, buildingId));
-  // An alternative without buildings would keep MongoDB from using an index for each of the others.
-  const among = (ids: readonly string[], filter: Filter<PostDoc>): Filter<PostDoc>[] =>
+  if (isAdmin(actor)) return statusFilter;
+  const buildingIds = listBuildings(actor, "visit");
+  const visibleFilter = includeInvisible ? {} : { status: "visible" as const };
+  const managedIds = buildingIds.filter((buildingId) => isManagerOf(actor, buildingId));
+  // Returns an `$or` branch for the given buildings, or no branch if the list is empty. A branch with an empty `$in`
+  // would keep MongoDB from using an index for each of the other branches.
+  const inBuildings = (
+    ids: readonly string[],
+    filter: Filter<PostDoc>,
+  ): Filter<PostDoc>[] =>
     ids.length > 0 ? [{ ...filter, buildingId: { $in: [...ids] } }] : [];
   return {
-    buildingId: { $in: [...mine, ...waiting] },
+    buildingId: { $in: [...buildingIds, ...unverifiedBuildingIds] },
     $or: [
-      ...among(managed, there),
-      { ...there, buildingId: { $in: mine }, authorId: actor.userId },
-      ...among(listBuildings(actor, "community"), {
-        ...visible,
+      ...inBuildings(managedIds, statusFilter),
+      { ...statusFilter, buildingId: { $in: buildingIds }, authorId: actor.userId },
+      ...inBuildings(listBuildings(actor, "community"), {
+        ...visibleFilter,
         "audience.type": "building",
       }),
       ...homes.map(({ unitId, since }) => ({
-        ...visible,
+        ...visibleFilter,
         "audience.unitIds": unitId,
         publishedAt: { $gte: since },
       })),
-      ...mine.map((buildingId) => ({
-        ...visible,
+      ...buildingIds.map((buildingId) => ({
+        ...visibleFilter,
         buildingId,
-        "audience.roles": { $in: rolesIn(actor, buildingId) },
+        "audience.roles": { $in: listAudienceRoles(actor, buildingId) },
       })),
-      ...among(waiting, { ...visible, public: true }),
+      ...inBuildings(unverifiedBuildingIds, { ...visibleFilter, public: true }),
     ],
   };
 }

@@ -1,27 +1,27 @@
-/** What posts, comments and messages have in common, and a post as it is stored. */
+/** The stored fields that posts, comments and messages share, and the stored type of a post. */
 import type { Role } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
-import type { content } from "../states.ts";
+import type { contentStates } from "../states.ts";
 
 export type AudienceRole = Exclude<Role, "admin" | "observer">;
 
-export interface Audience extends Place {
+export interface Audience extends UnitLocation {
   type: "building" | "unit" | "role";
   unitIds: string[];
   roles: AudienceRole[];
 }
 
-/** Units selected by their location. */
-export interface Place {
+/** Selects the units of a building by their floor, or by the beginning of their name. */
+export interface UnitLocation {
   floors?: number[];
-  /** Beginnings of unit names: `B` for `B 2.01`. */
+  /** The beginnings of unit names. For example, the section `B` selects the unit `B 2.01`. */
   sections?: string[];
 }
 
 export type PostKind = "post" | "announcement" | "emergency";
 
-export type ContentStatus = StateOf<typeof content>;
+export type ContentStatus = StateOf<typeof contentStates>;
 
 export type ContentType = "post" | "comment" | "message";
 
@@ -32,23 +32,26 @@ export interface AttachedFile {
   bytes: number;
 }
 
-/** Fields shared by all three. */
+/** The stored fields that posts, comments and messages have in common. */
 export interface ContentDoc extends ResourceDoc {
   buildingId: string;
-  /** null: a former resident. */
+  /** The author's user id, or null if the author has deleted their account. */
   authorId: string | null;
-  /** As written. */
+  /** The plain text, exactly as the author wrote it. */
   body: string;
   mentions: string[];
-  /** Absent: none. */
+  /** The attached files. The field is absent if the text was written without files. */
   files?: AttachedFile[];
-  /** Version of the text, from 1. */
+  /** The version of the text. It starts at 1, and every edit increases it. */
   revision: number;
   editedAt: Date | null;
   status: ContentStatus;
-  /** Version approved by a moderator. It can't be hidden automatically any more. */
+  /** The revision that a moderator has approved, or null. This revision of the text is never hidden automatically. */
   approvedRevision: number | null;
-  /** Sum of the open reports. Every moderation step writes it, so that these steps run one after the other. */
+  /**
+   * The sum of the weights of the open reports about this text. Every report and decision writes this field, so
+   * concurrent moderation transactions conflict and run one after the other.
+   */
   flagScore: number;
 }
 
@@ -60,20 +63,23 @@ export interface Summary {
 }
 
 export interface PostDoc extends ContentDoc {
-  /** Sort key in the feed. */
+  /** The post's sort key in the feed: a time-ordered id, with the prefix `pinned-` while the post is pinned. */
   place: string;
-  /** When a scheduled post becomes visible. */
+  /** When a scheduled post will be published. The field is removed on publication. */
   publishAt?: Date;
   publishedAt: Date;
   expiresAt?: Date;
   expired?: true;
-  /** null: until it is unpinned. */
+  /**
+   * When the pin ends, or null if the post stays pinned until a manager unpins it. The field is absent if the post is
+   * not pinned.
+   */
   pinnedUntil?: Date | null;
   kind: PostKind;
   audience: Audience;
   public: boolean;
   title: string;
   summary: Summary | null;
-  /** Shared by the posts of an announcement to several buildings. */
+  /** If one announcement was sent to several buildings, the id that all its posts share. */
   batchId?: string;
 }

@@ -1,4 +1,4 @@
-/** Edits a text and keeps the earlier version. */
+/** Saves an edited post or comment, and stores the previous text as a revision. */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -9,7 +9,7 @@ import type {
   PostDoc,
   RevisionDoc,
 } from "../model.ts";
-import { dropSummaryWith } from "../moderation/steps.ts";
+import { clearPostSummary } from "../moderation/steps.ts";
 import { revisions, saveContent } from "../repository.ts";
 
 export async function saveEdit(
@@ -20,7 +20,7 @@ export async function saveEdit(
 ): Promise<void> {
   const { _id: contentId, authorId, revision, body } = before;
   const { title = null } = before as Partial<PostDoc>;
-  const old: RevisionDoc = {
+  const oldRevision: RevisionDoc = {
     _id: newId(),
     contentType,
     contentId,
@@ -30,7 +30,7 @@ export async function saveEdit(
     body,
     replacedAt: tx.now,
   };
-  await revisions(tx).insertOne(old);
+  await revisions(tx).insertOne(oldRevision);
   await saveContent(tx, contentType, after);
-  if (contentType === "comment") await dropSummaryWith(tx, after as CommentDoc);
+  if (contentType === "comment") await clearPostSummary(tx, after as CommentDoc);
 }

@@ -1,49 +1,60 @@
-/** Determines who is notified about mentions. */
+/** Checks the mentions in a post or comment, and decides which of the mentioned people are notified. */
 
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { type Home, homesOfPeople } from "#shared/access/homes";
 import { MentionUnknownError } from "../errors.ts";
 import type { PostDoc } from "../model.ts";
-import { isMember, type PersonDoc, toFacts } from "../people/people.ts";
-import { blockedAmong, directoryOf } from "../repository.ts";
+import { isMember, type PersonDoc, toAccessFacts } from "../people/people.ts";
+import { findBlockedIds, loadDirectory } from "../repository.ts";
 import { canSee } from "./audience.ts";
 
-type Addressed = Pick<PostDoc, "buildingId" | "audience" | "publishedAt" | "publishAt">;
+type AudienceFields = Pick<
+  PostDoc,
+  "buildingId" | "audience" | "publishedAt" | "publishAt"
+>;
 
-export function isAddressed(
+export function isInAudience(
   person: PersonDoc,
-  { publishedAt, publishAt, ...post }: Addressed,
+  { publishedAt, publishAt, ...post }: AudienceFields,
   homes: readonly Home[],
 ): boolean {
-  const own = homes.filter(({ userId }) => userId === person._id);
-  const shown = { authorId: null, public: false, status: "visible" } as const;
+  const ownHomes = homes.filter(({ userId }) => userId === person._id);
+  const audienceOnlyFields = {
+    authorId: null,
+    public: false,
+    status: "visible",
+  } as const;
   return (
     isMember(person, post.buildingId) &&
     canSee(
-      { actor: toFacts(person), waiting: [], homes: own },
-      { ...post, ...shown, publishedAt: publishAt ?? publishedAt },
+      { actor: toAccessFacts(person), waiting: [], homes: ownHomes },
+      { ...post, ...audienceOnlyFields, publishedAt: publishAt ?? publishedAt },
     )
   );
 }
 
-/** @returns the people to notify, without the author and blocked people @throws MentionUnknownError */
+/**
+ * Checks that every mentioned user may see the post, and returns the users to notify. The author is not notified, and
+ * neither is anybody who has blocked the author or is blocked by the author.
+ * @throws MentionUnknownError if a mentioned user is unknown or may not see the post
+ */
 export async function resolveMentions(
   { db, call }: { db: Db; call: Call },
-  post: Addressed,
+  post: AudienceFields,
   authorId: string,
   mentions: readonly string[],
 ): Promise<string[]> {
   if (mentions.length === 0) return [];
-  const [people, blocked, homes] = await Promise.all([
-    directoryOf(db, mentions),
-    blockedAmong(db, authorId, mentions),
+  const [people, blockedIds, homes] = await Promise.all([
+    loadDirectory(db, mentions),
+    findBlockedIds(db, authorId, mentions),
     post.audience.type === "unit" ? homesOfPeople(call, mentions) : [],
   ]);
-  const stranger = mentions.findIndex((userId) => {
+  const invalidIndex = mentions.findIndex((userId) => {
     const person = people.get(userId);
-    return !person || !isAddressed(person, post, homes);
+    return !person || !isInAudience(person, post, homes);
   });
-  if (stranger >= 0) throw new MentionUnknownError(stranger);
-  return mentions.filter((userId) => userId !== authorId && !blocked.has(userId));
+  if (invalidIndex >= 0) throw new MentionUnknownError(invalidIndex);
+  return mentions.filter((userId) => userId !== authorId && !blockedIds.has(userId));
 }

@@ -1,12 +1,17 @@
-/** Determines the building for a new text. */
+/** Determines the building that a request is for, if the request may leave out `buildingId`. */
 
 import { NotFoundError } from "#backbone/basics";
 import { can, type Right } from "#shared/access/rights";
 import { type Actor, buildingsOf } from "#shared/actor";
 import { BuildingUnnamedError } from "../errors.ts";
 
-/** The given building, or the caller's only one. @throws NotFoundError (not theirs), BuildingUnnamedError */
-export function placeOf(
+/**
+ * Returns the given building's id after checking the caller's right there. If no id is given, returns the caller's only
+ * building.
+ * @throws NotFoundError if the caller doesn't have the right in the given building
+ * @throws BuildingUnnamedError if no id is given, and the caller has no building or several
+ */
+export function resolveBuildingId(
   actor: Actor,
   buildingId: string | undefined,
   right: Right = "community",
@@ -15,9 +20,9 @@ export function placeOf(
     if (!can(actor, right, buildingId)) throw new NotFoundError("The building");
     return buildingId;
   }
-  const mine = buildingsOf(actor, right);
-  const [only] = mine;
-  if (mine === "all" || mine.length !== 1 || only === undefined)
+  const buildingIds = buildingsOf(actor, right);
+  const [onlyBuildingId] = buildingIds;
+  if (buildingIds === "all" || buildingIds.length !== 1 || onlyBuildingId === undefined)
     throw new BuildingUnnamedError();
-  return only;
+  return onlyBuildingId;
 }

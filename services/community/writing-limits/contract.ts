@@ -1,4 +1,4 @@
-/** Actions with which managers temporarily stop a member from writing. */
+/** Declares the actions with which managers silence a member, which stops the member from writing for a limited time. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -14,21 +14,21 @@ export const SilenceSchema = Type.Object({
   createdAt: Time,
 });
 const path = "/buildings/{id}/silences/{userId}";
-const member = { id: Id, userId: Id };
+const memberParams = { id: Id, userId: Id };
 
 export const silenceActions = {
   silence: action({
     summary:
       "Stop a member from writing posts, comments and messages until a given time. They are told the reason, and can still read and report problems",
     access: "manager",
-    params: { ...member, until: Time, reason: text(500) },
+    params: { ...memberParams, until: Time, reason: text(500) },
     result: SilenceSchema,
     rest: { method: "PUT", path },
   }),
   endSilence: action({
     summary: "Allow a silenced member to write again",
     access: "manager",
-    params: member,
+    params: memberParams,
     rest: { method: "DELETE", path, status: 204 },
   }),
   listSilences: action({

@@ -1,4 +1,4 @@
-/** Converts a silence to its result. */
+/** Converts a stored silence (a temporary ban on writing) to a response, and adds the silenced member's name. */
 import { viewOf } from "#shared/view";
 import type { Directory } from "../people/people.ts";
 import { SilenceSchema } from "./contract.ts";

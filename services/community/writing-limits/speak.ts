@@ -1,51 +1,66 @@
-/** Checks the writing limits in the transaction that stores the text, so that simultaneous texts can't exceed them. */
+/**
+ * Enforces the limits on how much a user may write. The check runs in the transaction that stores the text, so that
+ * simultaneous requests can't exceed a limit together.
+ */
 
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { Serial } from "#shared/flow/serial";
-import { silences, voices } from "../repository.ts";
-import { checkSilence, silenceId, speak, type Words } from "./voice.ts";
+import { silences, writingLogs } from "../repository.ts";
+import { buildSilenceId, checkSilence, recordText, type SubmittedText } from "./voice.ts";
 
-export interface Speaker {
+export interface Writer {
   actor: Actor;
-  /** Whether limits are enabled. */
+  /** Whether the writing limits are enabled in this installation. */
   isLimited: boolean;
 }
 
-const serial = new Serial();
+const authorQueue = new Serial();
 
-/** Simultaneous texts of a person run one after the other within a process, because they change the same document. */
-export const inVoice = <R>({ userId }: Actor, work: () => Promise<R>): Promise<R> =>
-  serial.run(userId, work);
+/**
+ * Runs the transactions of one author one after the other within this process. They all update the author's log of
+ * recent texts, so they would otherwise conflict.
+ */
+export const runSeriallyPerAuthor = <R>(
+  { userId }: Actor,
+  work: () => Promise<R>,
+): Promise<R> => authorQueue.run(userId, work);
 
-/** @throws SilencedError */
-export async function checkVoice(
+/**
+ * Checks that no manager has silenced the actor, which would stop the actor from writing in the building.
+ * @throws SilencedError
+ */
+export async function checkNotSilenced(
   tx: Tx<"community">,
   actor: Actor,
   buildingId: string,
 ): Promise<void> {
   const silence = await silences(tx).findOne({
-    _id: silenceId(buildingId, actor.userId),
+    _id: buildSilenceId(buildingId, actor.userId),
   });
   checkSilence(silence, tx.now);
 }
 
-/** @throws SilencedError, SameTextError, FirstDayError, WritingTooFastError */
-export async function raiseVoice(
+/**
+ * Checks that the actor may write this text now, and adds the text to the actor's log of recent texts. For staff, or if
+ * the limits are disabled, the function only checks that the actor is not silenced.
+ * @throws SilencedError, SameTextError, FirstDayError, WritingTooFastError
+ */
+export async function enforceWritingLimits(
   tx: Tx<"community">,
-  { actor, isLimited }: Speaker,
+  { actor, isLimited }: Writer,
   buildingId: string,
-  words: Words,
+  submittedText: SubmittedText,
 ): Promise<void> {
-  await checkVoice(tx, actor, buildingId);
+  await checkNotSilenced(tx, actor, buildingId);
   if (!isLimited || isStaffOf(actor, buildingId)) return;
   const { userId } = actor;
-  const voice = (await voices(tx).findOne({ _id: userId })) ?? {
+  const writingLog = (await writingLogs(tx).findOne({ _id: userId })) ?? {
     _id: userId,
     written: [],
   };
-  const { written } = speak(voice, words, tx.now);
-  await voices(tx).updateOne(
+  const { written } = recordText(writingLog, submittedText, tx.now);
+  await writingLogs(tx).updateOne(
     { _id: userId },
     { $set: { written, lastAt: tx.now } },
     { upsert: true },

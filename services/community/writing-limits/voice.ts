@@ -1,6 +1,6 @@
 /**
- * Limits how much people can write, to prevent floods, copies and spam from new accounts. Errors say when writing is
- * possible again. Staff have no limits.
+ * The rules that limit how much a user can write, to prevent floods, repeated texts and spam from new accounts. An
+ * error about a rate limit says when the user can write again. Staff have no limits.
  */
 import { createHash } from "node:crypto";
 import { DAY_MS, MINUTE_MS } from "#backbone/basics";
@@ -12,17 +12,17 @@ import {
 } from "../errors.ts";
 import type { ContentType } from "../model.ts";
 
-/** What somebody has written during the last day. */
-export interface VoiceDoc {
-  /** The userId. */
+/** The log of what one user has written in the last 24 hours. In each entry, `text` is a hash of the text. */
+export interface WritingLogDoc {
+  /** The author's user id. */
   _id: string;
   written: { type: ContentType; at: Date; text: string }[];
-  /** Used by the TTL index: entries expire after a day. */
+  /** The time of the newest entry. A TTL index deletes the document one day after this time. */
   lastAt?: Date;
 }
 
 export interface SilenceDoc {
-  /** `{building}/{user}` */
+  /** The id has the form `{buildingId}/{userId}`. */
   _id: string;
   buildingId: string;
   userId: string;
@@ -31,67 +31,97 @@ export interface SilenceDoc {
   byId: string | null;
   createdAt: Date;
 }
-export const silenceId = (buildingId: string, userId: string): string =>
+export const buildSilenceId = (buildingId: string, userId: string): string =>
   `${buildingId}/${userId}`;
 
-interface Rate {
+interface RateLimit {
   count: number;
   minutes: number;
 }
-const RATES: Readonly<Record<ContentType, Rate>> = {
+const RATE_LIMITS: Readonly<Record<ContentType, RateLimit>> = {
   post: { count: 10, minutes: 60 },
   comment: { count: 20, minutes: 10 },
   message: { count: 60, minutes: 10 },
 };
-/** Limits for the first day of an account, as in Discourse. Mass messages are covered by the general rate limit. */
-const FIRST_DAY: Readonly<Partial<Record<ContentType, number>>> = {
+/**
+ * How many posts and comments an account may write in its first 24 hours, as in the forum software Discourse. Private
+ * messages have only the general rate limit.
+ */
+const FIRST_DAY_LIMITS: Readonly<Partial<Record<ContentType, number>>> = {
   post: 3,
   comment: 10,
 };
-/** How often the same text may be repeated within a day. A message may go to several people. */
-const COPIES: Readonly<Record<ContentType, number>> = { post: 0, comment: 0, message: 4 };
-/** Shorter texts, such as "Thank you!", do not count as copies. Letters. */
-const SHORT = 20;
+/**
+ * How often a user may repeat the same text within 24 hours. A private message may be repeated, because a user may want
+ * to send it to several people.
+ */
+const MAX_REPEATS: Readonly<Record<ContentType, number>> = {
+  post: 0,
+  comment: 0,
+  message: 4,
+};
+/** Texts with fewer characters than this, such as "Thank you!", may be repeated any number of times. */
+const MIN_DUPLICATE_LENGTH = 20;
 
-/** Ignores differences in spaces and capital letters. */
-const digestOf = (text: string): string =>
+/**
+ * Hashes a text to detect repetitions. Texts that differ only in case or in the amount of white space get the same
+ * hash.
+ */
+const hashText = (text: string): string =>
   createHash("sha256")
     .update(text.toLowerCase().replace(/\s+/g, " ").trim())
     .digest("base64url")
     .slice(0, 22);
 
-/** Time of registration, read from the account's id. */
-const madeAt = (userId: string): number =>
+/**
+ * Returns when an account was created, in milliseconds since the epoch. A user id is a UUIDv7, which begins with this
+ * time.
+ */
+const getRegistrationTime = (userId: string): number =>
   Number.parseInt(userId.replaceAll("-", "").slice(0, 12), 16);
 
-export interface Words {
+export interface SubmittedText {
   type: ContentType;
   text: string;
 }
 
-/** @throws SilencedError */
+/**
+ * Checks that a silence, which is a manager's temporary ban on writing, is absent or has ended.
+ * @throws SilencedError if the silence is still in force
+ */
 export function checkSilence(silence: SilenceDoc | null, now: Date): void {
   if (silence && silence.until > now)
     throw new SilencedError(silence.until, silence.reason);
 }
 
-/** @returns the updated counts @throws SameTextError, FirstDayError, WritingTooFastError */
-export function speak(voice: VoiceDoc, { type, text }: Words, now: Date): VoiceDoc {
-  const day = voice.written.filter(({ at }) => at.getTime() > now.getTime() - DAY_MS);
-  const same = day.filter((one) => one.type === type);
-  const digest = digestOf(text);
+/**
+ * Checks a new text against the writing limits, and adds it to the author's log. Entries older than 24 hours are
+ * dropped.
+ * @returns the updated log
+ * @throws SameTextError, FirstDayError, WritingTooFastError
+ */
+export function recordText(
+  writingLog: WritingLogDoc,
+  { type, text }: SubmittedText,
+  now: Date,
+): WritingLogDoc {
+  const recentEntries = writingLog.written.filter(
+    ({ at }) => at.getTime() > now.getTime() - DAY_MS,
+  );
+  const sameTypeEntries = recentEntries.filter((entry) => entry.type === type);
+  const digest = hashText(text);
   if (
-    text.trim().length >= SHORT &&
-    same.filter((one) => one.text === digest).length > COPIES[type]
+    text.trim().length >= MIN_DUPLICATE_LENGTH &&
+    sameTypeEntries.filter((entry) => entry.text === digest).length > MAX_REPEATS[type]
   )
     throw new SameTextError();
-  checkFirstDay(voice._id, type, same.length, now);
+  checkFirstDay(writingLog._id, type, sameTypeEntries.length, now);
   checkRate(
     type,
-    same.map(({ at }) => at),
+    sameTypeEntries.map(({ at }) => at),
     now,
   );
-  return { ...voice, written: [...day, { type, at: now, text: digest }] };
+  return { ...writingLog, written: [...recentEntries, { type, at: now, text: digest }] };
 }
 
 function checkFirstDay(
@@ -100,19 +130,23 @@ function checkFirstDay(
   count: number,
   now: Date,
 ): void {
-  const most = FIRST_DAY[type];
-  const ends = madeAt(userId) + DAY_MS;
-  if (most !== undefined && count >= most && now.getTime() < ends)
-    throw new FirstDayError(`${most} ${type}s`, secondsUntil(ends, now));
+  const limit = FIRST_DAY_LIMITS[type];
+  const firstDayEnd = getRegistrationTime(userId) + DAY_MS;
+  if (limit !== undefined && count >= limit && now.getTime() < firstDayEnd)
+    throw new FirstDayError(`${limit} ${type}s`, secondsUntil(firstDayEnd, now));
 }
 
 function checkRate(type: ContentType, times: readonly Date[], now: Date): void {
-  const { count, minutes } = RATES[type];
-  // The text whose time must expire before the next one is possible.
-  const first = times.at(-count);
-  const free = first && first.getTime() + minutes * MINUTE_MS;
-  if (free && free > now.getTime())
-    throw new WritingTooFastError(`${count} ${type}s`, minutes, secondsUntil(free, now));
+  const { count, minutes } = RATE_LIMITS[type];
+  // With a limit of 10 posts an hour, for example, the next post is allowed one hour after the tenth most recent post.
+  const oldestInWindow = times.at(-count);
+  const nextAllowedAt = oldestInWindow && oldestInWindow.getTime() + minutes * MINUTE_MS;
+  if (nextAllowedAt && nextAllowedAt > now.getTime())
+    throw new WritingTooFastError(
+      `${count} ${type}s`,
+      minutes,
+      secondsUntil(nextAllowedAt, now),
+    );
 }
 
 const secondsUntil = (time: number, now: Date): number =>

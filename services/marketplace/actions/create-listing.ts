@@ -1,35 +1,44 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { hasRoom } from "#shared/mongo/limits";
-import { commonCurrency } from "../listings/currency.ts";
+import { resolveListingCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/events.ts";
 import { newListing, viewListing } from "../listings/model.ts";
-import { findOwn, ownProvider } from "../providers/change.ts";
+import { loadOwnProvider, loadOwnProviderInTx } from "../providers/change.ts";
 import { listings } from "../repository.ts";
 
-/** A change of the provider updates all of them at once. */
+/**
+ * The maximum number of listings per provider, not counting closed listings. A change of the provider updates all these
+ * listings in one transaction, so their number must be limited.
+ */
 const MAX_LISTINGS = 50;
 
 export const createListing = implement(
   "marketplace.createListing",
   async ({ params, actor, store, call }) => {
-    const { status = "published", ...asked } = params;
-    const { buildingIds = (await findOwn(store.db, actor)).admittedIds } = asked;
-    const currency = await commonCurrency(store.db, call, buildingIds, asked.currency);
+    const { status = "published", ...listingParams } = params;
+    const { buildingIds = (await loadOwnProvider(store.db, actor)).admittedIds } =
+      listingParams;
+    const currency = await resolveListingCurrency(
+      store.db,
+      call,
+      buildingIds,
+      listingParams.currency,
+    );
     return store.inTransaction(async (tx) => {
-      const provider = await ownProvider(tx, actor);
-      const fits = await hasRoom(tx, {
+      const provider = await loadOwnProviderInTx(tx, actor);
+      const isBelowLimit = await hasRoom(tx, {
         collection: listings,
         per: { providerId: provider._id },
         where: { status: { $ne: "closed" } },
         most: MAX_LISTINGS,
       });
-      if (!fits) throw new TooManyListingsError(MAX_LISTINGS);
+      if (!isBelowLimit) throw new TooManyListingsError(MAX_LISTINGS);
       const listing = newListing(
         newId(),
         provider,
-        { ...asked, buildingIds, currency },
+        { ...listingParams, buildingIds, currency },
         status,
         tx.now,
       );

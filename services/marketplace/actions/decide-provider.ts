@@ -1,16 +1,25 @@
-/** Decisions of managers about providers in their buildings. */
+/**
+ * Actions with which a manager verifies, rejects, suspends, admits or dismisses a provider in the manager's buildings.
+ */
 
 import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { changeProvider } from "../providers/change.ts";
-import { admit, dismiss, isJudge, reject, suspend, verify } from "../providers/model.ts";
+import {
+  admit,
+  canManageProvider,
+  dismiss,
+  reject,
+  suspend,
+  verify,
+} from "../providers/model.ts";
 
 export const verifyProvider = implement("marketplace.verifyProvider", (context) =>
   changeProvider(
     context,
     (provider, now) => verify(provider, context.actor, now),
-    isJudge,
+    canManageProvider,
   ),
 );
 
@@ -19,7 +28,7 @@ export const rejectProvider = implement("marketplace.rejectProvider", (context) 
   return changeProvider(
     context,
     (provider, now) => reject(provider, actor, params.reason, now),
-    isJudge,
+    canManageProvider,
   );
 });
 
@@ -28,7 +37,7 @@ export const suspendProvider = implement("marketplace.suspendProvider", (context
   return changeProvider(
     context,
     (provider, now) => suspend(provider, actor, params.reason, now),
-    isJudge,
+    canManageProvider,
   );
 });
 
@@ -38,7 +47,7 @@ export const admitProvider = implement("marketplace.admitProvider", async (conte
   return changeProvider(
     context,
     (provider, now) => admit(provider, params.buildingId, actor, now),
-    isJudge,
+    canManageProvider,
   );
 });
 
@@ -50,7 +59,7 @@ export const dismissProvider = implement(
     return changeProvider(
       context,
       (provider, now) => dismiss(provider, params.buildingId, now),
-      isJudge,
+      canManageProvider,
     );
   },
 );

@@ -1,4 +1,4 @@
-/** Documents of providers, for the managers who decide about them. */
+/** Actions for the documents that a provider uploads for the managers to check, such as proof of insurance. */
 
 import type { Db } from "mongodb";
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
@@ -15,48 +15,60 @@ import {
 } from "../documents/errors.ts";
 import { setDocumentTimer } from "../documents/expiry.ts";
 import { type DocumentDoc, viewDocument } from "../documents/model.ts";
-import { checkOwner, isJudge, isOwner } from "../providers/model.ts";
+import { canManageProvider, checkOwner, isOwner } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { documentFiles, documents, findVisible, PROVIDER } from "../repository.ts";
 
 const MAX_DOCUMENTS = 20;
-/** Nothing executable, no archives. */
-const TYPES: readonly string[] = [
+/** The media types that a provider's document may have. Executable files and archives are deliberately not allowed. */
+const ALLOWED_MEDIA_TYPES: readonly string[] = [
   "application/pdf",
   "image/jpeg",
   "image/png",
   "image/webp",
 ];
 
-/** Visible to the provider and the managers who decide. @throws NotFoundError */
-const providerFor = (db: Db, id: string, actor: Actor): Promise<ProviderDoc> =>
+/**
+ * Loads a provider whose documents the caller may see. The caller must be that provider, a manager of a building that
+ * the provider has applied to, or an administrator.
+ * @throws NotFoundError for any other caller
+ */
+const loadPermittedProvider = (db: Db, id: string, actor: Actor): Promise<ProviderDoc> =>
   findVisible(
     db,
     PROVIDER,
     id,
-    (provider) => isOwner(provider, actor) || isJudge(provider, actor),
+    (provider) => isOwner(provider, actor) || canManageProvider(provider, actor),
   );
 
 export const createDocument = implement("marketplace.createDocument", async (context) => {
   const { params, actor, store, now, upload } = context;
   const { id: providerId, kind, name = kind, sha256 } = params;
   if (!upload || !sha256) throw new MalformedUploadError();
-  checkOwner(await providerFor(store.db, providerId, actor), actor);
+  checkOwner(await loadPermittedProvider(store.db, providerId, actor), actor);
   const expiresAt = params.expiresAt === undefined ? null : new Date(params.expiresAt);
   if (expiresAt && expiresAt <= now) throw new DocumentExpiredError();
   const content = await readAll(upload);
-  const found = await typeOf(content);
-  if (!found || !TYPES.includes(found.mime)) throw new DocumentTypeError(found?.mime);
+  const fileType = await typeOf(content);
+  if (!fileType || !ALLOWED_MEDIA_TYPES.includes(fileType.mime))
+    throw new DocumentTypeError(fileType?.mime);
   const _id = newId();
   const file = {
     name,
-    type: found.mime,
-    extension: found.ext,
+    type: fileType.mime,
+    extension: fileType.ext,
     bytes: content.length,
     sha256,
   };
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
-  const document: DocumentDoc = { _id, providerId, kind, ...file, expiresAt, ...stamp };
+  const initialFields = { version: 1, createdAt: now, updatedAt: now };
+  const document: DocumentDoc = {
+    _id,
+    providerId,
+    kind,
+    ...file,
+    expiresAt,
+    ...initialFields,
+  };
   return store.inTransaction(async (tx) => {
     const limit = { collection: documents, per: { providerId }, most: MAX_DOCUMENTS };
     if (!(await hasRoom(tx, limit))) throw new TooManyDocumentsError(MAX_DOCUMENTS);
@@ -70,7 +82,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
 export const listDocuments = implement(
   "marketplace.listDocuments",
   async ({ params, actor, store: { db } }) => {
-    const { _id: providerId } = await providerFor(db, params.id, actor);
+    const { _id: providerId } = await loadPermittedProvider(db, params.id, actor);
     return findPage(documents(db), { providerId }, params, viewDocument);
   },
 );
@@ -78,10 +90,11 @@ export const listDocuments = implement(
 export const getDocument = implement(
   "marketplace.getDocument",
   async ({ params, actor, store: { db }, sendFile }) => {
-    const { _id: providerId } = await providerFor(db, params.id, actor);
+    const { _id: providerId } = await loadPermittedProvider(db, params.id, actor);
     const document = await documents(db).findOne({ _id: params.documentId, providerId });
     if (!document) throw new NotFoundError("The document");
-    // The detected type, regardless of the name.
+    // The download's extension and media type are those detected from the content, because the uploaded name could be
+    // misleading.
     sendFile({
       name: `${document.kind}.${document.extension}`,
       type: document.type,
@@ -95,7 +108,7 @@ export const deleteDocument = implement(
   "marketplace.deleteDocument",
   async ({ params, actor, store }) => {
     const { id: providerId, documentId: _id } = params;
-    checkOwner(await providerFor(store.db, providerId, actor), actor);
+    checkOwner(await loadPermittedProvider(store.db, providerId, actor), actor);
     return store.inTransaction(async (tx) => {
       const { deletedCount } = await documents(tx).deleteOne({ _id, providerId });
       if (deletedCount === 0) throw new NotFoundError("The document");

@@ -1,15 +1,15 @@
-/** Declines or withdraws a quote. */
+/** Actions with which the customer or the provider declines or withdraws a quote. */
 import { implement } from "#shared/domain/implement";
 import { changeQuote } from "../quotes/act.ts";
 import { decline, withdraw } from "../quotes/decisions.ts";
-import { publishQuoteStep } from "../quotes/events.ts";
+import { publishQuoteTransition } from "../quotes/events.ts";
 
 export const declineQuote = implement("marketplace.declineQuote", (context) =>
   changeQuote(context, {
     decide: (quote, side, now) =>
       decline(quote, side, context.params.reason ?? null, now),
     tell: (tx, before, after) =>
-      publishQuoteStep(tx, before, after, context.actor.userId),
+      publishQuoteTransition(tx, before, after, context.actor.userId),
   }),
 );
 
@@ -18,6 +18,6 @@ export const withdrawQuote = implement("marketplace.withdrawQuote", (context) =>
     decide: (quote, side, now) =>
       withdraw(quote, side, context.params.reason ?? null, now),
     tell: (tx, before, after) =>
-      publishQuoteStep(tx, before, after, context.actor.userId),
+      publishQuoteTransition(tx, before, after, context.actor.userId),
   }),
 );

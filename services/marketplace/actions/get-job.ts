@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { loadHistory } from "../history.ts";
-import { contactFor } from "../jobs/contact.ts";
+import { loadContact } from "../jobs/contact.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
 import { findVisible, JOB } from "../repository.ts";
 
@@ -8,7 +8,7 @@ export const getJob = implement("marketplace.getJob", async (context) => {
   const { params, actor, store, call } = context;
   const job = await findVisible(store.db, JOB, params.id, (doc) => canSee(doc, actor));
   return {
-    ...viewJob(job, actor, await contactFor(job, context)),
+    ...viewJob(job, actor, await loadContact(job, context)),
     ...(await loadHistory(store.db, call, job, actor)),
   };
 });

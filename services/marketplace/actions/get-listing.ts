@@ -1,8 +1,8 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { canSee, viewListing } from "../listings/model.ts";
-import { coversOf } from "../listings/photos.ts";
-import { findStandIn } from "../listings/stand-in.ts";
+import { loadCoverUrls } from "../listings/photos.ts";
+import { findPlaceholderListing } from "../listings/stand-in.ts";
 import { listings } from "../repository.ts";
 
 export const getListing = implement(
@@ -10,9 +10,9 @@ export const getListing = implement(
   async ({ params, actor, store: { db }, now }) => {
     const listing =
       (await listings(db).findOne({ _id: params.id })) ??
-      (await findStandIn(db, params.id));
+      (await findPlaceholderListing(db, params.id));
     if (!listing || !canSee(listing, actor)) throw new NotFoundError("The listing");
-    const cover = await coversOf(db, now, [params.id]);
-    return { ...viewListing(listing, actor), coverUrl: cover(params.id) };
+    const getCoverUrl = await loadCoverUrls(db, now, [params.id]);
+    return { ...viewListing(listing, actor), coverUrl: getCoverUrl(params.id) };
   },
 );

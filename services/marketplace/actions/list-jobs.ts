@@ -4,23 +4,27 @@ import { customerFilters } from "#shared/access/rights";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { ENDED, type JobDoc, viewJob } from "../jobs/model.ts";
+import { ENDED_STATUSES, type JobDoc, viewJob } from "../jobs/model.ts";
 import { jobs } from "../repository.ts";
 
 export const listJobs = implement("marketplace.listJobs", ({ params, actor, store }) => {
   const { buildingId, status, open } = params;
   const filter: Filter<JobDoc> = {
-    ...visible(actor, buildingId),
+    ...buildAccessFilter(actor, buildingId),
     ...(status !== undefined && { status }),
     ...(open !== undefined && {
-      $and: [{ status: open ? { $nin: ENDED } : { $in: ENDED } }],
+      $and: [{ status: open ? { $nin: ENDED_STATUSES } : { $in: ENDED_STATUSES } }],
     }),
   };
   return findPage(jobs(store.db), filter, params, (job) => viewJob(job, actor));
 });
 
-/** The permission filter of the query. @throws NotFoundError unless the caller manages the building */
-function visible(actor: Actor, buildingId: string | undefined): Filter<JobDoc> {
+/**
+ * Builds the filter for the jobs that the caller may list: their jobs as customer or provider, or all jobs of the given
+ * building.
+ * @throws NotFoundError if the caller doesn't manage the given building
+ */
+function buildAccessFilter(actor: Actor, buildingId: string | undefined): Filter<JobDoc> {
   if (buildingId === undefined)
     return { $or: [...customerFilters(actor), { providerUserId: actor.userId }] };
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");

@@ -3,8 +3,8 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type ListingDoc, placesOf, viewListing } from "../listings/model.ts";
-import { coversOf } from "../listings/photos.ts";
+import { type ListingDoc, listMemberBuildings, viewListing } from "../listings/model.ts";
+import { loadCoverUrls } from "../listings/photos.ts";
 import { listings } from "../repository.ts";
 
 export const listListings = implement(
@@ -15,47 +15,63 @@ export const listListings = implement(
       ...(category !== undefined && { category }),
       ...(providerId !== undefined && { providerId }),
       ...(hidden
-        ? toApprove(actor, buildingId)
-        : visible(actor, buildingId, providerId !== undefined)),
+        ? buildHiddenFilter(actor, buildingId)
+        : buildAccessFilter(actor, buildingId, providerId !== undefined)),
     };
     const { items, ...page } = await findPage(listings(db), filter, params, (doc) =>
       viewListing(doc, actor),
     );
-    const cover = await coversOf(
+    const getCoverUrl = await loadCoverUrls(
       db,
       now,
       items.map(({ id }) => id),
     );
-    return { ...page, items: items.map((one) => ({ ...one, coverUrl: cover(one.id) })) };
+    return {
+      ...page,
+      items: items.map((listing) => ({ ...listing, coverUrl: getCoverUrl(listing.id) })),
+    };
   },
 );
 
-/** Providers see all their own listings. @throws NotFoundError unless it is one of the caller's buildings */
-function visible(
+/**
+ * Builds the filter for the listings that are available in the given building, or in any of the caller's buildings.
+ * @param includeOwn true to also match the caller's own listings, whatever their status, if no building is given
+ * @throws NotFoundError if the caller doesn't belong to the given building
+ */
+function buildAccessFilter(
   actor: Actor,
   buildingId: string | undefined,
-  ofProvider: boolean,
+  includeOwn: boolean,
 ): Filter<ListingDoc> {
   if (buildingId !== undefined) {
     if (!belongsTo(actor, buildingId)) throw new NotFoundError("The building");
     return { openIn: buildingId };
   }
-  const places = placesOf(actor);
-  const open: Filter<ListingDoc> =
-    places === undefined
+  const buildingIds = listMemberBuildings(actor);
+  const availableFilter: Filter<ListingDoc> =
+    buildingIds === undefined
       ? { "openIn.0": { $exists: true } }
-      : { openIn: { $in: places } };
-  return ofProvider ? { $or: [open, { userId: actor.userId }] } : open;
+      : { openIn: { $in: buildingIds } };
+  return includeOwn
+    ? { $or: [availableFilter, { userId: actor.userId }] }
+    : availableFilter;
 }
 
-/** For anybody but managers and administrators, nothing fits. */
-function toApprove(actor: Actor, buildingId: string | undefined): Filter<ListingDoc> {
-  const places = buildingId === undefined ? placesOf(actor) : [buildingId];
+/**
+ * Builds the filter for the listings that AI moderation has hidden in the buildings that the caller manages. For a
+ * caller who is neither a manager nor an administrator, the filter matches nothing.
+ */
+function buildHiddenFilter(
+  actor: Actor,
+  buildingId: string | undefined,
+): Filter<ListingDoc> {
+  const buildingIds =
+    buildingId === undefined ? listMemberBuildings(actor) : [buildingId];
   return {
     hidden: true,
     status: { $ne: "closed" },
-    ...(places && {
-      buildingIds: { $in: places.filter((id) => isManagerOf(actor, id)) },
+    ...(buildingIds && {
+      buildingIds: { $in: buildingIds.filter((id) => isManagerOf(actor, id)) },
     }),
   };
 }

@@ -1,25 +1,33 @@
 import { implement } from "#shared/domain/implement";
-import { findUse } from "../jobs/payment.ts";
+import { describePaymentUse } from "../jobs/payment.ts";
 import { jobs, quotes } from "../repository.ts";
 
-/** In a transaction, because a payment changes the quote and its job together. */
+/**
+ * Tells the billing service whether each payment has booked a job. Quotes and jobs are read in one transaction, because
+ * a payment changes both together.
+ */
 export const listPaymentUses = implement(
   "marketplace.listPaymentUses",
   ({ params: { payments, release }, store }) =>
     store.inTransaction(async (tx) => {
       const quoteIds = payments.map(({ subjectId }) => subjectId);
-      const found = await quotes(tx)
+      const paidQuotes = await quotes(tx)
         .find({ _id: { $in: quoteIds } })
         .toArray();
-      const jobIds = found.flatMap(({ jobId }) => jobId ?? []);
-      const current = await jobs(tx)
+      const jobIds = paidQuotes.flatMap(({ jobId }) => jobId ?? []);
+      const currentJobs = await jobs(tx)
         .find({ _id: { $in: jobIds } })
         .toArray();
-      const quoteById = new Map(found.map((quote) => [quote._id, quote]));
-      const jobByQuote = new Map(current.map((job) => [job.quoteId, job]));
+      const quoteById = new Map(paidQuotes.map((quote) => [quote._id, quote]));
+      const jobByQuote = new Map(currentJobs.map((job) => [job.quoteId, job]));
       const uses = [];
       for (const { paymentId, subjectId: _id } of payments) {
-        const use = findUse(quoteById.get(_id), jobByQuote.get(_id), paymentId, tx.now);
+        const use = describePaymentUse(
+          quoteById.get(_id),
+          jobByQuote.get(_id),
+          paymentId,
+          tx.now,
+        );
         if (release && use.bought === "no")
           await quotes(tx).updateOne(
             { _id },

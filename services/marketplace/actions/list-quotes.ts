@@ -2,7 +2,7 @@ import type { Filter } from "mongodb";
 import { customerFilters } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { OPEN, type QuoteDoc, viewQuote } from "../quotes/model.ts";
+import { OPEN_STATUSES, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { quotes } from "../repository.ts";
 
 export const listQuotes = implement(
@@ -10,13 +10,16 @@ export const listQuotes = implement(
   ({ params, actor, store }) => {
     const { status, open, requestId, ticketId } = params;
     const filter: Filter<QuoteDoc> = {
-      // Outside the alternatives, the status would let MongoDB read the quotes of all buildings that have it.
-      $or: [...customerFilters(actor), { providerUserId: actor.userId }].map((whose) => ({
-        ...whose,
-        ...(status !== undefined && { status }),
-      })),
+      // The status is repeated in each `$or` branch. At the top level, MongoDB could choose the status index and scan
+      // the quotes of all buildings.
+      $or: [...customerFilters(actor), { providerUserId: actor.userId }].map(
+        (accessFilter) => ({
+          ...accessFilter,
+          ...(status !== undefined && { status }),
+        }),
+      ),
       ...(open !== undefined && {
-        $and: [{ status: open ? { $in: OPEN } : { $nin: OPEN } }],
+        $and: [{ status: open ? { $in: OPEN_STATUSES } : { $nin: OPEN_STATUSES } }],
       }),
       ...(requestId !== undefined && { requestId }),
       ...(ticketId !== undefined && { ticketId }),

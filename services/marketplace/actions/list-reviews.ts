@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { canSee as canSeeJob } from "../jobs/model.ts";
 import { canSee as canSeeProvider } from "../providers/model.ts";
-import { sideOf } from "../quotes/model.ts";
+import { getActorSide } from "../quotes/model.ts";
 import { findVisible, JOB, PROVIDER, reviews } from "../repository.ts";
 import { type ReviewDoc, viewReview } from "../reviews/model.ts";
 
@@ -13,12 +13,12 @@ export const listJobReviews = implement(
   async ({ params, actor, store: { db } }) => {
     const { id: jobId } = params;
     const job = await findVisible(db, JOB, jobId, (doc) => canSeeJob(doc, actor));
-    const side = sideOf(job, actor);
-    const visible = {
+    const side = getActorSide(job, actor);
+    const filter = {
       jobId,
       $or: [{ status: "shown" as const }, ...(side ? [{ side }] : [])],
     };
-    return findPage(reviews(db), visible, params, viewReview);
+    return findPage(reviews(db), filter, params, viewReview);
   },
 );
 
@@ -29,10 +29,10 @@ export const listProviderReviews = implement(
     const provider = await findVisible(db, PROVIDER, providerId, (doc) =>
       canSeeProvider(doc, actor),
     );
-    const managed = provider.everIds.filter((id) => isManagerOf(actor, id));
-    const wanted: Filter<ReviewDoc> = hidden
-      ? { flagged: true, buildingId: { $in: managed } }
+    const managedIds = provider.everIds.filter((id) => isManagerOf(actor, id));
+    const statusFilter: Filter<ReviewDoc> = hidden
+      ? { flagged: true, buildingId: { $in: managedIds } }
       : { side: "customer", status: "shown" };
-    return findPage(reviews(db), { providerId, ...wanted }, params, viewReview);
+    return findPage(reviews(db), { providerId, ...statusFilter }, params, viewReview);
   },
 );

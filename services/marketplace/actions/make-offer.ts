@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
-import { checkProvider } from "../providers/check.ts";
+import { checkProviderMayWork } from "../providers/check.ts";
 import { changeQuote } from "../quotes/act.ts";
-import { makeCounter, makeOffer as offer } from "../quotes/decisions.ts";
+import { makeCounterOffer, makeOffer as offer } from "../quotes/decisions.ts";
 import { publishCountered, publishOffered } from "../quotes/events.ts";
 
 export const makeOffer = implement("marketplace.makeOffer", (context) =>
   changeQuote(context, {
     only: "provider",
-    check: checkProvider,
+    check: checkProviderMayWork,
     decide: (quote, _, now) => offer(quote, context.params, now),
     tell: (tx, _, after) => publishOffered(tx, after),
   }),
@@ -16,7 +16,7 @@ export const makeOffer = implement("marketplace.makeOffer", (context) =>
 export const counterQuote = implement("marketplace.counterQuote", (context) =>
   changeQuote(context, {
     only: "customer",
-    decide: (quote, _, now) => makeCounter(quote, context.params, now),
+    decide: (quote, _, now) => makeCounterOffer(quote, context.params, now),
     tell: (tx, _, after) => publishCountered(tx, after),
   }),
 );

@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
-import { figuresOf } from "../ops/figures.ts";
+import { loadStatistics } from "../ops/figures.ts";
 
 export const marketplaceState = implement(
   "marketplace.marketplaceState",
-  ({ store, now }) => figuresOf(store.db, now),
+  ({ store, now }) => loadStatistics(store.db, now),
 );

@@ -1,4 +1,4 @@
-/** Photos of a service, visible to everybody who can see it. */
+/** Actions for the photos of a listing. Everybody who can see the listing can see its photos. */
 
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -15,8 +15,8 @@ import { TooManyPhotosError } from "../listings/errors.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import {
   deletePhotos,
-  LINKS,
   MAX_PHOTOS,
+  PHOTO_LINK_PATH,
   type PhotoDoc,
   photos,
   viewPhoto,
@@ -26,45 +26,48 @@ import {
   findVisible,
   LISTING,
   listings,
+  loadForChange,
   type MarketTx,
-  readForChange,
 } from "../repository.ts";
 
-const seenBy = (actor: Actor) => (listing: ListingDoc) => canSee(listing, actor);
+const isVisibleTo = (actor: Actor) => (listing: ListingDoc) => canSee(listing, actor);
 
-/** Stores the file first, outside of the transaction that writes the photo and makes it visible. */
+/**
+ * Adds a photo to a listing. The file is stored first, outside the transaction, and is deleted again if the transaction
+ * that inserts the photo's record fails.
+ */
 export const createPhoto = implement("marketplace.createPhoto", async (context) => {
   const { params, actor, ifMatch, store, now, upload } = context;
   const { id: listingId } = params;
   if (!upload || !params.sha256) throw new MalformedUploadError();
-  const listing = await findVisible(store.db, LISTING, listingId, seenBy(actor));
+  const listing = await findVisible(store.db, LISTING, listingId, isVisibleTo(actor));
   checkOwner(listing, actor);
-  const links = linksOf(LINKS, await fileSecret(store.db), now);
+  const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(store.db), now);
   const _id = newId();
   try {
     const file = await storeFile(store.db, _id, params.name, await readAll(upload));
     if (file.smallBytes === undefined) throw new PictureUnreadableError();
-    const stamp = { version: 1, createdAt: now, updatedAt: now };
+    const initialFields = { version: 1, createdAt: now, updatedAt: now };
     const photo: PhotoDoc = {
       _id,
       listingId,
       providerId: listing.providerId,
       ...file,
-      ...stamp,
+      ...initialFields,
     };
     return await store.inTransaction(async (tx: MarketTx) => {
-      const before = await readForChange(
+      const before = await loadForChange(
         tx,
         LISTING,
         { id: listingId, actor, ifMatch },
         canSee,
       );
       await save(tx, listings, before, {});
-      const all = photos(tx);
+      const photoCollection = photos(tx);
       const limit = { collection: photos, per: { listingId }, most: MAX_PHOTOS };
       if (!(await hasRoom(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
-      await all.insertOne(photo);
-      return viewPhoto(photo, links);
+      await photoCollection.insertOne(photo);
+      return viewPhoto(photo, buildLinks);
     });
   } catch (error) {
     await dropFile(store.db, _id);
@@ -75,10 +78,15 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
 export const listPhotos = implement(
   "marketplace.listPhotos",
   async ({ params, actor, store: { db }, now }) => {
-    const { _id: listingId } = await findVisible(db, LISTING, params.id, seenBy(actor));
-    const links = linksOf(LINKS, await fileSecret(db), now);
+    const { _id: listingId } = await findVisible(
+      db,
+      LISTING,
+      params.id,
+      isVisibleTo(actor),
+    );
+    const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(db), now);
     return findPage(photos(db), { listingId }, params, (photo) =>
-      viewPhoto(photo, links),
+      viewPhoto(photo, buildLinks),
     );
   },
 );
@@ -87,7 +95,10 @@ export const deletePhoto = implement(
   "marketplace.deletePhoto",
   async ({ params, actor, store }) => {
     const { id: listingId, photoId: _id } = params;
-    checkOwner(await findVisible(store.db, LISTING, listingId, seenBy(actor)), actor);
+    checkOwner(
+      await findVisible(store.db, LISTING, listingId, isVisibleTo(actor)),
+      actor,
+    );
     await store.inTransaction(async (tx) => {
       if (!(await photos(tx).findOne({ _id, listingId })))
         throw new NotFoundError("The photo");

@@ -1,23 +1,23 @@
 import { implement } from "#shared/domain/implement";
-import { inTurn } from "../contest.ts";
-import { moveJob as saveMove, stepJob } from "../jobs/change.ts";
-import { contactFor } from "../jobs/contact.ts";
+import { inSerialTransaction } from "../contest.ts";
+import { saveJobTransition, saveMove } from "../jobs/change.ts";
+import { loadContact } from "../jobs/contact.ts";
 import { move, previewCancel, transition } from "../jobs/decisions.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
-import { findVisible, JOB, readForChange } from "../repository.ts";
+import { findVisible, JOB, loadForChange } from "../repository.ts";
 
 export const transitionJob = implement("marketplace.transitionJob", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, ...asked } = params;
-  // Read before the transaction, which may run several times.
-  const contact = await contactFor(
+  const { id, ...transitionParams } = params;
+  // The contact details come from other services, so they are loaded before the transaction, which may be retried.
+  const contact = await loadContact(
     await findVisible(store.db, JOB, id, (job) => canSee(job, actor)),
     context,
   );
-  return inTurn(store, id, async (tx) => {
-    const before = await readForChange(tx, JOB, { id, actor, ifMatch }, canSee);
-    const after = transition(before, asked, actor, tx.now);
-    await stepJob(tx, before, after, actor.userId);
+  return inSerialTransaction(store, id, async (tx) => {
+    const before = await loadForChange(tx, JOB, { id, actor, ifMatch }, canSee);
+    const after = transition(before, transitionParams, actor, tx.now);
+    await saveJobTransition(tx, before, after, actor.userId);
     return viewJob(after, actor, contact);
   });
 });
@@ -25,14 +25,14 @@ export const transitionJob = implement("marketplace.transitionJob", async (conte
 export const moveJob = implement("marketplace.moveJob", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, from, to } = params;
-  const contact = await contactFor(
+  const contact = await loadContact(
     await findVisible(store.db, JOB, id, (job) => canSee(job, actor)),
     context,
   );
-  return inTurn(store, id, async (tx) => {
-    const before = await readForChange(tx, JOB, { id, actor, ifMatch }, canSee);
-    const asked = { from: new Date(from), to: new Date(to) };
-    const after = move(before, asked, actor, tx.now);
+  return inSerialTransaction(store, id, async (tx) => {
+    const before = await loadForChange(tx, JOB, { id, actor, ifMatch }, canSee);
+    const newHours = { from: new Date(from), to: new Date(to) };
+    const after = move(before, newHours, actor, tx.now);
     await saveMove(tx, after, actor.userId);
     return viewJob(after, actor, contact);
   });

@@ -1,8 +1,8 @@
-/** Changes that providers make to their own profile. */
+/** Actions with which providers change their own profile, and submit it for verification. */
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { changeProvider } from "../providers/change.ts";
-import { changeProfile, checkOwner, submit } from "../providers/model.ts";
+import { changeProfile, checkOwner, submitForReview } from "../providers/model.ts";
 
 export const updateProvider = implement("marketplace.updateProvider", async (context) => {
   const { id: _, ...changes } = context.params;
@@ -16,6 +16,6 @@ export const updateProvider = implement("marketplace.updateProvider", async (con
 export const submitProvider = implement("marketplace.submitProvider", (context) =>
   changeProvider(context, (provider, now) => {
     checkOwner(provider, context.actor);
-    return submit(provider, now);
+    return submitForReview(provider, now);
   }),
 );

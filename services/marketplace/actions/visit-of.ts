@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { ENDED } from "../jobs/model.ts";
+import { ENDED_STATUSES } from "../jobs/model.ts";
 import { findVisible, JOB } from "../repository.ts";
 
 export const visitOf = implement("marketplace.visitOf", async ({ params, store }) => {
@@ -9,6 +9,6 @@ export const visitOf = implement("marketplace.visitOf", async ({ params, store }
     startsAt: job.from.toISOString(),
     endsAt: job.to.toISOString(),
     isOff: job.status === "cancelled",
-    isOpen: !ENDED.includes(job.status),
+    isOpen: !ENDED_STATUSES.includes(job.status),
   };
 });

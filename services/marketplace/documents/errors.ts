@@ -2,8 +2,8 @@ import { at, conflict, invalid } from "#backbone/basics";
 
 export const DocumentTypeError = invalid(
   "DOCUMENT_TYPE",
-  (found: string | undefined) =>
-    `Documents must be PDF, JPEG, PNG or WebP files; this is ${found ?? "another type"}.`,
+  (detectedType: string | undefined) =>
+    `Documents must be PDF, JPEG, PNG or WebP files; this is ${detectedType ?? "another type"}.`,
 );
 export const DocumentExpiredError = invalid(
   "DOCUMENT_EXPIRED",
@@ -12,6 +12,6 @@ export const DocumentExpiredError = invalid(
 );
 export const TooManyDocumentsError = conflict(
   "DOCUMENTS_TOO_MANY",
-  (most: number) =>
-    `A provider can have at most ${most} documents. Delete old ones first.`,
+  (maxDocuments: number) =>
+    `A provider can have at most ${maxDocuments} documents. Delete old ones first.`,
 );

@@ -1,17 +1,20 @@
-/** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
+/**
+ * The timer for a provider's document, such as proof of insurance. It reminds the provider 30 days before the document
+ * expires, and suspends the provider on expiry. Neither happens if a newer document has replaced the document.
+ */
 
 import { type JobKind, untilDone } from "#backbone";
 import { fillReason, REASONS } from "#shared/reasons";
 import { saveProvider } from "../providers/events.ts";
-import { object } from "../providers/model.ts";
+import { addObjections } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { documents, type MarketTx, providers } from "../repository.ts";
-import { SYSTEM } from "../system.ts";
-import { type DocumentDoc, dueOf, isReplaced } from "./model.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
+import { computeTimerDate, type DocumentDoc, isReplaced } from "./model.ts";
 
-const KIND = "document";
+const DOCUMENT_TIMER_JOB = "document";
 
-interface Data {
+interface TimerData {
   documentId: string;
 }
 
@@ -19,27 +22,27 @@ export async function setDocumentTimer(
   tx: MarketTx,
   document: DocumentDoc,
 ): Promise<void> {
-  const dueAt = dueOf(document, tx.now);
+  const dueAt = computeTimerDate(document, tx.now);
   if (dueAt)
     await tx.reschedule({
-      kind: KIND,
+      kind: DOCUMENT_TIMER_JOB,
       key: document._id,
       data: { documentId: document._id },
       dueAt,
     });
 }
 
-export const documentDue: JobKind<"marketplace", Data> = {
-  kind: KIND,
+export const documentTimerJob: JobKind<"marketplace", TimerData> = {
+  kind: DOCUMENT_TIMER_JOB,
   run:
     async ({ data }) =>
     async (tx) => {
       const document = await documents(tx).findOne({ _id: data.documentId });
       if (!document?.expiresAt) return;
       const { providerId, expiresAt } = document;
-      const all = await documents(tx).find({ providerId }).toArray();
+      const providerDocuments = await documents(tx).find({ providerId }).toArray();
       const provider = await providers(tx).findOne({ _id: providerId });
-      if (!provider || isReplaced(document, all)) return;
+      if (!provider || isReplaced(document, providerDocuments)) return;
       if (expiresAt > tx.now) {
         publishExpiring(tx, provider, document, expiresAt);
         await setDocumentTimer(tx, document);
@@ -48,8 +51,13 @@ export const documentDue: JobKind<"marketplace", Data> = {
         await saveProvider(
           tx,
           provider,
-          object(provider, provider.buildingIds, { status: "suspended", reason }, tx.now),
-          SYSTEM,
+          addObjections(
+            provider,
+            provider.buildingIds,
+            { status: "suspended", reason },
+            tx.now,
+          ),
+          SYSTEM_ACTOR_ID,
         );
       }
     },
@@ -63,12 +71,12 @@ function publishExpiring(
   expiresAt: Date,
 ): void {
   const { _id: providerId, userId } = provider;
-  const about = {
+  const payload = {
     documentId: _id,
     providerId,
     userId,
     name,
     expiresAt: expiresAt.toISOString(),
   };
-  tx.publish("provider_document.expiring", about, { aggregateId: _id });
+  tx.publish("provider_document.expiring", payload, { aggregateId: _id });
 }

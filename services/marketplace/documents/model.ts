@@ -1,4 +1,4 @@
-/** Documents of providers, and the rules for their expiry. */
+/** The stored type of a provider's document, such as proof of insurance, and the rules for its expiry. */
 import type { Static } from "typebox";
 import { DAY_MS, earlier } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
@@ -12,27 +12,33 @@ export interface DocumentDoc extends ResourceDoc {
   type: string;
   extension: string;
   bytes: number;
-  /** Hexadecimal. */
+  /** The SHA-256 hash of the file, in hexadecimal. */
   sha256: string;
-  /** null: it does not expire. */
+  /** When the document expires, or null if it never expires. */
   expiresAt: Date | null;
 }
 
-const WARN_DAYS = 30;
+const REMINDER_DAYS = 30;
 
-/** The next time at which something must be done. undefined: never. */
-export function dueOf(
+/**
+ * Returns when the document's timer must run next: 30 days before the expiry for the reminder, and then at the expiry.
+ * Returns undefined if the document never expires.
+ */
+export function computeTimerDate(
   { expiresAt }: Pick<DocumentDoc, "expiresAt">,
   now: Date,
 ): Date | undefined {
   if (!expiresAt) return undefined;
-  const warnAt = earlier(expiresAt, WARN_DAYS * DAY_MS);
-  return warnAt > now ? warnAt : expiresAt;
+  const remindAt = earlier(expiresAt, REMINDER_DAYS * DAY_MS);
+  return remindAt > now ? remindAt : expiresAt;
 }
 
-/** A document of the same kind with a later expiry replaces it. */
-export const isReplaced = (document: DocumentDoc, all: readonly DocumentDoc[]): boolean =>
-  all.some(
+/** Returns whether the provider has another document of the same kind that expires later, or never. */
+export const isReplaced = (
+  document: DocumentDoc,
+  providerDocuments: readonly DocumentDoc[],
+): boolean =>
+  providerDocuments.some(
     ({ _id, kind, expiresAt }) =>
       _id !== document._id &&
       kind === document.kind &&

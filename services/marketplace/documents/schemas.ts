@@ -1,4 +1,4 @@
-/** Schemas for providers' documents. */
+/** Schemas for the documents that providers upload, such as a trade licence or proof of insurance. */
 
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";

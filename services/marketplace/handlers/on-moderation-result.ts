@@ -1,21 +1,21 @@
 import type { HandlersOf } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { publishListing, publishVisibility } from "../listings/events.ts";
-import { doubt } from "../listings/model.ts";
+import { hideFlaggedListing } from "../listings/model.ts";
 import { listings, type MarketTx, providers, reviews } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
-import { doubt as doubtReview } from "../reviews/model.ts";
-import { refreshStars } from "../reviews/stars.ts";
-import { SYSTEM } from "../system.ts";
+import { flagReview as doubtReview } from "../reviews/model.ts";
+import { recomputeRating } from "../reviews/stars.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
 
 async function hideListing(tx: MarketTx, _id: string, revision: number): Promise<void> {
   const before = await listings(tx).findOne({ _id });
   const provider = before && (await providers(tx).findOne({ _id: before.providerId }));
-  const after = provider && doubt(before, provider, revision, tx.now);
+  const after = provider && hideFlaggedListing(before, provider, revision, tx.now);
   if (!after) return;
   await overwrite(tx, listings, after);
   publishListing(tx, before, after);
-  publishVisibility(tx, after, SYSTEM);
+  publishVisibility(tx, after, SYSTEM_ACTOR_ID);
 }
 
 async function hideReview(tx: MarketTx, _id: string): Promise<void> {
@@ -23,12 +23,15 @@ async function hideReview(tx: MarketTx, _id: string): Promise<void> {
   if (!before || before.flagged) return;
   const after = doubtReview(before, tx.now);
   await overwrite(tx, reviews, after);
-  await publishReviewVisibility(tx, after, SYSTEM);
-  if (before.status === "shown") await refreshStars(tx, before.providerId);
+  await publishReviewVisibility(tx, after, SYSTEM_ACTOR_ID);
+  if (before.status === "shown") await recomputeRating(tx, before.providerId);
 }
 
 export const onModerationResult = {
-  /** Applies AI results, which can hide a text until a manager decides. */
+  /**
+   * Hides a listing or review that AI moderation has flagged, until a manager approves it. An `advisory` result is only
+   * a recommendation, so it hides nothing.
+   */
   "ai.moderation_result": {
     when: ({ flagged, advisory }) => flagged && !advisory,
     handle: async ({ payload }, tx) => {

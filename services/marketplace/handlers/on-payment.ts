@@ -1,73 +1,105 @@
-/** Updates jobs when their payment changes. Payments for bookings and invoices are ignored. */
+/**
+ * Handlers that update a job when its payment starts, succeeds, fails, is disputed or is refunded. Payments for
+ * anything but a quote are ignored.
+ */
 
 import type { HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { save } from "#shared/mongo/save";
 import { REASONS } from "#shared/reasons";
-import { stepJob } from "../jobs/change.ts";
+import { saveJobTransition } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
-import { hasBegunUnpaid, type JobDoc } from "../jobs/model.ts";
-import { waitsFor } from "../jobs/payment.ts";
-import { objectionIn } from "../providers/objections.ts";
+import { isTooLateToBook, type JobDoc } from "../jobs/model.ts";
+import { isAwaitingPayment } from "../jobs/payment.ts";
+import { findObjection } from "../providers/objections.ts";
 import { jobs, type MarketTx, providers, quotes } from "../repository.ts";
-import { SYSTEM } from "../system.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
 
-type Paid = PayloadOf<"payment.succeeded">;
+type SucceededPayment = PayloadOf<"payment.succeeded">;
 
-const isOurs = ({ subject }: Pick<Paid, "subject">): boolean => subject.type === "quote";
+const isForQuote = ({ subject }: Pick<SucceededPayment, "subject">): boolean =>
+  subject.type === "quote";
 
-/** The job that waits for this payment. An accepted quote has one at a time. */
-async function waitingFor(
+/** Finds the job that is waiting for this payment, or returns null. A quote has at most one unpaid job at a time. */
+async function findJobAwaitingPayment(
   tx: MarketTx,
-  { subject, paymentId }: Pick<Paid, "subject" | "paymentId">,
+  { subject, paymentId }: Pick<SucceededPayment, "subject" | "paymentId">,
 ) {
   const job = await jobs(tx).findOne({ quoteId: subject.id, status: "payment_pending" });
   const quote = job && (await quotes(tx).findOne({ _id: subject.id }));
-  return quote && waitsFor(quote, job, paymentId) ? job : null;
+  return quote && isAwaitingPayment(quote, job, paymentId) ? job : null;
 }
 
-/** An offer can be accepted again, while events of its earlier payment are on their way. Each payment ends with its job's hold. */
-const isEarlier = (job: JobDoc, { expiresAt }: { expiresAt?: string | null }): boolean =>
+/**
+ * Returns whether a payment event belongs to an earlier job of the same quote. This happens if the customer accepts the
+ * offer again while events of the first payment are still on their way. A payment expires at its own job's `payBefore`,
+ * so a different `expiresAt` identifies an earlier payment.
+ */
+const isFromEarlierAttempt = (
+  job: JobDoc,
+  { expiresAt }: { expiresAt?: string | null },
+): boolean =>
   job.paymentId === null && !!expiresAt && expiresAt !== job.payBefore?.toISOString();
 
-/** Why a job that was paid in time can't be booked. */
-async function findObstacle(tx: MarketTx, job: JobDoc): Promise<string | undefined> {
+/** Returns the reason why a job can't be booked although it was paid in time, or undefined if the job can be booked. */
+async function findRefusalReason(tx: MarketTx, job: JobDoc): Promise<string | undefined> {
   const provider = await providers(tx).findOne({ _id: job.providerId });
-  if (provider?.status !== "verified" || objectionIn(provider, job.buildingId))
+  if (provider?.status !== "verified" || findObjection(provider, job.buildingId))
     return REASONS.providerUnavailable;
-  // The hold waits for the payment's event, which a pause or an outage may delay.
-  return hasBegunUnpaid(job, tx.now) ? REASONS.notConfirmedInTime : undefined;
+  // An outage or a paused consumer can delay the payment's event until after the work should have begun.
+  return isTooLateToBook(job, tx.now) ? REASONS.notConfirmedInTime : undefined;
 }
 
-/** If the payment event is repeated, the first one was used. */
-async function rejectUnexpected(tx: MarketTx, paid: Paid): Promise<void> {
-  const quote = await quotes(tx).findOne({ _id: paid.subject.id });
+/**
+ * Publishes `job.refused` for a payment that no job is waiting for, so that the billing service refunds it. If the
+ * quote is already booked, the reason is that it has been paid before. Otherwise the payment came too late.
+ */
+async function refuseUnexpectedPayment(
+  tx: MarketTx,
+  payment: SucceededPayment,
+): Promise<void> {
+  const quote = await quotes(tx).findOne({ _id: payment.subject.id });
   const reason = quote?.booked ? REASONS.paidAlready : REASONS.paidTooLate;
-  publishRefused(tx, paid, reason, quote?.releasedPaymentIds?.includes(paid.paymentId));
+  publishRefused(
+    tx,
+    payment,
+    reason,
+    quote?.releasedPaymentIds?.includes(payment.paymentId),
+  );
 }
 
 export const onPayment = {
   "payment.initiated": {
-    when: isOurs,
+    when: isForQuote,
     handle: async ({ payload }, tx) => {
-      const job = await waitingFor(tx, payload);
-      if (!job || job.paymentId !== null || isEarlier(job, payload)) return;
+      const job = await findJobAwaitingPayment(tx, payload);
+      if (!job || job.paymentId !== null || isFromEarlierAttempt(job, payload)) return;
       await save(tx, jobs, job, { paymentId: payload.paymentId });
     },
   },
   "payment.succeeded": {
-    when: isOurs,
+    when: isForQuote,
     handle: async ({ payload }, tx) => {
-      const job = await waitingFor(tx, payload);
+      const job = await findJobAwaitingPayment(tx, payload);
       if (!job || job.amount !== payload.amount || job.currency !== payload.currency)
-        return rejectUnexpected(tx, payload);
-      const reason = await findObstacle(tx, job);
+        return refuseUnexpectedPayment(tx, payload);
+      const reason = await findRefusalReason(tx, job);
       if (reason) {
-        await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
+        await saveJobTransition(
+          tx,
+          job,
+          cancel(job, "provider", reason, tx.now),
+          SYSTEM_ACTOR_ID,
+        );
         return publishRefused(tx, payload, reason);
       }
-      await stepJob(tx, job, book(job, payload.paymentId, tx.now), SYSTEM);
+      await saveJobTransition(
+        tx,
+        job,
+        book(job, payload.paymentId, tx.now),
+        SYSTEM_ACTOR_ID,
+      );
       const quote = await quotes(tx).findOne({ _id: job.quoteId });
       if (quote)
         await save(tx, quotes, quote, {
@@ -77,15 +109,20 @@ export const onPayment = {
     },
   },
   "payment.failed": {
-    when: isOurs,
+    when: isForQuote,
     handle: async ({ payload }, tx) => {
-      const job = await waitingFor(tx, payload);
-      if (job && !isEarlier(job, payload))
-        await stepJob(tx, job, cancel(job, "customer", payload.reason, tx.now), SYSTEM);
+      const job = await findJobAwaitingPayment(tx, payload);
+      if (job && !isFromEarlierAttempt(job, payload))
+        await saveJobTransition(
+          tx,
+          job,
+          cancel(job, "customer", payload.reason, tx.now),
+          SYSTEM_ACTOR_ID,
+        );
     },
   },
   "payment.disputed": {
-    when: isOurs,
+    when: isForQuote,
     handle: async ({ payload }, tx) => {
       const { subject, paymentId, status: chargeback } = payload;
       const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });
@@ -93,7 +130,7 @@ export const onPayment = {
     },
   },
   "refund.issued": {
-    when: isOurs,
+    when: isForQuote,
     handle: async ({ payload }, tx) => {
       const { subject, paymentId, amount } = payload;
       const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });

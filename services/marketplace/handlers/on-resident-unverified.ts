@@ -1,27 +1,27 @@
 import type { HandlersOf } from "#backbone";
 import { REASONS } from "#shared/reasons";
-import { endAffairs, PRIVATE } from "../leaving.ts";
+import { cancelOpenOrders, PRIVATE_ORDERS } from "../leaving.ts";
 import { jobs, quotes } from "../repository.ts";
 
 export const onResidentUnverified = {
   /**
-   * Cancels work that has not begun for somebody who has moved out, unless they still live in another unit of the
-   * building.
+   * When a resident moves out, cancels their open quotes and their jobs that have not begun. If the resident still
+   * lives in another unit of the building, the quotes and jobs move to that unit instead.
    */
   "resident.unverified": {
     handle: async ({ payload }, tx, { call }) => {
       const { userId, unitId, buildingId, reason } = payload;
-      // A rejected claim had no jobs.
+      // A person whose residency was rejected has never been a resident, and so has no quotes or jobs.
       if (reason === "rejected") return;
-      const own = { customerId: userId, unitId, buildingId, ...PRIVATE };
+      const ordersOfUnit = { customerId: userId, unitId, buildingId, ...PRIVATE_ORDERS };
       const { unitIds } = await call("residency.homes", { userId, buildingId });
-      // A late event: the person lives there again.
+      // The event is out of date if the person lives in the unit again.
       if (unitIds.includes(unitId)) return;
-      const [other] = unitIds;
-      if (other === undefined)
-        return endAffairs(tx, "customer", own, REASONS.customerMovedOut);
-      await quotes(tx).updateMany(own, { $set: { unitId: other } });
-      await jobs(tx).updateMany(own, { $set: { unitId: other } });
+      const [otherUnitId] = unitIds;
+      if (otherUnitId === undefined)
+        return cancelOpenOrders(tx, "customer", ordersOfUnit, REASONS.customerMovedOut);
+      await quotes(tx).updateMany(ordersOfUnit, { $set: { unitId: otherUnitId } });
+      await jobs(tx).updateMany(ordersOfUnit, { $set: { unitId: otherUnitId } });
     },
     batch: false,
   },

@@ -4,7 +4,10 @@ import { dismiss } from "../providers/model.ts";
 import { providers } from "../repository.ts";
 
 export const onRoleChanged = {
-  /** A tradesperson who is taken off the staff list gets no more requests, as if dismissed here. */
+  /**
+   * When a provider's role in a building is revoked, dismisses the provider there, so that they get no more requests.
+   * The event is ignored if a decision in the marketplace caused the revocation (`followsAdmission`).
+   */
   "user.role_changed": {
     when: ({ role, change, followsAdmission }) =>
       role === "provider" && change === "revoked" && !followsAdmission,
@@ -12,7 +15,7 @@ export const onRoleChanged = {
       const provider = await providers(tx).findOne({ userId });
       if (buildingId === null || provider?.status !== "verified") return;
       if (!provider.admittedIds.includes(buildingId)) return;
-      // A late event: they have the role again.
+      // The event may be out of date, so the provider is dismissed only if they don't have the role again.
       const { allowed } = await call("iam.hasRole", {
         userId,
         buildingId,

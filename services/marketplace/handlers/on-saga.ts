@@ -1,36 +1,45 @@
-/** Carries out operators' interventions in stuck quotes and jobs. */
+/**
+ * Handlers for an operator's decision about a stuck quote or job. `saga.resumed` retries the overdue step, and
+ * `saga.compensated` cancels the order.
+ */
 import type { HandlersOf } from "#backbone";
-import { setJobTimer, stepJob } from "../jobs/change.ts";
-import { undo } from "../jobs/decisions.ts";
-import { stepQuote, stepQuoteIfDue } from "../quotes/change.ts";
-import { abandon } from "../quotes/decisions.ts";
-import { OPEN } from "../quotes/model.ts";
+import { saveJobTransition, setJobTimer } from "../jobs/change.ts";
+import { cancelByOperator } from "../jobs/decisions.ts";
+import { expireQuoteIfDue, saveQuoteTransition } from "../quotes/change.ts";
+import { withdrawAutomatically } from "../quotes/decisions.ts";
+import { OPEN_STATUSES } from "../quotes/model.ts";
 import { jobs, type MarketTx, quotes } from "../repository.ts";
-import { SYSTEM } from "../system.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
 
-const quoteOf = (tx: MarketTx, _id: string) => quotes(tx).findOne({ _id });
+const findQuote = (tx: MarketTx, _id: string) => quotes(tx).findOne({ _id });
 
 export const onSaga = {
   "saga.resumed": async ({ payload: { subject } }, tx) => {
     if (subject.type !== "quote") return;
-    const quote = await quoteOf(tx, subject.id);
+    const quote = await findQuote(tx, subject.id);
     const job = quote?.jobId && (await jobs(tx).findOne({ _id: quote.jobId }));
-    // The timer takes the overdue step, because it first waits for a payment that is on its way.
+    // The job's timer is set again instead of changing the status here, because the timer first waits for a payment
+    // event that may be on its way.
     if (job) await setJobTimer(tx, job);
-    else await stepQuoteIfDue(tx, subject.id);
+    else await expireQuoteIfDue(tx, subject.id);
   },
   "saga.compensated": async ({ payload }, tx) => {
     const { subject, reason } = payload;
     if (subject.type !== "quote") return;
-    const { jobId } = (await quoteOf(tx, subject.id)) ?? {};
+    const { jobId } = (await findQuote(tx, subject.id)) ?? {};
     let job = jobId ? await jobs(tx).findOne({ _id: jobId }) : null;
-    for (const after of job ? undo(job, reason, tx.now) : []) {
-      if (job) await stepJob(tx, job, after, SYSTEM);
+    for (const after of job ? cancelByOperator(job, reason, tx.now) : []) {
+      if (job) await saveJobTransition(tx, job, after, SYSTEM_ACTOR_ID);
       job = after;
     }
-    // An unpaid job reopens its quote.
-    const quote = await quoteOf(tx, subject.id);
-    if (quote && OPEN.includes(quote.status))
-      await stepQuote(tx, quote, abandon(quote, reason, tx.now), SYSTEM);
+    // Cancelling an unpaid job reopens its quote, so the quote is read again and withdrawn if it is open.
+    const quote = await findQuote(tx, subject.id);
+    if (quote && OPEN_STATUSES.includes(quote.status))
+      await saveQuoteTransition(
+        tx,
+        quote,
+        withdrawAutomatically(quote, reason, tx.now),
+        SYSTEM_ACTOR_ID,
+      );
   },
 } satisfies HandlersOf<"marketplace">;

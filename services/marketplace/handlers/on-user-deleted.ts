@@ -2,7 +2,7 @@ import type { HandlersOf } from "#backbone";
 import { blankAnswersWith } from "#backbone/support";
 import { REASONS } from "#shared/reasons";
 import { history } from "../history.ts";
-import { endAffairs, handOver, PRIVATE } from "../leaving.ts";
+import { cancelOpenOrders, disputeStartedJobs, PRIVATE_ORDERS } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
 import { saveProvider } from "../providers/events.ts";
 import { close } from "../providers/model.ts";
@@ -14,36 +14,52 @@ import {
   quotes,
   reviews,
 } from "../repository.ts";
-import { SYSTEM } from "../system.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
 
 export const onUserDeleted = {
-  /** Ends everything that has not begun, and keeps the rest without the person. */
+  /**
+   * Cancels the deleted user's open quotes and their jobs that have not begun, and then erases the user's personal
+   * data. Quotes, jobs and reviews are kept without a link to the user.
+   */
   "user.deleted": async ({ payload: { userId } }, tx) => {
-    await endAffairs(
+    await cancelOpenOrders(
       tx,
       "customer",
-      { customerId: userId, ...PRIVATE },
+      { customerId: userId, ...PRIVATE_ORDERS },
       REASONS.accountDeleted,
     );
-    await endAffairs(tx, "provider", { providerUserId: userId }, REASONS.accountDeleted);
-    await handOver(tx, { providerUserId: userId }, REASONS.accountDeleted);
-    // Erases the person's texts. Amounts and hours remain.
-    const asked = { description: "", reason: null, "counters.$[].message": null };
-    const own = { customerId: userId, ...PRIVATE };
-    await quotes(tx).updateMany(own, { $set: asked });
-    await jobs(tx).updateMany(own, { $set: { reason: null } });
-    // A building's orders keep their texts.
-    const nobody = { $set: { customerId: null, unitId: null } };
-    await quotes(tx).updateMany({ customerId: userId }, nobody);
-    await jobs(tx).updateMany({ customerId: userId }, nobody);
+    await cancelOpenOrders(
+      tx,
+      "provider",
+      { providerUserId: userId },
+      REASONS.accountDeleted,
+    );
+    await disputeStartedJobs(tx, { providerUserId: userId }, REASONS.accountDeleted);
+    // Erases the texts of the user's private orders. Their amounts and hours are kept.
+    const blankCustomerTexts = {
+      description: "",
+      reason: null,
+      "counters.$[].message": null,
+    };
+    const privateOrders = { customerId: userId, ...PRIVATE_ORDERS };
+    await quotes(tx).updateMany(privateOrders, { $set: blankCustomerTexts });
+    await jobs(tx).updateMany(privateOrders, { $set: { reason: null } });
+    // Unlinks the user from all orders. An order that the user placed for a building keeps its texts, because it
+    // belongs to the building.
+    const unlinkCustomer = { $set: { customerId: null, unitId: null } };
+    await quotes(tx).updateMany({ customerId: userId }, unlinkCustomer);
+    await jobs(tx).updateMany({ customerId: userId }, unlinkCustomer);
     await history(tx).updateMany({ actorId: userId }, { $set: { actorId: null } });
-    const offered = {
+    const blankProviderFields = {
       providerUserId: null,
       providerName: "",
       reason: null,
       "offers.$[].message": null,
     };
-    await quotes(tx).updateMany({ providerUserId: userId }, { $set: offered });
+    await quotes(tx).updateMany(
+      { providerUserId: userId },
+      { $set: blankProviderFields },
+    );
     await jobs(tx).updateMany(
       { providerUserId: userId },
       { $set: { providerUserId: null, providerName: "" } },
@@ -51,7 +67,7 @@ export const onUserDeleted = {
     await reviews(tx).updateMany({ authorId: userId }, { $set: { authorId: null } });
     const provider = await providers(tx).findOne({ userId });
     if (!provider) return;
-    await saveProvider(tx, provider, close(provider, tx.now), SYSTEM);
+    await saveProvider(tx, provider, close(provider, tx.now), SYSTEM_ACTOR_ID);
     await blankAnswersWith(tx, userId, [provider._id]);
     await deletePhotos(tx, { providerId: provider._id });
     for (const { _id } of await documents(tx)

@@ -1,10 +1,11 @@
 /**
- * Prevents overlapping jobs of a provider. A job claims every quarter of an hour of its time as a number, and a unique
- * index over (provider, number) refuses a second claim, whatever was checked before.
+ * Prevents overlapping jobs of one provider. Time is divided into numbered slots of 15 minutes, and each job stores a
+ * claim that lists its slots. A unique index on provider and slot rejects a second claim of a slot, even if two
+ * transactions race.
  */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
-import { GRID_MS, type Span } from "../quotes/decisions.ts";
+import { SLOT_MS, type Span } from "../quotes/decisions.ts";
 import { HoursTakenError } from "./errors.ts";
 import type { JobDoc } from "./model.ts";
 
@@ -12,32 +13,36 @@ export const CLAIMS = "claims";
 export const claims = declareCollection<ClaimDoc>(CLAIMS);
 
 export interface ClaimDoc {
-  /** Id of the job. */
+  /** The id of the job that has reserved these 15-minute slots. */
   _id: string;
   providerId: string;
   slots: number[];
-  /** Used by the TTL index, which deletes claims of past jobs. */
+  /** The end of the job. A TTL index deletes the claim one day after this time. */
   to: Date;
 }
 
-/** Numbers of the quarters of an hour since the epoch. */
-export function slotsOf({ from, to }: Span): number[] {
+/** Returns the numbers of the 15-minute slots that a time span covers. Slots are counted from the Unix epoch. */
+export function computeSlots({ from, to }: Span): number[] {
   const [first, end] = [
-    Math.floor(from.getTime() / GRID_MS),
-    Math.ceil(to.getTime() / GRID_MS),
+    Math.floor(from.getTime() / SLOT_MS),
+    Math.ceil(to.getTime() / SLOT_MS),
   ];
   return Array.from({ length: end - first }, (_, index) => first + index);
 }
 
-/** @throws HoursTakenError; a duplicate key if somebody else claims part of them at the same moment */
+/**
+ * Reserves the provider's hours for a job. If another transaction reserves some of the same hours at the same moment,
+ * the unique index makes one of the two transactions fail.
+ * @throws HoursTakenError if another job has already reserved some of the hours
+ */
 export async function claimHours(tx: Tx<"marketplace">, job: JobDoc): Promise<void> {
   const { _id, providerId, to } = job;
-  const slots = slotsOf(job);
-  const taken = await claims(tx).findOne(
+  const slots = computeSlots(job);
+  const conflictingClaim = await claims(tx).findOne(
     { providerId, slots: { $in: slots } },
     { projection: { _id: 1 } },
   );
-  if (taken) throw new HoursTakenError();
+  if (conflictingClaim) throw new HoursTakenError();
   await claims(tx).insertOne({ _id, providerId, slots, to });
 }
 

@@ -1,30 +1,35 @@
-/** Contact details for both sides of a booked job. */
+/** Loads the contact details that the customer and the provider of a booked job see of each other. */
 
 import type { Call, Store } from "#backbone";
 import { can, RIGHTS } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { providers } from "../repository.ts";
-import { type Contact, ENDED, isOn, type JobDoc } from "./model.ts";
+import { type Contact, ENDED_STATUSES, type JobDoc, wasBooked } from "./model.ts";
 
-interface Asker {
+interface CallerContext {
   actor: Actor;
   call: Call;
   store: Store<"marketplace">;
 }
 
-/** The other side's details. null: there is no job yet, or they have left. The provider has them until the job ends. */
-export async function contactFor(
+/**
+ * Loads the customer's contact details if the caller is the provider, and otherwise the provider's details. Returns
+ * null if the job was never booked, or if the other person has left. The provider also gets null once the job has
+ * ended.
+ */
+export async function loadContact(
   job: JobDoc,
-  { actor, call, store }: Asker,
+  { actor, call, store }: CallerContext,
 ): Promise<Contact | null> {
-  if (!isOn(job)) return null;
-  if (job.providerUserId !== actor.userId) return contactOfProvider(job, call, store);
-  const userId = ENDED.includes(job.status)
+  if (!wasBooked(job)) return null;
+  if (job.providerUserId !== actor.userId) return loadProviderContact(job, call, store);
+  const userId = ENDED_STATUSES.includes(job.status)
     ? null
-    : await findContactId(job, actor, call);
+    : await findCustomerContactId(job, actor, call);
   if (userId === null) return null;
   const { buildingId } = job;
-  // Work for the building is not in the home of whoever has ordered it.
+  // Work for the building doesn't take place in the home of the person who ordered it, so that person's unit is not
+  // revealed.
   const unitId = job.forBuilding ? null : job.unitId;
   const { contact, unitName } = await call("residency.contactOf", {
     userId,
@@ -34,8 +39,11 @@ export async function contactFor(
   return contact && { ...contact, ...(unitName && { unitName }) };
 }
 
-/** If whoever ordered for a building no longer works there, it is the manager that the building names. */
-async function findContactId(
+/**
+ * Returns the user whom the provider should contact, which is normally the person who ordered the job. If that person
+ * ordered for a building and has left its staff, returns the building's `managerId` instead.
+ */
+async function findCustomerContactId(
   job: JobDoc,
   actor: Actor,
   call: Call,
@@ -49,7 +57,7 @@ async function findContactId(
   return (await call("residency.getBuilding", { id: buildingId })).managerId;
 }
 
-async function contactOfProvider(
+async function loadProviderContact(
   job: JobDoc,
   call: Call,
   { db }: Store<"marketplace">,

@@ -1,4 +1,4 @@
-/** The contract for jobs and reviews. */
+/** Declares the events and actions for marketplace jobs and their reviews. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -15,7 +15,14 @@ import {
 } from "#shared/fields";
 import { listPaymentUses } from "#shared/payment-use";
 import { ReviewSchema, reviewFields, SideSchema } from "../reviews/schemas.ts";
-import { Actor, Amount, ForBuilding, Person, span, Version } from "../schemas.ts";
+import {
+  Actor,
+  Amount,
+  ForBuilding,
+  timeSpanFields,
+  UserIdOrNull,
+  Version,
+} from "../schemas.ts";
 import {
   CancellationSchema,
   JobSchema,
@@ -23,18 +30,18 @@ import {
   ReceiptSchema,
 } from "./schemas.ts";
 
-const job = {
+const jobFields = {
   jobId: Id,
   quoteId: Id,
   title: Type.String(),
   providerId: Id,
-  providerUserId: Person,
-  customerId: Person,
+  providerUserId: UserIdOrNull,
+  customerId: UserIdOrNull,
   forBuilding: ForBuilding,
   buildingId: Id,
   ticketId: nullable(Id),
 };
-const money = {
+const priceFields = {
   amount: Amount,
   currency: Type.String(),
   commission: Type.Integer({
@@ -42,20 +49,32 @@ const money = {
   }),
 };
 
-const moved = { ...job, startsAt: Time, endsAt: Time, actorId: Actor, version: Version };
+const moveFields = {
+  ...jobFields,
+  startsAt: Time,
+  endsAt: Time,
+  actorId: Actor,
+  version: Version,
+};
 
 export const jobEvents = {
-  "job.booked": event({ ...job, ...span, ...money, paymentId: Id, version: Version }),
-  /** Published for every change of status, including the booking. */
+  "job.booked": event({
+    ...jobFields,
+    ...timeSpanFields,
+    ...priceFields,
+    paymentId: Id,
+    version: Version,
+  }),
+  /** Published for every change of a job's status. When a paid job is booked, `job.booked` is published as well. */
   "job.status_changed": event(
     {
-      ...job,
+      ...jobFields,
       startsAt: Time,
       endsAt: Time,
       from: JobStatusSchema,
       to: JobStatusSchema,
       reason: nullable(Type.String()),
-      ...money,
+      ...priceFields,
       acceptBy: Type.Optional(
         described(Time, "Delivered work counts as accepted from then on."),
       ),
@@ -74,13 +93,14 @@ export const jobEvents = {
     },
     { personal: { of: "customerId", blank: { reason: null } } },
   ),
-  /** A payment arrived for a job that is no longer possible; it is refunded in full. */
-  "job.move_proposed": event(moved),
-  "job.moved": event(moved),
+  /** Published when one side proposes another time for a booked job. `job.moved` follows if the other side accepts. */
+  "job.move_proposed": event(moveFields),
+  "job.moved": event(moveFields),
+  /** Published when a payment has arrived that can't book a job. The billing service refunds the payment in full. */
   "job.refused": event({
     quoteId: Id,
     paymentId: Id,
-    customerId: Person,
+    customerId: UserIdOrNull,
     buildingId: Id,
     amount: Amount,
     currency: Type.String(),
@@ -108,13 +128,13 @@ export const jobEvents = {
     },
     { personal: { of: "authorId", blank: { body: "" } } },
   ),
-  /** AI moderation doubts the text, or a manager has approved it. */
+  /** Published when AI moderation hides a review, and when a manager approves the review. */
   "review.status_changed": event({
     reviewId: Id,
     jobId: Id,
     providerId: Id,
     buildingId: Id,
-    authorId: Person,
+    authorId: UserIdOrNull,
     title: Type.String({ description: "The job's." }),
     from: oneOf("visible", "hidden"),
     to: oneOf("visible", "hidden"),
@@ -175,7 +195,7 @@ export const jobActions = {
     summary:
       "Propose another time for a booked job, or accept the other side's proposal by sending the same hours",
     access: "user",
-    params: { id: Id, ...span },
+    params: { id: Id, ...timeSpanFields },
     result: JobSchema,
     rest: command("/jobs/{id}/move"),
   }),

@@ -1,4 +1,4 @@
-/** Rules for paying, delivering, cancelling and disputing jobs. */
+/** Pure functions for booking, moving, delivering, cancelling and disputing marketplace jobs. */
 
 import { DAY_MS } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -11,119 +11,154 @@ import {
   JobTimeFixedError,
 } from "./errors.ts";
 import {
-  DISPUTE_DAYS,
+  DISPUTE_WINDOW_DAYS,
   type JobDoc,
   type JobStatus,
-  legalSteps,
+  listActorParties,
+  listLegalStatuses,
   type Party,
-  partiesOf,
-  step,
+  withStatus,
 } from "./model.ts";
-import { partOf, refundAt } from "./policy.ts";
+import { computeRefundPercent, computeShare } from "./policy.ts";
 
-/** The payment has arrived. */
+/** Returns the job as booked. Call it when the job's payment has succeeded. */
 export const book = (job: JobDoc, paymentId: string, now: Date): JobDoc =>
-  step(job, "booked", { paymentId, payBefore: null }, now);
+  withStatus(job, "booked", { paymentId, payBefore: null }, now);
 
-/** The building orders it, and pays the provider's invoice afterwards. It takes no commission from itself. */
+/**
+ * Returns the job as booked on account, which means that the building orders now and pays the provider's invoice later.
+ * The commission is 0, because the building would be charging it on its own order.
+ */
 export const bookOnAccount = (job: JobDoc, now: Date): JobDoc =>
-  step(
+  withStatus(
     job,
     "booked",
     { onAccount: true, forBuilding: true, commission: 0, payBefore: null },
     now,
   );
 
-export interface Cancellation {
+export interface CancellationRefund {
   refundPercent: number;
   refundAmount: number;
-  /** When the refund decreases. */
+  /** The time after which a cancellation gets a smaller refund, or null if the refund will not decrease. */
   until: Date | null;
 }
 
-/** The refund for cancelling now. Everything is refunded unless the customer cancels. */
-export function cancellationOf(job: JobDoc, by: Party, now: Date): Cancellation {
+/**
+ * Computes the refund for cancelling the job now. If the customer cancels, the job's cancellation policy applies. If
+ * the provider or a manager cancels, the customer gets the full amount back. An unpaid job has nothing to refund.
+ */
+export function computeRefund(
+  job: JobDoc,
+  cancelledBy: Party,
+  now: Date,
+): CancellationRefund {
   if (job.status === "payment_pending")
     return { refundPercent: 100, refundAmount: 0, until: null };
-  if (by !== "customer")
+  if (cancelledBy !== "customer")
     return { refundPercent: 100, refundAmount: job.amount, until: null };
-  const { percent, until } = refundAt(job.cancellation, job.from, now);
+  const { percent, until } = computeRefundPercent(job.cancellation, job.from, now);
   return {
     refundPercent: percent,
-    refundAmount: partOf(job.amount, percent, 100),
+    refundAmount: computeShare(job.amount, percent, 100),
     until: until ?? null,
   };
 }
 
-/** Cancels a job automatically. @param by the side that caused it */
+/**
+ * Returns the job as cancelled, with the amount to refund. Permissions are not checked here.
+ * @param cancelledBy the party that caused the cancellation, which determines the refund
+ */
 export const cancel = (
   job: JobDoc,
-  by: Party,
+  cancelledBy: Party,
   reason: string | null,
   now: Date,
 ): JobDoc =>
-  step(
+  withStatus(
     job,
     "cancelled",
-    { reason, payBefore: null, refundAmount: cancellationOf(job, by, now).refundAmount },
+    {
+      reason,
+      payBefore: null,
+      refundAmount: computeRefund(job, cancelledBy, now).refundAmount,
+    },
     now,
   );
 
 /**
- * An operator cancels the job with a full refund. Delivered work can't be cancelled, so it is disputed first.
- * @returns the steps in order; empty if the provider has been paid or nothing is left to cancel
+ * Cancels a job with a full refund, on behalf of an operator. A delivered job can't be cancelled directly, so it first
+ * becomes `disputed`.
+ * @returns the job after each change of status, in order, or an empty list if the job is already completed or cancelled
  */
-export function undo(job: JobDoc, reason: string, now: Date): JobDoc[] {
+export function cancelByOperator(job: JobDoc, reason: string, now: Date): JobDoc[] {
   if (job.status === "completed" || job.status === "cancelled") return [];
-  const isOver = job.status === "delivered" || job.status === "changes_requested";
-  const steps = isOver ? [step(job, "disputed", { reason }, now)] : [];
-  return [...steps, cancel(steps[0] ?? job, "manager", reason, now)];
+  const isDelivered = job.status === "delivered" || job.status === "changes_requested";
+  const states = isDelivered ? [withStatus(job, "disputed", { reason }, now)] : [];
+  return [...states, cancel(states[0] ?? job, "manager", reason, now)];
 }
 
-const partyOf = (job: JobDoc, parties: readonly Party[], to: JobStatus): Party => {
-  const legal = legalSteps(job, parties);
-  const party = parties.find((one) => legalSteps(job, [one]).includes(to));
-  if (!party) throw new IllegalJobStepError(job.status, to, legal);
+const findPermittedParty = (
+  job: JobDoc,
+  parties: readonly Party[],
+  to: JobStatus,
+): Party => {
+  const legalStatuses = listLegalStatuses(job, parties);
+  const party = parties.find((candidate) =>
+    listLegalStatuses(job, [candidate]).includes(to),
+  );
+  if (!party) throw new IllegalJobStepError(job.status, to, legalStatuses);
   return party;
 };
 
-/** @throws IllegalJobStepError for people who can't cancel */
-export const previewCancel = (job: JobDoc, actor: Actor, now: Date): Cancellation =>
-  cancellationOf(job, partyOf(job, partiesOf(job, actor), "cancelled"), now);
+/**
+ * Returns the refund that the customer would get if the actor cancelled the job now.
+ * @throws IllegalJobStepError if the actor can't cancel the job
+ */
+export const previewCancel = (job: JobDoc, actor: Actor, now: Date): CancellationRefund =>
+  computeRefund(
+    job,
+    findPermittedParty(job, listActorParties(job, actor), "cancelled"),
+    now,
+  );
 
 /**
- * Both sides name the same hours: the first one proposes them, the second one accepts.
+ * Proposes a new time for a booked job. If the other side has already proposed exactly this time, accepts that proposal
+ * and moves the job instead.
  * @throws JobTimeFixedError, OfferHoursError
  */
 export function move(job: JobDoc, { from, to }: Span, actor: Actor, now: Date): JobDoc {
-  const [by] = partiesOf(job, actor);
-  if (job.status !== "booked" || by === undefined || by === "manager")
+  const [callerSide] = listActorParties(job, actor);
+  if (job.status !== "booked" || callerSide === undefined || callerSide === "manager")
     throw new JobTimeFixedError();
   checkHours({ from, to }, now);
   const { proposal } = job;
   const isAccepted =
     proposal &&
-    proposal.by !== by &&
+    proposal.by !== callerSide &&
     proposal.from.getTime() === from.getTime() &&
     proposal.to.getTime() === to.getTime();
   const changes = isAccepted
     ? { from, to, proposal: null }
-    : { proposal: { from, to, by } };
+    : { proposal: { from, to, by: callerSide } };
   return revise(job, now, changes);
 }
 
-const NEEDS_REASON: readonly JobStatus[] = ["changes_requested", "disputed"];
+const STATUSES_NEEDING_REASON: readonly JobStatus[] = ["changes_requested", "disputed"];
 
-/** @throws IllegalJobStepError, JobReasonMissingError, DisputeTooLateError */
+/**
+ * Returns the job with the status that the actor has requested, after checking that the actor may make this change.
+ * @throws IllegalJobStepError, JobReasonMissingError, DisputeTooLateError
+ */
 export function transition(
   job: JobDoc,
   { to, reason = null }: { to: JobStatus; reason?: string | null },
   actor: Actor,
   now: Date,
 ): JobDoc {
-  const party = partyOf(job, partiesOf(job, actor), to);
-  const isForced = to === "cancelled" && party !== "customer";
-  if (reason === null && (NEEDS_REASON.includes(to) || isForced))
+  const party = findPermittedParty(job, listActorParties(job, actor), to);
+  const isCancelledByOther = to === "cancelled" && party !== "customer";
+  if (reason === null && (STATUSES_NEEDING_REASON.includes(to) || isCancelledByOther))
     throw new JobReasonMissingError(to);
   if (to === "cancelled") return cancel(job, party, reason, now);
   if (job.status === "completed") checkDisputable(job, now);
@@ -132,10 +167,10 @@ export function transition(
     ...(to === "completed" && { completedAt: now }),
     ...(to === "disputed" && job.forBuilding && { disputedById: actor.userId }),
   };
-  return step(job, to, changes, now);
+  return withStatus(job, to, changes, now);
 }
 
 function checkDisputable({ completedAt }: JobDoc, now: Date): void {
-  const until = new Date((completedAt?.getTime() ?? 0) + DISPUTE_DAYS * DAY_MS);
-  if (until <= now) throw new DisputeTooLateError(until.toISOString());
+  const deadline = new Date((completedAt?.getTime() ?? 0) + DISPUTE_WINDOW_DAYS * DAY_MS);
+  if (deadline <= now) throw new DisputeTooLateError(deadline.toISOString());
 }

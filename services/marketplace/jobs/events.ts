@@ -1,12 +1,12 @@
-/** Publishes events of jobs. */
+/** Functions that build the events of marketplace jobs and add them to the transaction's outbox. */
 
 import { DAY_MS, later } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 import { aggregateOf } from "#shared/fields";
 import type { MarketTx } from "../repository.ts";
-import { ACCEPT_DAYS, type JobDoc } from "./model.ts";
+import { AUTO_COMPLETE_DAYS, type JobDoc } from "./model.ts";
 
-const head = (job: JobDoc) => ({
+const buildJobFields = (job: JobDoc) => ({
   jobId: job._id,
   quoteId: job.quoteId,
   title: job.title,
@@ -18,8 +18,8 @@ const head = (job: JobDoc) => ({
   ticketId: job.ticketId,
 });
 
-/** Publishes the change of status and, if it applies, the booking. */
-export function publishJobStep(
+/** Publishes `job.status_changed`. If the job has just been booked with a payment, publishes `job.booked` as well. */
+export function publishJobTransition(
   tx: MarketTx,
   before: JobDoc,
   after: JobDoc,
@@ -28,44 +28,44 @@ export function publishJobStep(
   const { amount, currency, commission, refundAmount, paymentId, reason, version } =
     after;
   const [from, to] = [after.from.toISOString(), after.to.toISOString()];
-  const money = { amount, currency, commission };
-  const steps = { from: before.status, to: after.status, reason, actorId };
-  const told = {
-    ...head(after),
+  const priceFields = { amount, currency, commission };
+  const statusChange = { from: before.status, to: after.status, reason, actorId };
+  const payload = {
+    ...buildJobFields(after),
     startsAt: from,
     endsAt: to,
-    ...steps,
-    ...money,
+    ...statusChange,
+    ...priceFields,
     refundAmount,
     paymentId,
     ...(after.onAccount && { onAccount: true }),
     version,
     ...(after.status === "delivered" && {
-      acceptBy: later(after.stepAt, ACCEPT_DAYS * DAY_MS).toISOString(),
+      acceptBy: later(after.stepAt, AUTO_COMPLETE_DAYS * DAY_MS).toISOString(),
     }),
   };
-  tx.publish("job.status_changed", told, aggregateOf(after));
+  tx.publish("job.status_changed", payload, aggregateOf(after));
   if (after.status !== "booked" || paymentId === null) return;
   tx.publish(
     "job.booked",
-    { ...head(after), from, to, ...money, paymentId, version },
+    { ...buildJobFields(after), from, to, ...priceFields, paymentId, version },
     aggregateOf(after),
   );
 }
 
-/** Another time is proposed, or agreed. */
+/** Publishes `job.move_proposed` if the job has a pending proposal for a new time, and otherwise `job.moved`. */
 export function publishMove(tx: MarketTx, job: JobDoc, actorId: string): void {
   const { proposal, version } = job;
   const { from, to } = proposal ?? job;
   const time = { startsAt: from.toISOString(), endsAt: to.toISOString() };
   tx.publish(
     proposal ? "job.move_proposed" : "job.moved",
-    { ...head(job), ...time, actorId, version },
+    { ...buildJobFields(job), ...time, actorId, version },
     aggregateOf(job),
   );
 }
 
-/** A payment arrived for a job that is no longer possible. */
+/** Publishes `job.refused` for a payment that can't book a job, so that the billing service refunds the payment. */
 export function publishRefused(
   tx: MarketTx,
   payment: PayloadOf<"payment.succeeded">,
@@ -80,7 +80,7 @@ export function publishRefused(
     amount,
     currency,
   } = payment;
-  const about = {
+  const payload = {
     quoteId: subject.id,
     paymentId,
     customerId,
@@ -90,5 +90,5 @@ export function publishRefused(
     reason,
     ...(isReleased && { isReleased }),
   };
-  tx.publish("job.refused", about, { aggregateId: subject.id });
+  tx.publish("job.refused", payload, { aggregateId: subject.id });
 }

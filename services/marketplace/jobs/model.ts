@@ -1,4 +1,7 @@
-/** Types and permissions of jobs. */
+/**
+ * The stored type of a marketplace job (the work that a customer has ordered), its permissions and its automatic
+ * changes of status.
+ */
 
 import type { Static } from "typebox";
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
@@ -7,12 +10,12 @@ import type { ResourceDoc } from "#shared/fields";
 import { REASONS, translateReason } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
-import type { Policy } from "../listings/model.ts";
+import type { CancellationPolicy } from "../listings/model.ts";
 import type { Span } from "../quotes/decisions.ts";
-import { type Offer, type QuoteDoc, sideOf } from "../quotes/model.ts";
+import { getActorSide, type Offer, type QuoteDoc } from "../quotes/model.ts";
 import { jobStates } from "../states.ts";
 import { IllegalJobStepError } from "./errors.ts";
-import { partOf } from "./policy.ts";
+import { computeShare } from "./policy.ts";
 import type { ContactSchema, JobStatusSchema } from "./schemas.ts";
 import { JobSchema } from "./schemas.ts";
 
@@ -28,10 +31,13 @@ export interface JobDoc extends ResourceDoc, Span {
   providerName: string;
   providerUserId: string | null;
   customerId: string | null;
-  /** The building is the customer: the job is for a ticket, or on account. Who pays any other has ordered it for themselves. */
+  /**
+   * Set if the building is the customer, which is the case if the job is for a ticket or was ordered on account. Any
+   * other job is a private order of the person who pays for it.
+   */
   forBuilding?: true;
   byCaretaker?: true;
-  /** Who has opened the latest dispute. */
+  /** For a building's order, the user who opened the latest dispute. This user may not decide the dispute. */
   disputedById?: string | null;
   buildingId: string;
   unitId: string | null;
@@ -41,38 +47,44 @@ export interface JobDoc extends ResourceDoc, Span {
   amount: number;
   currency: string;
   commission: number;
-  cancellation: Policy;
+  cancellation: CancellationPolicy;
   refundAmount: number | null;
-  /** Total refunds, for any reason. */
+  /** The total that has been refunded so far for any reason, in minor units. */
   refundedAmount: number;
-  /** The customer's bank disputes the payment. */
+  /** The state of the chargeback if the customer's bank has disputed the payment, and otherwise null. */
   chargeback: "opened" | "won" | "lost" | null;
   paymentId: string | null;
-  /** The building has ordered it, and there is no payment. */
+  /** Set if the building has ordered the job without paying in advance, and pays the provider's invoice later. */
   onAccount?: true;
   payBefore: Date | null;
-  /** Time of the last change of status. */
+  /** The time of the last change of status. */
   stepAt: Date;
   completedAt: Date | null;
-  /** Another time that one side has proposed, and the other has not accepted yet. */
+  /** A new time that one side has proposed, and that the other side has not accepted yet. */
   proposal?: Proposal | null;
 }
 export interface Proposal extends Span {
   by: "customer" | "provider";
 }
 
-export const ENDED: readonly JobStatus[] = ["completed", "cancelled"];
+export const ENDED_STATUSES: readonly JobStatus[] = ["completed", "cancelled"];
 
-/** How long the hours are reserved for an unpaid job. */
-const PAY_MINUTES = 15;
-/** billing normally reports the end of a payment. After this additional time, the job ends without that event. */
-export const PAY_GRACE_MINUTES = 5;
-/** Delivered work is completed automatically after this time. */
-export const ACCEPT_DAYS = 7;
-/** If the provider does not respond for this long after the planned end, a manager must decide. */
-export const SILENT_DAYS = 14;
-/** How long completed work can be disputed before it is paid out. */
-export const DISPUTE_DAYS = 2;
+/** How long the customer has to pay for a new job. The provider's hours are reserved during this time. */
+const PAYMENT_WINDOW_MINUTES = 15;
+/**
+ * How long after the payment deadline an unpaid job is cancelled. The delay leaves time for the billing service's
+ * event, which normally reports first whether the payment has succeeded or failed.
+ */
+export const PAYMENT_GRACE_MINUTES = 5;
+/** A delivered job is completed automatically after this many days, unless the customer responds. */
+export const AUTO_COMPLETE_DAYS = 7;
+/**
+ * If the provider has not delivered this many days after the job's planned end, or after a request for changes, the job
+ * becomes disputed. A manager must then decide.
+ */
+export const AUTO_DISPUTE_DAYS = 14;
+/** For how many days after its completion a job can still be disputed. The provider is paid only after this time. */
+export const DISPUTE_WINDOW_DAYS = 2;
 
 export const newJob = (
   id: string,
@@ -100,14 +112,14 @@ export const newJob = (
   reason: null,
   amount: offer.amount,
   currency: quote.currency,
-  commission: partOf(offer.amount, quote.commissionRate, 10_000),
+  commission: computeShare(offer.amount, quote.commissionRate, 10_000),
   cancellation: quote.cancellation,
   refundAmount: null,
   refundedAmount: 0,
   chargeback: null,
   paymentId: null,
   payBefore: new Date(
-    Math.min(now.getTime() + PAY_MINUTES * MINUTE_MS, span.from.getTime()),
+    Math.min(now.getTime() + PAYMENT_WINDOW_MINUTES * MINUTE_MS, span.from.getTime()),
   ),
   stepAt: now,
   completedAt: null,
@@ -116,15 +128,20 @@ export const newJob = (
   updatedAt: now,
 });
 
-/** @param legal the steps permitted for the caller @throws IllegalJobStepError */
-export function step(
+/**
+ * Returns the job with a new status. The previous reason and any proposal for a new time are cleared.
+ * @param legalStatuses the statuses that the job may change to. The default is all that the state machine allows.
+ * @throws IllegalJobStepError
+ */
+export function withStatus(
   job: JobDoc,
   status: JobStatus,
   changes: Partial<JobDoc>,
   now: Date,
-  legal: readonly JobStatus[] = jobStates.steps[job.status],
+  legalStatuses: readonly JobStatus[] = jobStates.steps[job.status],
 ): JobDoc {
-  if (!legal.includes(status)) throw new IllegalJobStepError(job.status, status, legal);
+  if (!legalStatuses.includes(status))
+    throw new IllegalJobStepError(job.status, status, legalStatuses);
   return revise(job, now, {
     reason: null,
     proposal: null,
@@ -135,9 +152,9 @@ export function step(
 }
 
 export type Party = "customer" | "provider" | "manager";
-type Steps = Readonly<Partial<Record<JobStatus, readonly JobStatus[]>>>;
-/** Managers of the building decide disputes. Everything else is between customer and provider. */
-const STEPS: Readonly<Record<Party, Steps>> = {
+type Transitions = Readonly<Partial<Record<JobStatus, readonly JobStatus[]>>>;
+/** The changes of status that each party may make, by the job's current status. Managers only decide disputes. */
+const TRANSITIONS_BY_PARTY: Readonly<Record<Party, Transitions>> = {
   customer: {
     payment_pending: ["cancelled"],
     booked: ["cancelled"],
@@ -155,59 +172,66 @@ const STEPS: Readonly<Record<Party, Steps>> = {
   manager: { disputed: ["completed", "cancelled"] },
 };
 
-export function partiesOf(job: JobDoc, actor: Actor): Party[] {
-  const side = sideOf(job, actor);
-  // Managers can't decide their own cases, but a colleague can decide one of the building.
+export function listActorParties(job: JobDoc, actor: Actor): Party[] {
+  const side = getActorSide(job, actor);
+  // A manager may not decide a dispute if they ordered the job, did the work or opened the dispute. Another manager may
+  // decide, even if the building is the customer.
   const isNeutral = ![job.customerId, job.providerUserId, job.disputedById].includes(
     actor.userId,
   );
-  const decides = isNeutral && isManagerOf(actor, job.buildingId);
-  return [...(side ? [side] : []), ...(decides ? (["manager"] as const) : [])];
+  const mayDecide = isNeutral && isManagerOf(actor, job.buildingId);
+  return [...(side ? [side] : []), ...(mayDecide ? (["manager"] as const) : [])];
 }
 
 export const canSee = (job: JobDoc, actor: Actor): boolean =>
-  partiesOf(job, actor).length > 0;
+  listActorParties(job, actor).length > 0;
 
-export const legalSteps = (job: JobDoc, parties: readonly Party[]): JobStatus[] => [
-  ...new Set(parties.flatMap((party) => STEPS[party][job.status] ?? [])),
+export const listLegalStatuses = (
+  job: JobDoc,
+  parties: readonly Party[],
+): JobStatus[] => [
+  ...new Set(parties.flatMap((party) => TRANSITIONS_BY_PARTY[party][job.status] ?? [])),
 ];
 
-export interface Due {
+export interface AutomaticTransition {
   to: JobStatus;
   at: Date;
   reason: string | null;
 }
 
-/** Nobody has told the provider to come, and even a payment of the last moment would have arrived by now. */
-export const hasBegunUnpaid = ({ from }: JobDoc, now: Date): boolean =>
-  later(from, PAY_GRACE_MINUTES * MINUTE_MS) < now;
+/**
+ * Returns true if an unpaid job should have begun more than 5 minutes ago. Such a job is not booked, because the
+ * provider was never told to come. The 5 minutes leave time for the event of a last-moment payment.
+ */
+export const isTooLateToBook = ({ from }: JobDoc, now: Date): boolean =>
+  later(from, PAYMENT_GRACE_MINUTES * MINUTE_MS) < now;
 
-/** The next automatic change of status. */
-export function dueOf(job: JobDoc): Due | undefined {
+/** Returns the job's next automatic change of status and its time, or undefined if the current status has no deadline. */
+export function computeNextTransition(job: JobDoc): AutomaticTransition | undefined {
   switch (job.status) {
     case "payment_pending":
       return {
         to: "cancelled",
-        at: later(job.payBefore ?? job.from, PAY_GRACE_MINUTES * MINUTE_MS),
+        at: later(job.payBefore ?? job.from, PAYMENT_GRACE_MINUTES * MINUTE_MS),
         reason: REASONS.notPaidInTime,
       };
     case "booked":
     case "in_progress":
       return {
         to: "disputed",
-        at: later(job.to, SILENT_DAYS * DAY_MS),
+        at: later(job.to, AUTO_DISPUTE_DAYS * DAY_MS),
         reason: REASONS.workNotReported,
       };
     case "delivered":
       return {
         to: "completed",
-        at: later(job.stepAt, ACCEPT_DAYS * DAY_MS),
+        at: later(job.stepAt, AUTO_COMPLETE_DAYS * DAY_MS),
         reason: null,
       };
     case "changes_requested":
       return {
         to: "disputed",
-        at: later(job.stepAt, SILENT_DAYS * DAY_MS),
+        at: later(job.stepAt, AUTO_DISPUTE_DAYS * DAY_MS),
         reason: REASONS.changesNotReported,
       };
     default:
@@ -215,19 +239,23 @@ export function dueOf(job: JobDoc): Due | undefined {
   }
 }
 
-/** The job was booked at some point, so both sides can see each other's contact details. */
-export const isOn = ({ status, paymentId, onAccount }: JobDoc): boolean =>
+/**
+ * Returns whether the job is booked or has ever been booked. Only then may the two sides see each other's contact
+ * details.
+ */
+export const wasBooked = ({ status, paymentId, onAccount }: JobDoc): boolean =>
   status !== "payment_pending" && (paymentId !== null || onAccount === true);
 
 export const viewJob = viewOf(
   JobSchema,
   (doc: JobDoc, actor: Actor, contact: Contact | null = null) => ({
     forBuilding: doc.forBuilding === true,
-    side: sideOf(doc, actor) ?? null,
-    canDecide: doc.status === "disputed" && partiesOf(doc, actor).includes("manager"),
+    side: getActorSide(doc, actor) ?? null,
+    canDecide:
+      doc.status === "disputed" && listActorParties(doc, actor).includes("manager"),
     onAccount: doc.onAccount === true,
     reasonText: translateReason(doc.reason, actor.locale),
-    nextStepAt: dueOf(doc)?.at.toISOString() ?? null,
+    nextStepAt: computeNextTransition(doc)?.at.toISOString() ?? null,
     proposal: doc.proposal
       ? {
           from: doc.proposal.from.toISOString(),

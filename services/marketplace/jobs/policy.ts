@@ -1,20 +1,30 @@
-/** Calculates refunds according to the cancellation policy. */
+/** Calculates refunds according to a listing's cancellation policy. */
 import { earlier, HOUR_MS } from "#backbone/basics";
-import type { Policy } from "../listings/model.ts";
+import type { CancellationPolicy } from "../listings/model.ts";
 
-function tierAt(policy: Policy, from: Date, now: Date): Policy[number] | undefined {
-  const left = from.getTime() - now.getTime();
-  const kept = policy.filter(({ hoursBefore }) => left >= hoursBefore * HOUR_MS);
-  return kept.sort((a, b) => b.hoursBefore - a.hoursBefore)[0];
+function findTier(
+  policy: CancellationPolicy,
+  from: Date,
+  now: Date,
+): CancellationPolicy[number] | undefined {
+  const noticeMs = from.getTime() - now.getTime();
+  const matchingTiers = policy.filter(
+    ({ hoursBefore }) => noticeMs >= hoursBefore * HOUR_MS,
+  );
+  return matchingTiers.sort((a, b) => b.hoursBefore - a.hoursBefore)[0];
 }
 
-/** The percentage, and when it decreases, if it does. */
-export function refundAt(
-  policy: Policy,
+/**
+ * Returns the percentage that is refunded if the customer cancels now, and the time until which that percentage
+ * applies. With the default policy, a cancellation 5 hours before the start gets 50 %, which applies until 2 hours
+ * before the start.
+ */
+export function computeRefundPercent(
+  policy: CancellationPolicy,
   from: Date,
   now: Date,
 ): { percent: number; until: Date | undefined } {
-  const tier = tierAt(policy, from, now);
+  const tier = findTier(policy, from, now);
   const percent = tier?.refundPercent ?? 0;
   return {
     percent,
@@ -22,6 +32,8 @@ export function refundAt(
   };
 }
 
-/** Whole minor units, rounded half up. */
-export const partOf = (amount: number, part: number, whole: number): number =>
+/**
+ * Returns `amount * part / whole`, rounded half up to whole minor units. For example, 50 % of 1999 cents is 1000 cents.
+ */
+export const computeShare = (amount: number, part: number, whole: number): number =>
   Number((2n * BigInt(amount) * BigInt(part) + BigInt(whole)) / (2n * BigInt(whole)));

@@ -1,4 +1,4 @@
-/** Schemas for jobs and reviews. */
+/** Schemas for marketplace jobs, which are the work that customers have ordered. */
 
 import Type from "typebox";
 import {
@@ -11,7 +11,13 @@ import {
   Time,
 } from "#shared/fields";
 import { OfferSchema } from "../quotes/schemas.ts";
-import { Amount, orderFields, Person, PolicySchema, span } from "../schemas.ts";
+import {
+  Amount,
+  orderFields,
+  PolicySchema,
+  timeSpanFields,
+  UserIdOrNull,
+} from "../schemas.ts";
 
 export const JobStatusSchema = oneOf(
   "payment_pending",
@@ -46,11 +52,11 @@ export const JobSchema = Type.Object({
   title: Type.String(),
   providerId: Id,
   providerName: Type.String(),
-  customerId: Person,
+  customerId: UserIdOrNull,
   ...orderFields,
   buildingId: Id,
   ticketId: nullable(Id),
-  ...span,
+  ...timeSpanFields,
   status: JobStatusSchema,
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
@@ -86,7 +92,7 @@ export const JobSchema = Type.Object({
   completedAt: nullable(Time),
   proposal: nullable(
     Type.Object(
-      { ...span, by: oneOf("customer", "provider") },
+      { ...timeSpanFields, by: oneOf("customer", "provider") },
       {
         description:
           "Another time that one side has proposed. The other accepts it by sending the same hours to `POST /jobs/{id}/move`.",
@@ -100,11 +106,11 @@ export const JobSchema = Type.Object({
 });
 
 export const ReceiptSchema = Type.Object({
-  ...span,
+  ...timeSpanFields,
   lines: OfferSchema.properties.lines,
   seller: Type.Object({
     providerId: Id,
-    userId: Person,
+    userId: UserIdOrNull,
     name: Type.String(),
     address: Type.String(),
     country: nullable(Type.String()),

@@ -1,4 +1,4 @@
-/** The contract for listings. */
+/** Declares the events and actions for listings, which are the services that providers offer. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -9,23 +9,23 @@ import {
   Actor,
   Amount,
   CategorySchema,
-  Person,
   RatingSchema,
+  UserIdOrNull,
   Version,
 } from "../schemas.ts";
 import {
   CatalogueSchema,
   ListingSchema,
   ListingStatusSchema,
-  offering,
+  offeringFields,
   PhotoSchema,
 } from "./schemas.ts";
 
-const listed = {
+const listingFields = {
   listingId: Id,
   providerId: Id,
   providerName: Type.String(),
-  userId: Person,
+  userId: UserIdOrNull,
   title: Type.String(),
   description: Type.String(),
   category: CategorySchema,
@@ -40,18 +40,18 @@ const listed = {
   }),
   version: Version,
 };
-const personal = {
+const listingErasure = {
   of: "userId",
   blank: { title: "", description: "", providerName: "" },
 } as const;
 
 export const listingEvents = {
-  /** AI moderation doubts the text, or a manager has approved it. */
+  /** Published when AI moderation hides a listing, and when a manager approves the listing. */
   "listing.status_changed": event(
     {
       listingId: Id,
       providerId: Id,
-      userId: Person,
+      userId: UserIdOrNull,
       title: Type.String(),
       buildingIds: Type.Array(Id),
       from: oneOf("visible", "hidden"),
@@ -61,29 +61,29 @@ export const listingEvents = {
     },
     { personal: { of: "userId", blank: { title: "" } } },
   ),
-  /** Published when the listing is published for the first time. */
-  "service.listing_created": event(listed, { personal }),
+  /** Published when a listing first becomes available in a building. Creating a draft publishes no event. */
+  "service.listing_created": event(listingFields, { personal: listingErasure }),
   "service.listing_updated": event(
     {
-      ...listed,
+      ...listingFields,
       status: ListingStatusSchema,
       formerBuildingIds: Type.Array(Id, {
         description: "Buildings that have lost access to the service.",
       }),
     },
-    { personal },
+    { personal: listingErasure },
   ),
 };
 
-const { title, description, category, priceFrom } = offering;
-const changes = Type.Partial(Type.Object(offering)).properties;
+const { title, description, category, priceFrom } = offeringFields;
+const optionalFields = Type.Partial(Type.Object(offeringFields)).properties;
 
 export const listingActions = {
   createListing: action({
     summary: "Create a listing, as a draft or published at once",
     access: "user",
     params: {
-      ...changes,
+      ...optionalFields,
       title,
       description,
       category,
@@ -155,7 +155,7 @@ export const listingActions = {
   updateListing: action({
     summary: "Change, publish, pause or close a listing; agreed jobs continue",
     access: "user",
-    params: { id: Id, ...changes, status: Type.Optional(ListingStatusSchema) },
+    params: { id: Id, ...optionalFields, status: Type.Optional(ListingStatusSchema) },
     result: ListingSchema,
     rest: { method: "PATCH", path: "/listings/{id}" },
   }),

@@ -1,4 +1,4 @@
-/** Each building has a single currency, which billing knows. Listings and quotes have it from there. */
+/** Determines the currency of listings and quotes. Each building has one currency, which the billing service stores. */
 import type { CallingOptions } from "moleculer";
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
@@ -8,57 +8,70 @@ import { DEFAULT_CURRENCY } from "#shared/money";
 import { LISTINGS, QUOTES } from "../repository.ts";
 import { BuildingCurrencyError } from "./errors.ts";
 
-/** A billing that hangs must not use up the request's time. */
-const PATIENCE_MS = 2_000;
+/**
+ * The timeout for asking the billing service. It is short, so that the request still has time for the fallback if
+ * billing hangs.
+ */
+const BILLING_TIMEOUT_MS = 2_000;
 
-/** @param listed that of the listing, which counts in an installation without billing */
+/**
+ * Returns a building's currency, which is normally loaded from the billing service.
+ * @param listingCurrency the currency of the requested listing, which is used if the installation has no billing
+ * service
+ */
 export async function loadCurrency(
   db: Db,
   call: Call,
   buildingId: string,
-  listed?: string,
+  listingCurrency?: string,
 ): Promise<string> {
-  const [currency = listed] = await loadCurrencies(db, call, [buildingId]);
+  const [currency = listingCurrency] = await loadCurrencies(db, call, [buildingId]);
   return currency ?? (await findLatestCurrency(db, buildingId)) ?? DEFAULT_CURRENCY;
 }
 
 /**
- * A price must be in the currency of the buildings where the service is available.
- * @param asked default: the currency of the first building @throws BuildingCurrencyError
+ * Returns the currency for a listing, and checks that all the listing's buildings use this currency.
+ * @param requestedCurrency the currency that the provider has chosen. The default is the first building's currency.
+ * @throws BuildingCurrencyError if a building uses another currency
  */
-export async function commonCurrency(
+export async function resolveListingCurrency(
   db: Db,
   call: Call,
   buildingIds: readonly string[],
-  asked?: string,
+  requestedCurrency?: string,
 ): Promise<string> {
   const currencies = await loadCurrencies(db, call, [...buildingIds]);
-  const currency = asked ?? currencies[0] ?? DEFAULT_CURRENCY;
-  const other = currencies.find((one) => one !== currency);
-  if (other) throw new BuildingCurrencyError(other);
+  const currency = requestedCurrency ?? currencies[0] ?? DEFAULT_CURRENCY;
+  const mismatch = currencies.find((buildingCurrency) => buildingCurrency !== currency);
+  if (mismatch) throw new BuildingCurrencyError(mismatch);
   return currency;
 }
 
 /**
- * While billing is down, they are those of each building's latest listing or quote. Without billing, there are none.
- * @throws UnavailableError if billing is down and a building has neither, because a guess could be wrong
+ * Loads the currency of each building from the billing service. While billing is down, the currency of the building's
+ * latest listing or quote is used instead. Returns an empty list if the installation has no billing service.
+ * @throws UnavailableError if billing is down and a building has no listing or quote, because a guess could be wrong
  */
 async function loadCurrencies(
   db: Db,
   call: Call,
   buildingIds: string[],
 ): Promise<string[]> {
-  const ask = async (options: CallingOptions): Promise<string[]> => {
+  const askBilling = async (options: CallingOptions): Promise<string[]> => {
     const { currencies } = await call("billing.currenciesOf", { buildingIds }, options);
     return currencies.map(({ currency }) => currency);
   };
   try {
-    return await ask({ timeout: PATIENCE_MS });
+    return await askBilling({ timeout: BILLING_TIMEOUT_MS });
   } catch (error) {
     if (isNotInstalled(error)) return [];
     if (!isInfrastructureFailure(error)) throw error;
-    const used = await Promise.all(buildingIds.map((id) => findLatestCurrency(db, id)));
-    return used.every((one) => one !== undefined) ? used : ask({});
+    const lastUsedCurrencies = await Promise.all(
+      buildingIds.map((id) => findLatestCurrency(db, id)),
+    );
+    return lastUsedCurrencies.every((currency) => currency !== undefined)
+      ? lastUsedCurrencies
+      : askBilling({});
   }
 }
 
@@ -66,13 +79,13 @@ async function findLatestCurrency(
   db: Db,
   buildingId: string,
 ): Promise<string | undefined> {
-  const findLatest = (name: string, filter: object) =>
+  const findLatest = (collectionName: string, filter: object) =>
     db
-      .collection<{ _id: string; currency: string }>(name)
+      .collection<{ _id: string; currency: string }>(collectionName)
       .findOne(filter, { sort: { _id: -1 }, projection: { currency: 1 } });
   const [listing, quote] = await Promise.all([
     findLatest(LISTINGS, { openIn: buildingId }),
-    // Each of the two kinds has an index in this order.
+    // The filter has two `$or` branches because each branch has an index that is sorted by `_id`.
     findLatest(QUOTES, {
       $or: [
         { buildingId, ticketId: null },
@@ -80,6 +93,6 @@ async function findLatestCurrency(
       ],
     }),
   ]);
-  // Ids begin with their time.
+  // Ids begin with their creation time, so the greater id belongs to the newer document.
   return (quote && quote._id > (listing?._id ?? "") ? quote : listing)?.currency;
 }

@@ -14,16 +14,17 @@ export const IllegalListingStepError = conflict(
 );
 export const ListingNotOpenError = conflict(
   "LISTING_NOT_OPEN",
-  (why: string) =>
-    `This service can't be requested at the moment, because the listing is ${why}.`,
+  (state: string) =>
+    `This service can't be requested at the moment, because the listing is ${state}.`,
 );
 export const TooManyListingsError = conflict(
   "LISTINGS_TOO_MANY",
-  (most: number) => `A provider can have at most ${most} open listings. Close one first.`,
+  (limit: number) =>
+    `A provider can have at most ${limit} open listings. Close one first.`,
 );
 export const TooManyPhotosError = conflict(
   "PHOTOS_TOO_MANY",
-  (most: number) => `A listing can have at most ${most} photos. Delete one first.`,
+  (limit: number) => `A listing can have at most ${limit} photos. Delete one first.`,
 );
 export const BuildingCurrencyError = invalid(
   "CURRENCY_OF_ANOTHER_BUILDING",

@@ -1,10 +1,14 @@
-/** Publishes events of listings. */
+/** Functions that build the events of listings and add them to the transaction's outbox. */
 
 import { viewRating } from "../providers/model.ts";
 import type { MarketTx } from "../repository.ts";
 import type { ListingDoc } from "./model.ts";
 
-/** Publishes a listing when it first becomes available, and all later changes. @param before null: it is new */
+/**
+ * Publishes `service.listing_created` when a listing first becomes available, and `service.listing_updated` for every
+ * later change. Publishes nothing for a listing that has never been available, which has `told: false`.
+ * @param before the listing before the change, or null if the listing is new
+ */
 export function publishListing(
   tx: MarketTx,
   before: ListingDoc | null,
@@ -23,7 +27,7 @@ export function publishListing(
   } = after;
   const { category, priceFrom, currency, status, everIn, revision, stars } = after;
   const text = { title, description, revision };
-  const about = {
+  const listingFields = {
     listingId,
     providerId,
     providerName,
@@ -38,16 +42,16 @@ export function publishListing(
   if (!before?.told) {
     tx.publish(
       "service.listing_created",
-      { ...about, buildingIds: openIn, version },
+      { ...listingFields, buildingIds: openIn, version },
       aggregate,
     );
     return;
   }
   const formerBuildingIds = everIn.filter((id) => !openIn.includes(id));
-  const where = { buildingIds: openIn, formerBuildingIds };
+  const buildingFields = { buildingIds: openIn, formerBuildingIds };
   tx.publish(
     "service.listing_updated",
-    { ...about, ...where, status, version },
+    { ...listingFields, ...buildingFields, status, version },
     aggregate,
   );
 }
@@ -66,12 +70,21 @@ export function publishVisibility(
     hidden,
     version,
   } = after;
-  const steps = hidden
+  const statusChange = hidden
     ? ({ from: "visible", to: "hidden" } as const)
     : ({ from: "hidden", to: "visible" } as const);
   tx.publish(
     "listing.status_changed",
-    { listingId, providerId, userId, title, buildingIds, ...steps, actorId, version },
+    {
+      listingId,
+      providerId,
+      userId,
+      title,
+      buildingIds,
+      ...statusChange,
+      actorId,
+      version,
+    },
     { aggregateId: listingId, aggregateVersion: version },
   );
 }

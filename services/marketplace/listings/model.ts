@@ -1,4 +1,7 @@
-/** Types and rules for listings. */
+/**
+ * The stored type of a listing, which is a service that a provider offers, and pure functions for its changes and
+ * permissions.
+ */
 
 import type { Static } from "typebox";
 import Type from "typebox";
@@ -7,33 +10,42 @@ import type { ResourceDoc } from "#shared/fields";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
-import { checkWorking, viewRating, worksIn } from "../providers/model.ts";
+import { checkVerified, listWorkingBuildings, viewRating } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { listingStates } from "../states.ts";
 import { IllegalListingStepError, ListingNotOpenError } from "./errors.ts";
-import { ListingSchema, type ListingStatusSchema, offering } from "./schemas.ts";
+import { ListingSchema, type ListingStatusSchema, offeringFields } from "./schemas.ts";
 
-const Offering = Type.Object(offering);
+const Offering = Type.Object(offeringFields);
 export type Offering = Static<typeof Offering>;
 export type ListingStatus = Static<typeof ListingStatusSchema>;
-export type Policy = Offering["cancellation"];
+export type CancellationPolicy = Offering["cancellation"];
 
 export interface ListingDoc extends ResourceDoc, Offering {
   providerId: string;
   providerName: string;
-  /** The provider's account. null: it was deleted. */
+  /** The provider's user id, or null if the provider has deleted their account. */
   userId: string | null;
   status: ListingStatus;
-  /** Buildings in which it is currently available: it is published, and the provider is admitted. */
+  /**
+   * The buildings in which the listing is available now. The listing must be published and not hidden, and the provider
+   * must be allowed to work in the building.
+   */
   openIn: string[];
-  /** Buildings in which it was ever available. search must remove it there. */
+  /**
+   * All buildings in which the listing has ever been available. Events use this list to tell the search service from
+   * which buildings to remove the listing.
+   */
   everIn: string[];
-  /** It has been published at least once. */
+  /**
+   * True once the listing has been available, which means that other services have been told of it with
+   * `service.listing_created`.
+   */
   told: boolean;
   hidden: boolean;
-  /** Version of the text, from 1. */
+  /** The version of the title and description. It starts at 1, and every edit of these fields increases it. */
   revision: number;
-  /** Version approved by a manager. null: none. */
+  /** The revision that a manager has approved, or null. AI moderation can't hide this revision again. */
   approvedRevision: number | null;
   stars: ProviderDoc["stars"];
 }
@@ -44,17 +56,24 @@ export type OfferingParams = Pick<
 > &
   Partial<Offering>;
 
-/** Full refund until a day before, half until two hours before. */
-const DEFAULT_POLICY: Policy = [
+/**
+ * The default cancellation policy. The customer gets a full refund until 24 hours before the work, and half until 2
+ * hours before.
+ */
+const DEFAULT_POLICY: CancellationPolicy = [
   { hoursBefore: 24, refundPercent: 100 },
   { hoursBefore: 2, refundPercent: 50 },
 ];
 
-/** @throws ProviderNotVerifiedError, ProviderSuspendedError, ProviderNotAdmittedError */
+/**
+ * Builds the document of a new listing. To publish the listing at once, the provider must be verified and admitted to
+ * its buildings.
+ * @throws ProviderNotVerifiedError, ProviderSuspendedError, ProviderNotAdmittedError
+ */
 export function newListing(
   id: string,
   provider: ProviderDoc,
-  asked: OfferingParams,
+  params: OfferingParams,
   status: "draft" | "published",
   now: Date,
 ): ListingDoc {
@@ -65,7 +84,7 @@ export function newListing(
     userId: provider.userId,
     area: "",
     cancellation: DEFAULT_POLICY,
-    ...asked,
+    ...params,
     status,
     openIn: [],
     everIn: [],
@@ -78,19 +97,27 @@ export function newListing(
     createdAt: now,
     updatedAt: now,
   };
-  checkPlaces(listing, provider);
-  return placed(listing, provider);
+  checkMayPublish(listing, provider);
+  return updateAvailability(listing, provider);
 }
 
-/** Updates the availability according to the provider's status. */
-export function placed(listing: ListingDoc, provider: ProviderDoc): ListingDoc {
-  const allowed = worksIn(provider);
+/**
+ * Recomputes the buildings in which a listing is available (`openIn`), and copies the provider's name and rating to the
+ * listing. `everIn` collects all buildings in which it has been available, and `told` records that there has been one.
+ */
+export function updateAvailability(
+  listing: ListingDoc,
+  provider: ProviderDoc,
+): ListingDoc {
+  const allowedBuildingIds = listWorkingBuildings(provider);
   const status = provider.status === "closed" ? "closed" : listing.status;
-  const open = status === "published" && !listing.hidden;
-  const openIn = open ? listing.buildingIds.filter((id) => allowed.includes(id)) : [];
+  const isAvailable = status === "published" && !listing.hidden;
+  const openIn = isAvailable
+    ? listing.buildingIds.filter((id) => allowedBuildingIds.includes(id))
+    : [];
   return {
     ...listing,
-    // The account is deleted, and a listing's text says who offers it.
+    // A closed provider has deleted their account. The listing's text could identify that person, so it is erased.
     ...(provider.status === "closed" && { title: "", description: "" }),
     status,
     providerName: provider.name,
@@ -102,9 +129,12 @@ export function placed(listing: ListingDoc, provider: ProviderDoc): ListingDoc {
   };
 }
 
-function checkPlaces({ buildingIds, status }: ListingDoc, provider: ProviderDoc): void {
+function checkMayPublish(
+  { buildingIds, status }: ListingDoc,
+  provider: ProviderDoc,
+): void {
   if (status !== "published") return;
-  checkWorking(provider);
+  checkVerified(provider);
   if (
     buildingIds.length === 0 ||
     buildingIds.some((id) => !provider.admittedIds.includes(id))
@@ -112,7 +142,11 @@ function checkPlaces({ buildingIds, status }: ListingDoc, provider: ProviderDoc)
     throw new ProviderNotAdmittedError();
 }
 
-/** @throws IllegalListingStepError, ProviderNotVerifiedError, ProviderSuspendedError, ProviderNotAdmittedError */
+/**
+ * Applies a provider's changes to their listing, including a change of status, and recomputes where the listing is
+ * available.
+ * @throws IllegalListingStepError, ProviderNotVerifiedError, ProviderSuspendedError, ProviderNotAdmittedError
+ */
 export function changeListing(
   listing: ListingDoc,
   provider: ProviderDoc,
@@ -120,26 +154,28 @@ export function changeListing(
   now: Date,
 ): ListingDoc {
   const { status = listing.status } = changes;
-  const legal = listingStates.steps[listing.status];
-  const isStep = status !== listing.status;
-  if (listing.status === "closed" || (isStep && !legal.includes(status)))
-    throw new IllegalListingStepError(listing.status, status, legal);
-  // A new text is moderated again.
+  const legalStatuses = listingStates.steps[listing.status];
+  const isStatusChange = status !== listing.status;
+  if (listing.status === "closed" || (isStatusChange && !legalStatuses.includes(status)))
+    throw new IllegalListingStepError(listing.status, status, legalStatuses);
+  // A new title or description makes a hidden listing visible again, and gets a new revision for AI moderation to
+  // check.
   const isRewritten = changes.title !== undefined || changes.description !== undefined;
-  const text = {
+  const moderationFields = {
     hidden: listing.hidden && !isRewritten,
     revision: listing.revision + (isRewritten ? 1 : 0),
   };
-  const after = revise(listing, now, { ...changes, ...text, status });
-  checkPlaces(after, provider);
-  return placed(after, provider);
+  const after = revise(listing, now, { ...changes, ...moderationFields, status });
+  checkMayPublish(after, provider);
+  return updateAvailability(after, provider);
 }
 
 /**
- * Hides a text that AI doubts until it is rewritten or a manager approves it. @returns undefined if the result is for
- * an earlier version
+ * Hides a listing that AI moderation has flagged, until the provider rewrites it or a manager approves it.
+ * @returns undefined if the listing is already hidden, has been edited since `revision`, or was approved in that
+ * revision
  */
-export function doubt(
+export function hideFlaggedListing(
   listing: ListingDoc,
   provider: ProviderDoc,
   revision: number,
@@ -148,7 +184,7 @@ export function doubt(
   const { hidden, approvedRevision } = listing;
   if (hidden || listing.revision !== revision || approvedRevision === revision)
     return undefined;
-  return placed(revise(listing, now, { hidden: true }), provider);
+  return updateAvailability(revise(listing, now, { hidden: true }), provider);
 }
 
 export function approve(
@@ -157,10 +193,16 @@ export function approve(
   now: Date,
 ): ListingDoc {
   const { revision: approvedRevision } = listing;
-  return placed(revise(listing, now, { hidden: false, approvedRevision }), provider);
+  return updateAvailability(
+    revise(listing, now, { hidden: false, approvedRevision }),
+    provider,
+  );
 }
 
-/** @throws ListingNotOpenError */
+/**
+ * Checks that customers can request the listing, which must be published and not hidden by moderation.
+ * @throws ListingNotOpenError
+ */
 export function checkOpen({
   status,
   hidden,
@@ -169,17 +211,23 @@ export function checkOpen({
     throw new ListingNotOpenError(hidden ? "hidden" : status);
 }
 
-export const isJudge = ({ buildingIds }: ListingDoc, actor: Actor): boolean =>
+export const canModerate = ({ buildingIds }: ListingDoc, actor: Actor): boolean =>
   isAdmin(actor) || buildingIds.some((id) => isManagerOf(actor, id));
 
-/** Listings remain readable in buildings where they were available, because existing quotes refer to them. */
+/**
+ * Returns whether the actor may read a listing. Members of a building in which the listing has ever been available
+ * (`everIn`) can still read it, because their quotes may refer to it.
+ */
 export const canSee = (listing: ListingDoc, actor: Actor): boolean =>
   listing.userId === actor.userId ||
-  isJudge(listing, actor) ||
+  canModerate(listing, actor) ||
   (!listing.hidden && listing.everIn.some((id) => belongsTo(actor, id)));
 
-/** Buildings in which the caller lives or works. undefined: all. */
-export function placesOf(actor: Actor): string[] | undefined {
+/**
+ * Returns the buildings in which the caller is a resident or staff. Returns undefined for an administrator, who has
+ * access to all buildings.
+ */
+export function listMemberBuildings(actor: Actor): string[] | undefined {
   const ids = buildingsOf(actor, "visit");
   return ids === "all" ? undefined : ids.filter((id) => belongsTo(actor, id));
 }

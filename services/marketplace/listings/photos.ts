@@ -1,4 +1,4 @@
-/** Photos of services. */
+/** Stores, links and deletes the photos of listings. */
 
 import type { Db } from "mongodb";
 import { type JobKind, type Tx, untilDone } from "#backbone";
@@ -12,8 +12,8 @@ import { PhotoSchema } from "./schemas.ts";
 export const MAX_PHOTOS = 10;
 export const PHOTOS = "photos";
 export const photos = declareCollection<PhotoDoc>(PHOTOS);
-/** Path of the links. */
-export const LINKS = "/listing-photos";
+/** The URL path under which the signed links to photos are served. */
+export const PHOTO_LINK_PATH = "/listing-photos";
 
 export interface PhotoDoc extends ResourceDoc, FileFacts {
   listingId: string;
@@ -22,43 +22,47 @@ export interface PhotoDoc extends ResourceDoc, FileFacts {
 
 export const viewPhoto = viewOf(
   PhotoSchema,
-  (doc: PhotoDoc, links: ReturnType<typeof linksOf>) => links(doc._id, doc),
+  (doc: PhotoDoc, buildLinks: ReturnType<typeof linksOf>) => buildLinks(doc._id, doc),
 );
 
-/** The thumbnail of each service's first photo, with a single query. */
-export async function coversOf(
+/**
+ * Loads the first photo of each listing with one query. Returns a function that gives the thumbnail URL for a listing's
+ * id, or null if the listing has no photo.
+ */
+export async function loadCoverUrls(
   db: Db,
   now: Date,
   listingIds: readonly string[],
 ): Promise<(listingId: string) => string | null> {
-  const links = linksOf(LINKS, await fileSecret(db), now);
-  const ofThese = { listingId: { $in: [...listingIds] } };
+  const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(db), now);
+  const filter = { listingId: { $in: [...listingIds] } };
   const newestFirst = await photos(db)
-    .find(ofThese, { sort: { _id: -1 } })
+    .find(filter, { sort: { _id: -1 } })
     .toArray();
-  // The oldest photo overwrites the newer ones.
+  // A later entry of a `Map` replaces an earlier entry with the same key, so each listing ends up with its oldest
+  // photo.
   const covers = new Map(newestFirst.map((photo) => [photo.listingId, photo]));
   return (listingId) => {
     const cover = covers.get(listingId);
-    return cover ? links(cover._id, cover).thumbnailUrl : null;
+    return cover ? buildLinks(cover._id, cover).thumbnailUrl : null;
   };
 }
 
-const DROP = "drop-photo";
+const DROP_PHOTO_JOB = "drop-photo";
 
-/** Removes the photos. Their files are deleted after the commit. */
+/** Deletes the records of the matching photos. A background job deletes each photo's file after the commit. */
 export async function deletePhotos(
   tx: Tx<"marketplace">,
-  whose: Partial<Pick<PhotoDoc, "_id" | "providerId">>,
+  filter: Partial<Pick<PhotoDoc, "_id" | "providerId">>,
 ): Promise<void> {
-  for (const { _id: id } of await photos(tx).find(whose).toArray()) {
+  for (const { _id: id } of await photos(tx).find(filter).toArray()) {
     await photos(tx).deleteOne({ _id: id });
-    await tx.schedule({ kind: DROP, key: id, data: { id } });
+    await tx.schedule({ kind: DROP_PHOTO_JOB, key: id, data: { id } });
   }
 }
 
-export const dropPhoto: JobKind<"marketplace", { id: string }> = {
-  kind: DROP,
+export const dropPhotoJob: JobKind<"marketplace", { id: string }> = {
+  kind: DROP_PHOTO_JOB,
   run: async ({ data: { id } }, { store }) => {
     await dropFile(store.db, id);
     return async () => {};

@@ -1,4 +1,4 @@
-/** Schemas for listings. */
+/** Schemas for listings, which are the services that providers offer, and for their photos. */
 import Type from "typebox";
 import { Id, line, oneOf, resource, text } from "#shared/fields";
 import { linkFields } from "#shared/files/file-links";
@@ -6,16 +6,16 @@ import {
   Amount,
   CategorySchema,
   CurrencyParam,
-  Person,
   PolicySchema,
   Price,
   RatingSchema,
+  UserIdOrNull,
 } from "../schemas.ts";
 
 export const ListingStatusSchema = oneOf("draft", "published", "paused", "closed");
 
-/** The provider's description of a service. */
-export const offering = {
+/** The fields of a listing that the provider enters. */
+export const offeringFields = {
   title: line(140),
   description: text(5_000),
   category: CategorySchema,
@@ -45,7 +45,7 @@ export const ListingSchema = Type.Object({
   ...resource,
   providerId: Id,
   providerName: Type.String(),
-  userId: Person,
+  userId: UserIdOrNull,
   title: Type.String(),
   description: Type.String(),
   category: CategorySchema,
@@ -66,7 +66,7 @@ export const ListingSchema = Type.Object({
   rating: RatingSchema,
 });
 
-/** How the catalogue shows a listing. */
+/** A listing as the catalogue returns it, with a link to its cover photo. */
 export const CatalogueSchema = Type.Object({
   ...ListingSchema.properties,
   coverUrl: Type.Union([Type.String(), Type.Null()], {

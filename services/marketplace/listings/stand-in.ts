@@ -4,10 +4,14 @@ import { providers, quotes } from "../repository.ts";
 import { type ListingDoc, newListing } from "./model.ts";
 
 /**
- * Every quote names a listing, which programs may read. A request without one names this closed listing. It has the
- * provider's id and is not stored.
+ * Builds the placeholder listing for a quote that a manager has requested directly, without a listing. API clients
+ * expect that every quote's `listingId` can be loaded. The placeholder is closed, has the provider's id, and is never
+ * stored.
  */
-export function standInListing(provider: ProviderDoc, currency: string): ListingDoc {
+export function buildPlaceholderListing(
+  provider: ProviderDoc,
+  currency: string,
+): ListingDoc {
   const { _id, name: title, description, everIds: buildingIds, createdAt } = provider;
   const offering = {
     title,
@@ -20,9 +24,12 @@ export function standInListing(provider: ProviderDoc, currency: string): Listing
   return { ...newListing(_id, provider, offering, "draft", createdAt), status: "closed" };
 }
 
-/** @returns null unless a quote names it */
-export async function findStandIn(db: Db, id: string): Promise<ListingDoc | null> {
+/** Returns the placeholder listing for a provider's id, or null if no quote uses that id as its `listingId`. */
+export async function findPlaceholderListing(
+  db: Db,
+  id: string,
+): Promise<ListingDoc | null> {
   const quote = await quotes(db).findOne({ providerId: id, listingId: id });
   const provider = await providers(db).findOne({ _id: id });
-  return quote && provider && standInListing(provider, quote.currency);
+  return quote && provider && buildPlaceholderListing(provider, quote.currency);
 }

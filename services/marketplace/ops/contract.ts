@@ -1,4 +1,4 @@
-/** What operators see of the marketplace. */
+/** Declares the action that gives operators statistics about the marketplace. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { nullable } from "#shared/fields";

@@ -1,62 +1,67 @@
-/** Marketplace figures for operators and metrics. */
+/** Computes the marketplace's statistics for the operators' API and for the metrics. */
 import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
 import type { JobStatus } from "../jobs/model.ts";
 import type { QuoteDoc, QuoteStatus } from "../quotes/model.ts";
 import { JOBS, jobs, QUOTES, quotes } from "../repository.ts";
-import { overdueAt } from "./overdue.ts";
+import { buildOverdueFilter } from "./overdue.ts";
 
-const OFFER_DAYS = 30;
-/** Number of recent quotes used for the time to the first offer. */
-const SAMPLE = 1_000;
+const SAMPLE_DAYS = 30;
+/** The maximum number of recent quotes from which the median time to the first offer is computed. */
+const MAX_SAMPLED_QUOTES = 1_000;
 
-const countBy = async <S extends string>(
+const countByStatus = async <S extends string>(
   db: Db,
   collection: string,
 ): Promise<{ status: S; count: number }[]> => {
-  const steps = [
-    // Makes MongoDB count in an index.
+  const pipeline = [
+    // Sorting by status first lets MongoDB count from the status index, without reading the documents.
     { $sort: { status: 1 } },
     { $group: { _id: "$status", count: { $sum: 1 } } },
     { $sort: { _id: 1 } },
   ];
-  const found = await db
+  const rows = await db
     .collection(collection)
-    .aggregate<{ _id: S; count: number }>(steps)
+    .aggregate<{ _id: S; count: number }>(pipeline)
     .toArray();
-  return found.map(({ _id, count }) => ({ status: _id, count }));
+  return rows.map(({ _id, count }) => ({ status: _id, count }));
 };
 
-/** null: there are no values. */
-function medianOf(values: readonly number[]): number | null {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? null;
+/** Returns the median of the values, or null if the list is empty. */
+function computeMedian(values: readonly number[]): number | null {
+  const sortedValues = [...values].sort((a, b) => a - b);
+  return sortedValues[Math.floor(sortedValues.length / 2)] ?? null;
 }
 
-/** For quotes of the last 30 days that have an offer. */
-async function secondsToOffer(db: Db, now: Date): Promise<number | null> {
-  const since = firstIdAt(earlier(now, OFFER_DAYS * DAY_MS));
-  const answered = await quotes(db)
-    .find({ _id: { $gte: since }, "offers.0": { $exists: true } })
+/**
+ * Returns the median number of seconds from a request to its first offer, for the quotes of the last 30 days. Returns
+ * null if none of these quotes has an offer.
+ */
+async function loadMedianSecondsToOffer(db: Db, now: Date): Promise<number | null> {
+  const firstId = firstIdAt(earlier(now, SAMPLE_DAYS * DAY_MS));
+  const answeredQuotes = await quotes(db)
+    .find({ _id: { $gte: firstId }, "offers.0": { $exists: true } })
     .project<Pick<QuoteDoc, "createdAt" | "offers">>({
       createdAt: 1,
       offers: { $slice: 1 },
     })
     .sort({ _id: -1 })
-    .limit(SAMPLE)
+    .limit(MAX_SAMPLED_QUOTES)
     .toArray();
-  const waits = answered.flatMap(({ createdAt, offers: [first] }) =>
-    first ? [Math.round((first.createdAt.getTime() - createdAt.getTime()) / 1_000)] : [],
+  const waitSeconds = answeredQuotes.flatMap(({ createdAt, offers: [firstOffer] }) =>
+    firstOffer
+      ? [Math.round((firstOffer.createdAt.getTime() - createdAt.getTime()) / 1_000)]
+      : [],
   );
-  return medianOf(waits);
+  return computeMedian(waitSeconds);
 }
 
-export async function figuresOf(db: Db, now: Date) {
+export async function loadStatistics(db: Db, now: Date) {
   const [quotes, jobCounts, stuckJobs, firstOfferSeconds] = await Promise.all([
-    countBy<QuoteStatus>(db, QUOTES),
-    countBy<JobStatus>(db, JOBS),
-    jobs(db).countDocuments(overdueAt(now)),
-    secondsToOffer(db, now),
+    countByStatus<QuoteStatus>(db, QUOTES),
+    countByStatus<JobStatus>(db, JOBS),
+    jobs(db).countDocuments(buildOverdueFilter(now)),
+    loadMedianSecondsToOffer(db, now),
   ]);
   return { quotes, jobs: jobCounts, stuckJobs, firstOfferSeconds };
 }

@@ -1,28 +1,31 @@
-/** Updates the marketplace's metrics. */
+/** Updates the marketplace's gauges once a minute, from counts in the database. */
 import type { Backbone } from "#backbone";
 import { jobStates, quoteStates } from "../states.ts";
-import { figuresOf } from "./figures.ts";
+import { loadStatistics } from "./figures.ts";
 
-/** Counting is more expensive than most metrics, so it is done less often. */
-const EVERY_MS = 60_000;
+/** How often the gauges are updated. They need database counts, so they are sampled less often than most metrics. */
+const SAMPLE_INTERVAL_MS = 60_000;
 
-export async function sampleMarketplace({
+export async function startMetricSampling({
   metrics,
   clock,
   database,
 }: Backbone): Promise<void> {
   const db = database("marketplace");
-  metrics.sampleEvery(EVERY_MS, async () => {
-    const { quotes, jobs, stuckJobs, firstOfferSeconds } = await figuresOf(db, clock());
-    const countIn = (
+  metrics.sampleEvery(SAMPLE_INTERVAL_MS, async () => {
+    const { quotes, jobs, stuckJobs, firstOfferSeconds } = await loadStatistics(
+      db,
+      clock(),
+    );
+    const getCount = (
       counts: readonly { status: string; count: number }[],
       status: string,
-    ): number => counts.find((one) => one.status === status)?.count ?? 0;
-    // Includes statuses whose count has dropped to 0.
+    ): number => counts.find((entry) => entry.status === status)?.count ?? 0;
+    // Every possible status is set, so that a gauge drops to 0 when its status has no documents left.
     for (const status of Object.keys(quoteStates.steps))
-      metrics.set("marketplace.quotes", countIn(quotes, status), { status });
+      metrics.set("marketplace.quotes", getCount(quotes, status), { status });
     for (const status of Object.keys(jobStates.steps))
-      metrics.set("marketplace.jobs", countIn(jobs, status), { status });
+      metrics.set("marketplace.jobs", getCount(jobs, status), { status });
     metrics.set("marketplace.jobs.stuck", stuckJobs, {});
     metrics.set("marketplace.first.offer.seconds", firstOfferSeconds ?? 0, {});
   });

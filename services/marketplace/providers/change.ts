@@ -1,14 +1,14 @@
-/** Changes a provider: reads, decides, writes and publishes. */
+/** Helpers for the actions that load or change a provider's profile. */
 import type { Db } from "mongodb";
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
-import { type MarketTx, PROVIDER, providers, readForChange } from "../repository.ts";
+import { loadForChange, type MarketTx, PROVIDER, providers } from "../repository.ts";
 import { NoProviderError } from "./errors.ts";
 import { saveProvider } from "./events.ts";
 import { canSee, viewProvider } from "./model.ts";
 import type { ProviderDoc } from "./provider.ts";
 
-export interface Caller {
+export interface ChangeContext {
   params: { id: string };
   actor: Actor;
   store: Store<"marketplace">;
@@ -16,30 +16,41 @@ export interface Caller {
 }
 
 /**
- * @param allowed for others the provider does not exist @throws NotFoundError, VersionMismatchError, and the errors of
- * `decide`
+ * Loads a provider in a transaction, applies `decide`, saves the result with its events, and returns the response.
+ * @param isAllowed says whether the caller has access to the provider
+ * @throws NotFoundError if the provider doesn't exist, or `isAllowed` returns false
+ * @throws VersionMismatchError, and the errors of `decide`
  */
 export const changeProvider = (
-  { params: { id }, actor, store, ifMatch }: Caller,
+  { params: { id }, actor, store, ifMatch }: ChangeContext,
   decide: (provider: ProviderDoc, now: Date) => ProviderDoc,
-  allowed: (provider: ProviderDoc, actor: Actor) => boolean = canSee,
+  isAllowed: (provider: ProviderDoc, actor: Actor) => boolean = canSee,
 ) =>
   store.inTransaction(async (tx) => {
-    const before = await readForChange(tx, PROVIDER, { id, actor, ifMatch }, allowed);
+    const before = await loadForChange(tx, PROVIDER, { id, actor, ifMatch }, isAllowed);
     const after = decide(before, tx.now);
     await saveProvider(tx, before, after, actor.userId);
     return viewProvider(after, actor);
   });
 
-/** Returns the caller's provider profile outside of a transaction. @throws NoProviderError */
-export async function findOwn(db: Db, { userId }: Actor): Promise<ProviderDoc> {
+/**
+ * Loads the caller's own provider profile, outside a transaction.
+ * @throws NoProviderError if the caller has no profile
+ */
+export async function loadOwnProvider(db: Db, { userId }: Actor): Promise<ProviderDoc> {
   const provider = await providers(db).findOne({ userId });
   if (!provider) throw new NoProviderError();
   return provider;
 }
 
-/** Returns the caller's provider profile. @throws NoProviderError */
-export async function ownProvider(tx: MarketTx, { userId }: Actor): Promise<ProviderDoc> {
+/**
+ * Loads the caller's own provider profile within a transaction.
+ * @throws NoProviderError if the caller has no profile
+ */
+export async function loadOwnProviderInTx(
+  tx: MarketTx,
+  { userId }: Actor,
+): Promise<ProviderDoc> {
   const provider = await providers(tx).findOne({ userId });
   if (!provider) throw new NoProviderError();
   return provider;

@@ -1,4 +1,4 @@
-/** The contract for providers. */
+/** Declares the events and actions for providers, their documents, and a building's marketplace settings. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -18,24 +18,24 @@ import {
   Actor,
   BasisPoints,
   CategorySchema,
-  Person,
   RatingSchema,
+  UserIdOrNull,
   Version,
 } from "../schemas.ts";
-import { ProviderSchema, ProviderStatusSchema, profile } from "./schemas.ts";
+import { ProviderSchema, ProviderStatusSchema, profileFields } from "./schemas.ts";
 
 const Reason = text(1_000);
 const Categories = Type.Array(CategorySchema);
-const WorksIn = Type.Array(Id, {
+const WorkingBuildingIds = Type.Array(Id, {
   description: "Buildings in which they may currently work.",
 });
 
 export const providerEvents = {
-  /** Published 30 days before the document expires. */
+  /** Published 30 days before a provider's document expires, so that the provider can be reminded to replace it. */
   "provider_document.expiring": event({
     documentId: Id,
     providerId: Id,
-    userId: Person,
+    userId: UserIdOrNull,
     name: Type.String(),
     expiresAt: Time,
   }),
@@ -56,20 +56,23 @@ export const providerEvents = {
   "provider.verified": event({
     providerId: Id,
     userId: Id,
-    buildingIds: WorksIn,
+    buildingIds: WorkingBuildingIds,
     actorId: Actor,
     version: Version,
   }),
-  /** Published for every change, in addition to more specific events. iam and search use it. */
+  /**
+   * Published for every change of a provider, in addition to any more specific event. The `iam` service updates the
+   * provider's roles from it, and the `search` service updates its index.
+   */
   "provider.updated": event(
     {
       providerId: Id,
-      userId: Person,
+      userId: UserIdOrNull,
       name: Type.String(),
       description: Type.String(),
       categories: Categories,
       status: ProviderStatusSchema,
-      buildingIds: WorksIn,
+      buildingIds: WorkingBuildingIds,
       formerBuildingIds: Type.Array(Id, {
         description: "Buildings in which they may no longer work.",
       }),
@@ -79,11 +82,14 @@ export const providerEvents = {
     },
     { personal: { of: "userId", blank: { name: "", description: "" } } },
   ),
-  /** A decision for some buildings that leaves the provider's own status as it is. */
+  /**
+   * Published when some buildings suspend or reject a provider, or lift such a decision, while the provider's overall
+   * status stays the same.
+   */
   "admission.status_changed": event(
     {
       providerId: Id,
-      userId: Person,
+      userId: UserIdOrNull,
       buildingIds: Type.Array(Id, {
         description: "Buildings in which the decision holds.",
       }),
@@ -97,7 +103,7 @@ export const providerEvents = {
   "provider.status_changed": event(
     {
       providerId: Id,
-      userId: Person,
+      userId: UserIdOrNull,
       name: Type.String(),
       buildingIds: Type.Array(Id, {
         description: "Buildings in which they want to work.",
@@ -112,10 +118,10 @@ export const providerEvents = {
   ),
 };
 
-const { name, categories, buildingIds } = profile;
-const changes = Type.Partial(Type.Object(profile)).properties;
+const { name, categories, buildingIds } = profileFields;
+const optionalFields = Type.Partial(Type.Object(profileFields)).properties;
 
-export const PlaceSchema = Type.Object({
+export const MarketSettingsSchema = Type.Object({
   ...resource,
   currency: Type.String({
     description:
@@ -131,7 +137,7 @@ export const providerActions = {
     summary:
       "Register as a service provider. The profile is a draft until it is submitted",
     access: "user",
-    params: { ...changes, name, categories, buildingIds },
+    params: { ...optionalFields, name, categories, buildingIds },
     result: ProviderSchema,
     rest: creation("/providers", "/providers/{id}"),
   }),
@@ -167,7 +173,7 @@ export const providerActions = {
     summary:
       "Change the caller's profile. The provider leaves buildings that are removed from it immediately",
     access: "user",
-    params: { id: Id, ...changes },
+    params: { id: Id, ...optionalFields },
     result: ProviderSchema,
     rest: { method: "PATCH", path: "/providers/{id}" },
   }),
@@ -263,7 +269,7 @@ export const providerActions = {
     summary: "Show the currency and commission of a building's marketplace",
     access: "user",
     params: byId,
-    result: PlaceSchema,
+    result: MarketSettingsSchema,
     rest: { method: "GET", path: "/buildings/{id}/marketplace" },
   }),
   updatePlace: action({
@@ -278,7 +284,7 @@ export const providerActions = {
         ),
       ),
     },
-    result: PlaceSchema,
+    result: MarketSettingsSchema,
     rest: { method: "PATCH", path: "/buildings/{id}/marketplace" },
   }),
 };

@@ -1,11 +1,20 @@
-/** A firm's own tradesperson does not apply: the manager's first request admits them. */
+/**
+ * Admits a tradesperson whom the managers have invited. Such a tradesperson doesn't apply as a provider, so a manager's
+ * first request for a quote creates their profile and admits them to the building.
+ */
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { type MarketTx, providers } from "../repository.ts";
 import { ProviderNotAdmittedError, ProviderSuspendedError } from "./errors.ts";
 import { publishCreated, saveProvider } from "./events.ts";
-import { admit, changeProfile, newProvider, step, worksIn } from "./model.ts";
-import { objectionIn } from "./objections.ts";
+import {
+  admit,
+  changeProfile,
+  listWorkingBuildings,
+  newProvider,
+  withStatus,
+} from "./model.ts";
+import { findObjection } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
 
 interface Tradesperson {
@@ -14,7 +23,12 @@ interface Tradesperson {
   buildingId: string;
 }
 
-/** Lifts no suspension or rejection. @throws ProviderSuspendedError, ProviderNotAdmittedError */
+/**
+ * Creates or updates a tradesperson's provider profile, so that they may work in the building. A suspension, or this
+ * building's rejection, is not lifted.
+ * @throws ProviderSuspendedError if the provider's overall status is `suspended`
+ * @throws ProviderNotAdmittedError if this building has suspended or rejected the provider
+ */
 export async function enrolProvider(
   tx: MarketTx,
   person: Tradesperson,
@@ -23,15 +37,15 @@ export async function enrolProvider(
   const { userId, buildingId } = person;
   let provider =
     (await providers(tx).findOne({ userId })) ?? (await createProfile(tx, person));
-  if (worksIn(provider).includes(buildingId)) return provider;
+  if (listWorkingBuildings(provider).includes(buildingId)) return provider;
   if (provider.status === "suspended") throw new ProviderSuspendedError();
-  if (objectionIn(provider, buildingId)) throw new ProviderNotAdmittedError();
-  async function advance(after: ProviderDoc): Promise<void> {
+  if (findObjection(provider, buildingId)) throw new ProviderNotAdmittedError();
+  async function saveChange(after: ProviderDoc): Promise<void> {
     await saveProvider(tx, provider, after, manager.userId);
     provider = after;
   }
   if (!provider.buildingIds.includes(buildingId))
-    await advance(
+    await saveChange(
       changeProfile(
         provider,
         { buildingIds: [...provider.buildingIds, buildingId] },
@@ -39,10 +53,10 @@ export async function enrolProvider(
       ),
     );
   if (provider.status === "draft" || provider.status === "rejected")
-    await advance(step(provider, "pending_review", null, tx.now));
+    await saveChange(withStatus(provider, "pending_review", null, tx.now));
   if (provider.status === "pending_review")
-    await advance(step(provider, "verified", null, tx.now));
-  await advance(admit(provider, buildingId, manager, tx.now));
+    await saveChange(withStatus(provider, "verified", null, tx.now));
+  await saveChange(admit(provider, buildingId, manager, tx.now));
   return provider;
 }
 

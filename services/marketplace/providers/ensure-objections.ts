@@ -6,18 +6,21 @@ import { withObjections } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
 
 /**
- * Earlier versions did not store who has suspended or rejected a provider. A suspension required a manager of all
- * buildings that had admitted them; otherwise it counts for every building to which they have applied.
+ * Migration that adds `objections`, the list of buildings that have suspended or rejected a provider. Earlier releases
+ * stored only the provider's overall status.
+ * A suspension then needed a manager of all buildings that had admitted the provider, so each of these buildings gets
+ * an objection. If no building had admitted the provider, every building that the provider applied to gets an
+ * objection.
  */
 export async function ensureObjections(
   db: Db,
   logger: Pick<Logger, "info">,
 ): Promise<void> {
   for (const status of ["suspended", "rejected"] as const) {
-    const convert = (provider: ProviderDoc) => {
+    const buildUpdate = (provider: ProviderDoc) => {
       const { _id, version, admittedIds, buildingIds, reason } = provider;
-      const decided = admittedIds.length > 0 ? admittedIds : buildingIds;
-      const objections = withObjections(provider, decided, {
+      const objectingIds = admittedIds.length > 0 ? admittedIds : buildingIds;
+      const objections = withObjections(provider, objectingIds, {
         status,
         reason: reason ?? "",
       });
@@ -27,7 +30,7 @@ export async function ensureObjections(
     };
     await upgradeDocuments(
       providers(db).find({ status, "objections.status": { $ne: status } }),
-      (old) => providers(db).bulkWrite(old.map(convert)),
+      (batch) => providers(db).bulkWrite(batch.map(buildUpdate)),
       logger,
     );
   }

@@ -1,13 +1,13 @@
-/** Publishes events of providers, and updates their listings. */
+/** Saves changes of a provider, publishes their events, and updates the provider's listings to match. */
 
 import { isDeepStrictEqual } from "node:util";
 import { aggregateOf } from "#shared/fields";
 import { overwrite, save } from "#shared/mongo/save";
 import { publishListing } from "../listings/events.ts";
-import { placed } from "../listings/model.ts";
+import { updateAvailability } from "../listings/model.ts";
 import { listings, type MarketTx, providers } from "../repository.ts";
-import { viewRating, worksIn } from "./model.ts";
-import { objectionIn } from "./objections.ts";
+import { listWorkingBuildings, viewRating } from "./model.ts";
+import { findObjection } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
 
 export function publishCreated(
@@ -35,7 +35,10 @@ export function publishCreated(
   tx.publish("provider.created", payload, aggregateOf(provider));
 }
 
-/** Saves a provider with all consequences. */
+/**
+ * Saves a changed provider, publishes the events about the change, and updates the provider's listings. Does nothing if
+ * `after` is the same object as `before`.
+ */
 export async function saveProvider(
   tx: MarketTx,
   before: ProviderDoc,
@@ -45,10 +48,10 @@ export async function saveProvider(
   if (after === before) return;
   await overwrite(tx, providers, after);
   const { _id: providerId, userId, name, version } = after;
-  const buildingIds = worksIn(after);
+  const buildingIds = listWorkingBuildings(after);
   const formerBuildingIds = after.everIds.filter((id) => !buildingIds.includes(id));
   const { description, categories, status } = after;
-  const about = {
+  const profileFields = {
     providerId,
     userId,
     name,
@@ -59,31 +62,31 @@ export async function saveProvider(
   };
   tx.publish(
     "provider.updated",
-    { ...about, buildingIds, formerBuildingIds, actorId, version },
+    { ...profileFields, buildingIds, formerBuildingIds, actorId, version },
     aggregateOf(after),
   );
-  if (after.status !== before.status) publishStep(tx, before, after, actorId);
+  if (after.status !== before.status) publishStatusChange(tx, before, after, actorId);
   else publishAdmission(tx, before, after, actorId);
-  await placeListings(tx, after);
+  await updateListings(tx, after);
 }
 
-function publishStep(
+function publishStatusChange(
   tx: MarketTx,
   before: ProviderDoc,
   after: ProviderDoc,
   actorId: string,
 ): void {
   const { _id: providerId, userId, name, reason, version, buildingIds, status } = after;
-  const steps = { from: before.status, to: status };
+  const statusChange = { from: before.status, to: status };
   tx.publish(
     "provider.status_changed",
-    { providerId, userId, name, buildingIds, ...steps, reason, actorId, version },
+    { providerId, userId, name, buildingIds, ...statusChange, reason, actorId, version },
     aggregateOf(after),
   );
   if (status !== "verified" || userId === null) return;
   tx.publish(
     "provider.verified",
-    { providerId, userId, buildingIds: worksIn(after), actorId, version },
+    { providerId, userId, buildingIds: listWorkingBuildings(after), actorId, version },
     aggregateOf(after),
   );
 }
@@ -94,12 +97,19 @@ function publishAdmission(
   after: ProviderDoc,
   actorId: string,
 ): void {
-  const onlyIn = ({ objections = [] }: ProviderDoc, other: ProviderDoc) =>
-    objections.filter(({ buildingId }) => !objectionIn(other, buildingId));
-  const [raised, lifted] = [onlyIn(after, before), onlyIn(before, after)];
-  const buildingIds = [...raised, ...lifted].map(({ buildingId }) => buildingId);
+  const subtractObjections = (
+    { objections = [] }: ProviderDoc,
+    otherState: ProviderDoc,
+  ) => objections.filter(({ buildingId }) => !findObjection(otherState, buildingId));
+  const [addedObjections, liftedObjections] = [
+    subtractObjections(after, before),
+    subtractObjections(before, after),
+  ];
+  const buildingIds = [...addedObjections, ...liftedObjections].map(
+    ({ buildingId }) => buildingId,
+  );
   if (buildingIds.length === 0) return;
-  const { status: to = "verified", reason = null } = raised[0] ?? {};
+  const { status: to = "verified", reason = null } = addedObjections[0] ?? {};
   const { _id: providerId, userId, version } = after;
   tx.publish(
     "admission.status_changed",
@@ -108,13 +118,16 @@ function publishAdmission(
   );
 }
 
-/** The availability and provider name of listings follow their provider. */
-async function placeListings(tx: MarketTx, provider: ProviderDoc): Promise<void> {
-  const own = { providerId: provider._id, status: { $ne: "closed" as const } };
-  for (const listing of await listings(tx).find(own).toArray()) {
-    const moved = placed(listing, provider);
-    if (isDeepStrictEqual(moved, listing)) continue;
-    const after = await save(tx, listings, listing, moved);
+/**
+ * Updates a provider's listings after the provider has changed. A listing stores the provider's name and rating, and is
+ * available only where the provider may work.
+ */
+async function updateListings(tx: MarketTx, provider: ProviderDoc): Promise<void> {
+  const filter = { providerId: provider._id, status: { $ne: "closed" as const } };
+  for (const listing of await listings(tx).find(filter).toArray()) {
+    const updatedListing = updateAvailability(listing, provider);
+    if (isDeepStrictEqual(updatedListing, listing)) continue;
+    const after = await save(tx, listings, listing, updatedListing);
     publishListing(tx, listing, after);
   }
 }

@@ -1,4 +1,4 @@
-/** Rules for providers. */
+/** Pure functions for a provider's profile, the managers' decisions about a provider, and who may see a provider. */
 
 import type { Static } from "typebox";
 import { type Actor, belongsTo, isAdmin, isManagerOf } from "#shared/actor";
@@ -15,9 +15,9 @@ import {
   ProviderSuspendedError,
 } from "./errors.ts";
 import {
-  objectionIn,
-  objectionsFor,
-  standingFor,
+  computeVisibleStatus,
+  findObjection,
+  listVisibleObjections,
   withObjections,
   withoutObjections,
 } from "./objections.ts";
@@ -32,7 +32,7 @@ export type ProfileParams = Pick<Profile, "name" | "categories" | "buildingIds">
 export const newProvider = (
   id: string,
   userId: string,
-  asked: ProfileParams,
+  params: ProfileParams,
   now: Date,
 ): ProviderDoc => ({
   _id: id,
@@ -41,7 +41,7 @@ export const newProvider = (
   email: null,
   phone: null,
   business: null,
-  ...asked,
+  ...params,
   admittedIds: [],
   everIds: [],
   status: "draft",
@@ -52,24 +52,33 @@ export const newProvider = (
   updatedAt: now,
 });
 
-/** Buildings in which the provider may currently work. */
-export const worksIn = (
+/**
+ * Returns the buildings in which the provider may currently work. The provider must be verified, and the building must
+ * have admitted the provider and not have suspended or rejected them.
+ */
+export const listWorkingBuildings = (
   provider: Pick<ProviderDoc, "status" | "admittedIds" | "objections">,
 ): string[] =>
   provider.status === "verified"
-    ? provider.admittedIds.filter((id) => !objectionIn(provider, id))
+    ? provider.admittedIds.filter((id) => !findObjection(provider, id))
     : [];
 
-const next = (
+const reviseProvider = (
   provider: ProviderDoc,
   changes: Partial<ProviderDoc>,
   now: Date,
 ): ProviderDoc => {
   const after = revise(provider, now, changes);
-  return { ...after, everIds: [...new Set([...after.everIds, ...worksIn(after)])] };
+  return {
+    ...after,
+    everIds: [...new Set([...after.everIds, ...listWorkingBuildings(after)])],
+  };
 };
 
-/** The provider immediately leaves buildings that were removed. */
+/**
+ * Applies a provider's changes to their profile. If the provider removes a building from `buildingIds`, the admission
+ * to that building ends at once.
+ */
 export function changeProfile(
   provider: ProviderDoc,
   changes: Partial<Profile>,
@@ -77,108 +86,137 @@ export function changeProfile(
 ): ProviderDoc {
   const buildingIds = changes.buildingIds ?? provider.buildingIds;
   const admittedIds = provider.admittedIds.filter((id) => buildingIds.includes(id));
-  return next(provider, { ...changes, admittedIds }, now);
+  return reviseProvider(provider, { ...changes, admittedIds }, now);
 }
 
-/** @throws IllegalProviderStepError */
-function checkStep(from: ProviderStatus, to: ProviderStatus): void {
-  const legal = providerStates.steps[from];
-  if (!legal.includes(to)) throw new IllegalProviderStepError(from, to, legal);
+/**
+ * Checks that the state machine allows a provider's status to change in this way.
+ * @throws IllegalProviderStepError
+ */
+function checkTransition(from: ProviderStatus, to: ProviderStatus): void {
+  const legalStatuses = providerStates.steps[from];
+  if (!legalStatuses.includes(to))
+    throw new IllegalProviderStepError(from, to, legalStatuses);
 }
 
-/** @throws IllegalProviderStepError */
-export function step(
+/**
+ * Returns the provider with a new overall status and the reason for it.
+ * @throws IllegalProviderStepError if the state machine doesn't allow this change of status
+ */
+export function withStatus(
   provider: ProviderDoc,
   to: ProviderStatus,
   reason: string | null,
   now: Date,
 ): ProviderDoc {
-  checkStep(provider.status, to);
-  return next(provider, { status: to, reason }, now);
+  checkTransition(provider.status, to);
+  return reviseProvider(provider, { status: to, reason }, now);
 }
 
-/** Buildings that have rejected the provider decide anew. @throws IllegalProviderStepError */
-export function submit(provider: ProviderDoc, now: Date): ProviderDoc {
+/**
+ * Submits a profile for verification. Earlier rejections by the profile's buildings are cleared, so that their managers
+ * decide again.
+ * @throws IllegalProviderStepError
+ */
+export function submitForReview(provider: ProviderDoc, now: Date): ProviderDoc {
   const objections = withoutObjections(provider, provider.buildingIds);
-  return step({ ...provider, objections }, "pending_review", null, now);
+  return withStatus({ ...provider, objections }, "pending_review", null, now);
 }
 
-const managed = (actor: Actor, ids: readonly string[]): string[] =>
+const filterManaged = (actor: Actor, ids: readonly string[]): string[] =>
   ids.filter((id) => isManagerOf(actor, id));
 
 /**
- * The decision requires a manager of one of the provider's buildings, other than the provider. @throws OwnProviderError
+ * Checks that a manager is not deciding about their own provider profile.
+ * @throws OwnProviderError
  */
-function checkJudge(provider: ProviderDoc, actor: Actor): void {
+function checkNotSelf(provider: ProviderDoc, actor: Actor): void {
   if (provider.userId === actor.userId) throw new OwnProviderError();
 }
 
 /**
- * Admits the provider to the manager's buildings, and lifts the objections of these.
+ * Verifies a provider, and admits them to each building that they have applied to and that the actor manages. Any
+ * suspension or rejection (objection) by these buildings is lifted.
  * @throws OwnProviderError, IllegalProviderStepError
  */
 export function verify(provider: ProviderDoc, actor: Actor, now: Date): ProviderDoc {
-  checkJudge(provider, actor);
-  const own = managed(actor, provider.buildingIds);
-  const admitted = {
+  checkNotSelf(provider, actor);
+  const managedIds = filterManaged(actor, provider.buildingIds);
+  const admittedProvider = {
     ...provider,
-    admittedIds: [...new Set([...provider.admittedIds, ...own])],
-    objections: withoutObjections(provider, own),
+    admittedIds: [...new Set([...provider.admittedIds, ...managedIds])],
+    objections: withoutObjections(provider, managedIds),
   };
-  const onlyLifts =
-    provider.status === "verified" && own.some((id) => objectionIn(provider, id));
-  return onlyLifts ? next(admitted, {}, now) : step(admitted, "verified", null, now);
+  const onlyLiftsObjections =
+    provider.status === "verified" &&
+    managedIds.some((id) => findObjection(provider, id));
+  return onlyLiftsObjections
+    ? reviseProvider(admittedProvider, {}, now)
+    : withStatus(admittedProvider, "verified", null, now);
 }
 
-/** @param buildingIds where the decision holds @throws IllegalProviderStepError */
-export function object(
+/**
+ * Records that some buildings suspend or reject the provider. The provider's overall status changes too if no building
+ * is left: for a suspension, none that has admitted the provider, and for a rejection, none that the provider has
+ * applied to.
+ * @param buildingIds the buildings to which the decision applies
+ * @throws IllegalProviderStepError
+ */
+export function addObjections(
   provider: ProviderDoc,
   buildingIds: readonly string[],
   decision: Omit<Objection, "buildingId">,
   now: Date,
 ): ProviderDoc {
   const { status, reason } = decision;
-  checkStep(provider.status, status);
+  checkTransition(provider.status, status);
   const after = {
     ...provider,
     objections: withObjections(provider, buildingIds, decision),
   };
-  const concerned = status === "suspended" ? after.admittedIds : after.buildingIds;
-  return concerned.every((id) => objectionIn(after, id))
-    ? step(after, status, reason, now)
-    : next(after, {}, now);
+  const relevantIds = status === "suspended" ? after.admittedIds : after.buildingIds;
+  return relevantIds.every((id) => findObjection(after, id))
+    ? withStatus(after, status, reason, now)
+    : reviseProvider(after, {}, now);
 }
 
-/** Decides for the manager's buildings. @throws OwnProviderError, IllegalProviderStepError */
-const objecting =
+/**
+ * Returns a function with which a manager rejects or suspends a provider, in the buildings that this manager manages.
+ * @throws OwnProviderError or IllegalProviderStepError, from the returned function
+ */
+const decideAgainstProvider =
   (status: Objection["status"]) =>
   (provider: ProviderDoc, actor: Actor, reason: string, now: Date): ProviderDoc => {
-    checkJudge(provider, actor);
-    checkStep(standingFor(provider, actor).status, status);
-    return object(
+    checkNotSelf(provider, actor);
+    checkTransition(computeVisibleStatus(provider, actor).status, status);
+    return addObjections(
       provider,
-      managed(actor, provider.buildingIds),
+      filterManaged(actor, provider.buildingIds),
       { status, reason },
       now,
     );
   };
-export const reject = objecting("rejected");
-export const suspend = objecting("suspended");
+export const reject = decideAgainstProvider("rejected");
+export const suspend = decideAgainstProvider("suspended");
 
-/** @throws OwnProviderError, AdmissionNotAskedError, ProviderNotVerifiedError */
+/**
+ * Admits a verified provider to one building, and lifts that building's suspension or rejection (objection), if there
+ * is one.
+ * @throws OwnProviderError, AdmissionNotAskedError, ProviderNotVerifiedError
+ */
 export function admit(
   provider: ProviderDoc,
   buildingId: string,
   actor: Actor,
   now: Date,
 ): ProviderDoc {
-  checkJudge(provider, actor);
+  checkNotSelf(provider, actor);
   if (provider.status !== "verified") throw new ProviderNotVerifiedError();
   if (!provider.buildingIds.includes(buildingId)) throw new AdmissionNotAskedError();
-  if (worksIn(provider).includes(buildingId)) return provider;
+  if (listWorkingBuildings(provider).includes(buildingId)) return provider;
   const admittedIds = [...new Set([...provider.admittedIds, buildingId])];
   const objections = withoutObjections(provider, [buildingId]);
-  return next(provider, { admittedIds, objections }, now);
+  return reviseProvider(provider, { admittedIds, objections }, now);
 }
 
 export function dismiss(
@@ -187,16 +225,19 @@ export function dismiss(
   now: Date,
 ): ProviderDoc {
   if (!provider.admittedIds.includes(buildingId)) return provider;
-  return next(
+  return reviseProvider(
     provider,
     { admittedIds: provider.admittedIds.filter((id) => id !== buildingId) },
     now,
   );
 }
 
-/** The account was deleted. Jobs remain without the name. */
+/**
+ * Closes the profile of a provider who has deleted their account, and erases its personal data. The document stays,
+ * because jobs refer to it.
+ */
 export const close = (provider: ProviderDoc, now: Date): ProviderDoc => ({
-  ...step(provider, "closed", null, now),
+  ...withStatus(provider, "closed", null, now),
   userId: null,
   name: "",
   description: "",
@@ -207,30 +248,42 @@ export const close = (provider: ProviderDoc, now: Date): ProviderDoc => ({
   objections: [],
 });
 
-/** @throws ProviderSuspendedError, ProviderNotVerifiedError */
-export function checkWorking({ status }: Pick<ProviderDoc, "status">): void {
+/**
+ * Checks that the provider's overall status is `verified`, which new work requires.
+ * @throws ProviderSuspendedError, ProviderNotVerifiedError
+ */
+export function checkVerified({ status }: Pick<ProviderDoc, "status">): void {
   if (status === "suspended") throw new ProviderSuspendedError();
   if (status !== "verified") throw new ProviderNotVerifiedError();
 }
 
-/** @throws NotProviderStepError unless the actor is the provider */
+/**
+ * Checks that the profile or listing belongs to the actor.
+ * @throws NotProviderStepError if it belongs to somebody else
+ */
 export function checkOwner({ userId }: Pick<ProviderDoc, "userId">, actor: Actor): void {
   if (userId !== actor.userId) throw new NotProviderStepError();
 }
 
 export const isOwner = ({ userId }: Pick<ProviderDoc, "userId">, actor: Actor): boolean =>
   userId === actor.userId;
-/** Managers of a building in which the provider wants to work, and administrators. */
-export const isJudge = (
+/**
+ * Returns whether the actor may decide about the provider. The actor must be an administrator, or manage a building
+ * that the provider has applied to.
+ */
+export const canManageProvider = (
   { buildingIds }: Pick<ProviderDoc, "buildingIds">,
   actor: Actor,
 ): boolean => isAdmin(actor) || buildingIds.some((id) => isManagerOf(actor, id));
 
-/** Others can see providers who work in their buildings. */
+/**
+ * Returns whether the actor may see a provider's profile. Besides the provider and the managers who decide about them,
+ * the members of each building in which the provider may work can see it.
+ */
 export const canSee = (provider: ProviderDoc, actor: Actor): boolean =>
   isOwner(provider, actor) ||
-  isJudge(provider, actor) ||
-  worksIn(provider).some((id) => belongsTo(actor, id));
+  canManageProvider(provider, actor) ||
+  listWorkingBuildings(provider).some((id) => belongsTo(actor, id));
 
 export const viewRating = ({ count, sum }: ProviderDoc["stars"]) => ({
   count,
@@ -238,16 +291,18 @@ export const viewRating = ({ count, sum }: ProviderDoc["stars"]) => ({
 });
 
 export const viewProvider = viewOf(ProviderSchema, (doc: ProviderDoc, actor: Actor) => {
-  const knows = isOwner(doc, actor) || isJudge(doc, actor);
-  const common = worksIn(doc).filter((id) => belongsTo(actor, id));
+  const seesDetails = isOwner(doc, actor) || canManageProvider(doc, actor);
+  const sharedBuildingIds = listWorkingBuildings(doc).filter((id) =>
+    belongsTo(actor, id),
+  );
   return {
-    buildingIds: knows ? doc.buildingIds : common,
-    admittedIds: knows ? doc.admittedIds : common,
-    ...standingFor(doc, actor),
-    objections: objectionsFor(doc, actor),
-    email: knows ? doc.email : null,
-    phone: knows ? doc.phone : null,
-    business: (knows && doc.business) || null,
+    buildingIds: seesDetails ? doc.buildingIds : sharedBuildingIds,
+    admittedIds: seesDetails ? doc.admittedIds : sharedBuildingIds,
+    ...computeVisibleStatus(doc, actor),
+    objections: listVisibleObjections(doc, actor),
+    email: seesDetails ? doc.email : null,
+    phone: seesDetails ? doc.phone : null,
+    business: (seesDetails && doc.business) || null,
     rating: viewRating(doc.stars),
   };
 });

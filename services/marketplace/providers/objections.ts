@@ -1,83 +1,107 @@
 /**
- * A suspension or rejection holds in the buildings of whoever has decided it, and only they can lift it or read its
- * reason. The provider's own status follows when no building is left.
+ * An objection records that one building has suspended or rejected a provider. It applies only in that building, and
+ * managers of other buildings can neither lift it nor read its reason. The provider's overall status changes only when
+ * no building is left to work in.
  */
 import type { Filter } from "mongodb";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import type { Objection, ProviderDoc, ProviderStatus } from "./provider.ts";
 
-type Objected = Pick<ProviderDoc, "objections">;
+type HasObjections = Pick<ProviderDoc, "objections">;
 
-export const objectionIn = (
-  { objections = [] }: Objected,
+export const findObjection = (
+  { objections = [] }: HasObjections,
   buildingId: string,
-): Objection | undefined => objections.find((one) => one.buildingId === buildingId);
+): Objection | undefined =>
+  objections.find((objection) => objection.buildingId === buildingId);
 
-/** A building that has objected already keeps its own reason. */
+/**
+ * Returns the provider's objections (suspensions and rejections), with the decision added for each given building. A
+ * building that already has an objection keeps it, with its original reason.
+ */
 export const withObjections = (
-  provider: Objected,
+  provider: HasObjections,
   buildingIds: readonly string[],
   decision: Omit<Objection, "buildingId">,
 ): Objection[] => [
   ...(provider.objections ?? []),
   ...buildingIds
-    .filter((id) => !objectionIn(provider, id))
+    .filter((id) => !findObjection(provider, id))
     .map((buildingId) => ({ buildingId, ...decision })),
 ];
 
 export const withoutObjections = (
-  { objections = [] }: Objected,
+  { objections = [] }: HasObjections,
   buildingIds: readonly string[],
 ): Objection[] =>
   objections.filter(({ buildingId }) => !buildingIds.includes(buildingId));
 
-/** Administrators and the provider see all. */
-const seesAll = ({ userId }: ProviderDoc, actor: Actor): boolean =>
+/**
+ * Returns whether the actor sees the suspensions and rejections of all buildings. Only the provider and administrators
+ * do.
+ */
+const seesAllObjections = ({ userId }: ProviderDoc, actor: Actor): boolean =>
   userId === actor.userId || isAdmin(actor);
 
-export const objectionsFor = (provider: ProviderDoc, actor: Actor): Objection[] =>
+export const listVisibleObjections = (provider: ProviderDoc, actor: Actor): Objection[] =>
   (provider.objections ?? []).filter(
-    ({ buildingId }) => seesAll(provider, actor) || isManagerOf(actor, buildingId),
+    ({ buildingId }) =>
+      seesAllObjections(provider, actor) || isManagerOf(actor, buildingId),
   );
 
-/** For managers, their own decision takes the place of the provider's status, unless they still employ the provider. */
-export function standingFor(
+/**
+ * Returns the provider's status and reason as the actor sees them. A manager whose building has suspended or rejected
+ * the provider sees that decision instead of the overall status. The exception is a manager who has another building in
+ * which the provider is still admitted.
+ */
+export function computeVisibleStatus(
   provider: ProviderDoc,
   actor: Actor,
 ): Pick<ProviderDoc, "status" | "reason"> {
   const { status, reason, admittedIds } = provider;
-  if (seesAll(provider, actor)) return { status, reason };
-  const own = objectionsFor(provider, actor);
-  const latest = own.findLast((one) => one.status === "suspended") ?? own.at(-1);
-  const employs = admittedIds.some(
-    (id) => isManagerOf(actor, id) && !objectionIn(provider, id),
+  if (seesAllObjections(provider, actor)) return { status, reason };
+  const ownObjections = listVisibleObjections(provider, actor);
+  const shownObjection =
+    ownObjections.findLast((objection) => objection.status === "suspended") ??
+    ownObjections.at(-1);
+  const isStillAdmitted = admittedIds.some(
+    (id) => isManagerOf(actor, id) && !findObjection(provider, id),
   );
-  return latest && !employs
-    ? { status: latest.status, reason: latest.reason }
+  return shownObjection && !isStillAdmitted
+    ? { status: shownObjection.status, reason: shownObjection.reason }
     : { status, reason: null };
 }
 
-/** The same rule as a filter. @param managed the buildings that the caller manages */
-export function havingStatus(
+/**
+ * Builds the filter for providers that have `status` as the caller sees it. A manager sees their own buildings'
+ * suspension or rejection instead of the overall status, so this filter must match `computeVisibleStatus`.
+ * @param managedIds the buildings that the caller manages
+ */
+export function buildStatusFilter(
   status: ProviderStatus,
   actor: Actor,
-  managed: string[],
+  managedIds: string[],
 ): Filter<ProviderDoc> {
-  if (isAdmin(actor) || managed.length === 0) return { status };
-  const decided = (as: Objection["status"]) => ({
+  if (isAdmin(actor) || managedIds.length === 0) return { status };
+  const buildObjectionFilter = (objectionStatus: Objection["status"]) => ({
     userId: { $ne: actor.userId },
-    objections: { $elemMatch: { buildingId: { $in: managed }, status: as } },
+    objections: {
+      $elemMatch: { buildingId: { $in: managedIds }, status: objectionStatus },
+    },
     $expr: {
       $setIsSubset: [
-        { $setIntersection: ["$admittedIds", managed] },
+        { $setIntersection: ["$admittedIds", managedIds] },
         { $ifNull: ["$objections.buildingId", []] },
       ],
     },
   });
-  const [suspended, rejected] = [decided("suspended"), decided("rejected")];
-  const undecided = { status, $nor: [suspended, rejected] };
-  if (status === "suspended") return { $or: [undecided, suspended] };
+  const [suspendedFilter, rejectedFilter] = [
+    buildObjectionFilter("suspended"),
+    buildObjectionFilter("rejected"),
+  ];
+  const overallStatusFilter = { status, $nor: [suspendedFilter, rejectedFilter] };
+  if (status === "suspended") return { $or: [overallStatusFilter, suspendedFilter] };
   if (status === "rejected")
-    return { $or: [undecided, { ...rejected, $nor: [suspended] }] };
-  return undecided;
+    return { $or: [overallStatusFilter, { ...rejectedFilter, $nor: [suspendedFilter] }] };
+  return overallStatusFilter;
 }

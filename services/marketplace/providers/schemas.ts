@@ -1,4 +1,4 @@
-/** Schemas for providers. */
+/** Schemas for providers, which are the firms and people that offer services in the marketplace. */
 import Type from "typebox";
 import {
   Country,
@@ -13,7 +13,7 @@ import {
   TaxId,
   text,
 } from "#shared/fields";
-import { CategorySchema, Person, RatingSchema } from "../schemas.ts";
+import { CategorySchema, RatingSchema, UserIdOrNull } from "../schemas.ts";
 
 export const ProviderStatusSchema = oneOf(
   "draft",
@@ -42,8 +42,8 @@ const BusinessSchema = Type.Object(
   },
 );
 
-/** The provider's description of themselves. */
-export const profile = {
+/** The fields of a profile that the provider enters. */
+export const profileFields = {
   name: line(120),
   description: text(2_000),
   categories: Type.Array(CategorySchema, {
@@ -70,7 +70,7 @@ export const ObjectionSchema = Type.Object({
 
 export const ProviderSchema = Type.Object({
   ...resource,
-  userId: Person,
+  userId: UserIdOrNull,
   name: Type.String(),
   description: Type.String(),
   categories: Type.Array(CategorySchema),

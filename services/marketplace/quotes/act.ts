@@ -1,50 +1,60 @@
-/** Changes a quote on behalf of one of its sides. */
+/**
+ * The common steps of the actions with which a customer or provider changes a quote: load, check, decide, save and
+ * publish.
+ */
 
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
-import { inTurn } from "../contest.ts";
-import { recordStep } from "../history.ts";
-import { type MarketTx, QUOTE, readForChange } from "../repository.ts";
+import { inSerialTransaction } from "../contest.ts";
+import { recordHistory } from "../history.ts";
+import { loadForChange, type MarketTx, QUOTE } from "../repository.ts";
 import { saveQuote } from "./change.ts";
 import { OtherSideError } from "./errors.ts";
-import { canSee, type QuoteDoc, type Side, sideOf, viewQuote } from "./model.ts";
+import { canSee, getActorSide, type QuoteDoc, type Side, viewQuote } from "./model.ts";
 
-export interface QuoteCaller {
+export interface QuoteActionContext {
   params: { id: string };
   actor: Actor;
   store: Store<"marketplace">;
   ifMatch: number | undefined;
 }
 
-/** @throws NotFoundError, VersionMismatchError, OtherSideError */
-export async function readQuote(
+/**
+ * Loads a quote in a transaction, and returns it with the side that the caller is on (customer or provider).
+ * @throws NotFoundError, VersionMismatchError
+ * @throws OtherSideError if the caller is not on `requiredSide`
+ */
+export async function loadQuoteForChange(
   tx: MarketTx,
-  { params: { id }, actor, ifMatch }: QuoteCaller,
-  only?: Side,
+  { params: { id }, actor, ifMatch }: QuoteActionContext,
+  requiredSide?: Side,
 ): Promise<{ quote: QuoteDoc; side: Side }> {
-  const quote = await readForChange(tx, QUOTE, { id, actor, ifMatch }, canSee);
-  const side = sideOf(quote, actor);
-  if (side === undefined || (only !== undefined && side !== only))
-    throw new OtherSideError(only ?? "customer");
+  const quote = await loadForChange(tx, QUOTE, { id, actor, ifMatch }, canSee);
+  const side = getActorSide(quote, actor);
+  if (side === undefined || (requiredSide !== undefined && side !== requiredSide))
+    throw new OtherSideError(requiredSide ?? "customer");
   return { quote, side };
 }
 
-interface Step {
-  /** Default: either side. */
+interface QuoteChange {
+  /** The only side that may make this change. By default, both the customer and the provider may make it. */
   only?: Side;
   decide: (quote: QuoteDoc, side: Side, now: Date) => QuoteDoc;
   tell: (tx: MarketTx, before: QuoteDoc, after: QuoteDoc) => void;
-  /** Additional conditions outside the quote. */
+  /** An additional check that needs other documents, such as whether the provider may still work in the building. */
   check?: (tx: MarketTx, quote: QuoteDoc) => Promise<void>;
 }
 
-export const changeQuote = (caller: QuoteCaller, { only, decide, tell, check }: Step) =>
-  inTurn(caller.store, caller.params.id, async (tx) => {
-    const { quote: before, side } = await readQuote(tx, caller, only);
+export const changeQuote = (
+  caller: QuoteActionContext,
+  { only: requiredSide, decide, tell: publish, check }: QuoteChange,
+) =>
+  inSerialTransaction(caller.store, caller.params.id, async (tx) => {
+    const { quote: before, side } = await loadQuoteForChange(tx, caller, requiredSide);
     await check?.(tx, before);
     const after = decide(before, side, tx.now);
     await saveQuote(tx, after);
-    await recordStep(tx, after, caller.actor.userId);
-    tell(tx, before, after);
+    await recordHistory(tx, after, caller.actor.userId);
+    publish(tx, before, after);
     return viewQuote(after, caller.actor);
   });

@@ -1,93 +1,119 @@
-/** Changes of quotes: read, decide, write, publish. */
+/** Saves changes of a quote, publishes their events, and runs the timer that expires a quote. */
 
 import { type JobKind, untilDone } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
-import { recordStep } from "../history.ts";
+import { recordHistory } from "../history.ts";
 import { type MarketTx, quotes } from "../repository.ts";
-import { SYSTEM } from "../system.ts";
-import { closeRival, dueOf, expire, release, reopenRival } from "./decisions.ts";
-import { publishQuoteStep } from "./events.ts";
-import { OPEN, type QuoteDoc } from "./model.ts";
+import { SYSTEM_ACTOR_ID } from "../system.ts";
+import {
+  closeCompetingQuote,
+  expire,
+  getExpiry,
+  reopenAcceptedQuote,
+  reopenCompetingQuote,
+} from "./decisions.ts";
+import { publishQuoteTransition } from "./events.ts";
+import { OPEN_STATUSES, type QuoteDoc } from "./model.ts";
 
-const KIND = "quote";
+const QUOTE_TIMER_JOB = "quote";
 
-interface Data {
+interface TimerData {
   quoteId: string;
 }
 
-/** Saves a quote and replaces its timer. A quote that has ended has none. */
+/**
+ * Saves a quote, and sets its expiry timer to match. The timer is cancelled if the quote has been accepted or has
+ * ended.
+ */
 export async function saveQuote(tx: MarketTx, quote: QuoteDoc): Promise<void> {
   await overwrite(tx, quotes, quote);
   await setQuoteTimer(tx, quote);
 }
 
 export async function setQuoteTimer(tx: MarketTx, quote: QuoteDoc): Promise<void> {
-  const dueAt = dueOf(quote);
-  const job = { kind: KIND, key: quote._id };
+  const dueAt = getExpiry(quote);
+  const job = { kind: QUOTE_TIMER_JOB, key: quote._id };
   if (dueAt) await tx.reschedule({ ...job, data: { quoteId: quote._id }, dueAt });
   else await tx.unschedule(job);
 }
 
-/** For changes without a specific event. */
-export async function stepQuote(
+/**
+ * Saves a quote's new status, and publishes the general event `quote.status_changed`. Use it for changes that have no
+ * event of their own.
+ */
+export async function saveQuoteTransition(
   tx: MarketTx,
   before: QuoteDoc,
   after: QuoteDoc,
   actorId: string,
 ): Promise<void> {
   await saveQuote(tx, after);
-  await recordStep(tx, after, actorId);
-  publishQuoteStep(tx, before, after, actorId);
+  await recordHistory(tx, after, actorId);
+  publishQuoteTransition(tx, before, after, actorId);
 }
 
-const rivalsOf = (
+const findCompetingQuotes = (
   tx: MarketTx,
   { _id, requestId }: QuoteDoc,
-  status: QuoteDoc["status"][],
+  statuses: QuoteDoc["status"][],
 ): Promise<QuoteDoc[]> =>
   quotes(tx)
-    .find({ requestId, _id: { $ne: _id }, status: { $in: status } })
+    .find({ requestId, _id: { $ne: _id }, status: { $in: statuses } })
     .toArray();
 
-export async function closeRivals(
+export async function closeCompetingQuotes(
   tx: MarketTx,
   quote: QuoteDoc,
   actorId: string,
 ): Promise<void> {
-  for (const rival of await rivalsOf(tx, quote, [...OPEN]))
-    await stepQuote(tx, rival, closeRival(rival, tx.now), actorId);
+  for (const competingQuote of await findCompetingQuotes(tx, quote, [...OPEN_STATUSES]))
+    await saveQuoteTransition(
+      tx,
+      competingQuote,
+      closeCompetingQuote(competingQuote, tx.now),
+      actorId,
+    );
 }
 
-/** The job of an accepted quote did not come about. The quote and its competitors are open again. */
-export async function releaseQuote(
+/**
+ * Reopens an accepted quote whose job was cancelled before it was paid. The quotes of other providers for the same
+ * request are reopened too, so that the customer can choose again.
+ */
+export async function undoAcceptance(
   tx: MarketTx,
   quote: QuoteDoc,
   reason: string,
 ): Promise<void> {
   if (quote.status !== "accepted") return;
-  const after = release(quote, reason, tx.now);
-  await stepQuote(tx, quote, after, SYSTEM);
-  await reopenRivals(tx, quote);
+  const after = reopenAcceptedQuote(quote, reason, tx.now);
+  await saveQuoteTransition(tx, quote, after, SYSTEM_ACTOR_ID);
+  await reopenCompetingQuotes(tx, quote);
 }
 
-async function reopenRivals(tx: MarketTx, quote: QuoteDoc): Promise<void> {
-  for (const rival of await rivalsOf(tx, quote, ["closed"]))
-    await stepQuote(tx, rival, reopenRival(rival, tx.now), SYSTEM);
+async function reopenCompetingQuotes(tx: MarketTx, quote: QuoteDoc): Promise<void> {
+  for (const competingQuote of await findCompetingQuotes(tx, quote, ["closed"]))
+    await saveQuoteTransition(
+      tx,
+      competingQuote,
+      reopenCompetingQuote(competingQuote, tx.now),
+      SYSTEM_ACTOR_ID,
+    );
 }
 
-export async function stepQuoteIfDue(tx: MarketTx, quoteId: string): Promise<void> {
+export async function expireQuoteIfDue(tx: MarketTx, quoteId: string): Promise<void> {
   const quote = await quotes(tx).findOne({ _id: quoteId });
-  const dueAt = quote && dueOf(quote);
+  const dueAt = quote && getExpiry(quote);
   if (!dueAt) return;
-  if (dueAt <= tx.now) await stepQuote(tx, quote, expire(quote, tx.now), SYSTEM);
+  if (dueAt <= tx.now)
+    await saveQuoteTransition(tx, quote, expire(quote, tx.now), SYSTEM_ACTOR_ID);
   else await setQuoteTimer(tx, quote);
 }
 
-export const quoteDue: JobKind<"marketplace", Data> = {
-  kind: KIND,
+export const quoteTimerJob: JobKind<"marketplace", TimerData> = {
+  kind: QUOTE_TIMER_JOB,
   run:
     async ({ data }) =>
     (tx) =>
-      stepQuoteIfDue(tx, data.quoteId),
+      expireQuoteIfDue(tx, data.quoteId),
   ...untilDone,
 };

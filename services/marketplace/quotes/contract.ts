@@ -1,4 +1,7 @@
-/** The contract for quotes. */
+/**
+ * Declares the events and actions for quotes. A quote is a customer's request to one provider, with the offers that
+ * follow.
+ */
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -15,7 +18,14 @@ import {
   text,
 } from "#shared/fields";
 import { PhotoLinksSchema } from "#shared/files/file-links";
-import { Actor, Amount, ForBuilding, Person, span, Version } from "../schemas.ts";
+import {
+  Actor,
+  Amount,
+  ForBuilding,
+  timeSpanFields,
+  UserIdOrNull,
+  Version,
+} from "../schemas.ts";
 import { counterFields, offerFields, QuoteSchema, QuoteStatusSchema } from "./schemas.ts";
 
 const Reason = text(1_000);
@@ -24,22 +34,25 @@ const OfferVersion = Type.Integer({
   description: "Version of the offer, which must be the current one.",
 });
 
-/** Names both sides, because notifications go to them. */
-const sides = {
+/**
+ * The fields that every quote event has. They include both the customer and the provider, so that either can be
+ * notified.
+ */
+const quoteFields = {
   quoteId: Id,
   title: Type.String({ description: "Title of the listing." }),
   providerId: Id,
-  providerUserId: Person,
-  customerId: Person,
+  providerUserId: UserIdOrNull,
+  customerId: UserIdOrNull,
   forBuilding: ForBuilding,
   buildingId: Id,
 };
-const price = { amount: Amount, currency: Type.String(), ...span };
+const priceFields = { amount: Amount, currency: Type.String(), ...timeSpanFields };
 
 export const quoteEvents = {
   "quote.requested": event(
     {
-      ...sides,
+      ...quoteFields,
       requestId: Id,
       listingId: Id,
       ticketId: nullable(Id),
@@ -49,14 +62,14 @@ export const quoteEvents = {
     { personal: { of: "customerId", blank: { description: "" } } },
   ),
   "quote.offered": event({
-    ...sides,
+    ...quoteFields,
     offerVersion: Type.Integer(),
-    ...price,
+    ...priceFields,
     expiresAt: Time,
     version: Version,
   }),
   "quote.countered": event({
-    ...sides,
+    ...quoteFields,
     offerVersion: Type.Integer({
       description: "Version of the offer that it responds to.",
     }),
@@ -65,10 +78,10 @@ export const quoteEvents = {
     version: Version,
   }),
   "quote.accepted": event({
-    ...sides,
+    ...quoteFields,
     jobId: Id,
     offerVersion: Type.Integer(),
-    ...price,
+    ...priceFields,
     payBefore: described(Time, "The hours are reserved until then."),
     onAccount: Type.Optional(
       described(
@@ -78,10 +91,13 @@ export const quoteEvents = {
     ),
     version: Version,
   }),
-  /** Published for changes that have no specific event. */
+  /**
+   * Published for the changes of status that have no event of their own, such as a declined, withdrawn or expired
+   * quote.
+   */
   "quote.status_changed": event(
     {
-      ...sides,
+      ...quoteFields,
       from: QuoteStatusSchema,
       to: QuoteStatusSchema,
       reason: nullable(Type.String()),

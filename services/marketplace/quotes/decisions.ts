@@ -1,4 +1,4 @@
-/** Rules for both sides of a quote, and its automatic changes. */
+/** Pure functions for negotiating a quote: offers, counter-offers, acceptance, withdrawal and expiry. */
 
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import { REASONS } from "#shared/reasons";
@@ -14,23 +14,26 @@ import {
   OfferTooHighError,
 } from "./errors.ts";
 import {
-  type Counter,
-  type Line,
+  type CounterOffer,
+  getLatestOffer,
   type Offer,
-  OPEN,
-  offerOf,
+  type OfferLine,
+  OPEN_STATUSES,
   type QuoteDoc,
   type QuoteStatus,
   type Side,
-  step,
+  withStatus,
 } from "./model.ts";
 
-/** Hours of offers are multiples of this, so that a provider's time can be claimed. */
-export const GRID_MS = 15 * MINUTE_MS;
-const LONGEST_DAYS = 14;
-const OFFER_DAYS = 7;
-/** Minimum time for a provider to answer a counter-offer. */
-const COUNTER_DAYS = 3;
+/**
+ * The length of a slot in a provider's calendar. A job reserves whole slots, so an offer must start and end on a
+ * multiple of this time.
+ */
+export const SLOT_MS = 15 * MINUTE_MS;
+const MAX_JOB_DAYS = 14;
+const OFFER_VALID_DAYS = 7;
+/** After a counter-offer, the quote stays open for at least this many days, so that the provider has time to answer. */
+const COUNTER_ANSWER_DAYS = 3;
 
 export interface Span {
   from: Date;
@@ -54,50 +57,65 @@ export interface CounterOfferParams {
   message?: string;
 }
 
-/** @throws OfferHoursError */
+/**
+ * Checks the hours of a job. They must be in the future, start and end on a quarter of an hour, and last at most 14
+ * days.
+ * @throws OfferHoursError
+ */
 export function checkHours({ from, to }: Span, now: Date): void {
-  for (const [field, at] of [["from", from] as const, ["to", to] as const])
-    if (at.getTime() % GRID_MS !== 0)
+  for (const [field, time] of [["from", from] as const, ["to", to] as const])
+    if (time.getTime() % SLOT_MS !== 0)
       throw new OfferHoursError(field, "must be a multiple of 15 minutes");
   if (from <= now) throw new OfferHoursError("from", "must be in the future");
   if (to <= from) throw new OfferHoursError("to", "must be later than from");
-  if (to.getTime() - from.getTime() > LONGEST_DAYS * DAY_MS)
-    throw new OfferHoursError("to", `must be within ${LONGEST_DAYS} days of from`);
-}
-
-/** Only possible while nothing is decided. An accepted quote returns to `offered` automatically or not at all. */
-function bargain(quote: QuoteDoc, to: "offered" | "countered", now: Date): QuoteDoc {
-  if (!OPEN.includes(quote.status)) throw new IllegalQuoteStepError(quote.status, to, []);
-  return step(quote, to, {}, now);
+  if (to.getTime() - from.getTime() > MAX_JOB_DAYS * DAY_MS)
+    throw new OfferHoursError("to", `must be within ${MAX_JOB_DAYS} days of from`);
 }
 
 /**
- * Creates the provider's next offer, which replaces the previous one.
+ * Returns an open quote with the status `offered` or `countered`. The state machine also lets accepted and closed
+ * quotes return to `offered`, but only the system may do that, so this function rejects such quotes.
+ */
+function continueNegotiation(
+  quote: QuoteDoc,
+  to: "offered" | "countered",
+  now: Date,
+): QuoteDoc {
+  if (!OPEN_STATUSES.includes(quote.status))
+    throw new IllegalQuoteStepError(quote.status, to, []);
+  return withStatus(quote, to, {}, now);
+}
+
+/**
+ * Returns the quote with a new offer from the provider, which replaces the previous offer.
  * @throws IllegalQuoteStepError, OfferHoursError, OfferFieldsError, OfferCurrencyError, OfferTooHighError
  */
-export function makeOffer(quote: QuoteDoc, asked: OfferParams, now: Date): QuoteDoc {
-  const span = { from: new Date(asked.from), to: new Date(asked.to) };
-  const { minutes = null, message = null } = asked;
-  // Checks the status first, because a closed quote accepts no offers at all.
-  const stepped = bargain(quote, "offered", now);
-  if (asked.currency !== undefined && asked.currency !== quote.currency)
+export function makeOffer(quote: QuoteDoc, params: OfferParams, now: Date): QuoteDoc {
+  const span = { from: new Date(params.from), to: new Date(params.to) };
+  const { minutes = null, message = null } = params;
+  // The status is checked before the offer's fields, because correcting a field would not help if the quote is closed.
+  const updatedQuote = continueNegotiation(quote, "offered", now);
+  if (params.currency !== undefined && params.currency !== quote.currency)
     throw new OfferCurrencyError(quote.currency);
   checkHours(span, now);
   if (minutes !== null && minutes * MINUTE_MS > span.to.getTime() - span.from.getTime())
     throw new OfferFieldsError("minutes", "is longer than the time between from and to");
-  const lines: Line[] = asked.lines.map(({ text, amount, taxRate = 0 }) => ({
+  const lines: OfferLine[] = params.lines.map(({ text, amount, taxRate = 0 }) => ({
     text,
     amount,
     taxRate,
   }));
   const amount = lines.reduce((sum, line) => sum + line.amount, 0);
   if (amount > MAX_AMOUNT) throw new OfferTooHighError(MAX_AMOUNT);
-  const usual = Math.min(now.getTime() + OFFER_DAYS * DAY_MS, span.from.getTime());
-  const expiresAt = new Date(asked.expiresAt ?? usual);
+  const defaultExpiry = Math.min(
+    now.getTime() + OFFER_VALID_DAYS * DAY_MS,
+    span.from.getTime(),
+  );
+  const expiresAt = new Date(params.expiresAt ?? defaultExpiry);
   if (expiresAt <= now) throw new OfferFieldsError("expiresAt", "must be in the future");
   if (expiresAt > span.from)
     throw new OfferFieldsError("expiresAt", "must be before the work begins");
-  const version = (offerOf(quote)?.version ?? 0) + 1;
+  const version = (getLatestOffer(quote)?.version ?? 0) + 1;
   const offer: Offer = {
     version,
     lines,
@@ -108,26 +126,28 @@ export function makeOffer(quote: QuoteDoc, asked: OfferParams, now: Date): Quote
     expiresAt,
     createdAt: now,
   };
-  return { ...stepped, offers: [...quote.offers, offer], expiresAt };
+  return { ...updatedQuote, offers: [...quote.offers, offer], expiresAt };
 }
 
 /**
- * The current offer stays valid, so the customer can still accept it. @throws IllegalQuoteStepError, OfferFieldsError
+ * Returns the quote with a counter-offer from the customer. The provider's latest offer stays valid, so the customer
+ * can still accept it.
+ * @throws IllegalQuoteStepError, OfferFieldsError
  */
-export function makeCounter(
+export function makeCounterOffer(
   quote: QuoteDoc,
-  asked: CounterOfferParams,
+  params: CounterOfferParams,
   now: Date,
 ): QuoteDoc {
-  const stepped = bargain(quote, "countered", now);
-  const { amount = null, message = null } = asked;
-  const [from, to] = [asked.from, asked.to].map((time) =>
+  const updatedQuote = continueNegotiation(quote, "countered", now);
+  const { amount = null, message = null } = params;
+  const [from, to] = [params.from, params.to].map((time) =>
     time === undefined ? null : new Date(time),
   );
   if (amount === null && message === null && !from && !to)
     throw new OfferFieldsError("message", "is missing: propose other terms");
-  const offerVersion = offerOf(quote)?.version ?? 0;
-  const counter: Counter = {
+  const offerVersion = getLatestOffer(quote)?.version ?? 0;
+  const counter: CounterOffer = {
     offerVersion,
     amount,
     from: from ?? null,
@@ -136,49 +156,55 @@ export function makeCounter(
     createdAt: now,
   };
   const answerBy = new Date(
-    Math.max(quote.expiresAt?.getTime() ?? 0, now.getTime() + COUNTER_DAYS * DAY_MS),
+    Math.max(
+      quote.expiresAt?.getTime() ?? 0,
+      now.getTime() + COUNTER_ANSWER_DAYS * DAY_MS,
+    ),
   );
-  return { ...stepped, counters: [...quote.counters, counter], expiresAt: answerBy };
+  return { ...updatedQuote, counters: [...quote.counters, counter], expiresAt: answerBy };
 }
 
 /**
- * @param from the start chosen by the customer, within the offer's hours
+ * Accepts the latest offer, and returns the accepted quote, that offer, and the hours of the job.
+ * @param params `from` is the start that the customer has chosen, if the offer leaves a choice
  * @throws IllegalQuoteStepError, OfferStaleError, OfferExpiredError, HoursOutsideOfferError
  */
 export function accept(
   quote: QuoteDoc,
-  asked: { offerVersion: number; from?: string | undefined },
+  params: { offerVersion: number; from?: string | undefined },
   jobId: string,
   now: Date,
 ): { quote: QuoteDoc; offer: Offer; span: Span } {
-  const stepped = step(quote, "accepted", { jobId }, now);
-  const offer = offerOf(quote);
-  if (!offer || offer.version !== asked.offerVersion)
-    throw new OfferStaleError(asked.offerVersion, offer?.version ?? 0);
+  const updatedQuote = withStatus(quote, "accepted", { jobId }, now);
+  const offer = getLatestOffer(quote);
+  if (!offer || offer.version !== params.offerVersion)
+    throw new OfferStaleError(params.offerVersion, offer?.version ?? 0);
   if (offer.expiresAt <= now) throw new OfferExpiredError(offer.expiresAt.toISOString());
-  // The job has its own timer.
+  // An accepted quote doesn't expire, because the new job's timer now enforces the deadline for paying.
   return {
-    quote: { ...stepped, expiresAt: null },
+    quote: { ...updatedQuote, expiresAt: null },
     offer,
-    span: hoursOf(offer, asked.from),
+    span: computeJobHours(offer, params.from),
   };
 }
 
-function hoursOf(offer: Offer, asked: string | undefined): Span {
-  const from = asked === undefined ? offer.from : new Date(asked);
+function computeJobHours(offer: Offer, requestedStart: string | undefined): Span {
+  const from = requestedStart === undefined ? offer.from : new Date(requestedStart);
   const to = offer.minutes === null ? offer.to : later(from, offer.minutes * MINUTE_MS);
   const isWithin =
     from >= offer.from &&
     to <= offer.to &&
     (offer.minutes !== null || from <= offer.from);
-  if (!isWithin || from.getTime() % GRID_MS !== 0)
+  if (!isWithin || from.getTime() % SLOT_MS !== 0)
     throw new HoursOutsideOfferError(offer.from.toISOString(), offer.to.toISOString());
   return { from, to };
 }
 
-type End = "declined" | "withdrawn";
-/** The statuses in which each side can decline or withdraw. */
-const MAY: Readonly<Record<End, Readonly<Record<Side, readonly QuoteStatus[]>>>> = {
+type EndStatus = "declined" | "withdrawn";
+/** The statuses in which the customer and the provider may decline or withdraw a quote. */
+const MAY_END_FROM: Readonly<
+  Record<EndStatus, Readonly<Record<Side, readonly QuoteStatus[]>>>
+> = {
   declined: { customer: ["offered", "countered"], provider: ["requested", "countered"] },
   withdrawn: {
     customer: ["requested", "offered", "countered", "closed"],
@@ -186,59 +212,91 @@ const MAY: Readonly<Record<End, Readonly<Record<Side, readonly QuoteStatus[]>>>>
   },
 };
 
-function end(
+function endQuote(
   quote: QuoteDoc,
-  to: End,
+  to: EndStatus,
   side: Side,
   reason: string | null,
   now: Date,
 ): QuoteDoc {
-  if (!MAY[to][side].includes(quote.status))
-    throw new IllegalQuoteStepError(quote.status, to, legalEnds(quote, side));
-  return step(quote, to, { reason, expiresAt: null }, now);
+  if (!MAY_END_FROM[to][side].includes(quote.status))
+    throw new IllegalQuoteStepError(quote.status, to, listLegalEndStatuses(quote, side));
+  return withStatus(quote, to, { reason, expiresAt: null }, now);
 }
-const legalEnds = ({ status }: QuoteDoc, side: Side): End[] =>
-  (["declined", "withdrawn"] as const).filter((one) => MAY[one][side].includes(status));
+const listLegalEndStatuses = ({ status }: QuoteDoc, side: Side): EndStatus[] =>
+  (["declined", "withdrawn"] as const).filter((endStatus) =>
+    MAY_END_FROM[endStatus][side].includes(status),
+  );
 
-/** Declines the other side's proposal. @throws IllegalQuoteStepError */
+/**
+ * Returns the quote as declined, which means that `side` turns down the other side's request or offer.
+ * @throws IllegalQuoteStepError
+ */
 export const decline = (
   quote: QuoteDoc,
   side: Side,
   reason: string | null,
   now: Date,
-): QuoteDoc => end(quote, "declined", side, reason, now);
-/** Withdraws one's own proposal. @throws IllegalQuoteStepError */
+): QuoteDoc => endQuote(quote, "declined", side, reason, now);
+/**
+ * Returns the quote as withdrawn, which means that `side` retracts its own request or offer.
+ * @throws IllegalQuoteStepError
+ */
 export const withdraw = (
   quote: QuoteDoc,
   side: Side,
   reason: string | null,
   now: Date,
-): QuoteDoc => end(quote, "withdrawn", side, reason, now);
-/** One of the sides has left, so an open quote ends. */
-export const abandon = (quote: QuoteDoc, reason: string, now: Date): QuoteDoc =>
-  step(quote, "withdrawn", { reason, expiresAt: null }, now);
+): QuoteDoc => endQuote(quote, "withdrawn", side, reason, now);
+/**
+ * Returns the quote as withdrawn by the system, because the customer or provider has left, or an operator has cancelled
+ * the order.
+ */
+export const withdrawAutomatically = (
+  quote: QuoteDoc,
+  reason: string,
+  now: Date,
+): QuoteDoc => withStatus(quote, "withdrawn", { reason, expiresAt: null }, now);
 
-/** Another quote for the same request was accepted. */
-export const closeRival = (quote: QuoteDoc, now: Date): QuoteDoc =>
-  step(quote, "closed", { closedFrom: quote.status }, now);
+/**
+ * Closes a quote because the customer has accepted another provider's quote for the same request. `closedFrom`
+ * remembers the status, in case the quote is reopened.
+ */
+export const closeCompetingQuote = (quote: QuoteDoc, now: Date): QuoteDoc =>
+  withStatus(quote, "closed", { closedFrom: quote.status }, now);
 
-/** The job of the accepted quote did not come about. */
-export function reopenRival(quote: QuoteDoc, now: Date): QuoteDoc {
+/**
+ * Reopens a closed quote, because the job of the quote that the customer accepted instead was cancelled unpaid. The
+ * quote returns to its earlier status, or expires if its time has run out.
+ */
+export function reopenCompetingQuote(quote: QuoteDoc, now: Date): QuoteDoc {
   if (quote.expiresAt && quote.expiresAt <= now) return expire(quote, now);
-  return step(quote, quote.closedFrom ?? "requested", { closedFrom: null }, now);
+  return withStatus(quote, quote.closedFrom ?? "requested", { closedFrom: null }, now);
 }
 
-/** The job of an accepted quote did not come about. Its offer is valid again until its original expiry. */
-export function release(quote: QuoteDoc, reason: string, now: Date): QuoteDoc {
-  const expiresAt = offerOf(quote)?.expiresAt ?? now;
+/**
+ * Reopens an accepted quote whose job was cancelled unpaid. The offer is valid again until its original expiry. If that
+ * time has passed, the quote expires.
+ */
+export function reopenAcceptedQuote(
+  quote: QuoteDoc,
+  reason: string,
+  now: Date,
+): QuoteDoc {
+  const expiresAt = getLatestOffer(quote)?.expiresAt ?? now;
   if (expiresAt <= now)
-    return step(quote, "expired", { reason, expiresAt: null, jobId: null }, now);
-  return step(quote, "offered", { reason, expiresAt, jobId: null }, now);
+    return withStatus(quote, "expired", { reason, expiresAt: null, jobId: null }, now);
+  return withStatus(quote, "offered", { reason, expiresAt, jobId: null }, now);
 }
 
 export const expire = (quote: QuoteDoc, now: Date): QuoteDoc =>
-  step(quote, "expired", { reason: REASONS.notDecided, expiresAt: null }, now);
+  withStatus(quote, "expired", { reason: REASONS.notDecided, expiresAt: null }, now);
 
-/** When the quote expires. */
-export const dueOf = ({ status, expiresAt }: QuoteDoc): Date | undefined =>
-  (OPEN.includes(status) || status === "closed") && expiresAt ? expiresAt : undefined;
+/**
+ * Returns when the quote expires, or undefined if it has been accepted or has ended. A closed quote still expires,
+ * because it may be reopened.
+ */
+export const getExpiry = ({ status, expiresAt }: QuoteDoc): Date | undefined =>
+  (OPEN_STATUSES.includes(status) || status === "closed") && expiresAt
+    ? expiresAt
+    : undefined;

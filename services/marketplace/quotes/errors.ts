@@ -17,9 +17,9 @@ export const OtherSideError = forbidden(
 );
 export const OfferStaleError = conflict(
   "OFFER_STALE",
-  (asked: number, current: number) =>
-    `Version ${asked} is not the current offer, which is version ${current}. Read it before you accept.`,
-  (_asked, current) => ({ current }),
+  (requestedVersion: number, current: number) =>
+    `Version ${requestedVersion} is not the current offer, which is version ${current}. Read it before you accept.`,
+  (_requestedVersion, current) => ({ current }),
 );
 export const OfferExpiredError = conflict(
   "OFFER_EXPIRED",
@@ -32,7 +32,7 @@ export const OwnListingError = conflict(
 );
 export const TooManyRivalsError = conflict(
   "RIVALS_TOO_MANY",
-  (most: number) => `A request can go to at most ${most} providers.`,
+  (limit: number) => `A request can go to at most ${limit} providers.`,
 );
 export const AskedTwiceError = conflict(
   "PROVIDER_ASKED_TWICE",
@@ -65,8 +65,8 @@ export const OfferCurrencyError = invalid(
 );
 export const OfferTooHighError = invalid(
   "OFFER_TOO_HIGH",
-  (most: number) => `The total of the lines exceeds ${most} minor units.`,
-  (most) => at("/lines", `must add up to at most ${most}`),
+  (limit: number) => `The total of the lines exceeds ${limit} minor units.`,
+  (limit) => at("/lines", `must add up to at most ${limit}`),
 );
 export const OfferFieldsError = invalid(
   "OFFER_FIELDS",

@@ -1,11 +1,11 @@
-/** Publishes events of quotes. */
+/** Functions that build the events of quotes and add them to the transaction's outbox. */
 import { aggregateOf } from "#shared/fields";
 import type { JobDoc } from "../jobs/model.ts";
 import { maskContacts } from "../mask.ts";
 import type { MarketTx } from "../repository.ts";
-import { offerOf, type QuoteDoc } from "./model.ts";
+import { getLatestOffer, type QuoteDoc } from "./model.ts";
 
-const sides = (quote: QuoteDoc) => ({
+const buildQuoteFields = (quote: QuoteDoc) => ({
   quoteId: quote._id,
   title: quote.title,
   providerId: quote.providerId,
@@ -20,17 +20,17 @@ export function publishRequested(tx: MarketTx, quote: QuoteDoc): void {
   const description = maskContacts(quote.description);
   tx.publish(
     "quote.requested",
-    { ...sides(quote), requestId, listingId, ticketId, description, version },
+    { ...buildQuoteFields(quote), requestId, listingId, ticketId, description, version },
     aggregateOf(quote),
   );
 }
 
 export function publishOffered(tx: MarketTx, quote: QuoteDoc): void {
-  const offer = offerOf(quote);
+  const offer = getLatestOffer(quote);
   if (!offer) return;
   const { version: offerVersion, amount } = offer;
   const span = { from: offer.from.toISOString(), to: offer.to.toISOString() };
-  const price = {
+  const offerFields = {
     offerVersion,
     amount,
     currency: quote.currency,
@@ -39,7 +39,7 @@ export function publishOffered(tx: MarketTx, quote: QuoteDoc): void {
   };
   tx.publish(
     "quote.offered",
-    { ...sides(quote), ...price, version: quote.version },
+    { ...buildQuoteFields(quote), ...offerFields, version: quote.version },
     aggregateOf(quote),
   );
 }
@@ -49,7 +49,7 @@ export function publishCountered(tx: MarketTx, quote: QuoteDoc): void {
   const { currency, version } = quote;
   tx.publish(
     "quote.countered",
-    { ...sides(quote), offerVersion, amount, currency, version },
+    { ...buildQuoteFields(quote), offerVersion, amount, currency, version },
     aggregateOf(quote),
   );
 }
@@ -57,7 +57,7 @@ export function publishCountered(tx: MarketTx, quote: QuoteDoc): void {
 export function publishAccepted(tx: MarketTx, quote: QuoteDoc, job: JobDoc): void {
   const { offerVersion, amount, currency, from, to, payBefore } = job;
   const span = { from: from.toISOString(), to: to.toISOString() };
-  const price = {
+  const offerFields = {
     offerVersion,
     amount,
     currency,
@@ -67,23 +67,34 @@ export function publishAccepted(tx: MarketTx, quote: QuoteDoc, job: JobDoc): voi
   };
   tx.publish(
     "quote.accepted",
-    { ...sides(quote), jobId: job._id, ...price, version: quote.version },
+    {
+      ...buildQuoteFields(quote),
+      jobId: job._id,
+      ...offerFields,
+      version: quote.version,
+    },
     aggregateOf(quote),
   );
 }
 
-export function publishQuoteStep(
+export function publishQuoteTransition(
   tx: MarketTx,
   before: QuoteDoc,
   after: QuoteDoc,
   actorId: string,
 ): void {
   const { reason, version } = after;
-  const steps = { from: before.status, to: after.status };
-  const told = reason === null ? null : maskContacts(reason);
+  const statusChange = { from: before.status, to: after.status };
+  const maskedReason = reason === null ? null : maskContacts(reason);
   tx.publish(
     "quote.status_changed",
-    { ...sides(after), ...steps, reason: told, actorId, version },
+    {
+      ...buildQuoteFields(after),
+      ...statusChange,
+      reason: maskedReason,
+      actorId,
+      version,
+    },
     aggregateOf(after),
   );
 }

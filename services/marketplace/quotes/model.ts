@@ -1,4 +1,7 @@
-/** Types and permissions of quotes. */
+/**
+ * The stored type of a quote, which is a customer's request to one provider with the offers that follow, and who may
+ * see a quote.
+ */
 
 import type { Static } from "typebox";
 import { DAY_MS, later } from "#backbone/basics";
@@ -8,7 +11,7 @@ import type { ResourceDoc } from "#shared/fields";
 import { translateReason } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
-import type { ListingDoc, Policy } from "../listings/model.ts";
+import type { CancellationPolicy, ListingDoc } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
 import { quoteStates } from "../states.ts";
 import { IllegalQuoteStepError } from "./errors.ts";
@@ -24,7 +27,7 @@ export type { Side } from "./schemas.ts";
 
 export type QuoteStatus = Static<typeof QuoteStatusSchema>;
 
-export interface Line {
+export interface OfferLine {
   text: string;
   amount: number;
   taxRate: number;
@@ -32,18 +35,20 @@ export interface Line {
 
 export interface Offer {
   version: number;
-  lines: Line[];
+  lines: OfferLine[];
   amount: number;
   from: Date;
   to: Date;
-  /** null: the work takes the whole time. */
+  /**
+   * The duration of the work, if the customer may choose its start. If it is null, the work lasts from `from` to `to`.
+   */
   minutes: number | null;
   message: string | null;
   expiresAt: Date;
   createdAt: Date;
 }
 
-export interface Counter {
+export interface CounterOffer {
   offerVersion: number;
   amount: number | null;
   from: Date | null;
@@ -54,45 +59,60 @@ export interface Counter {
 
 export interface QuoteDoc extends ResourceDoc {
   requestId: string;
-  /** Number among the request's quotes. A unique index limits how many there can be. */
+  /**
+   * The quote's number among the quotes of the same request, from 0 to 4. A unique index on `requestId` and `seat`
+   * ensures that concurrent requests can't exceed the limit of five quotes.
+   */
   seat: number;
   listingId: string;
   title: string;
   providerId: string;
-  /** Name at the time of the request. Empty: the account was deleted. */
+  /** The provider's name at the time of the request. It is empty if the provider has deleted their account. */
   providerName: string;
-  /** The provider's account. null: it was deleted. */
+  /** The provider's user id, or null if the provider has deleted their account. */
   providerUserId: string | null;
-  /** Who has placed or accepted it. */
+  /**
+   * The user who requested the quote, or who accepted it for a building. It is null if that user has deleted their
+   * account.
+   */
   customerId: string | null;
-  /** The building is the customer. */
+  /** True if the building is the customer, so that all its managers can act on the quote. */
   forBuilding?: boolean;
   byCaretaker?: boolean;
   buildingId: string;
-  /** The unit through which the customer asks. null: as staff. */
+  /** The unit in which the customer lives, or null if the customer asks as a member of staff. */
   unitId: string | null;
   ticketId: string | null;
   description: string;
   currency: string;
-  /** The platform's part of the price, in basis points. */
+  /**
+   * The part of the price that the building keeps, in basis points. It is copied from the settings when the quote is
+   * requested.
+   */
   commissionRate: number;
-  cancellation: Policy;
+  cancellation: CancellationPolicy;
   status: QuoteStatus;
-  /** Status before a competing quote was accepted. */
+  /**
+   * For a closed quote, its status before another quote for the same request was accepted. Reopening restores this
+   * status.
+   */
   closedFrom: QuoteStatus | null;
   reason: string | null;
   offers: Offer[];
-  counters: Counter[];
+  counters: CounterOffer[];
   expiresAt: Date | null;
   jobId: string | null;
-  /** A job is booked, so both sides can see each other's contact details. */
+  /** True once the quote's job is booked. From then on, contact details in the quote's texts are not masked. */
   booked: boolean;
-  /** Payments that billing refunds because they booked no job. They can't book one if the offer is accepted again. */
+  /**
+   * The payments that the billing service is refunding because they booked no job. They are remembered so that they
+   * can't book a job if the offer is accepted again.
+   */
   releasedPaymentIds?: string[];
 }
 
-/** Time for the provider to answer. */
-const ANSWER_DAYS = 14;
+/** A new request expires after this many days, unless the provider makes an offer. */
+const REQUEST_VALID_DAYS = 14;
 
 export interface QuoteParams {
   requestId: string;
@@ -111,11 +131,11 @@ export interface QuoteParams {
 export const newQuote = (
   id: string,
   listing: ListingDoc,
-  asked: QuoteParams,
+  params: QuoteParams,
   now: Date,
 ): QuoteDoc => ({
   _id: id,
-  ...asked,
+  ...params,
   listingId: listing._id,
   title: listing.title,
   providerId: listing.providerId,
@@ -127,7 +147,7 @@ export const newQuote = (
   reason: null,
   offers: [],
   counters: [],
-  expiresAt: later(now, ANSWER_DAYS * DAY_MS),
+  expiresAt: later(now, REQUEST_VALID_DAYS * DAY_MS),
   jobId: null,
   booked: false,
   version: 1,
@@ -135,26 +155,33 @@ export const newQuote = (
   updatedAt: now,
 });
 
-/** Statuses in which nothing is decided. */
-export const OPEN: readonly QuoteStatus[] = ["requested", "offered", "countered"];
+/** The statuses in which the customer and the provider are still negotiating. */
+export const OPEN_STATUSES: readonly QuoteStatus[] = [
+  "requested",
+  "offered",
+  "countered",
+];
 
-/** @throws IllegalQuoteStepError */
-export function step(
+/**
+ * Returns the quote with a new status and the given changes. The previous reason is cleared.
+ * @throws IllegalQuoteStepError if the state machine doesn't allow this change of status
+ */
+export function withStatus(
   quote: QuoteDoc,
   status: QuoteStatus,
   changes: Partial<QuoteDoc>,
   now: Date,
 ): QuoteDoc {
-  const legal = quoteStates.steps[quote.status];
-  if (!legal.includes(status))
-    throw new IllegalQuoteStepError(quote.status, status, legal);
+  const legalStatuses = quoteStates.steps[quote.status];
+  if (!legalStatuses.includes(status))
+    throw new IllegalQuoteStepError(quote.status, status, legalStatuses);
   return revise(quote, now, { reason: null, ...changes, status });
 }
 
-export const offerOf = ({ offers }: Pick<QuoteDoc, "offers">): Offer | undefined =>
+export const getLatestOffer = ({ offers }: Pick<QuoteDoc, "offers">): Offer | undefined =>
   offers.at(-1);
 
-export const sideOf = (
+export const getActorSide = (
   quote: Order & Pick<QuoteDoc, "providerUserId">,
   actor: Actor,
 ): Side | undefined =>
@@ -165,37 +192,43 @@ export const sideOf = (
       : undefined;
 
 export const canSee = (quote: QuoteDoc, actor: Actor): boolean =>
-  sideOf(quote, actor) !== undefined;
+  getActorSide(quote, actor) !== undefined;
 
 const viewOffer = viewOf(
   OfferSchema,
-  (offer: Offer, currency: string, shown: (text: string) => string) => ({
+  (offer: Offer, currency: string, mask: (text: string) => string) => ({
     currency,
-    lines: offer.lines.map((line) => ({ ...line, text: shown(line.text) })),
-    message: offer.message === null ? null : shown(offer.message),
+    lines: offer.lines.map((line) => ({ ...line, text: mask(line.text) })),
+    message: offer.message === null ? null : mask(offer.message),
   }),
 );
 const viewCounter = viewOf(
   CounterSchema,
-  ({ message }: Counter, shown: (text: string) => string) => ({
-    message: message === null ? null : shown(message),
+  ({ message }: CounterOffer, mask: (text: string) => string) => ({
+    message: message === null ? null : mask(message),
   }),
 );
 
-/** Hides contact details in the other side's texts until a job is booked. */
+/**
+ * Converts a quote to a response. Until a job is booked, e-mail addresses and phone numbers are masked in the texts
+ * that the other side has written.
+ */
 export const viewQuote = viewOf(QuoteSchema, (doc: QuoteDoc, actor: Actor) => {
-  const side = sideOf(doc, actor);
-  const shown = (by: Side) => (text: string) =>
-    doc.booked || side === by ? text : maskContacts(text);
-  const [ofCustomer, ofProvider] = [shown("customer"), shown("provider")];
+  const side = getActorSide(doc, actor);
+  const buildMask = (authorSide: Side) => (text: string) =>
+    doc.booked || side === authorSide ? text : maskContacts(text);
+  const [maskCustomerText, maskProviderText] = [
+    buildMask("customer"),
+    buildMask("provider"),
+  ];
   const reason = doc.reason === null ? null : maskContacts(doc.reason);
   return {
     forBuilding: doc.forBuilding === true,
     side: side ?? null,
-    description: ofCustomer(doc.description),
+    description: maskCustomerText(doc.description),
     reason,
     reasonText: translateReason(reason, actor.locale),
-    offers: doc.offers.map((offer) => viewOffer(offer, doc.currency, ofProvider)),
-    counters: doc.counters.map((counter) => viewCounter(counter, ofCustomer)),
+    offers: doc.offers.map((offer) => viewOffer(offer, doc.currency, maskProviderText)),
+    counters: doc.counters.map((counter) => viewCounter(counter, maskCustomerText)),
   };
 });

@@ -1,4 +1,4 @@
-/** Schemas for quotes and offers. */
+/** Schemas for quotes, and for the offers and counter-offers within a quote. */
 
 import Type from "typebox";
 import {
@@ -17,10 +17,10 @@ import {
   Amount,
   BasisPoints,
   orderFields,
-  Person,
   PolicySchema,
   Price,
-  span,
+  timeSpanFields,
+  UserIdOrNull,
 } from "../schemas.ts";
 
 export type Side = "customer" | "provider";
@@ -50,7 +50,7 @@ export const LineSchema = Type.Object(
   closed,
 );
 
-const When = (what: string) => described(Time, what);
+const describedTime = (description: string) => described(Time, description);
 
 export const offerFields = {
   lines: Type.Array(LineSchema, {
@@ -61,10 +61,10 @@ export const offerFields = {
   currency: Type.Optional(
     Type.String({ minLength: 3, maxLength: 3, format: "currency", examples: ["EUR"] }),
   ),
-  from: When(
+  from: describedTime(
     "Start of the work, or the earliest start if `minutes` is set. A multiple of 15 minutes.",
   ),
-  to: When("End of the work at the latest. A multiple of 15 minutes."),
+  to: describedTime("End of the work at the latest. A multiple of 15 minutes."),
   minutes: Type.Optional(
     Type.Integer({
       minimum: 15,
@@ -76,17 +76,17 @@ export const offerFields = {
   ),
   message: Type.Optional(text(2_000)),
   expiresAt: Type.Optional(
-    When(
+    describedTime(
       "The offer can be accepted until then. Default: 7 days, but no later than the start of the work.",
     ),
   ),
 };
 
-/** What the customer proposes. */
+/** The parameters of a counter-offer, with which the customer proposes another price or time. */
 export const counterFields = {
   amount: Type.Optional(Price),
-  from: Type.Optional(When("The proposed start.")),
-  to: Type.Optional(When("The proposed end.")),
+  from: Type.Optional(describedTime("The proposed start.")),
+  to: Type.Optional(describedTime("The proposed end.")),
   message: Type.Optional(text(2_000)),
 };
 
@@ -97,7 +97,7 @@ export const OfferSchema = Type.Object({
   ),
   amount: Amount,
   currency: Type.String(),
-  ...span,
+  ...timeSpanFields,
   minutes: nullable(Type.Integer()),
   message: nullable(Type.String()),
   expiresAt: Time,
@@ -127,7 +127,7 @@ export const QuoteSchema = Type.Object({
   }),
   providerId: Id,
   providerName: Type.String(),
-  customerId: Person,
+  customerId: UserIdOrNull,
   ...orderFields,
   buildingId: Id,
   ticketId: nullable(Id),

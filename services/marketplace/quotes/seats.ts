@@ -1,4 +1,7 @@
-/** Limits how many providers a request can go to, and prevents asking the same one twice. */
+/**
+ * Limits a request to five providers, and prevents asking the same provider twice. Each quote of a request gets its own
+ * number from 0 to 4, which is called its seat.
+ */
 
 import { NotFoundError } from "#backbone/basics";
 import { actsForCustomer } from "#shared/access/rights";
@@ -7,34 +10,45 @@ import { type MarketTx, quotes } from "../repository.ts";
 import { AskedTwiceError, RequestDecidedError, TooManyRivalsError } from "./errors.ts";
 import type { QuoteDoc } from "./model.ts";
 
-const MAX_RIVALS = 5;
+const MAX_QUOTES_PER_REQUEST = 5;
 
-/** Returns the first free number. @throws AskedTwiceError, TooManyRivalsError, RequestDecidedError */
-export function seatAmong(
-  rivals: readonly Pick<QuoteDoc, "seat" | "providerId" | "status">[],
+/**
+ * Checks that a request may go to one more provider, and returns the lowest quote number (`seat`) that the request
+ * doesn't use yet.
+ * @throws AskedTwiceError, TooManyRivalsError, RequestDecidedError
+ */
+export function pickFreeSeat(
+  existingQuotes: readonly Pick<QuoteDoc, "seat" | "providerId" | "status">[],
   providerId: string,
 ): number {
-  if (rivals.some(({ status }) => status === "accepted")) throw new RequestDecidedError();
-  if (rivals.some((rival) => rival.providerId === providerId))
+  if (existingQuotes.some(({ status }) => status === "accepted"))
+    throw new RequestDecidedError();
+  if (existingQuotes.some((quote) => quote.providerId === providerId))
     throw new AskedTwiceError();
-  if (rivals.length >= MAX_RIVALS) throw new TooManyRivalsError(MAX_RIVALS);
-  const taken = new Set(rivals.map(({ seat }) => seat));
+  if (existingQuotes.length >= MAX_QUOTES_PER_REQUEST)
+    throw new TooManyRivalsError(MAX_QUOTES_PER_REQUEST);
+  const usedSeats = new Set(existingQuotes.map(({ seat }) => seat));
   let seat = 0;
-  while (taken.has(seat)) seat++;
+  while (usedSeats.has(seat)) seat++;
   return seat;
 }
 
-/** @throws NotFoundError for a request of somebody else or for another building, and the errors of `seatAmong` */
-export async function takeSeat(
+/**
+ * Loads the quotes of an existing request, and returns the number (`seat`) for one more quote.
+ * @throws NotFoundError if the request doesn't exist, is somebody else's, or is for another building
+ * @throws the errors of `pickFreeSeat`
+ */
+export async function findFreeSeat(
   tx: MarketTx,
   actor: Actor,
   { requestId, buildingId }: Pick<QuoteDoc, "requestId" | "buildingId">,
   providerId: string,
 ): Promise<number> {
-  const rivals = await quotes(tx).find({ requestId }).toArray();
-  const isTheirs = rivals.every(
-    (rival) => actsForCustomer(actor, rival) && rival.buildingId === buildingId,
+  const existingQuotes = await quotes(tx).find({ requestId }).toArray();
+  const isOwnRequest = existingQuotes.every(
+    (quote) => actsForCustomer(actor, quote) && quote.buildingId === buildingId,
   );
-  if (rivals.length === 0 || !isTheirs) throw new NotFoundError("The request");
-  return seatAmong(rivals, providerId);
+  if (existingQuotes.length === 0 || !isOwnRequest)
+    throw new NotFoundError("The request");
+  return pickFreeSeat(existingQuotes, providerId);
 }

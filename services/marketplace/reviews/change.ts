@@ -1,39 +1,39 @@
-/** Publishes reviews and updates the provider's average. */
+/** Makes the reviews of a job visible, and updates the provider's average rating. */
 import { type JobKind, untilDone } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { type MarketTx, reviews } from "../repository.ts";
-import { show } from "./model.ts";
-import { refreshStars } from "./stars.ts";
+import { reveal } from "./model.ts";
+import { recomputeRating } from "./stars.ts";
 
-const KIND = "reviews";
+const REVEAL_REVIEWS_JOB = "reviews";
 
-interface Data {
+interface TimerData {
   jobId: string;
 }
 
-/** Both reviews become visible together. */
-export async function showReviews(tx: MarketTx, jobId: string): Promise<void> {
+/** Makes the job's waiting reviews visible in one transaction, so that neither side can react to the other's review. */
+export async function revealReviews(tx: MarketTx, jobId: string): Promise<void> {
   for (const before of await reviews(tx).find({ jobId, status: "waiting" }).toArray()) {
-    const after = show(before, tx.now);
+    const after = reveal(before, tx.now);
     await overwrite(tx, reviews, after);
     if (after.status === "shown" && after.side === "customer")
-      await refreshStars(tx, after.providerId);
+      await recomputeRating(tx, after.providerId);
   }
 }
 
-/** The time after which a single review becomes visible. */
-export const revealAt = (jobId: string, dueAt: Date) => ({
-  kind: KIND,
+/** Builds the background job that makes a review visible at `dueAt`, in case the other side writes no review. */
+export const buildRevealJob = (jobId: string, dueAt: Date) => ({
+  kind: REVEAL_REVIEWS_JOB,
   key: jobId,
   data: { jobId },
   dueAt,
 });
 
-export const reviewsDue: JobKind<"marketplace", Data> = {
-  kind: KIND,
+export const revealReviewsJob: JobKind<"marketplace", TimerData> = {
+  kind: REVEAL_REVIEWS_JOB,
   run:
     async ({ data }) =>
     (tx) =>
-      showReviews(tx, data.jobId),
+      revealReviews(tx, data.jobId),
   ...untilDone,
 };

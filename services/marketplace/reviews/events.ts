@@ -1,4 +1,4 @@
-/** Publishes events of reviews. */
+/** Functions that build the events of reviews and add them to the transaction's outbox. */
 import type { JobDoc } from "../jobs/model.ts";
 import { jobs, type MarketTx } from "../repository.ts";
 import type { ReviewDoc } from "./model.ts";
@@ -20,7 +20,7 @@ export function publishReview(
     version,
   } = review;
   const otherId = side === "customer" ? job.providerUserId : job.customerId;
-  const about = {
+  const reviewFields = {
     reviewId,
     jobId,
     providerId,
@@ -30,28 +30,31 @@ export function publishReview(
     otherId,
     title: job.title,
   };
-  const said = { stars, body: text ?? "", version };
+  const textFields = { stars, body: text ?? "", version };
   tx.publish(
     "review.created",
-    { ...about, ...said },
+    { ...reviewFields, ...textFields },
     { aggregateId: reviewId, aggregateVersion: version },
   );
 }
 
-/** A hidden review needs a manager's decision, so its event is published too. */
+/**
+ * Publishes `review.status_changed` after AI moderation has hidden a review, or a manager has approved it. The managers
+ * learn from this event that a hidden review needs their decision.
+ */
 export async function publishReviewVisibility(
   tx: MarketTx,
   { _id: reviewId, jobId, providerId, buildingId, authorId, flagged, version }: ReviewDoc,
   actorId: string,
 ): Promise<void> {
   const job = await jobs(tx).findOne({ _id: jobId });
-  const about = { reviewId, jobId, providerId, buildingId, authorId };
-  const steps = flagged
+  const reviewFields = { reviewId, jobId, providerId, buildingId, authorId };
+  const statusChange = flagged
     ? ({ from: "visible", to: "hidden" } as const)
     : ({ from: "hidden", to: "visible" } as const);
   tx.publish(
     "review.status_changed",
-    { ...about, ...steps, title: job?.title ?? "", actorId, version },
+    { ...reviewFields, ...statusChange, title: job?.title ?? "", actorId, version },
     { aggregateId: reviewId, aggregateVersion: version },
   );
 }

@@ -1,4 +1,7 @@
-/** Each side writes one review, and can't see the other's before that. */
+/**
+ * The stored type and the rules of reviews. The customer and the provider can each review a completed job once. Neither
+ * sees the other's review until both have written theirs, or a week has passed.
+ */
 import type { Static } from "typebox";
 import { DAY_MS, later } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -20,12 +23,12 @@ export interface ReviewDoc extends ResourceDoc {
   text: string | null;
   status: Static<typeof ReviewStatusSchema>;
   shownAt: Date | null;
-  /** AI moderation doubts it, so it is hidden. */
+  /** True if AI moderation has flagged the text, which keeps the review hidden until a manager approves it. */
   flagged: boolean;
 }
 
-/** Days after which a review becomes visible without the other one. */
-const BLIND_DAYS = 7;
+/** This many days after a job's completion, a review becomes visible even if the other side has written no review. */
+const REVEAL_AFTER_DAYS = 7;
 
 /** @throws ReviewTooEarlyError */
 export function newReview(
@@ -55,15 +58,15 @@ export function newReview(
   };
 }
 
-/** The time after which a single review becomes visible. */
-export const blindUntil = ({
+/** Returns the time at which a job's review becomes visible even if the other side has written no review. */
+export const computeRevealTime = ({
   completedAt,
   updatedAt,
 }: Pick<JobDoc, "completedAt" | "updatedAt">): Date =>
-  later(completedAt ?? updatedAt, BLIND_DAYS * DAY_MS);
+  later(completedAt ?? updatedAt, REVEAL_AFTER_DAYS * DAY_MS);
 
-/** Reviews doubted by AI stay hidden. */
-export const show = (review: ReviewDoc, now: Date): ReviewDoc =>
+/** Makes a waiting review visible. If AI moderation has flagged the review, it becomes `hidden` instead. */
+export const reveal = (review: ReviewDoc, now: Date): ReviewDoc =>
   review.status !== "waiting"
     ? review
     : revise(review, now, {
@@ -71,21 +74,24 @@ export const show = (review: ReviewDoc, now: Date): ReviewDoc =>
         shownAt: review.flagged ? null : now,
       });
 
-/** Hides a review that AI doubts until a manager decides. */
-export const doubt = (review: ReviewDoc, now: Date): ReviewDoc =>
+/** Marks a review as flagged by AI moderation, which hides it until a manager approves it. */
+export const flagReview = (review: ReviewDoc, now: Date): ReviewDoc =>
   revise(review, now, {
     flagged: true,
     status: review.status === "shown" ? "hidden" : review.status,
   });
 
-/** A review that waits for the other side continues to wait. */
-export function approve(review: ReviewDoc, now: Date): ReviewDoc {
+/**
+ * Clears the AI moderation's flag after a manager's approval, which makes a hidden review visible. A review that is
+ * still waiting for the other side's review keeps waiting.
+ */
+export function clearReviewFlag(review: ReviewDoc, now: Date): ReviewDoc {
   if (!review.flagged) return review;
-  const shown = review.status === "hidden" && {
+  const visibleFields = review.status === "hidden" && {
     status: "shown" as const,
     shownAt: review.shownAt ?? now,
   };
-  return revise(review, now, { flagged: false, ...shown });
+  return revise(review, now, { flagged: false, ...visibleFields });
 }
 
 export const canSee = (review: ReviewDoc, actor: Actor): boolean =>

@@ -1,7 +1,7 @@
-/** Schemas for reviews. */
+/** Schemas for the reviews that a customer and a provider write about each other after a job. */
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time, text } from "#shared/fields";
-import { Person } from "../schemas.ts";
+import { UserIdOrNull } from "../schemas.ts";
 
 export const SideSchema = oneOf("customer", "provider");
 export const ReviewStatusSchema = oneOf("waiting", "shown", "hidden");
@@ -16,7 +16,7 @@ export const ReviewSchema = Type.Object({
   jobId: Id,
   providerId: Id,
   side: described(SideSchema, "The side that wrote it."),
-  authorId: Person,
+  authorId: UserIdOrNull,
   stars: Type.Integer(),
   text: nullable(Type.String()),
   status: described(

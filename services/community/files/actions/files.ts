@@ -1,4 +1,4 @@
-/** Files of posts, comments and messages: upload, link, download, delete. */
+/** Actions that upload, link, download and delete the files of posts, comments and messages. */
 
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
@@ -13,50 +13,50 @@ import { readAll } from "#shared/files/stream";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFilesError } from "../../errors.ts";
 import { type ContentDoc, mayRead } from "../../model.ts";
-import { caseKey } from "../../moderation/moderation.ts";
-import { cases, files, messages, viewerOf } from "../../repository.ts";
+import { buildCaseKey } from "../../moderation/moderation.ts";
+import { cases, files, loadViewer, messages } from "../../repository.ts";
 import { findComment, findMessage, findPost } from "../../texts/access.ts";
 import type { Viewer } from "../../texts/audience.ts";
 import {
-  contentIdOf,
+  buildUnusedFileJob,
   detachFile,
-  deleteFile as drop,
-  dropUnused,
+  deleteStoredFile as drop,
+  FILE_LINK_PATH,
   type FileDoc,
-  LINKS,
+  getContentId,
 } from "../files.ts";
 
-/** Maximum number of unused files per person. */
-const MOST_UNUSED = 50;
+/** The maximum number of files that one person may have uploaded without attaching them to a text. */
+const MAX_UNUSED_FILES = 50;
 
 export const createFile = implement("community.createFile", async (context) => {
   const { params, actor, store, now, upload } = context;
   if (!upload || !params.sha256) throw new MalformedUploadError();
   const ownerId = actor.userId;
-  const links = linksOf(LINKS, await fileSecret(store.db), now);
+  const buildLinks = linksOf(FILE_LINK_PATH, await fileSecret(store.db), now);
   const _id = newId();
   try {
-    const facts = await storeFile(store.db, _id, params.name, await readAll(upload));
-    const doc: FileDoc = { _id, ownerId, ...facts, subject: null, createdAt: now };
+    const metadata = await storeFile(store.db, _id, params.name, await readAll(upload));
+    const doc: FileDoc = { _id, ownerId, ...metadata, subject: null, createdAt: now };
     return await store.inTransaction(async (tx) => {
-      const all = files(tx);
+      const fileCollection = files(tx);
       const limit = {
         collection: files,
         per: { ownerId },
         where: { subject: null },
-        most: MOST_UNUSED,
+        most: MAX_UNUSED_FILES,
       };
-      if (!(await hasRoom(tx, limit))) throw new TooManyFilesError(MOST_UNUSED);
-      await all.insertOne(doc);
-      await tx.schedule(dropUnused(_id, now));
-      const { name, type, bytes } = facts;
+      if (!(await hasRoom(tx, limit))) throw new TooManyFilesError(MAX_UNUSED_FILES);
+      await fileCollection.insertOne(doc);
+      await tx.schedule(buildUnusedFileJob(_id, now));
+      const { name, type, bytes } = metadata;
       return {
         id: _id,
         name,
         type,
         bytes,
         createdAt: now.toISOString(),
-        ...links(_id, facts),
+        ...buildLinks(_id, metadata),
       };
     });
   } catch (error) {
@@ -66,30 +66,36 @@ export const createFile = implement("community.createFile", async (context) => {
 });
 
 /**
- * A message is private until it has a case, which shows it to the building's moderators. Until they decide, they also see
- * what the sender has deleted. @throws NotFoundError
+ * Loads the private message that a file belongs to, if the caller may see the file. The sender and the recipients may
+ * see the file, and so may the building's managers once the message has a moderation case. While the case is pending,
+ * the managers also see files that the sender has deleted.
+ * @throws NotFoundError if the caller may not see the file
  */
-async function findMessageOfFile(
+async function loadMessageOfFile(
   db: Db,
   id: string,
   fileId: string,
   actor: Actor,
 ): Promise<ContentDoc> {
-  const own = await cases(db).find({ contentId: id }).toArray();
-  const isModerator = own.some(({ buildingId }) => isManagerOf(actor, buildingId));
-  const moderated = isModerator ? await messages(db).findOne({ _id: id }) : null;
-  if (moderated && own.some(({ status }) => status === "pending")) return moderated;
-  const message = moderated ?? (await findMessage(db, id, actor));
-  if (mayRead(message, actor) && message.files?.some((one) => one.id === fileId))
+  const messageCases = await cases(db).find({ contentId: id }).toArray();
+  const isModerator = messageCases.some(({ buildingId }) =>
+    isManagerOf(actor, buildingId),
+  );
+  const moderatedMessage = isModerator ? await messages(db).findOne({ _id: id }) : null;
+  if (moderatedMessage && messageCases.some(({ status }) => status === "pending"))
+    return moderatedMessage;
+  const message = moderatedMessage ?? (await findMessage(db, id, actor));
+  if (mayRead(message, actor) && message.files?.some((file) => file.id === fileId))
     return message;
   throw new NotFoundError("The file");
 }
 
 /**
- * A file is visible to everybody who may read the text it belongs to, and before that to its owner. @throws
- * NotFoundError
+ * Loads the post, comment or message that a file is attached to, and checks that the caller may read that text.
+ * @returns null if the file is not attached yet, in which case only its owner may see it
+ * @throws NotFoundError if the caller may not see the file
  */
-async function contentOf(
+async function loadReadableContent(
   db: Db,
   { _id, subject, ownerId }: FileDoc,
   viewer: Viewer,
@@ -100,33 +106,33 @@ async function contentOf(
     return null;
   }
   const { type, id } = subject;
-  if (type === "message") return findMessageOfFile(db, id, _id, actor);
-  const found =
+  if (type === "message") return loadMessageOfFile(db, id, _id, actor);
+  const content =
     type === "post"
       ? await findPost(db, id, viewer)
       : (await findComment(db, id, viewer)).comment;
-  if (!mayRead(found, actor)) throw new NotFoundError("The file");
-  return found;
+  if (!mayRead(content, actor)) throw new NotFoundError("The file");
+  return content;
 }
 
 export const linkFiles = implement(
   "community.linkFiles",
   async ({ params: { ids }, actor, call, store: { db }, now }) => {
-    const viewer = await viewerOf(db, actor, call);
-    const links = linksOf(LINKS, await fileSecret(db), now);
-    const found = await files(db)
+    const viewer = await loadViewer(db, actor, call);
+    const buildLinks = linksOf(FILE_LINK_PATH, await fileSecret(db), now);
+    const requestedFiles = await files(db)
       .find({ _id: { $in: ids } })
       .toArray();
-    const seen = await Promise.all(
-      found.map((file) =>
-        contentOf(db, file, viewer).then(
-          () => [{ id: file._id, ...links(file._id, file) }],
+    const readableLinks = await Promise.all(
+      requestedFiles.map((file) =>
+        loadReadableContent(db, file, viewer).then(
+          () => [{ id: file._id, ...buildLinks(file._id, file) }],
           (error: unknown) =>
             error instanceof NotFoundError ? [] : Promise.reject(error),
         ),
       ),
     );
-    return { items: seen.flat() };
+    return { items: readableLinks.flat() };
   },
 );
 
@@ -135,30 +141,38 @@ export const deleteFile = implement(
   async ({ params: { id }, actor, call, store }) => {
     const file = await files(store.db).findOne({ _id: id });
     if (!file) throw new NotFoundError("The file");
-    const content = await contentOf(
+    const content = await loadReadableContent(
       store.db,
       file,
-      await viewerOf(store.db, actor, call),
+      await loadViewer(store.db, actor, call),
     );
     if (!mayDelete(actor, file, content)) throw new NotFoundError("The file");
     await store.inTransaction(async (tx) => {
-      const current = await files(tx).findOne({ _id: id });
-      if (current && !(await keepForModerators(tx, current))) await drop(tx, current);
+      const currentFile = await files(tx).findOne({ _id: id });
+      if (currentFile && !(await keepForModerators(tx, currentFile)))
+        await drop(tx, currentFile);
     });
     return {};
   },
 );
 
-/** @returns whether the file belongs to a message with an open case, which loses it all the same */
+/**
+ * If the file belongs to a message with a pending moderation case, keeps the file as evidence for the moderators. The
+ * file is still detached from the message, so that the recipients stop seeing it.
+ * @returns true if the file was kept, so the caller must not delete it
+ */
 async function keepForModerators(tx: Tx<"community">, file: FileDoc): Promise<boolean> {
   if (file.subject?.type !== "message") return false;
-  const open = caseKey({ contentType: "message", contentId: file.subject.id });
-  const kept = await cases(tx).findOneAndUpdate(
-    { open },
+  const openCaseKey = buildCaseKey({
+    contentType: "message",
+    contentId: file.subject.id,
+  });
+  const openCase = await cases(tx).findOneAndUpdate(
+    { open: openCaseKey },
     { $addToSet: { keptFileIds: file._id } },
   );
-  if (kept) await detachFile(tx, file);
-  return kept !== null;
+  if (openCase) await detachFile(tx, file);
+  return openCase !== null;
 }
 
 const mayDelete = (
@@ -176,5 +190,5 @@ export const openFile = implement("community.openFile", async (context) => {
   const { id, small } = readFileToken(await fileSecret(store.db), params.token, now);
   const file = await files(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, contentIdOf(file), file, { small, shared: true });
+  return serveFile(context, getContentId(file), file, { small, shared: true });
 });

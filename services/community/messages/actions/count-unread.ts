@@ -1,25 +1,28 @@
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { conversations } from "../../repository.ts";
-import { getUnread } from "../conversations.ts";
-import { withoutRemoved } from "../unread.ts";
+import { getUnreadCount } from "../conversations.ts";
+import { correctUnreadCounts } from "../unread.ts";
 
-/** Uses the same conversations as `listConversations`. */
+/**
+ * Counts the caller's unread messages. Only conversations that `listConversations` returns are counted, so that the
+ * total matches the list.
+ */
 export const countUnread = implement(
   "community.countUnread",
   async ({ actor, store: { db } }) => {
-    const mine = buildingsOf(actor, "visit");
-    const unread = {
+    const buildingIds = buildingsOf(actor, "visit");
+    const unreadFilter = {
       participants: {
         $elemMatch: { userId: actor.userId, left: false, unread: { $gt: 0 } },
       },
-      ...(mine !== "all" && { buildingId: { $in: mine } }),
+      ...(buildingIds !== "all" && { buildingId: { $in: buildingIds } }),
     };
-    const found = await conversations(db)
-      .find(unread, { projection: { participants: 1 } })
+    const unreadConversations = await conversations(db)
+      .find(unreadFilter, { projection: { participants: 1 } })
       .toArray();
-    const counts = (await withoutRemoved(db, found, actor.userId))
-      .map((one) => getUnread(one, actor.userId))
+    const counts = (await correctUnreadCounts(db, unreadConversations, actor.userId))
+      .map((conversation) => getUnreadCount(conversation, actor.userId))
       .filter((count) => count > 0);
     return {
       conversations: counts.length,

@@ -5,9 +5,9 @@ import { canFind } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
-import { toFacts } from "../../people/people.ts";
-import { blockedAmong, conversations, directoryOf } from "../../repository.ts";
-import { placeOf } from "../../texts/place.ts";
+import { toAccessFacts } from "../../people/people.ts";
+import { conversations, findBlockedIds, loadDirectory } from "../../repository.ts";
+import { resolveBuildingId } from "../../texts/place.ts";
 import { newConversation, viewConversation } from "../conversations.ts";
 
 export const createConversation = implement(
@@ -16,48 +16,54 @@ export const createConversation = implement(
     const { params, actor, store, now } = context;
     const { participantIds, title } = params;
     const { userId } = actor;
-    const buildingId = placeOf(actor, params.buildingId, "visit");
+    const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
     const people = await checkParticipants(store.db, actor, participantIds, buildingId);
-    const fresh = newConversation(
+    const conversation = newConversation(
       newId(),
       buildingId,
       [userId, ...participantIds],
       title,
       now,
     );
-    const work = () =>
+    const findOrCreate = () =>
       store.inTransaction(async (tx) => {
-        const { pair } = fresh;
-        const old = pair === undefined ? null : await conversations(tx).findOne({ pair });
-        if (!old) await conversations(tx).insertOne(fresh);
-        return viewConversation(old ?? fresh, people, userId);
+        const { pair } = conversation;
+        const existingConversation =
+          pair === undefined ? null : await conversations(tx).findOne({ pair });
+        if (!existingConversation) await conversations(tx).insertOne(conversation);
+        return viewConversation(existingConversation ?? conversation, people, userId);
       });
-    // If the other person has started the same conversation at this moment, it is found now.
-    return work().catch((error: unknown) =>
-      isDuplicateKey(error) ? work() : Promise.reject(error),
+    // A duplicate key means that the other person has just started the same conversation. The second attempt finds and
+    // returns that conversation.
+    return findOrCreate().catch((error: unknown) =>
+      isDuplicateKey(error) ? findOrCreate() : Promise.reject(error),
     );
   },
 );
 
-/** @returns the participants including the caller @throws OwnSelfError, PersonUnknownError, MessageBlockedError */
+/**
+ * Checks that the caller may start a conversation with the given users in the building.
+ * @returns the records of all participants, including the caller
+ * @throws OwnSelfError, PersonUnknownError, MessageBlockedError
+ */
 async function checkParticipants(
   db: Db,
   actor: Actor,
-  others: readonly string[],
+  otherIds: readonly string[],
   buildingId: string,
 ) {
   const { userId } = actor;
-  const self = others.indexOf(userId);
-  if (self >= 0) throw new OwnSelfError(`/participantIds/${self}`);
-  const [people, blocked] = await Promise.all([
-    directoryOf(db, [userId, ...others]),
-    blockedAmong(db, userId, others),
+  const selfIndex = otherIds.indexOf(userId);
+  if (selfIndex >= 0) throw new OwnSelfError(`/participantIds/${selfIndex}`);
+  const [people, blockedIds] = await Promise.all([
+    loadDirectory(db, [userId, ...otherIds]),
+    findBlockedIds(db, userId, otherIds),
   ]);
-  const stranger = others.findIndex((other) => {
-    const person = people.get(other);
-    return !person || !canFind(actor, toFacts(person), buildingId);
+  const unknownIndex = otherIds.findIndex((otherId) => {
+    const person = people.get(otherId);
+    return !person || !canFind(actor, toAccessFacts(person), buildingId);
   });
-  if (stranger >= 0) throw new PersonUnknownError(stranger);
-  if (blocked.size > 0) throw new MessageBlockedError();
+  if (unknownIndex >= 0) throw new PersonUnknownError(unknownIndex);
+  if (blockedIds.size > 0) throw new MessageBlockedError();
   return people;
 }

@@ -1,29 +1,32 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { directoryOf, messages } from "../../repository.ts";
+import { loadDirectory, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
 
-/** The query itself excludes messages that were blocked. */
+/**
+ * Lists the messages of a conversation that the caller has sent or received. A blocked sender's messages are left out,
+ * because the caller is not in their `recipientIds`.
+ */
 export const listMessages = implement(
   "community.listMessages",
   async ({ params, actor, store: { db } }) => {
     const { id, ...request } = params;
     const { userId } = actor;
     await findConversation(db, id, actor);
-    const own = {
+    const filter = {
       conversationId: id,
       $or: [{ authorId: userId }, { recipientIds: userId }],
     };
-    const page = await findPage(messages(db), own, request, (one) => one);
-    const people = await directoryOf(
+    const page = await findPage(messages(db), filter, request, (message) => message);
+    const people = await loadDirectory(
       db,
       page.items.map(({ authorId }) => authorId),
     );
-    const readable = (status: string, authorId: string | null) =>
+    const isReadable = (status: string, authorId: string | null) =>
       status === "visible" || (status === "hidden" && authorId === userId);
-    const items = page.items.map((one) =>
-      viewMessage(one, people, readable(one.status, one.authorId)),
+    const items = page.items.map((message) =>
+      viewMessage(message, people, isReadable(message.status, message.authorId)),
     );
     return { items, nextCursor: page.nextCursor };
   },

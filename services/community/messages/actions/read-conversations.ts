@@ -5,17 +5,22 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { overwrite } from "#shared/mongo/save";
 import { type Directory, viewAuthor } from "../../people/people.ts";
-import { conversations, directoryOf, messages } from "../../repository.ts";
+import { conversations, loadDirectory, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
-import { type ConversationDoc, viewConversation, withRead } from "../conversations.ts";
-import { withoutRemoved } from "../unread.ts";
+import { type ConversationDoc, markRead, viewConversation } from "../conversations.ts";
+import { correctUnreadCounts } from "../unread.ts";
 
-const peopleIn = (found: readonly ConversationDoc[]) =>
-  found.flatMap(({ participants }) => participants.map(({ userId }) => userId));
+const listParticipantIds = (conversationDocs: readonly ConversationDoc[]) =>
+  conversationDocs.flatMap(({ participants }) =>
+    participants.map(({ userId }) => userId),
+  );
 
 const EXCERPT_LENGTH = 140;
 
-/** Skips messages that are removed or hidden, and those that a block has kept from the reader. */
+/**
+ * Loads an excerpt of the newest message that the user can read in a conversation. Skips removed and hidden messages,
+ * and messages that the user did not receive because of a block.
+ */
 async function loadLastMessage(
   db: Db,
   conversationId: string,
@@ -41,17 +46,23 @@ export const listConversations = implement(
   "community.listConversations",
   async ({ params, actor, store: { db } }) => {
     const { userId } = actor;
-    const mine = buildingsOf(actor, "visit");
+    const buildingIds = buildingsOf(actor, "visit");
     const filter = {
       participants: { $elemMatch: { userId, left: false } },
-      ...(mine !== "all" && { buildingId: { $in: mine } }),
+      ...(buildingIds !== "all" && { buildingId: { $in: buildingIds } }),
     };
-    const page = await findPage(conversations(db), filter, params, (one) => one, {
-      key: "activity",
-    });
-    const people = await directoryOf(db, peopleIn(page.items));
-    const shown = await withoutRemoved(db, page.items, userId);
-    const items = shown.map(async (conversation) => ({
+    const page = await findPage(
+      conversations(db),
+      filter,
+      params,
+      (conversation) => conversation,
+      {
+        key: "activity",
+      },
+    );
+    const people = await loadDirectory(db, listParticipantIds(page.items));
+    const correctedConversations = await correctUnreadCounts(db, page.items, userId);
+    const items = correctedConversations.map(async (conversation) => ({
       ...viewConversation(conversation, people, userId),
       ...(await loadLastMessage(db, conversation._id, people, userId)),
     }));
@@ -62,11 +73,15 @@ export const listConversations = implement(
 export const getConversation = implement(
   "community.getConversation",
   async ({ params, actor, store: { db } }) => {
-    const found = await findConversation(db, params.id, actor);
-    const [shown = found] = await withoutRemoved(db, [found], actor.userId);
+    const conversation = await findConversation(db, params.id, actor);
+    const [correctedConversation = conversation] = await correctUnreadCounts(
+      db,
+      [conversation],
+      actor.userId,
+    );
     return viewConversation(
-      shown,
-      await directoryOf(db, peopleIn([found])),
+      correctedConversation,
+      await loadDirectory(db, listParticipantIds([conversation])),
       actor.userId,
     );
   },
@@ -77,23 +92,28 @@ export const readConversation = implement(
   async ({ params, actor, ifMatch, store }) => {
     const { id, upTo } = params;
     const { userId } = actor;
-    const known = await findConversation(store.db, id, actor);
-    const people = await directoryOf(store.db, peopleIn([known]));
-    const read = await store.inTransaction(async (tx) => {
-      const old = await conversations(tx).findOne({ _id: id });
-      if (!old) throw new NotFoundError("The conversation");
-      checkVersion(old, ifMatch);
-      const later = {
+    const conversation = await findConversation(store.db, id, actor);
+    const people = await loadDirectory(store.db, listParticipantIds([conversation]));
+    const updatedConversation = await store.inTransaction(async (tx) => {
+      const before = await conversations(tx).findOne({ _id: id });
+      if (!before) throw new NotFoundError("The conversation");
+      checkVersion(before, ifMatch);
+      const laterMessages = {
         conversationId: id,
         recipientIds: userId,
         _id: { $gt: upTo ?? "" },
       };
-      const unread = upTo === undefined ? 0 : await messages(tx).countDocuments(later);
-      const next = withRead(old, userId, unread, tx.now);
-      await overwrite(tx, conversations, next);
-      return next;
+      const unread =
+        upTo === undefined ? 0 : await messages(tx).countDocuments(laterMessages);
+      const after = markRead(before, userId, unread, tx.now);
+      await overwrite(tx, conversations, after);
+      return after;
     });
-    const [shown = read] = await withoutRemoved(store.db, [read], userId);
-    return viewConversation(shown, people, userId);
+    const [correctedConversation = updatedConversation] = await correctUnreadCounts(
+      store.db,
+      [updatedConversation],
+      userId,
+    );
+    return viewConversation(correctedConversation, people, userId);
   },
 );

@@ -5,11 +5,19 @@ import { overwrite } from "#shared/mongo/save";
 import { publishMessage } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type MessageDoc, newMessage } from "../../model.ts";
-import { blockedAmong, conversations, directoryOf, messages } from "../../repository.ts";
+import {
+  conversations,
+  findBlockedIds,
+  loadDirectory,
+  messages,
+} from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
-import { inVoice, raiseVoice } from "../../writing-limits/speak.ts";
-import { recipientsOf, withMessage, withoutGone } from "../conversations.ts";
+import {
+  enforceWritingLimits,
+  runSeriallyPerAuthor,
+} from "../../writing-limits/speak.ts";
+import { markDeparted, selectRecipients, withMessage } from "../conversations.ts";
 
 export const sendMessage = implement(
   "community.sendMessage",
@@ -17,36 +25,55 @@ export const sendMessage = implement(
     const { id, body, fileIds } = params;
     const { userId } = actor;
     const { participants } = await findConversation(store.db, id, actor);
-    const others = participants.flatMap((one) => one.userId ?? []);
-    const [people, blocked] = await Promise.all([
-      directoryOf(store.db, [userId, ...others]),
-      blockedAmong(store.db, userId, others),
+    const participantIds = participants.flatMap(
+      (participant) => participant.userId ?? [],
+    );
+    const [people, blockedIds] = await Promise.all([
+      loadDirectory(store.db, [userId, ...participantIds]),
+      findBlockedIds(store.db, userId, participantIds),
     ]);
-    const work = async (tx: Tx<"community">) => {
-      const old = await conversations(tx).findOne({ _id: id });
-      if (!old) throw new NotFoundError("The conversation");
-      await raiseVoice(tx, { actor, ...deps }, old.buildingId, {
+    const storeMessage = async (tx: Tx<"community">) => {
+      const conversation = await conversations(tx).findOne({ _id: id });
+      if (!conversation) throw new NotFoundError("The conversation");
+      await enforceWritingLimits(tx, { actor, ...deps }, conversation.buildingId, {
         type: "message",
         text: body,
       });
-      const recipientIds = recipientsOf(withoutGone(old, people), userId, blocked);
-      const written = newMessage(newId(), old, { body, recipientIds }, actor, tx.now);
-      const subject = { type: "message", id: written._id } as const;
-      const attached = await attachFiles(tx, { ids: fileIds, ownerId: userId }, subject);
+      const recipientIds = selectRecipients(
+        markDeparted(conversation, people),
+        userId,
+        blockedIds,
+      );
+      const draft = newMessage(
+        newId(),
+        conversation,
+        { body, recipientIds },
+        actor,
+        tx.now,
+      );
+      const subject = { type: "message", id: draft._id } as const;
+      const attachedFiles = await attachFiles(
+        tx,
+        { ids: fileIds, ownerId: userId },
+        subject,
+      );
       const message: MessageDoc = {
-        ...written,
-        ...(attached.length > 0 && { files: attached }),
+        ...draft,
+        ...(attachedFiles.length > 0 && { files: attachedFiles }),
       };
       await messages(tx).insertOne(message);
       await overwrite(
         tx,
         conversations,
-        withMessage(old, message._id, recipientIds, tx.now),
+        withMessage(conversation, message._id, recipientIds, tx.now),
       );
       publishMessage(tx, message, userId);
       return viewMessage(message, people, true);
     };
-    // All messages of a conversation update it.
-    return inVoice(actor, () => store.inTransaction(work, { group: id }));
+    // Every message updates the conversation's document. Transactions are therefore grouped by conversation, so that
+    // they don't conflict with each other.
+    return runSeriallyPerAuthor(actor, () =>
+      store.inTransaction(storeMessage, { group: id }),
+    );
   },
 );

@@ -1,4 +1,4 @@
-/** Reports posts, comments and messages in the same way. */
+/** The actions with which a member reports (flags) a post, comment or message. All three share one implementation. */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
@@ -14,13 +14,13 @@ import type { ContentType } from "../../model.ts";
 import { flags, loadContent, saveContent } from "../../repository.ts";
 import { findContent } from "../../texts/access.ts";
 import {
+  buildFlagKey,
+  computeFlagWeight,
   type FlagDoc,
-  flagKey,
   type Reporter,
   viewFlag,
-  weightOf,
 } from "../moderation.ts";
-import { suspect } from "../steps.ts";
+import { requestReview } from "../steps.ts";
 
 type Context = Pick<
   ActionContext<"community.flagPost">,
@@ -35,41 +35,48 @@ async function flagContent(
   const { userId: reporterId } = actor;
   const subject = { contentType, contentId };
   const { buildingId } = await findContent(store.db, contentType, contentId, actor, call);
-  const weight = weightOf(reason, await reporterOf(store.db, actor, buildingId));
-  const about = { buildingId, reporterId, reason, note: note ?? null, weight };
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
+  const weight = computeFlagWeight(
+    reason,
+    await loadReporter(store.db, actor, buildingId),
+  );
+  const reportFields = { buildingId, reporterId, reason, note: note ?? null, weight };
+  const initialFields = { version: 1, createdAt: now, updatedAt: now };
   const flag: FlagDoc = {
     _id: newId(),
     ...subject,
-    ...about,
+    ...reportFields,
     status: "open",
-    open: flagKey(reporterId, subject),
-    ...stamp,
+    open: buildFlagKey(reporterId, subject),
+    ...initialFields,
   };
-  const work = async (tx: Tx<"community">) => {
-    const found = await loadContent(tx, contentType, contentId);
-    if (!found) throw new NotFoundError(`The ${contentType}`);
-    if (found.status === "removed") throw new ContentRemovedError();
-    if (found.authorId === reporterId) throw new OwnContentError();
+  const storeFlag = async (tx: Tx<"community">) => {
+    const content = await loadContent(tx, contentType, contentId);
+    if (!content) throw new NotFoundError(`The ${contentType}`);
+    if (content.status === "removed") throw new ContentRemovedError();
+    if (content.authorId === reporterId) throw new OwnContentError();
     if (await flags(tx).findOne({ open: flag.open as string }))
       throw new AlreadyFlaggedError();
-    const flagged = { ...found, flagScore: found.flagScore + weight };
-    await saveContent(tx, contentType, flagged);
+    const flaggedContent = { ...content, flagScore: content.flagScore + weight };
+    await saveContent(tx, contentType, flaggedContent);
     await flags(tx).insertOne(flag);
-    publishFlag(tx, flag, reporterId, flagged.flagScore);
-    await suspect(tx, contentType, flagged, { source: "flags", reasons: [reason] });
+    publishFlag(tx, flag, reporterId, flaggedContent.flagScore);
+    await requestReview(tx, contentType, flaggedContent, {
+      source: "flags",
+      reasons: [reason],
+    });
     return viewFlag(flag);
   };
-  // All reports of the same content update its score, so they share a group.
-  return store.inTransaction(work, { group: contentId });
+  // Every report updates the content's `flagScore`. Transactions are therefore grouped by content, so that they don't
+  // conflict with each other.
+  return store.inTransaction(storeFlag, { group: contentId });
 }
 
-async function reporterOf(db: Db, actor: Actor, buildingId: string): Promise<Reporter> {
-  const earlier = (status: FlagDoc["status"]) =>
+async function loadReporter(db: Db, actor: Actor, buildingId: string): Promise<Reporter> {
+  const countReports = (status: FlagDoc["status"]) =>
     flags(db).countDocuments({ reporterId: actor.userId, status });
   const [upheld, dismissed] = await Promise.all([
-    earlier("upheld"),
-    earlier("dismissed"),
+    countReports("upheld"),
+    countReports("dismissed"),
   ]);
   return { isStaff: isStaffOf(actor, buildingId), upheld, dismissed };
 }

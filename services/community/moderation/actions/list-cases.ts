@@ -3,10 +3,16 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, buildingsOf, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { toAttached } from "../../files/files.ts";
+import { toAttachedFile } from "../../files/files.ts";
 import type { ContentDoc, PostDoc } from "../../model.ts";
 import { viewAuthor } from "../../people/people.ts";
-import { CONTENT, cases, directoryOf, files, flags } from "../../repository.ts";
+import {
+  CONTENT_COLLECTIONS,
+  cases,
+  files,
+  flags,
+  loadDirectory,
+} from "../../repository.ts";
 import { type CaseDoc, type FlagDoc, viewCase } from "../moderation.ts";
 
 export const listCases = implement(
@@ -14,51 +20,64 @@ export const listCases = implement(
   async ({ params, actor, store: { db } }) => {
     const { buildingId, status, ...request } = params;
     const filter = {
-      ...managedBy(actor, buildingId),
+      ...buildManagerFilter(actor, buildingId),
       ...(status !== undefined && { status }),
     };
-    const page = await findPage(cases(db), filter, request, (one) => one);
-    const contents = await contentsOf(db, page.items);
-    const people = await directoryOf(
+    const page = await findPage(
+      cases(db),
+      filter,
+      request,
+      (moderationCase) => moderationCase,
+    );
+    const contents = await loadCaseContents(db, page.items);
+    const people = await loadDirectory(
       db,
       [...contents.values()].map(({ authorId }) => authorId),
     );
-    const keptIds = page.items.flatMap(({ keptFileIds = [] }) => keptFileIds);
-    const kept = await files(db)
-      .find({ _id: { $in: keptIds } })
+    const allKeptFileIds = page.items.flatMap(({ keptFileIds = [] }) => keptFileIds);
+    const keptFiles = await files(db)
+      .find({ _id: { $in: allKeptFileIds } })
       .toArray();
-    const pending = page.items.filter((one) => one.status === "pending");
+    const pendingCases = page.items.filter(
+      (moderationCase) => moderationCase.status === "pending",
+    );
     const openFlags = await flags(db)
       .find({
-        contentId: { $in: pending.map(({ contentId }) => contentId) },
+        contentId: { $in: pendingCases.map(({ contentId }) => contentId) },
         status: "open",
       })
       .toArray();
-    const items = page.items.map((one) => {
-      const doc = contents.get(one.contentId);
-      const isPending = one.status === "pending";
-      // A deleted message is evidence only until its case is decided.
+    const items = page.items.map((moderationCase) => {
+      const doc = contents.get(moderationCase.contentId);
+      const isPending = moderationCase.status === "pending";
+      // Moderators may read a deleted private message only as evidence, so its text is left out once the case is
+      // decided.
       const isErased =
-        one.contentType === "message" && doc?.status === "removed" && !isPending;
-      // The author may be a manager, and a note could reveal who has reported them.
+        moderationCase.contentType === "message" &&
+        doc?.status === "removed" &&
+        !isPending;
+      // The reporters' notes are not shown to a manager who wrote the reported text, because a note could reveal the
+      // reporter.
       const showsNotes = isPending && doc?.authorId !== actor.userId;
       const author = viewAuthor(
-        { authorId: doc?.authorId ?? null, buildingId: one.buildingId },
+        { authorId: doc?.authorId ?? null, buildingId: moderationCase.buildingId },
         people,
       );
       const { title = null } = (doc ?? {}) as Partial<PostDoc>;
       return {
-        ...viewCase(one),
-        ...(showsNotes && { reporterNotes: listNotes(openFlags, one.contentId) }),
+        ...viewCase(moderationCase),
+        ...(showsNotes && {
+          reporterNotes: listNotes(openFlags, moderationCase.contentId),
+        }),
         content: {
           ...author,
           title,
           body: doc?.body ?? "",
           files: [
             ...(doc?.files ?? []),
-            ...kept
-              .filter(({ subject }) => subject?.id === one.contentId)
-              .map(toAttached),
+            ...keptFiles
+              .filter(({ subject }) => subject?.id === moderationCase.contentId)
+              .map(toAttachedFile),
           ],
           ...(isErased && { body: "", files: [] }),
           status: doc?.status ?? "removed",
@@ -69,14 +88,19 @@ export const listCases = implement(
   },
 );
 
-/** Notes of people who have deleted their account are left out. */
+/**
+ * Returns the notes that reporters have written about a text, except those of reporters who have deleted their account.
+ */
 const listNotes = (openFlags: readonly FlagDoc[], contentId: string) =>
   openFlags.flatMap(({ reason, note, ...flag }) =>
     note && flag.reporterId && flag.contentId === contentId ? { reason, note } : [],
   );
 
-/** @throws NotFoundError unless the caller manages the building */
-function managedBy(
+/**
+ * Builds a filter for the cases of the given building, or of all buildings that the caller manages.
+ * @throws NotFoundError if the caller doesn't manage the given building
+ */
+function buildManagerFilter(
   actor: Actor,
   buildingId: string | undefined,
 ): { buildingId?: string | { $in: string[] } } {
@@ -84,27 +108,27 @@ function managedBy(
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     return { buildingId };
   }
-  const mine = buildingsOf(actor);
-  return mine === "all"
+  const buildingIds = buildingsOf(actor);
+  return buildingIds === "all"
     ? {}
-    : { buildingId: { $in: mine.filter((id) => isManagerOf(actor, id)) } };
+    : { buildingId: { $in: buildingIds.filter((id) => isManagerOf(actor, id)) } };
 }
 
-async function contentsOf(
+async function loadCaseContents(
   db: Db,
-  of: readonly CaseDoc[],
+  moderationCases: readonly CaseDoc[],
 ): Promise<Map<string, ContentDoc>> {
-  const found = await Promise.all(
-    Object.entries(CONTENT).map(([contentType, name]) => {
-      const ids = of
-        .filter((one) => one.contentType === contentType)
+  const docsByType = await Promise.all(
+    Object.entries(CONTENT_COLLECTIONS).map(([contentType, collectionName]) => {
+      const ids = moderationCases
+        .filter((moderationCase) => moderationCase.contentType === contentType)
         .map(({ contentId }) => contentId);
       if (ids.length === 0) return [];
       return db
-        .collection<ContentDoc>(name)
+        .collection<ContentDoc>(collectionName)
         .find({ _id: { $in: ids } })
         .toArray();
     }),
   );
-  return new Map(found.flat().map((doc) => [doc._id, doc]));
+  return new Map(docsByType.flat().map((doc) => [doc._id, doc]));
 }

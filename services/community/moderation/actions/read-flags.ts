@@ -1,4 +1,4 @@
-/** The caller's reports. */
+/** Actions that return the reports (flags) which the caller has made about other people's texts. */
 
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";

@@ -4,41 +4,48 @@ import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { attachFiles, shareFiles } from "../../files/files.ts";
 import type { PostDoc } from "../../model.ts";
 import { type Draft, draftPost, writePost } from "../../posts/write-post.ts";
-import { placeOf } from "../../texts/place.ts";
-import { undoUntil } from "../notices.ts";
+import { resolveBuildingId } from "../../texts/place.ts";
+import { computeUndoDeadline } from "../notices.ts";
 
-/** Every building gets a post of its own, so its residents comment among themselves. */
+/**
+ * Sends one announcement or emergency to several buildings. Each building gets its own post, so that residents see only
+ * their own building's comments.
+ */
 export const announce = implement("community.announce", async (context) => {
   const { params, actor, store, deps } = context;
-  const { buildingIds, fileIds: ids, kind = "announcement", ...asked } = params;
+  const { buildingIds, fileIds: ids, kind = "announcement", ...postParams } = params;
   const batchId = newId();
   const drafts: Draft[] = [];
   const refused: Refusal[] = [];
-  let problem: unknown;
+  let firstError: unknown;
   for (const id of buildingIds)
     try {
-      const draft = await draftPost(context, { ...asked, kind }, placeOf(actor, id));
+      const draft = await draftPost(
+        context,
+        { ...postParams, kind },
+        resolveBuildingId(actor, id),
+      );
       drafts.push({ ...draft, post: { ...draft.post, batchId } });
     } catch (error) {
       refused.push(refusalOf(id, error));
-      problem ??= error;
+      firstError ??= error;
     }
-  if (drafts.length === 0) throw problem;
+  if (drafts.length === 0) throw firstError;
   return store.inTransaction(async (tx) => {
-    const written: PostDoc[] = [];
+    const storedPosts: PostDoc[] = [];
     for (const draft of drafts) {
-      const files = written[0]?.files;
+      const files = storedPosts[0]?.files;
       const post = await writePost(tx, { actor, ...deps }, draft, (subject) =>
         files
           ? shareFiles(tx, files, subject)
           : attachFiles(tx, { ids, ownerId: actor.userId }, subject),
       );
-      written.push(post);
+      storedPosts.push(post);
     }
-    const posts = written.map((post) => ({
+    const posts = storedPosts.map((post) => ({
       id: post._id,
       buildingId: post.buildingId,
-      undoUntil: undoUntil(post)?.toISOString() ?? null,
+      undoUntil: computeUndoDeadline(post)?.toISOString() ?? null,
     }));
     return { posts, refused };
   });

@@ -1,4 +1,4 @@
-/** Schedule, position and readers of a post. */
+/** Actions that withdraw, pin and unpin a post, and that mark a post as read. */
 
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
@@ -7,14 +7,14 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { MembersOnlyError } from "../../errors.ts";
-import { type PostDoc, remove } from "../../model.ts";
-import { closeCase, saveStep } from "../../moderation/steps.ts";
+import { markRemoved, type PostDoc } from "../../model.ts";
+import { closeCase, saveStatusChange } from "../../moderation/steps.ts";
 import {
-  directoryOf,
   loadContent,
+  loadDirectory,
+  loadViewer,
   type ReadDoc,
   reads,
-  viewerOf,
 } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { canSee, type Viewer } from "../../texts/audience.ts";
@@ -22,31 +22,35 @@ import { viewPost } from "../../views.ts";
 import { checkUndo, pin, unpin } from "../notices.ts";
 import { savePost, setPostTimer } from "../post-timers.ts";
 
-interface Undo {
+interface Withdrawal {
   before: PostDoc;
   after: PostDoc;
 }
 
-/** @throws NotFoundError, VersionMismatchError, NotAuthorError, UndoTooLateError, ContentRemovedError */
-async function decideUndo(
+/**
+ * Loads a post, checks that the caller may still withdraw it, and returns the post before and after the withdrawal.
+ * Writes nothing.
+ * @throws NotFoundError, VersionMismatchError, NotAuthorError, UndoTooLateError, ContentRemovedError
+ */
+async function prepareWithdrawal(
   tx: Tx<"community">,
   id: string,
   viewer: Viewer,
   ifMatch?: number,
-): Promise<Undo> {
+): Promise<Withdrawal> {
   const before = await loadContent(tx, "post", id);
   if (!before || !canSee(viewer, before)) throw new NotFoundError("The post");
   checkVersion(before, ifMatch);
   checkUndo(before, viewer.actor, tx.now);
-  return { before, after: remove(before, "post", viewer.actor, tx.now) };
+  return { before, after: markRemoved(before, "post", viewer.actor, tx.now) };
 }
 
-async function saveUndo(
+async function saveWithdrawal(
   tx: Tx<"community">,
-  { before, after }: Undo,
+  { before, after }: Withdrawal,
   actorId: string,
 ): Promise<void> {
-  await saveStep(tx, "post", before, after, actorId);
+  await saveStatusChange(tx, "post", before, after, actorId);
   await setPostTimer(tx, after);
   await closeCase(
     tx,
@@ -59,11 +63,11 @@ async function saveUndo(
 export const undoPost = implement(
   "community.undoPost",
   async ({ params: { id }, actor, call, ifMatch, store }) => {
-    const viewer = await viewerOf(store.db, actor, call);
+    const viewer = await loadViewer(store.db, actor, call);
     return store.inTransaction(async (tx) => {
-      const undo = await decideUndo(tx, id, viewer, ifMatch);
-      await saveUndo(tx, undo, actor.userId);
-      return viewPost(undo.after, new Map());
+      const withdrawal = await prepareWithdrawal(tx, id, viewer, ifMatch);
+      await saveWithdrawal(tx, withdrawal, actor.userId);
+      return viewPost(withdrawal.after, new Map());
     });
   },
 );
@@ -71,17 +75,17 @@ export const undoPost = implement(
 export const undoPosts = implement(
   "community.undoPosts",
   async ({ params: { ids }, actor, call, store }) => {
-    const viewer = await viewerOf(store.db, actor, call);
+    const viewer = await loadViewer(store.db, actor, call);
     return store.inTransaction(async (tx) => {
       const refused: Refusal[] = [];
       const withdrawn: string[] = [];
       for (const id of ids) {
-        const undo = await decideUndo(tx, id, viewer).catch((error: unknown) =>
-          refusalOf(id, error),
+        const withdrawal = await prepareWithdrawal(tx, id, viewer).catch(
+          (error: unknown) => refusalOf(id, error),
         );
-        if ("code" in undo) refused.push(undo);
+        if ("code" in withdrawal) refused.push(withdrawal);
         else {
-          await saveUndo(tx, undo, actor.userId);
+          await saveWithdrawal(tx, withdrawal, actor.userId);
           withdrawn.push(id);
         }
       }
@@ -94,7 +98,7 @@ export const pinPost = implement(
   "community.pinPost",
   async ({ params, actor, ifMatch, store }) => {
     const { id, until = null } = params;
-    const people = await directoryOf(store.db, [actor.userId]);
+    const people = await loadDirectory(store.db, [actor.userId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "post", id);
       if (before?.status !== "visible" || !isManagerOf(actor, before.buildingId))
@@ -130,20 +134,20 @@ export const readPost = implement(
     const { buildingId } = await findPost(
       store.db,
       id,
-      await viewerOf(store.db, actor, call),
+      await loadViewer(store.db, actor, call),
     );
     if (!can(actor, "visit", buildingId)) throw new MembersOnlyError("mark this as read");
     const { userId } = actor;
     return store.inTransaction(async (tx) => {
-      const first: ReadDoc = { _id: `${id}/${userId}`, postId: id, userId, at: tx.now };
-      const { _id, ...fields } = first;
-      // Only the first time is stored.
+      const newRead: ReadDoc = { _id: `${id}/${userId}`, postId: id, userId, at: tx.now };
+      const { _id, ...fields } = newRead;
+      // `$setOnInsert` keeps the time of the first reading if the user marks the post as read again.
       const { at } =
         (await reads(tx).findOneAndUpdate(
           { _id },
           { $setOnInsert: fields },
           { upsert: true },
-        )) ?? first;
+        )) ?? newRead;
       return { readAt: at.toISOString() };
     });
   },

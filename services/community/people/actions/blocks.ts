@@ -1,4 +1,4 @@
-/** Blocking people. */
+/** Actions with which a user blocks or unblocks another user, and lists their blocks. */
 
 import type { Db } from "mongodb";
 import { NotFoundError, UUID } from "#backbone/basics";
@@ -7,37 +7,40 @@ import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OwnSelfError } from "../../errors.ts";
-import { blockId, viewBlock } from "../../messages/conversations.ts";
-import { blocks, directoryOf } from "../../repository.ts";
-import { type Directory, toFacts } from "../people.ts";
+import { buildBlockId, viewBlock } from "../../messages/conversations.ts";
+import { blocks, loadDirectory } from "../../repository.ts";
+import { type Directory, toAccessFacts } from "../people.ts";
 
-/** Only names of neighbours. Blocking somebody else must not reveal their name. */
-async function sharedNames(
+/**
+ * Loads those of the given people whom the caller may look up, such as neighbours. The other people are left out, so
+ * that blocking a stranger's id doesn't reveal the stranger's name.
+ */
+async function loadVisiblePeople(
   db: Db,
   actor: Actor,
   ids: readonly string[],
 ): Promise<Directory> {
-  const known = await directoryOf(db, ids);
+  const people = await loadDirectory(db, ids);
   return new Map(
-    [...known].filter(([, person]) => canFindAnywhere(actor, toFacts(person))),
+    [...people].filter(([, person]) => canFindAnywhere(actor, toAccessFacts(person))),
   );
 }
 
-/** Any id can be blocked, so that the response reveals nothing about the person. */
+/** Blocks a user. The id is not checked for existence, so that the response doesn't reveal whether such a user exists. */
 export const block = implement("community.block", async ({ params, actor, store }) => {
   const { userId: blockedId } = params;
   const { userId: blockerId } = actor;
   if (blockedId === blockerId) throw new OwnSelfError("/userId");
-  const _id = blockId(blockerId, blockedId);
-  const people = await sharedNames(store.db, actor, [blockedId]);
+  const _id = buildBlockId(blockerId, blockedId);
+  const people = await loadVisiblePeople(store.db, actor, [blockedId]);
   return store.inTransaction(async (tx) => {
     const fields = { blockerId, blockedId, createdAt: tx.now };
-    const found = await blocks(tx).findOneAndUpdate(
+    const storedBlock = await blocks(tx).findOneAndUpdate(
       { _id },
       { $setOnInsert: fields },
       { upsert: true },
     );
-    return viewBlock(found ?? { _id, ...fields }, people);
+    return viewBlock(storedBlock ?? { _id, ...fields }, people);
   });
 });
 
@@ -45,7 +48,7 @@ export const unblock = implement(
   "community.unblock",
   async ({ params, actor, store }) => {
     await store.inTransaction(async (tx) => {
-      await blocks(tx).deleteOne({ _id: blockId(actor.userId, params.userId) });
+      await blocks(tx).deleteOne({ _id: buildBlockId(actor.userId, params.userId) });
     });
     return {};
   },
@@ -54,14 +57,19 @@ export const unblock = implement(
 export const getBlock = implement(
   "community.getBlock",
   async ({ params, actor, store: { db } }) => {
-    const found = await blocks(db).findOne({ _id: blockId(actor.userId, params.userId) });
-    if (!found) throw new NotFoundError("The block");
-    return viewBlock(found, await sharedNames(db, actor, [found.blockedId]));
+    const storedBlock = await blocks(db).findOne({
+      _id: buildBlockId(actor.userId, params.userId),
+    });
+    if (!storedBlock) throw new NotFoundError("The block");
+    return viewBlock(
+      storedBlock,
+      await loadVisiblePeople(db, actor, [storedBlock.blockedId]),
+    );
   },
 );
 
-/** The format created by `blockId`. */
-const PAIR = new RegExp(`^${UUID}/${UUID}$`);
+/** Matches a block's id, `{blockerId}/{blockedId}`. It is used to validate the paging cursor. */
+const BLOCK_ID_PATTERN = new RegExp(`^${UUID}/${UUID}$`);
 
 export const listBlocks = implement(
   "community.listBlocks",
@@ -70,14 +78,14 @@ export const listBlocks = implement(
       blocks(db),
       { blockerId: actor.userId },
       params,
-      (one) => one,
-      { form: PAIR },
+      (doc) => doc,
+      { form: BLOCK_ID_PATTERN },
     );
-    const people = await sharedNames(
+    const people = await loadVisiblePeople(
       db,
       actor,
       page.items.map(({ blockedId }) => blockedId),
     );
-    return { ...page, items: page.items.map((one) => viewBlock(one, people)) };
+    return { ...page, items: page.items.map((doc) => viewBlock(doc, people)) };
   },
 );

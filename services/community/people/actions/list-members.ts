@@ -6,18 +6,18 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
 import { people } from "../../repository.ts";
-import { placeOf } from "../../texts/place.ts";
-import { type PersonDoc, unitsOf, viewMember } from "../people.ts";
+import { resolveBuildingId } from "../../texts/place.ts";
+import { listUnitIds, type PersonDoc, viewMember } from "../people.ts";
 
 export const listMembers = implement(
   "community.listMembers",
   async ({ params, actor, store }) => {
     const { q, unitId, staff, ...request } = params;
-    const buildingId = placeOf(actor, params.buildingId, "visit");
+    const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
     if (unitId !== undefined && !isStaffOf(actor, buildingId))
       throw new ForbiddenError("Only the building's staff may list a unit's residents.");
-    const living = { buildingId, state: "verified" as const };
-    const members: Filter<PersonDoc> = {
+    const verifiedResidency = { buildingId, state: "verified" as const };
+    const memberFilter: Filter<PersonDoc> = {
       deleted: false,
       ...((staff || !belongsTo(actor, buildingId)) && {
         roles: {
@@ -27,35 +27,47 @@ export const listMembers = implement(
       ...(unitId === undefined
         ? {
             $or: [
-              { residencies: { $elemMatch: living } },
+              { residencies: { $elemMatch: verifiedResidency } },
               { roles: { $elemMatch: { buildingId, granted: true } } },
             ],
           }
-        : { residencies: { $elemMatch: { ...living, unitId } } }),
+        : { residencies: { $elemMatch: { ...verifiedResidency, unitId } } }),
     };
     const filter =
       q === undefined
-        ? members
-        : { $and: [members, { _id: { $in: await named(store.db, members, q) } }] };
+        ? memberFilter
+        : {
+            $and: [
+              memberFilter,
+              { _id: { $in: await findIdsByName(store.db, memberFilter, q) } },
+            ],
+          };
     return findPage(people(store.db), filter, request, (person) => ({
       ...viewMember(person, buildingId),
-      ...(isStaffOf(actor, buildingId) && { unitIds: unitsOf(person, buildingId) }),
+      ...(isStaffOf(actor, buildingId) && { unitIds: listUnitIds(person, buildingId) }),
     }));
   },
 );
 
 /**
- * Finds people by the beginning of a word in their name. Names are compared by key, which a regular expression can't
- * do.
+ * Returns the ids of the members whose name has a word that begins with `q`. Names are normalised before the
+ * comparison, so that "o'neil" finds "O’Neil". A MongoDB regular expression can't normalise names, so they are filtered
+ * in memory.
  */
-async function named(db: Db, members: Filter<PersonDoc>, q: string): Promise<string[]> {
-  const asked = nameKey(q);
-  const begins = (key: string): boolean =>
-    key.startsWith(asked) || key.includes(` ${asked}`) || key.includes(`-${asked}`);
-  const all = await people(db)
-    .find(members, { projection: { displayName: 1 } })
+async function findIdsByName(
+  db: Db,
+  memberFilter: Filter<PersonDoc>,
+  q: string,
+): Promise<string[]> {
+  const queryKey = nameKey(q);
+  const hasMatchingWord = (key: string): boolean =>
+    key.startsWith(queryKey) ||
+    key.includes(` ${queryKey}`) ||
+    key.includes(`-${queryKey}`);
+  const candidates = await people(db)
+    .find(memberFilter, { projection: { displayName: 1 } })
     .toArray();
-  return all
-    .filter(({ displayName }) => begins(nameKey(displayName)))
+  return candidates
+    .filter(({ displayName }) => hasMatchingWord(nameKey(displayName)))
     .map(({ _id }) => _id);
 }

@@ -5,45 +5,48 @@ import { MembersOnlyError } from "../../errors.ts";
 import { publishComment, publishMentions } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type CommentDoc, newComment } from "../../model.ts";
-import { comments, directoryOf, viewerOf } from "../../repository.ts";
+import { comments, loadDirectory, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewComment } from "../../views.ts";
-import { inVoice, raiseVoice } from "../../writing-limits/speak.ts";
+import {
+  enforceWritingLimits,
+  runSeriallyPerAuthor,
+} from "../../writing-limits/speak.ts";
 
 export const createComment = implement(
   "community.createComment",
   async ({ params, actor, call, store, now, deps }) => {
-    const { id, fileIds, ...asked } = params;
+    const { id, fileIds, ...textParams } = params;
     const { userId } = actor;
-    const post = await findPost(store.db, id, await viewerOf(store.db, actor, call));
+    const post = await findPost(store.db, id, await loadViewer(store.db, actor, call));
     if (!belongsTo(actor, post.buildingId)) throw new MembersOnlyError("comment");
-    const comment = newComment(newId(), post, asked, actor, now);
-    const told = await resolveMentions(
+    const comment = newComment(newId(), post, textParams, actor, now);
+    const notifyIds = await resolveMentions(
       { db: store.db, call },
       post,
       userId,
       comment.mentions,
     );
-    const people = await directoryOf(store.db, [userId, post.authorId]);
-    return inVoice(actor, () =>
+    const people = await loadDirectory(store.db, [userId, post.authorId]);
+    return runSeriallyPerAuthor(actor, () =>
       store.inTransaction(async (tx) => {
-        await raiseVoice(tx, { actor, ...deps }, post.buildingId, {
+        await enforceWritingLimits(tx, { actor, ...deps }, post.buildingId, {
           type: "comment",
           text: comment.body,
         });
-        const attached = await attachFiles(
+        const attachedFiles = await attachFiles(
           tx,
           { ids: fileIds, ownerId: userId },
           { type: "comment", id: comment._id },
         );
         const commentDoc: CommentDoc = {
           ...comment,
-          ...(attached.length > 0 && { files: attached }),
+          ...(attachedFiles.length > 0 && { files: attachedFiles }),
         };
         await comments(tx).insertOne(commentDoc);
         publishComment(tx, "created", comment, post, userId, people);
-        publishMentions(tx, comment, post, userId, told);
+        publishMentions(tx, comment, post, userId, notifyIds);
         return viewComment(commentDoc, people, true);
       }),
     );

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { MembersOnlyError } from "../../errors.ts";
 import { mayRead } from "../../model.ts";
-import { comments, directoryOf, viewerOf } from "../../repository.ts";
+import { comments, loadDirectory, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { viewComment } from "../../views.ts";
 
@@ -11,7 +11,7 @@ export const listComments = implement(
   "community.listComments",
   async ({ params, actor, call, store: { db } }) => {
     const { id, ...request } = params;
-    const post = await findPost(db, id, await viewerOf(db, actor, call));
+    const post = await findPost(db, id, await loadViewer(db, actor, call));
     if (!belongsTo(actor, post.buildingId)) throw new MembersOnlyError("read comments");
     const page = await findPage(
       comments(db),
@@ -19,7 +19,7 @@ export const listComments = implement(
       request,
       (comment) => comment,
     );
-    const people = await directoryOf(
+    const people = await loadDirectory(
       db,
       page.items.map(({ authorId }) => authorId),
     );

@@ -7,11 +7,11 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { addCovers } from "../../files/covers.ts";
 import { mayRead, type PostDoc } from "../../model.ts";
-import { PLACE } from "../../notices/notices.ts";
-import { readCounts } from "../../notices/read-counts.ts";
-import { comments, directoryOf, posts, viewerOf } from "../../repository.ts";
-import { feedFilter } from "../../texts/audience.ts";
-import { asNotice, viewPost } from "../../views.ts";
+import { SORT_KEY_PATTERN } from "../../notices/notices.ts";
+import { countReaders } from "../../notices/read-counts.ts";
+import { comments, loadDirectory, loadViewer, posts } from "../../repository.ts";
+import { buildFeedFilter } from "../../texts/audience.ts";
+import { viewPost, withoutSummary } from "../../views.ts";
 
 export const listPosts = implement("community.listPosts", async (context) => {
   const {
@@ -30,15 +30,16 @@ export const listPosts = implement("community.listPosts", async (context) => {
     ...request
   } = params;
   const isSync = request.updatedSince !== undefined;
-  // A client that keeps a copy would never ask again for the posts that it has missed.
-  const viewer = await viewerOf(db, actor, call, isSync ? homesOf : homesOrNone);
+  // If the caller's units can't be loaded, a normal request just omits the posts addressed to these units. A sync
+  // request (`updatedSince`) fails instead, because the client would never ask for the omitted posts again.
+  const viewer = await loadViewer(db, actor, call, isSync ? homesOf : homesOrNone);
   if (
     buildingId !== undefined &&
     !can(actor, "visit", buildingId) &&
     !viewer.waiting.includes(buildingId)
   )
     throw new NotFoundError("The building");
-  const asked = {
+  const paramFilter = {
     ...(buildingId !== undefined && { buildingId }),
     ...(kind !== undefined && { kind }),
     ...(authorId !== undefined && { authorId }),
@@ -47,28 +48,28 @@ export const listPosts = implement("community.listPosts", async (context) => {
       expired: { $exists: expired ?? false },
     }),
   };
-  const filter = { $and: [feedFilter(viewer, isSync && !scheduled), asked] };
+  const filter = { $and: [buildFeedFilter(viewer, isSync && !scheduled), paramFilter] };
   const page = await findPage(posts(db), filter, request, (post) => post, {
     key: "place",
-    form: PLACE,
+    form: SORT_KEY_PATTERN,
   });
-  const [people, counts, reads] = await Promise.all([
-    directoryOf(
+  const [people, commentCounts, readerCounts] = await Promise.all([
+    loadDirectory(
       db,
       page.items.map((post) => post.authorId),
     ),
     countComments(db, page.items),
-    readCounts(db, actor, page.items),
+    countReaders(db, actor, page.items),
   ]);
   const items = page.items.map((post) => {
     const view = viewPost(post, people, mayRead(post, actor));
     return belongsTo(actor, post.buildingId)
       ? {
           ...view,
-          commentCount: counts.get(post._id) ?? 0,
-          readCount: reads.get(post._id) ?? null,
+          commentCount: commentCounts.get(post._id) ?? 0,
+          readCount: readerCounts.get(post._id) ?? null,
         }
-      : { ...asNotice(view), commentCount: 0 };
+      : { ...withoutSummary(view), commentCount: 0 };
   });
   return {
     items: covers ? await addCovers(context, items, covers) : items,
@@ -78,16 +79,18 @@ export const listPosts = implement("community.listPosts", async (context) => {
 
 async function countComments(
   db: Db,
-  of: readonly PostDoc[],
+  postDocs: readonly PostDoc[],
 ): Promise<Map<string, number>> {
-  const counted = await comments(db)
+  const rows = await comments(db)
     .aggregate<{ _id: string; count: number }>(
       [
-        { $match: { postId: { $in: of.map(({ _id }) => _id) }, status: "visible" } },
+        {
+          $match: { postId: { $in: postDocs.map(({ _id }) => _id) }, status: "visible" },
+        },
         { $group: { _id: "$postId", count: { $sum: 1 } } },
       ],
       { hint: { postId: 1, status: 1 } },
     )
     .toArray();
-  return new Map(counted.map(({ _id, count }) => [_id, count]));
+  return new Map(rows.map(({ _id, count }) => [_id, count]));
 }

@@ -2,18 +2,24 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { comments, posts } from "../../repository.ts";
 
-/** Only the latest comments, which tell how the matter stands. */
+/**
+ * The maximum number of comments that `thread` returns. The newest are chosen, because they show the current state of
+ * the discussion.
+ */
 const MAX_COMMENTS = 200;
-const VISIBLE = { status: "visible" as const };
+const ONLY_VISIBLE = { status: "visible" as const };
 
-/** Excludes hidden and removed texts from summaries. */
+/**
+ * Returns a post with its comments, as input for an AI summary. Hidden and removed texts are left out, so that the
+ * summary can't reveal them.
+ */
 export const thread = implement(
   "community.thread",
   async ({ params: { id }, store: { db } }) => {
-    const post = await posts(db).findOne({ _id: id, ...VISIBLE });
+    const post = await posts(db).findOne({ _id: id, ...ONLY_VISIBLE });
     if (!post) throw new NotFoundError("The post");
-    const said = await comments(db)
-      .find({ postId: id, ...VISIBLE })
+    const latestComments = await comments(db)
+      .find({ postId: id, ...ONLY_VISIBLE })
       .sort({ _id: -1 })
       .limit(MAX_COMMENTS)
       .toArray();
@@ -24,7 +30,7 @@ export const thread = implement(
       authorId,
       title,
       text,
-      comments: said.toReversed().map(({ _id, authorId, body }) => ({
+      comments: latestComments.toReversed().map(({ _id, authorId, body }) => ({
         id: _id,
         authorId,
         text: body,

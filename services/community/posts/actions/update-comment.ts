@@ -1,14 +1,14 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { publishComment, publishMentions } from "../../events.ts";
-import { edit } from "../../model.ts";
-import { reconsider } from "../../moderation/steps.ts";
-import { directoryOf, loadContent, viewerOf } from "../../repository.ts";
+import { editContent } from "../../model.ts";
+import { reviewAfterEdit } from "../../moderation/steps.ts";
+import { loadContent, loadDirectory, loadViewer } from "../../repository.ts";
 import { findComment } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewComment } from "../../views.ts";
-import { checkVoice } from "../../writing-limits/speak.ts";
+import { checkNotSilenced } from "../../writing-limits/speak.ts";
 
 export const updateComment = implement(
   "community.updateComment",
@@ -18,24 +18,30 @@ export const updateComment = implement(
     const { comment, post } = await findComment(
       store.db,
       id,
-      await viewerOf(store.db, actor, call),
+      await loadViewer(store.db, actor, call),
     );
-    const fresh = (changes.mentions ?? []).filter(
-      (one) => !comment.mentions.includes(one),
+    const newMentions = (changes.mentions ?? []).filter(
+      (mentionedId) => !comment.mentions.includes(mentionedId),
     );
-    const told = await resolveMentions({ db: store.db, call }, post, userId, fresh);
-    const people = await directoryOf(store.db, [userId, post.authorId]);
+    const notifyIds = await resolveMentions(
+      { db: store.db, call },
+      post,
+      userId,
+      newMentions,
+    );
+    const people = await loadDirectory(store.db, [userId, post.authorId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "comment", id);
       if (!before) throw new NotFoundError("The comment");
       checkVersion(before, ifMatch);
-      await checkVoice(tx, actor, before.buildingId);
-      const after = edit(before, changes, actor, tx.now);
+      await checkNotSilenced(tx, actor, before.buildingId);
+      const after = editContent(before, changes, actor, tx.now);
       await saveEdit(tx, "comment", before, after);
       publishComment(tx, "updated", after, post, userId, people);
-      const judged = await reconsider(tx, "comment", after);
-      if (judged.status === "visible") publishMentions(tx, judged, post, userId, told);
-      return viewComment(judged, people, true);
+      const savedComment = await reviewAfterEdit(tx, "comment", after);
+      if (savedComment.status === "visible")
+        publishMentions(tx, savedComment, post, userId, notifyIds);
+      return viewComment(savedComment, people, true);
     });
   },
 );

@@ -4,39 +4,46 @@ import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { overwrite } from "#shared/mongo/save";
 import { publishMentions, publishPost } from "../../events.ts";
-import { edit, type PostDoc, type Text } from "../../model.ts";
-import { reconsider } from "../../moderation/steps.ts";
-import { checkKind } from "../../notices/notices.ts";
-import { directoryOf, loadContent, posts, viewerOf } from "../../repository.ts";
+import { editContent, type PostDoc, type TextParams } from "../../model.ts";
+import { reviewAfterEdit } from "../../moderation/steps.ts";
+import { checkMayWriteKind } from "../../notices/notices.ts";
+import { loadContent, loadDirectory, loadViewer, posts } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewPost } from "../../views.ts";
-import { checkVoice } from "../../writing-limits/speak.ts";
+import { checkNotSilenced } from "../../writing-limits/speak.ts";
 
-/** @throws SilencedError, ManagersOnlyError, NotAuthorError, ContentRemovedError */
+/**
+ * Applies the author's changes to a post and saves it. For a published post, also keeps the old text and publishes
+ * `post.updated`.
+ * @throws SilencedError, ManagersOnlyError, NotAuthorError, ContentRemovedError
+ */
 async function editPost(
   tx: Tx<"community">,
   before: PostDoc,
-  changes: Partial<Text & { title: string }>,
+  changes: Partial<TextParams & { title: string }>,
   actor: Actor,
 ): Promise<PostDoc> {
-  await checkVoice(tx, actor, before.buildingId);
-  // The author may no longer be a manager.
-  checkKind(before.kind, actor, before.buildingId);
-  const after = edit(before, { ...changes, summary: null }, actor, tx.now);
-  // The post is not published yet, so it has no readers.
+  await checkNotSilenced(tx, actor, before.buildingId);
+  // The right to write an announcement or emergency is checked again, because the author may have lost their role.
+  checkMayWriteKind(before.kind, actor, before.buildingId);
+  const after = editContent(before, { ...changes, summary: null }, actor, tx.now);
+  // A scheduled post has had no readers yet, so its old text is not kept and no event is published.
   if (after.publishAt) {
     await overwrite(tx, posts, after);
     return after;
   }
   await saveEdit(tx, "post", before, after);
   publishPost(tx, "updated", after, actor.userId);
-  return reconsider(tx, "post", after);
+  return reviewAfterEdit(tx, "post", after);
 }
 
-/** The same announcement in other buildings. */
-const twinsOf = async (
+/**
+ * Finds the copies of an announcement that was sent to several buildings. The given post and removed copies are left
+ * out.
+ */
+const findCopies = async (
   tx: Tx<"community">,
   { _id, batchId, authorId }: PostDoc,
 ): Promise<PostDoc[]> =>
@@ -51,20 +58,29 @@ export const updatePost = implement(
   async ({ params, actor, call, ifMatch, store }) => {
     const { id, everywhere = false, ...changes } = params;
     const { userId } = actor;
-    const known = await findPost(store.db, id, await viewerOf(store.db, actor, call));
-    const fresh = (changes.mentions ?? []).filter((one) => !known.mentions.includes(one));
-    const told = await resolveMentions({ db: store.db, call }, known, userId, fresh);
-    const people = await directoryOf(store.db, [userId]);
+    const post = await findPost(store.db, id, await loadViewer(store.db, actor, call));
+    const newMentions = (changes.mentions ?? []).filter(
+      (mentionedId) => !post.mentions.includes(mentionedId),
+    );
+    const notifyIds = await resolveMentions(
+      { db: store.db, call },
+      post,
+      userId,
+      newMentions,
+    );
+    const people = await loadDirectory(store.db, [userId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "post", id);
       if (!before) throw new NotFoundError("The post");
       checkVersion(before, ifMatch);
       const after = await editPost(tx, before, changes, actor);
-      if (after.status === "visible") publishMentions(tx, after, after, userId, told);
-      // Mentioned people belong to one building.
-      const { mentions: _, ...text } = changes;
-      for (const twin of everywhere ? await twinsOf(tx, before) : [])
-        await editPost(tx, twin, text, actor);
+      if (after.status === "visible")
+        publishMentions(tx, after, after, userId, notifyIds);
+      // The mentions are not applied to the copies in other buildings, because the mentioned people belong to this
+      // post's building.
+      const { mentions: _, ...textChanges } = changes;
+      for (const copy of everywhere ? await findCopies(tx, before) : [])
+        await editPost(tx, copy, textChanges, actor);
       return viewPost(after, people);
     });
   },

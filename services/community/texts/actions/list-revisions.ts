@@ -18,8 +18,8 @@ async function listRevisions(
 ) {
   const { id, ...request } = params;
   const doc = await findContent(db, contentType, id, actor, call);
-  const own = doc.authorId === actor.userId && doc.status !== "removed";
-  if (!own && !isManagerOf(actor, doc.buildingId))
+  const isOwnText = doc.authorId === actor.userId && doc.status !== "removed";
+  if (!isOwnText && !isManagerOf(actor, doc.buildingId))
     throw new NotAuthorError("see earlier texts");
   return findPage(revisions(db), { contentId: id }, request, viewRevision);
 }

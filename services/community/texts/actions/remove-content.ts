@@ -1,9 +1,9 @@
-/** Removes posts, comments and messages in the same way. */
+/** The actions that remove a post, comment or message. All three share one implementation. */
 
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { type ContentType, type PostDoc, remove } from "../../model.ts";
-import { closeCase, findOpenCase, saveStep } from "../../moderation/steps.ts";
+import { type ContentType, markRemoved, type PostDoc } from "../../model.ts";
+import { closeCase, findOpenCase, saveStatusChange } from "../../moderation/steps.ts";
 import { setPostTimer } from "../../notices/post-timers.ts";
 import { loadContent } from "../../repository.ts";
 import { findContent } from "../access.ts";
@@ -23,22 +23,28 @@ async function removeContent(
     const before = await loadContent(tx, contentType, id);
     if (!before) throw new NotFoundError(`The ${contentType}`);
     checkVersion(before, ifMatch);
-    const removed = remove(before, contentType, actor, tx.now);
-    // Only its recipients have seen a message, so moderators need it as evidence.
+    const removedContent = markRemoved(before, contentType, actor, tx.now);
+    // If a private message has a pending moderation case, deleting the message leaves the case open. Only the
+    // recipients have seen the message, so the moderators still need it as evidence.
     if (
       contentType === "message" &&
       (await findOpenCase(tx, { contentType, contentId: id }))
     )
-      return saveStep(tx, contentType, before, removed, actor.userId);
-    const after = { ...removed, flagScore: 0 };
-    await saveStep(tx, contentType, before, after, actor.userId);
+      return saveStatusChange(tx, contentType, before, removedContent, actor.userId);
+    const after = { ...removedContent, flagScore: 0 };
+    await saveStatusChange(tx, contentType, before, after, actor.userId);
     if (contentType === "post") await setPostTimer(tx, after as PostDoc);
-    const own = before.authorId === actor.userId;
-    const by = {
+    const isAuthor = before.authorId === actor.userId;
+    const decider = {
       actorId: actor.userId,
-      note: own ? "Removed by its author." : "Removed by a manager.",
+      note: isAuthor ? "Removed by its author." : "Removed by a manager.",
     };
-    await closeCase(tx, { contentType, contentId: id }, by, own ? "lapsed" : "upheld");
+    await closeCase(
+      tx,
+      { contentType, contentId: id },
+      decider,
+      isAuthor ? "lapsed" : "upheld",
+    );
   });
   return {};
 }

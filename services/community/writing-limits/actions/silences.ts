@@ -1,4 +1,6 @@
-/** Managers can temporarily stop members from writing. */
+/**
+ * Actions with which managers silence a member, which stops the member from writing in the building for a limited time.
+ */
 
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
@@ -6,10 +8,10 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { StaffNotSilencedError, TimeOrderError } from "../../errors.ts";
 import { publishSilence } from "../../events.ts";
-import { isMember, rolesOf } from "../../people/people.ts";
-import { directoryOf, silences } from "../../repository.ts";
+import { isMember, listRoles } from "../../people/people.ts";
+import { loadDirectory, silences } from "../../repository.ts";
 import { viewSilence } from "../silence.ts";
-import { type SilenceDoc, silenceId } from "../voice.ts";
+import { buildSilenceId, type SilenceDoc } from "../voice.ts";
 
 const checkManager = (actor: Actor, buildingId: string): void => {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
@@ -22,10 +24,10 @@ export const silence = implement(
     checkManager(actor, buildingId);
     const until = new Date(params.until);
     if (until <= now) throw new TimeOrderError("until", "now");
-    const people = await directoryOf(store.db, [userId]);
+    const people = await loadDirectory(store.db, [userId]);
     const person = people.get(userId);
     if (!person || !isMember(person, buildingId)) throw new NotFoundError("The member");
-    const roles = rolesOf(person, buildingId);
+    const roles = listRoles(person, buildingId);
     if (roles.some((role) => role !== "resident" && role !== "provider"))
       throw new StaffNotSilencedError();
     return store.inTransaction(async (tx) => {
@@ -37,7 +39,7 @@ export const silence = implement(
         byId: actor.userId,
         createdAt: tx.now,
       };
-      const doc: SilenceDoc = { _id: silenceId(buildingId, userId), ...fields };
+      const doc: SilenceDoc = { _id: buildSilenceId(buildingId, userId), ...fields };
       await silences(tx).updateOne({ _id: doc._id }, { $set: fields }, { upsert: true });
       publishSilence(tx, doc);
       return viewSilence(people)(doc);
@@ -51,23 +53,23 @@ export const endSilence = implement(
     const { id: buildingId, userId } = params;
     checkManager(actor, buildingId);
     return store.inTransaction(async (tx) => {
-      await silences(tx).deleteOne({ _id: silenceId(buildingId, userId) });
+      await silences(tx).deleteOne({ _id: buildSilenceId(buildingId, userId) });
       return {};
     });
   },
 );
 
-/** Sorted by the members' ids. Expired entries have been deleted. */
+/** Lists the building's silences that have not ended yet, sorted by the id of the silenced member. */
 export const listSilences = implement(
   "community.listSilences",
   async ({ params, actor, store, now }) => {
     const { id: buildingId, ...request } = params;
     checkManager(actor, buildingId);
-    const open = { buildingId, until: { $gt: now } };
-    const page = await findPage(silences(store.db), open, request, (doc) => doc, {
+    const activeFilter = { buildingId, until: { $gt: now } };
+    const page = await findPage(silences(store.db), activeFilter, request, (doc) => doc, {
       key: "userId",
     });
-    const people = await directoryOf(
+    const people = await loadDirectory(
       store.db,
       page.items.map(({ userId }) => userId),
     );
