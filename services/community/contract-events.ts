@@ -18,7 +18,8 @@ const revision = Type.Integer({
   description: "Version of the text. Every edit increases it.",
 });
 const mentions = Type.Array(Id, {
-  description: "Mentioned members. `mention.created` notifies them.",
+  description:
+    "The ids of the members who are mentioned in the text. A separate event, `mention.created`, causes their notification.",
 });
 const postIds = { postId: Id, buildingId: Id };
 const postFields = {
@@ -32,17 +33,22 @@ const postFields = {
   mentions,
   revision,
   version,
-  expiresAt: Type.Optional(described(Time, "Nothing about it need be sent later.")),
+  expiresAt: Type.Optional(
+    described(
+      Time,
+      "When the post expires. No notification about the post needs to be sent after this time.",
+    ),
+  ),
   undoUntil: Type.Optional(
     described(
       Time,
-      "The author can withdraw the post until then, so nothing may be sent earlier.",
+      "The author can withdraw the post until this time, so no e-mail or push message about the post may be sent earlier.",
     ),
   ),
   batchId: Type.Optional(
     described(
       Id,
-      "Shared by the posts of an announcement to several buildings. Somebody who belongs to several of them is notified once.",
+      "The id that all posts of an announcement to several buildings share. A person who belongs to several of these buildings is notified only once.",
     ),
   ),
 };
@@ -117,7 +123,8 @@ export const events = {
     reporterId: Id,
     reason: FlagReasonSchema,
     score: Type.Number({
-      description: "Sum of all open reports of the content, including this one.",
+      description:
+        "The sum of the weights of all open reports about the content, including this report.",
     }),
   }),
   "mention.created": event({
@@ -128,7 +135,7 @@ export const events = {
     authorId: Id,
     userIds: Type.Array(Id, {
       description:
-        "Mentioned members who may read the text and have not blocked the author or been blocked.",
+        "The members to notify: those who are mentioned and may read the text. Members who have blocked the author, or whom the author has blocked, are left out.",
     }),
   }),
   /** Published when a manager silences a member, who may then not write in the building before `until`. */

@@ -31,12 +31,14 @@ export const AudienceSchema = Type.Object({
   roles: Type.Array(AudienceRoleSchema),
   floors: Type.Optional(
     Type.Array(Type.Integer(), {
-      description: "The floors by which the units were selected.",
+      description:
+        "The floors that the author chose. `unitIds` lists the units that matched.",
     }),
   ),
   sections: Type.Optional(
     Type.Array(Type.String(), {
-      description: "The beginnings of names by which the units were selected.",
+      description:
+        "The beginnings of unit names that the author chose, such as `B` for `B 2.01`. `unitIds` lists the units that matched.",
     }),
   ),
 });
@@ -48,12 +50,15 @@ export const AudienceSchema = Type.Object({
 const authorFields = { authorId: nullable(Id), authorName: Type.String() };
 const TextOrNull = nullable(
   Type.String({
-    description: "Plain text as written, never HTML. null: the text was removed.",
+    description:
+      "Plain text as the author wrote it, never HTML. It is null if the text was removed, or is hidden from the caller.",
   }),
 );
 const textFields = {
   mentions: Type.Array(Id),
-  revision: Type.Integer({ description: "Version of the text, from 1." }),
+  revision: Type.Integer({
+    description: "The version of the text. It starts at 1, and every edit increases it.",
+  }),
   editedAt: nullable(Time),
   status: ContentStatusSchema,
 };
@@ -65,29 +70,36 @@ export const PostSchema = Type.Object({
   kind: PostKindSchema,
   audience: AudienceSchema,
   public: Type.Boolean({
-    description: "Also visible to people whose residency is not verified yet.",
+    description:
+      "Whether people whose residency is not verified yet can see the post too.",
   }),
   title: TextOrNull,
   body: TextOrNull,
   files: FilesSchema,
   ...textFields,
   publishAt: nullable(
-    described(Time, "Scheduled: visible only to its author and the managers until then."),
+    described(
+      Time,
+      "When a scheduled post will be published. Until this time, only its author and the managers see the post.",
+    ),
   ),
   publishedAt: Time,
   expiresAt: nullable(Time),
   expired: Type.Boolean({
-    description: "After this time it is no longer in the feed, but can still be opened.",
+    description:
+      "Whether the post has expired. An expired post is not in the feed, but can still be opened by its id.",
   }),
-  pinned: Type.Boolean({ description: "Stays at the top of the feed until then." }),
+  pinned: Type.Boolean({
+    description: "Whether the post is pinned to the top of the feed.",
+  }),
   pinnedUntil: nullable(Time),
   undoUntil: nullable(
-    described(Time, "The author can withdraw the announcement until then."),
+    described(Time, "The time until which the author can withdraw the announcement."),
   ),
   readCount: nullable(
     Type.Integer({
       description:
-        "Number of people who marked it as read. null for everybody except its author and managers.",
+        "The number of people who have marked the post as read. It is null unless the caller is the post's author or a manager.",
     }),
   ),
   summary: nullable(
@@ -118,7 +130,11 @@ export const CommentSchema = Type.Object({
 export const RevisionSchema = Type.Object({
   id: Id,
   revision: Type.Integer(),
-  title: nullable(Type.String({ description: "null: comments have no title." })),
+  title: nullable(
+    Type.String({
+      description: "The title of this version of a post. It is null for a comment.",
+    }),
+  ),
   body: Type.String(),
   replacedAt: Time,
 });
@@ -152,7 +168,7 @@ export const CaseInQueueSchema = Type.Object({
   reporterNotes: Type.Optional(
     Type.Array(Type.Object({ reason: FlagReasonSchema, note: Type.String() }), {
       description:
-        "What the reporters have written, while the case is pending. Never shown to the author of the content.",
+        "The notes that the reporters have written. They are returned only while the case is pending, and never to the author of the content.",
     }),
   ),
   content: Type.Object({
@@ -168,7 +184,8 @@ const ParticipantSchema = Type.Object({
   userId: nullable(Id),
   name: Type.String(),
   left: Type.Boolean({
-    description: "Has left the building, and can't read new messages.",
+    description:
+      "Whether the participant has left the building, and so can't read new messages.",
   }),
 });
 export const ConversationSchema = Type.Object({
@@ -178,7 +195,7 @@ export const ConversationSchema = Type.Object({
   participants: Type.Array(ParticipantSchema),
   unread: Type.Integer({
     description:
-      "Messages that the caller has not read, without removed and hidden ones.",
+      "The number of messages that the caller has not read. Removed and hidden messages are not counted.",
   }),
   lastMessageAt: nullable(Time),
   lastMessage: Type.Optional(
@@ -211,6 +228,9 @@ export const MemberSchema = Type.Object({
   displayName: Type.String(),
   roles: Type.Array(AudienceRoleSchema),
   unitIds: Type.Optional(
-    Type.Array(Id, { description: "Their units. Only for the building's staff." }),
+    Type.Array(Id, {
+      description:
+        "The units in which the member lives. Returned only to the building's staff.",
+    }),
   ),
 });

@@ -25,7 +25,7 @@ export const metrics = {
     shared: true,
     labels: [],
     description:
-      "Median time from a request to its first offer in the last 30 days. 0: there was none.",
+      "Median time from a request to its first offer in the last 30 days, or 0 if no request got an offer.",
   },
 } as const satisfies MetricTable;
 

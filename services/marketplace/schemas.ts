@@ -25,9 +25,11 @@ export const MAX_AMOUNT = 99_999_999;
 export const Price = Type.Integer({
   minimum: 1,
   maximum: MAX_AMOUNT,
-  description: "Minor units, including tax.",
+  description: "The price in minor units, such as cents, including tax.",
 });
-export const Amount = Type.Integer({ description: "Minor units, including tax." });
+export const Amount = Type.Integer({
+  description: "The amount in minor units, such as cents, including tax.",
+});
 export const CurrencyParam = Type.String({
   minLength: 3,
   maxLength: 3,
@@ -42,7 +44,8 @@ export const Version = Type.Integer({
   description: "Version of the object after the change.",
 });
 export const Actor = Type.String({
-  description: "A user's id, or `system:marketplace`.",
+  description:
+    "Who made the change: a user's id, or `system:marketplace` for an automatic change.",
 });
 /** A user's id, or null if that user has deleted their account. */
 export const UserIdOrNull = nullable(Id);
@@ -53,7 +56,7 @@ export const RefundTierSchema = Type.Object(
       minimum: 0,
       maximum: 2_160,
       description:
-        "The cancellation is at least this many hours before the start of the work.",
+        "The tier applies if the customer cancels at least this many hours before the work begins.",
     }),
     refundPercent: Type.Integer({ minimum: 0, maximum: 100 }),
   },
@@ -62,20 +65,23 @@ export const RefundTierSchema = Type.Object(
 export const PolicySchema = Type.Array(RefundTierSchema, {
   maxItems: 10,
   description:
-    "The refund when the customer cancels: the tier with the longest notice that the cancellation still meets.",
+    "The cancellation policy, which says how much is refunded if the customer cancels. Of the tiers whose `hoursBefore` the cancellation meets, the tier with the most hours applies.",
 });
 
 export const RatingSchema = Type.Object({
   count: Type.Integer({ description: "Number of published reviews by customers." }),
   average: nullable(
-    Type.Number({ description: "1 to 5 with one decimal. null: there are no reviews." }),
+    Type.Number({
+      description:
+        "The average number of stars, from 1 to 5 with one decimal. It is null if there are no reviews.",
+    }),
   ),
 });
 
 export const timeSpanFields = { from: Time, to: Time };
 
 const FOR_BUILDING_DESCRIPTION =
-  "The building is the customer, and its managers act for it. `customerId` is who placed or accepted the order.";
+  "Whether the building is the customer, so that its managers act for it. `customerId` is then the person who placed or accepted the order.";
 export const ForBuilding = Type.Optional(
   Type.Boolean({ description: FOR_BUILDING_DESCRIPTION }),
 );
@@ -89,7 +95,7 @@ export const orderFields = {
   side: nullable(
     described(
       oneOf("customer", "provider"),
-      "For whom the caller acts. null: for neither.",
+      "Whether the caller acts as the customer or as the provider. It is null if the caller is neither.",
     ),
   ),
   history: Type.Optional(
@@ -98,14 +104,22 @@ export const orderFields = {
         at: Time,
         step: Type.String({
           description:
-            "The new status of the quote or its job, `move_proposed` or `moved`.",
+            "What happened: the new status of the quote or its job, or `move_proposed` or `moved` for a change of time.",
         }),
-        actorId: nullable(described(Id, "null: the system, or somebody who has left.")),
-        actorName: Type.String({ description: "`System` if no person took the step." }),
+        actorId: nullable(
+          described(
+            Id,
+            "The user who took the step. It is null for an automatic step, or if the user has deleted their account.",
+          ),
+        ),
+        actorName: Type.String({
+          description:
+            "The name of the user who took the step, or `System` for an automatic step.",
+        }),
       }),
       {
         description:
-          "Who did what, oldest first. Only in the single quote or job of a building, and not for the provider.",
+          "Who did what, oldest first. It is returned only when a single quote or job of a building is read, and only to those who act as its customer.",
       },
     ),
   ),

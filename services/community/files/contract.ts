@@ -12,7 +12,10 @@ export const FilesSchema = Type.Array(
     type: Type.String({ description: "Media type, detected from the content." }),
     bytes: Type.Integer(),
   }),
-  { description: "Request links to display them." },
+  {
+    description:
+      "The attached files. To display them, request links with `POST /file-links`.",
+  },
 );
 /** The `fileIds` parameter of the actions that create a post, comment or message. */
 export const FileIds = Type.Optional(
@@ -20,7 +23,8 @@ export const FileIds = Type.Optional(
     minItems: 1,
     maxItems: 10,
     uniqueItems: true,
-    description: "Ids of files uploaded before.",
+    description:
+      "The ids of the files to attach. Upload each file with `POST /files` first.",
   }),
 );
 

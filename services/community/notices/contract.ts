@@ -9,10 +9,12 @@ const optionalTime = (description: string) => Type.Optional(described(Time, desc
 /** The optional parameters that say when a new post is published, expires and is unpinned. */
 export const scheduleParams = {
   publishAt: optionalTime(
-    "Until then it is visible only to its author and the managers, and nobody is notified.",
+    "When to publish the post. Until this time, only its author and the managers see the post, and nobody is notified.",
   ),
-  expiresAt: optionalTime("After this time it disappears from the feed and the search."),
-  pinnedUntil: optionalTime("For managers: the post stays at the top until then."),
+  expiresAt: optionalTime("When the post disappears from the feed and the search."),
+  pinnedUntil: optionalTime(
+    "Pins the post to the top of the feed until this time. Only managers can pin a post.",
+  ),
 };
 
 export const noticeActions = {

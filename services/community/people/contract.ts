@@ -48,10 +48,13 @@ export const peopleActions = {
       buildingId: Type.Optional(Id),
       q: Type.Optional(line(80)),
       unitId: Type.Optional(
-        described(Id, "Only residents of this unit. For staff of the building."),
+        described(
+          Id,
+          "Lists only the residents of this unit. Only the building's staff may use this parameter.",
+        ),
       ),
       staff: Type.Optional(
-        Type.Boolean({ description: "true: only managers and staff." }),
+        Type.Boolean({ description: "If true, lists only managers and staff." }),
       ),
       ...pagingParams,
     },

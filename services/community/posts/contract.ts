@@ -35,7 +35,7 @@ const Mentions = Type.Optional(
   Type.Array(Id, {
     maxItems: 20,
     uniqueItems: true,
-    description: "Members mentioned in the text.",
+    description: "The ids of the members who are mentioned in the text.",
   }),
 );
 const audienceFields = {
@@ -55,7 +55,7 @@ const audienceFields = {
       maxItems: 50,
       uniqueItems: true,
       description:
-        "Beginning of the unit names: B matches B 2.01; A 1 does not match A 10. With floors, both conditions apply.",
+        "Selects units by the beginning of their names. For example, `B` matches `B 2.01`, but `A 1` does not match `A 10`. If `floors` is given too, a unit must meet both conditions.",
     }),
   ),
 };
@@ -105,14 +105,17 @@ export const postActions = {
     access: "user",
     params: {
       buildingId: Type.Optional(
-        described(Id, "Optional for members of only one building."),
+        described(
+          Id,
+          "The building to post in. It can be left out if the caller belongs to only one building.",
+        ),
       ),
       kind: Type.Optional(PostKindSchema),
       audience: Type.Optional(AudienceParams),
       public: Type.Optional(
         Type.Boolean({
           description:
-            "For notices to the whole building: also visible to people whose residency is not verified yet.",
+            "If true, people whose residency is not verified yet can see the post too. Only for announcements and emergencies to the whole building.",
         }),
       ),
       title: Title,
@@ -143,7 +146,8 @@ export const postActions = {
         Type.Object({ id: Id, buildingId: Id, undoUntil: nullable(Time) }),
       ),
       refused: Type.Array(RefusalSchema, {
-        description: "`id` is that of the building.",
+        description:
+          "The buildings that did not get a post, each with the reason. `id` is the building's id.",
       }),
     }),
     rest: { method: "POST", path: "/announcements", perMinute: 30 },
@@ -158,10 +162,13 @@ export const postActions = {
       authorId: Type.Optional(Id),
       scheduled: Type.Optional(
         Type.Boolean({
-          description: "Only scheduled posts: the caller's own, and all for managers.",
+          description:
+            "If true, lists only scheduled posts. Managers see all of them, and other users see their own.",
         }),
       ),
-      expired: Type.Optional(Type.Boolean({ description: "Only expired posts." })),
+      expired: Type.Optional(
+        Type.Boolean({ description: "If true, lists only expired posts." }),
+      ),
       ...coverParams,
       ...syncParams,
       ...pagingParams,
@@ -187,7 +194,7 @@ export const postActions = {
       everywhere: Type.Optional(
         Type.Boolean({
           description:
-            "For an announcement to several buildings: change the text in all of them.",
+            "If true, and the post is an announcement to several buildings, the text is changed in all these buildings.",
         }),
       ),
     },

@@ -10,7 +10,10 @@ export const MAX_BYTES = 10 * 1024 * 1024;
 export const uploadFields = {
   kind: DocumentKindSchema,
   expiresAt: Type.Optional(
-    described(Time, "The provider is reminded 30 days before, and suspended on expiry."),
+    described(
+      Time,
+      "When the document expires. The provider is reminded 30 days earlier, and is suspended at this time unless a newer document of the same kind replaces it.",
+    ),
   ),
   name: Type.Optional(FileName),
   sha256: Sha256,

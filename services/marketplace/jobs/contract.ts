@@ -45,7 +45,8 @@ const priceFields = {
   amount: Amount,
   currency: Type.String(),
   commission: Type.Integer({
-    description: "The platform's part of the amount.",
+    description:
+      "The commission that the building keeps from the amount, in minor units.",
   }),
 };
 
@@ -76,16 +77,22 @@ export const jobEvents = {
       reason: nullable(Type.String()),
       ...priceFields,
       acceptBy: Type.Optional(
-        described(Time, "Delivered work counts as accepted from then on."),
+        described(
+          Time,
+          "The time at which delivered work is accepted automatically, unless the customer has responded.",
+        ),
       ),
       refundAmount: nullable(
-        Type.Integer({ description: "Minor units. Set once the job is cancelled." }),
+        Type.Integer({
+          description:
+            "The amount to refund, in minor units. It is set when the job is cancelled.",
+        }),
       ),
       paymentId: nullable(Id),
       onAccount: Type.Optional(
         Type.Boolean({
           description:
-            "The building has ordered it without a payment, so there is no `job.booked`. `refundAmount` is the part that it does not owe.",
+            "True if the building has ordered the job without paying in advance. No `job.booked` is published for such a job, and `refundAmount` is the part of the price that the building does not owe.",
         }),
       ),
       actorId: Actor,
@@ -108,7 +115,7 @@ export const jobEvents = {
     isReleased: Type.Optional(
       Type.Boolean({
         description:
-          "true: billing has already dealt with this payment, so its refund may precede this event.",
+          "True if the billing service had already decided to refund this payment, so the refund may come before this event.",
       }),
     ),
   }),
@@ -120,7 +127,9 @@ export const jobEvents = {
       buildingId: Id,
       authorId: Id,
       side: SideSchema,
-      otherId: Type.Union([Id, Type.Null()], { description: "The person reviewed." }),
+      otherId: Type.Union([Id, Type.Null()], {
+        description: "The user who is being reviewed.",
+      }),
       title: Type.String(),
       stars: Type.Integer(),
       body: Type.String(),
@@ -154,7 +163,7 @@ export const jobActions = {
       open: Type.Optional(
         Type.Boolean({
           description:
-            "false: only those that are completed or cancelled. true: the others.",
+            "If false, lists only completed and cancelled jobs. If true, lists only the other jobs.",
         }),
       ),
       ...pagingParams,
@@ -179,7 +188,9 @@ export const jobActions = {
       endsAt: Time,
       isOff: Type.Boolean({ description: "The job is cancelled." }),
       isOpen: Type.Optional(
-        Type.Boolean({ description: "It is neither cancelled nor completed." }),
+        Type.Boolean({
+          description: "Whether the job is neither cancelled nor completed.",
+        }),
       ),
     }),
   }),
@@ -243,7 +254,8 @@ export const jobActions = {
       id: Id,
       hidden: Type.Optional(
         Type.Boolean({
-          description: "true: only reviews that wait for a manager's decision.",
+          description:
+            "If true, lists only the reviews that AI moderation has hidden in the buildings that the caller manages.",
         }),
       ),
       ...pagingParams,

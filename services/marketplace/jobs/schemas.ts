@@ -37,7 +37,8 @@ export const ContactSchema = Type.Object(
     phone: nullable(Type.String()),
     unitName: Type.Optional(
       Type.String({
-        description: "For the provider: the home of a resident who has ordered the work.",
+        description:
+          "The name of the unit in which the customer lives. Only the provider gets it, and only for a resident's private order.",
       }),
     ),
   },
@@ -65,29 +66,41 @@ export const JobSchema = Type.Object({
   amount: Amount,
   currency: Type.String(),
   commission: Type.Integer({
-    description: "The platform's part of the amount, in minor units.",
+    description:
+      "The commission that the building keeps from the amount, in minor units.",
   }),
   cancellation: PolicySchema,
   refundAmount: nullable(
-    Type.Integer({ description: "Minor units. Set once the job is cancelled." }),
+    Type.Integer({
+      description:
+        "The amount to refund, in minor units. It is set when the job is cancelled.",
+    }),
   ),
   refundedAmount: Type.Integer({
-    description: "Minor units refunded so far.",
+    description: "The total that has been refunded so far, in minor units.",
   }),
   chargeback: nullable(
     described(
       oneOf("opened", "won", "lost"),
-      "The customer's bank disputes the payment. Nothing is paid out until that is decided.",
+      "The state of the chargeback, if the customer's bank has disputed the payment. The provider is not paid until that dispute is decided.",
     ),
   ),
   paymentId: nullable(described(Id, "The payment for the job.")),
   onAccount: Type.Boolean({
     description:
-      "The building has ordered it without a payment. `refundAmount` is then the part that it does not owe.",
+      "Whether the building has ordered the job without paying in advance. If such a job is cancelled, `refundAmount` is the part of the price that the building does not owe.",
   }),
-  payBefore: nullable(described(Time, "The hours are reserved until then.")),
+  payBefore: nullable(
+    described(
+      Time,
+      "The deadline for paying. The provider's hours are reserved until this time.",
+    ),
+  ),
   nextStepAt: nullable(
-    described(Time, "The next step happens automatically at this time."),
+    described(
+      Time,
+      "The time at which the job's status changes automatically, unless somebody changes it earlier.",
+    ),
   ),
   completedAt: nullable(Time),
   proposal: nullable(
@@ -118,13 +131,17 @@ export const ReceiptSchema = Type.Object({
   }),
   isCancelled: Type.Boolean(),
   isForHouse: Type.Boolean({
-    description: "Staff have ordered it for a ticket: the building is the customer.",
+    description:
+      "Whether staff have ordered the job for a ticket, so that the building is the customer.",
   }),
 });
 
 export const CancellationSchema = Type.Object({
   refundPercent: Type.Integer(),
-  refundAmount: Type.Integer({ description: "Minor units. 0 if nothing was paid." }),
+  refundAmount: Type.Integer({
+    description:
+      "The amount that would be refunded, in minor units. It is 0 if nothing was paid.",
+  }),
   currency: Type.String(),
   until: nullable(described(Time, "The refund decreases after this time.")),
 });

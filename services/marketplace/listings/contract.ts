@@ -36,7 +36,8 @@ const listingFields = {
   }),
   rating: Type.Optional(RatingSchema),
   revision: Type.Integer({
-    description: "Version of the text, to which AI results refer.",
+    description:
+      "The version of the listing's text. A result of AI moderation names the version that it is about.",
   }),
   version: Version,
 };
@@ -68,7 +69,8 @@ export const listingEvents = {
       ...listingFields,
       status: ListingStatusSchema,
       formerBuildingIds: Type.Array(Id, {
-        description: "Buildings that have lost access to the service.",
+        description:
+          "Buildings in which the service was available earlier, but is not available now.",
       }),
     },
     { personal: listingErasure },
@@ -104,7 +106,7 @@ export const listingActions = {
       hidden: Type.Optional(
         Type.Boolean({
           description:
-            "true: instead, those that AI moderation has hidden in the buildings that the caller manages.",
+            "If true, lists only the listings that AI moderation has hidden in the buildings that the caller manages.",
         }),
       ),
       ...pagingParams,

@@ -27,7 +27,7 @@ export const offeringFields = {
     maxItems: 50,
     uniqueItems: true,
     description:
-      "Selected from the buildings that have admitted the provider. Default: all of them.",
+      "The buildings in which to offer the service. Each must have admitted the provider. The default is all buildings that have admitted the provider.",
   }),
   cancellation: PolicySchema,
 };
@@ -61,7 +61,7 @@ export const ListingSchema = Type.Object({
   status: ListingStatusSchema,
   hidden: Type.Boolean({
     description:
-      "AI moderation doubts the text: only the provider and managers can see it until it is changed or approved.",
+      "Whether AI moderation has hidden the listing. Only the provider and managers can see a hidden listing, until its text is changed or approved.",
   }),
   rating: RatingSchema,
 });
@@ -70,6 +70,7 @@ export const ListingSchema = Type.Object({
 export const CatalogueSchema = Type.Object({
   ...ListingSchema.properties,
   coverUrl: Type.Union([Type.String(), Type.Null()], {
-    description: "Small version of the first photo, as a link that expires.",
+    description:
+      "A link to a thumbnail of the listing's first photo, or null if it has no photo. The link expires.",
   }),
 });

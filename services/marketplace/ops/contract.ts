@@ -22,7 +22,7 @@ export const opsActions = {
       firstOfferSeconds: nullable(
         Type.Integer({
           description:
-            "Median time from request to first offer in the last 30 days. null: there was none.",
+            "Median time from a request to its first offer in the last 30 days, or null if no request got an offer.",
         }),
       ),
     }),

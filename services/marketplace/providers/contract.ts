@@ -27,7 +27,7 @@ import { ProviderSchema, ProviderStatusSchema, profileFields } from "./schemas.t
 const Reason = text(1_000);
 const Categories = Type.Array(CategorySchema);
 const WorkingBuildingIds = Type.Array(Id, {
-  description: "Buildings in which they may currently work.",
+  description: "Buildings in which the provider may currently work.",
 });
 
 export const providerEvents = {
@@ -47,7 +47,7 @@ export const providerEvents = {
       description: Type.String(),
       categories: Categories,
       buildingIds: Type.Array(Id, {
-        description: "Buildings in which they want to work.",
+        description: "Buildings in which the provider wants to work.",
       }),
       version: Version,
     },
@@ -74,7 +74,8 @@ export const providerEvents = {
       status: ProviderStatusSchema,
       buildingIds: WorkingBuildingIds,
       formerBuildingIds: Type.Array(Id, {
-        description: "Buildings in which they may no longer work.",
+        description:
+          "Buildings in which the provider was allowed to work earlier, but is not allowed now.",
       }),
       rating: Type.Optional(RatingSchema),
       actorId: Actor,
@@ -91,7 +92,7 @@ export const providerEvents = {
       providerId: Id,
       userId: UserIdOrNull,
       buildingIds: Type.Array(Id, {
-        description: "Buildings in which the decision holds.",
+        description: "The buildings to which the decision applies.",
       }),
       to: oneOf("verified", "suspended", "rejected"),
       reason: nullable(Type.String()),
@@ -106,7 +107,7 @@ export const providerEvents = {
       userId: UserIdOrNull,
       name: Type.String(),
       buildingIds: Type.Array(Id, {
-        description: "Buildings in which they want to work.",
+        description: "Buildings in which the provider wants to work.",
       }),
       from: ProviderStatusSchema,
       to: ProviderStatusSchema,
@@ -128,7 +129,8 @@ export const MarketSettingsSchema = Type.Object({
       "Currency for payments (ISO 4217), part of the building's billing settings.",
   }),
   commissionRate: Type.Integer({
-    description: "The platform's part of each price, in basis points.",
+    description:
+      "The part of each job's price that the building keeps, in basis points: 1000 is 10 %.",
   }),
 });
 
@@ -149,7 +151,9 @@ export const providerActions = {
       buildingId: Type.Optional(Id),
       status: Type.Optional(ProviderStatusSchema),
       mine: Type.Optional(
-        Type.Boolean({ description: "true: only the caller's own profile." }),
+        Type.Boolean({
+          description: "If true, lists only the caller's own provider profile.",
+        }),
       ),
       ...pagingParams,
     },
@@ -280,7 +284,7 @@ export const providerActions = {
       commissionRate: Type.Optional(
         BasisPoints(
           5_000,
-          "The platform's part of each price, in basis points: 1000 is 10 %.",
+          "The part of each job's price that the building keeps, in basis points: 1000 is 10 %.",
         ),
       ),
     },

@@ -38,7 +38,7 @@ const BusinessSchema = Type.Object(
   {
     ...closed,
     description:
-      "Shown as the seller on invoices, beside the name. Visible to the provider and to the managers who decide.",
+      "The provider's business details, which are printed with the provider's name on invoices. Only the provider and the managers who decide about the provider see them.",
   },
 );
 
@@ -55,7 +55,8 @@ export const profileFields = {
     minItems: 1,
     maxItems: 50,
     uniqueItems: true,
-    description: "Buildings in which they want to work. The managers decide.",
+    description:
+      "Buildings in which the provider wants to work. The managers of each building decide whether to admit the provider.",
   }),
   email: nullable(Email),
   phone: nullable(Phone),
@@ -74,25 +75,27 @@ export const ProviderSchema = Type.Object({
   name: Type.String(),
   description: Type.String(),
   categories: Type.Array(CategorySchema),
-  buildingIds: Type.Array(Id, { description: "Buildings in which they want to work." }),
+  buildingIds: Type.Array(Id, {
+    description: "Buildings in which the provider wants to work.",
+  }),
   admittedIds: Type.Array(Id, {
-    description: "Those of the buildings that have admitted them.",
+    description: "The buildings in `buildingIds` that have admitted the provider.",
   }),
   status: ProviderStatusSchema,
   reason: nullable(
     Type.String({
       description:
-        "Reason given for the last change of status. Managers see only that of their buildings.",
+        "The reason given for the last change of status. A manager sees only a reason that was given for one of their own buildings.",
     }),
   ),
   objections: Type.Array(ObjectionSchema, {
     description:
-      "Buildings that have suspended or rejected them. The provider and administrators see all, managers those of their buildings.",
+      "The suspensions and rejections by single buildings. The provider and administrators see all of them, and a manager sees those of their own buildings.",
   }),
   email: nullable(
     Type.String({
       description:
-        "Visible to the provider and the managers who decide. Customers see it once a job is booked.",
+        "The provider's e-mail address. Only the provider and the managers who decide about the provider see it here. A customer sees it in a booked job.",
     }),
   ),
   phone: nullable(Type.String()),

@@ -31,7 +31,8 @@ import { counterFields, offerFields, QuoteSchema, QuoteStatusSchema } from "./sc
 const Reason = text(1_000);
 const OfferVersion = Type.Integer({
   minimum: 1,
-  description: "Version of the offer, which must be the current one.",
+  description:
+    "The version of the offer to accept. It must be the version of the latest offer.",
 });
 
 /**
@@ -56,7 +57,10 @@ export const quoteEvents = {
       requestId: Id,
       listingId: Id,
       ticketId: nullable(Id),
-      description: Type.String({ description: "Without addresses and phone numbers." }),
+      description: Type.String({
+        description:
+          "The customer's description of the work. E-mail addresses and phone numbers in it are masked.",
+      }),
       version: Version,
     },
     { personal: { of: "customerId", blank: { description: "" } } },
@@ -71,7 +75,7 @@ export const quoteEvents = {
   "quote.countered": event({
     ...quoteFields,
     offerVersion: Type.Integer({
-      description: "Version of the offer that it responds to.",
+      description: "The version of the offer that the counter-offer responds to.",
     }),
     amount: nullable(Amount),
     currency: Type.String(),
@@ -82,11 +86,14 @@ export const quoteEvents = {
     jobId: Id,
     offerVersion: Type.Integer(),
     ...priceFields,
-    payBefore: described(Time, "The hours are reserved until then."),
+    payBefore: described(
+      Time,
+      "The deadline for paying. The provider's hours are reserved until this time.",
+    ),
     onAccount: Type.Optional(
       described(
         Type.Boolean(),
-        "The job is booked at once, and no payment is asked for.",
+        "True if the building has ordered the job on account, so the job is booked at once and no payment is requested.",
       ),
     ),
     version: Version,
@@ -112,13 +119,13 @@ const requestParams = {
   requestId: Type.Optional(
     described(
       Id,
-      "requestId of another quote for the same work. Accepting one quote closes the others.",
+      "To ask several providers for the same work, send the `requestId` of the first quote. Accepting one of these quotes closes the others.",
     ),
   ),
   ticketId: Type.Optional(
     described(
       Id,
-      "For staff: the ticket that the provider is hired for. It follows the status of the job.",
+      "The ticket that the provider is hired for. Only staff can set it. The ticket's status then follows the job's status.",
     ),
   ),
 };
@@ -140,7 +147,7 @@ export const quoteActions = {
       forBuilding: Type.Optional(
         Type.Boolean({
           description:
-            "For managers: the building asks, so their colleagues can go on with it. It always does for a ticket.",
+            "If true, the building is the customer, so all its managers can continue with the quote. Only managers can set it. A quote for a ticket is always for the building.",
         }),
       ),
       ...requestParams,
@@ -154,7 +161,10 @@ export const quoteActions = {
     access: "manager",
     params: {
       id: Id,
-      userId: described(Id, "The provider's account, from the building's staff."),
+      userId: described(
+        Id,
+        "The user id of the tradesperson, who must have the role `provider` in the building.",
+      ),
       title: line(140),
       description: text(5_000),
       ...requestParams,
@@ -178,7 +188,7 @@ export const quoteActions = {
       open: Type.Optional(
         Type.Boolean({
           description:
-            "true: only those that are requested, offered or countered. false: the others.",
+            "If true, lists only quotes that are requested, offered or countered. If false, lists only the other quotes.",
         }),
       ),
       requestId: Type.Optional(Id),
@@ -223,7 +233,7 @@ export const quoteActions = {
       onAccount: Type.Optional(
         described(
           Type.Boolean(),
-          "For managers: the building orders the job. It is booked at once, without a payment and without commission.",
+          "If true, the building orders the job and pays the provider's invoice later. The job is booked at once, without commission. Only managers can set it.",
         ),
       ),
     },

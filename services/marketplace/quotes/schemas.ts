@@ -64,7 +64,9 @@ export const offerFields = {
   from: describedTime(
     "Start of the work, or the earliest start if `minutes` is set. A multiple of 15 minutes.",
   ),
-  to: describedTime("End of the work at the latest. A multiple of 15 minutes."),
+  to: describedTime(
+    "The latest time at which the work ends. It must be a multiple of 15 minutes.",
+  ),
   minutes: Type.Optional(
     Type.Integer({
       minimum: 15,
@@ -77,7 +79,7 @@ export const offerFields = {
   message: Type.Optional(text(2_000)),
   expiresAt: Type.Optional(
     describedTime(
-      "The offer can be accepted until then. Default: 7 days, but no later than the start of the work.",
+      "The time until which the offer can be accepted. The default is in 7 days, or the start of the work if that is sooner.",
     ),
   ),
 };
@@ -91,7 +93,10 @@ export const counterFields = {
 };
 
 export const OfferSchema = Type.Object({
-  version: Type.Integer({ description: "Counted from 1; used to accept the offer." }),
+  version: Type.Integer({
+    description:
+      "The offer's number within the quote, starting at 1. Send it as `offerVersion` to accept the offer.",
+  }),
   lines: Type.Array(
     Type.Object({ text: Type.String(), amount: Amount, taxRate: Type.Integer() }),
   ),
@@ -106,7 +111,7 @@ export const OfferSchema = Type.Object({
 
 export const CounterSchema = Type.Object({
   offerVersion: Type.Integer({
-    description: "Version of the offer that it responds to.",
+    description: "The version of the offer that the counter-offer responds to.",
   }),
   amount: nullable(Amount),
   from: nullable(Time),
@@ -123,7 +128,8 @@ export const QuoteSchema = Type.Object({
   ),
   listingId: Id,
   title: Type.String({
-    description: "Title of the listing, or of a request without one.",
+    description:
+      "The title of the listing. For a request without a listing, it is the title that the manager has entered.",
   }),
   providerId: Id,
   providerName: Type.String(),
@@ -133,7 +139,7 @@ export const QuoteSchema = Type.Object({
   ticketId: nullable(Id),
   description: Type.String({
     description:
-      "Addresses and phone numbers in texts are hidden from the other side until a job is booked.",
+      "The customer's description of the work. Until a job is booked, e-mail addresses and phone numbers in the quote's texts are hidden from the other side.",
   }),
   currency: Type.String(),
   status: QuoteStatusSchema,
@@ -141,7 +147,10 @@ export const QuoteSchema = Type.Object({
     Type.String({ description: "Reason given for the last change of status." }),
   ),
   reasonText: ReasonText,
-  offers: Type.Array(OfferSchema, { description: "Only the latest offer is valid." }),
+  offers: Type.Array(OfferSchema, {
+    description:
+      "All offers that the provider has made, oldest first. Only the latest offer can be accepted.",
+  }),
   counters: Type.Array(CounterSchema),
   cancellation: PolicySchema,
   expiresAt: nullable(described(Time, "The quote expires at this time.")),

@@ -15,13 +15,13 @@ export const ReviewSchema = Type.Object({
   ...resource,
   jobId: Id,
   providerId: Id,
-  side: described(SideSchema, "The side that wrote it."),
+  side: described(SideSchema, "Whether the customer or the provider wrote the review."),
   authorId: UserIdOrNull,
   stars: Type.Integer(),
   text: nullable(Type.String()),
   status: described(
     ReviewStatusSchema,
-    "waiting: only its author can see it until both sides have written theirs, or a week has passed.",
+    "While a review is `waiting`, only its author can see it. It becomes `shown` when both sides have written their reviews, or a week after the job's completion. `hidden` means that AI moderation has hidden it.",
   ),
   shownAt: nullable(Time),
 });
