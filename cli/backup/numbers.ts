@@ -5,7 +5,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import type { IssuedNumbers } from "#shared/mongo/unfinished-restore";
-import { floorId } from "../../services/billing/invoices/number.ts";
+import { toRestoreCounterId } from "../../services/billing/invoices/number.ts";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { say } from "../terminal/say.ts";
@@ -125,7 +125,7 @@ async function skipNumbers(
   const lastYear = new Date(now.getTime() + DAY_MS).getUTCFullYear();
   for (const year of service === "billing" ? [firstYear, lastYear] : [])
     await collection.updateOne(
-      { _id: floorId(year) },
+      { _id: toRestoreCounterId(year) },
       { $max: { value: 0 } },
       { upsert: true },
     );

@@ -1,6 +1,6 @@
 /** Invoice fixtures for tests of invoicing rules. */
 import {
-  type Content,
+  type DraftContent,
   type InvoiceDoc,
   issue,
   type Line,
@@ -25,8 +25,8 @@ export const line = (
 
 export const content = (
   lines: readonly Line[],
-  more: Partial<Content> = {},
-): Content => ({
+  more: Partial<DraftContent> = {},
+): DraftContent => ({
   buildingId: "01932b6e-7c00-7000-8000-00000000000b",
   payerId: "01932b6e-7c00-7000-8000-00000000000a",
   account: "01932b6e-7c00-7000-8000-00000000000a",
@@ -50,8 +50,12 @@ export const content = (
   ...more,
 });
 
-export const draft = (lines: readonly Line[], more: Partial<Content> = {}): InvoiceDoc =>
-  newDraft(ID, content(lines, more), NOW);
+export const draft = (
+  lines: readonly Line[],
+  more: Partial<DraftContent> = {},
+): InvoiceDoc => newDraft(ID, content(lines, more), NOW);
 
-export const issued = (lines: readonly Line[], more: Partial<Content> = {}): InvoiceDoc =>
-  issue(draft(lines, more), "ROSE-2026-17", NOW, "Europe/Berlin");
+export const issued = (
+  lines: readonly Line[],
+  more: Partial<DraftContent> = {},
+): InvoiceDoc => issue(draft(lines, more), "ROSE-2026-17", NOW, "Europe/Berlin");

@@ -2,7 +2,10 @@
 import type { Db } from "mongodb";
 import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
 import { transfers } from "../../services/billing/bank-files/repository.ts";
-import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";
+import {
+  computeOutstanding,
+  type InvoiceDoc,
+} from "../../services/billing/invoices/model.ts";
 import { invoices } from "../../services/billing/invoices/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import type { AccountDoc } from "../../services/billing/payers/account.ts";
@@ -54,7 +57,7 @@ export function allocationFaults({
   return [
     ...sums.faults((id, amount) => `The allocations of ${id} are off by ${amount}.`),
     ...[
-      ...invoices.filter((one) => restOf(one) < 0),
+      ...invoices.filter((one) => computeOutstanding(one) < 0),
       ...items.filter(({ open }) => open < 0),
     ].map(({ _id }) => `${_id} is allocated beyond its amount.`),
     ...allocations
@@ -95,7 +98,7 @@ function balanceFaults({
     sums.add(`${owner ?? `nobody (${cause})`} in ${currency}`, amount);
   }
   for (const one of invoices)
-    sums.add(`${one.accountId} in ${one.currency}`, -restOf(one));
+    sums.add(`${one.accountId} in ${one.currency}`, -computeOutstanding(one));
   for (const item of items) {
     const { kind, paymentId, amount, takenBack, open } = item;
     const isOfSale =

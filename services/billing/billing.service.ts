@@ -25,7 +25,7 @@ import { followAccount } from "./connected-accounts/follow-account.ts";
 import { readBalance } from "./connected-accounts/read-balance.ts";
 import { ensureConnectIndexes } from "./connected-accounts/repository.ts";
 import { billing } from "./contract.ts";
-import { chargeByItself } from "./house-fees/automatic-runs.ts";
+import { automaticChargeJob } from "./house-fees/automatic-runs.ts";
 import { checkRuns, onOccupancy } from "./house-fees/check-runs.ts";
 import { issueRun } from "./house-fees/issue-run.ts";
 import { onAreas } from "./house-fees/measures.ts";
@@ -33,11 +33,11 @@ import { ensureFeeIndexes } from "./house-fees/repository.ts";
 import { creditRun } from "./house-fees/undo-run.ts";
 import {
   addEarlierBuildings,
-  planEarlierBuildings,
+  scheduleEarlierBuildings,
 } from "./invoices/earlier-buildings.ts";
 import { onBuilding } from "./invoices/handlers/on-building.ts";
 import { ensureInvoiceIndexes } from "./invoices/repository.ts";
-import { dueInvoices } from "./issuing/overdue.ts";
+import { markOverdueJob } from "./issuing/overdue.ts";
 import { ensureBillIndexes } from "./job-bills/repository.ts";
 import { pairBills } from "./job-bills/settle.ts";
 import { completePostings } from "./ledger/complete-postings.ts";
@@ -49,7 +49,7 @@ import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
 import { joinAccount, onResident } from "./payer-links/link-new-resident.ts";
 import { openAccounts } from "./payers/adopt.ts";
-import { ensureBookIndexes } from "./payers/receipts.ts";
+import { ensureReceiptIndexes } from "./payers/receipts.ts";
 import { ensurePayerIndexes } from "./payers/repository.ts";
 import { onPaymentDisputed } from "./payouts/handlers/on-payment-disputed.ts";
 import { ensurePayoutIndexes } from "./payouts/repository.ts";
@@ -67,7 +67,7 @@ const INDEXES = [
   ensureLedgerIndexes,
   ensurePeriodIndexes,
   ensurePayerIndexes,
-  ensureBookIndexes,
+  ensureReceiptIndexes,
   ensureConnectIndexes,
   ensureFeeIndexes,
   ensurePayoutIndexes,
@@ -80,7 +80,7 @@ export default domain(billing, {
     await Promise.all(INDEXES.map((ensure) => ensure(db)));
   },
   async prepare(backbone, _logger, deps) {
-    await planEarlierBuildings(backbone);
+    await scheduleEarlierBuildings(backbone);
     sampleBilling(backbone.database("billing"), deps);
   },
   migrations: [completePostings, openAccounts, redateReversals, settleSharedEntries],
@@ -89,8 +89,8 @@ export default domain(billing, {
   jobs: [
     ...[followPayment, sendRefund, invoicePayment, creditRefund, nameAccount],
     ...[followAccount, readBalance, bookPayout, findPayout, sendTransfer],
-    ...[dueInvoices, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
-    ...[issueRun, creditRun, chargeByItself, checkRuns],
+    ...[markOverdueJob, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
+    ...[issueRun, creditRun, automaticChargeJob, checkRuns],
     ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
     ...[addEarlierBuildings, checkPayments, refundDueJob],
   ],

@@ -1,4 +1,4 @@
-/** Billing's contract, put together from those of its folders. */
+/** The contract of the billing service (its actions, events and schemas), assembled from the contracts of its folders. */
 
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";

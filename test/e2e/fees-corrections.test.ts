@@ -3,14 +3,14 @@ import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
-import { dayIn } from "../../services/billing/basics/days.ts";
-import { nextBegin } from "../../services/billing/house-fees/calendar.ts";
+import { toLocalDay } from "../../services/billing/basics/days.ts";
+import { getNextPeriodStart } from "../../services/billing/house-fees/calendar.ts";
 import { setUpFeeHouses } from "../support/fixtures/fee-house.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, admin, clock, api, get, post, issue, newHouse } = await setUpFeeHouses();
 
-const first = nextBegin("month", dayIn(clock(), "Europe/Berlin"));
+const first = getNextPeriodStart("month", toLocalDay(clock(), "Europe/Berlin"));
 const mailsTo = async (email: string): Promise<Body[]> =>
   (await get(`/ops/deliveries?to=${encodeURIComponent(email)}`)).items;
 

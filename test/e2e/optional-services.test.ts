@@ -10,7 +10,7 @@ import {
   startProduct,
 } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
-import { settingsOf } from "../../services/billing/invoices/repository.ts";
+import { billingSettings } from "../../services/billing/invoices/repository.ts";
 import { dockerfile } from "../support/fixtures/image.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -116,7 +116,7 @@ it("adds the others, which work on the buildings and people that exist", async (
   await rest.settled();
   const asManager = rest.as(manager);
   // Views of all buildings, and the days of postings, rest on these.
-  const settings = settingsOf(world.client.db(`${world.env.DB_PREFIX}_billing`));
+  const settings = billingSettings(world.client.db(`${world.env.DB_PREFIX}_billing`));
   expect(await settings.distinct("_id")).toEqual([buildingId]);
 
   await rest.ok(

@@ -1,9 +1,12 @@
 /** House fees: plan, preview, run and issue, by hand and by themselves. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { dayAfter, nextBegin } from "../../services/billing/house-fees/calendar.ts";
+import {
+  dayAfter,
+  getNextPeriodStart,
+} from "../../services/billing/house-fees/calendar.ts";
 import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
-import { BATCH } from "../../services/billing/house-fees/run-job.ts";
+import { BATCH_SIZE } from "../../services/billing/house-fees/run-job.ts";
 import { newResident } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
@@ -135,7 +138,7 @@ describe("a run", () => {
 
   it("is issued by two managers at once, through a crash, without a gap and none twice", async () => {
     const { id: buildingId, call, addUnit, draft, invoices } = await open();
-    const count = BATCH + 2;
+    const count = BATCH_SIZE + 2;
     for (let at = 0; at < count; at++) addUnit(`A${at}`, { name: `Owner ${at}` });
     const [{ id }, twin] = await Promise.all([draft(), draft()]);
     expect(twin).toMatchObject({ id, drafts: count });
@@ -176,7 +179,7 @@ it("are charged by themselves if their manager wants that, who is told once what
     (await billing.published(`charge_plan.${type}`, { buildingId }))
       .map((one) => `${one.name} ${one.period} ${one.code ?? one.isIssued}`)
       .sort();
-  const first = nextBegin("month", billing.day());
+  const first = getNextPeriodStart("month", billing.day());
   const month = first.slice(0, 7);
 
   await travelTo(first);
@@ -190,6 +193,6 @@ it("are charged by themselves if their manager wants that, who is told once what
   await travelTo(dayAfter(dayAfter(first)));
   expect(await told("blocked")).toEqual([`Lift ${month} SHARE_MISSING`]);
   expect(await told("charged")).toContain(`Lift ${month} false`);
-  await travelTo(nextBegin("month", first));
+  await travelTo(getNextPeriodStart("month", first));
   expect((await call("listRuns")).items).toHaveLength(6);
 });

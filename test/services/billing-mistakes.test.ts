@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS } from "#backbone/basics";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
-import { receivableOf } from "../../services/billing/payers/account.ts";
+import { getReceivableAccount } from "../../services/billing/payers/account.ts";
 import { accounts } from "../../services/billing/payers/repository.ts";
 import type { Entry } from "../support/camt.ts";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -148,7 +148,7 @@ const findPostings = ({ id: buildingId }: World): Promise<PostingDoc[]> =>
 async function readBooks(world: World, firstOpenDay: string) {
   const { id } = world;
   const payers = await accounts(billing.db).find({ buildingId: id }).toArray();
-  const names = new Map(payers.map((one) => [receivableOf(one), one.name]));
+  const names = new Map(payers.map((one) => [getReceivableAccount(one), one.name]));
   const sums = new Map<string, number>();
   for (const { account, day: on = "", amount } of await findPostings(world)) {
     const key = `${on < firstOpenDay ? firstOpenDay : on} ${names.get(account) ?? account.replace(id, "")}`;

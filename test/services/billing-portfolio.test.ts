@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { dayIn } from "../../services/billing/basics/days.ts";
+import { toLocalDay } from "../../services/billing/basics/days.ts";
 import { RUNS } from "../../services/billing/house-fees/repository.ts";
 import { accounts as payoutAccounts } from "../../services/billing/payouts/repository.ts";
 import { camt, IBAN } from "../support/camt.ts";
@@ -12,7 +12,7 @@ import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
 const billing = await setUpBilling();
-const month = dayIn(billing.clock(), "Europe/Berlin").slice(0, 7);
+const month = toLocalDay(billing.clock(), "Europe/Berlin").slice(0, 7);
 
 async function openHouse(owner: string) {
   const house = await billing.openHouse();

@@ -2,15 +2,15 @@
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { dayIn, dayPlus } from "../../services/billing/basics/days.ts";
+import { addDays, toLocalDay } from "../../services/billing/basics/days.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
-const today = () => dayIn(billing.clock(), "Europe/Berlin");
-const day = (days = 0) => dayPlus(today(), days);
+const today = () => toLocalDay(billing.clock(), "Europe/Berlin");
+const day = (days = 0) => addDays(today(), days);
 const wait = (days) => billing.clock.advance(days * DAY_MS);
 const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
 const reason = "A mistake.";
@@ -60,7 +60,7 @@ describe("a planned reminder", () => {
     await bookBank(day(-1));
     await wait(13);
     expect(await list()).toMatchObject({
-      bankBookedUntil: dayPlus(issuedOn, -1),
+      bankBookedUntil: addDays(issuedOn, -1),
       items: [{ overdue: 25_000, waitsFor: "statement", waitingDueOn: dueOn }],
     });
     await upload([{ amount: "7.77", day: dueOn, text: "?", name: "Nobody" }]);
@@ -88,7 +88,7 @@ describe("a planned reminder", () => {
     expect((await list()).items).toMatchObject([
       { level: 1, waitsFor: "statement", waitingDueOn: remindedOn },
     ]);
-    await upload([{ amount: "7.77", day: dayPlus(remindedOn, 1), name: "Nobody" }]);
+    await upload([{ amount: "7.77", day: addDays(remindedOn, 1), name: "Nobody" }]);
     await wait(1);
     expect((await list()).items).toMatchObject([{ waitsFor: "transfers" }]);
     expect(await reminders()).toHaveLength(1);

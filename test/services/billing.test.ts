@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { workTime } from "../../proof/world/market.ts";
-import { nextNumbers } from "../../services/billing/invoices/number.ts";
+import { allocateNumbers } from "../../services/billing/invoices/number.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
@@ -25,7 +25,7 @@ it("gives the number of an issue that has failed to the next invoice", async () 
   const failing = billing.broker.backbone
     .store("billing", {})
     .inTransaction(async (tx) => {
-      throw new Error(`No PDF for ${await nextNumbers(tx, series, 1)}.`);
+      throw new Error(`No PDF for ${await allocateNumbers(tx, series, 1)}.`);
     });
   await expect(failing).rejects.toThrow(`No PDF for ${prefix}-${year}-2.`);
   expect((await house.charge(100)).number).toBe(`${prefix}-${year}-2`);

@@ -4,7 +4,7 @@ import { parseCamt } from "../../services/billing/bank-files/camt.ts";
 import { parseMt940 } from "../../services/billing/bank-files/mt940.ts";
 import { deduplicateEntries } from "../../services/billing/bank-files/overlap.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
-import { referencesIn } from "../../services/billing/basics/reference.ts";
+import { extractReferences } from "../../services/billing/basics/reference.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
 const refusal = (read: () => unknown) => {
@@ -197,7 +197,7 @@ describe("an MT940 file", () => {
       [`${IBAN}EUR`, 156],
       [`${IBAN}EUR`, 1_000],
     ]);
-    expect(referencesIn(statements[0]?.entries[0]?.text ?? "")).toContain(
+    expect(extractReferences(statements[0]?.entries[0]?.text ?? "")).toContain(
       "RF18539007547034",
     );
   });

@@ -3,7 +3,11 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 import { decimal, sumText } from "#shared/money";
-import { MAX_AMOUNT, shareOf, split } from "../../services/billing/basics/money.ts";
+import {
+  computeShare,
+  MAX_AMOUNT,
+  splitByWeights,
+} from "../../services/billing/basics/money.ts";
 import {
   providerClearing,
   receivable,
@@ -64,7 +68,7 @@ describe("money", () => {
         amounts,
         weights.filter((all) => all.some((one) => one > 0)),
         (amount, shares) => {
-          const parts = split(amount, shares);
+          const parts = splitByWeights(amount, shares);
           const whole = shares.reduce((sum, one) => sum + one, 0);
           expect(parts.every(Number.isSafeInteger)).toBe(true);
           expect(parts.reduce((sum, part) => sum + part, 0)).toBe(amount);
@@ -80,22 +84,22 @@ describe("money", () => {
   });
 
   it("in thirds gives the cent that is left to the first", () => {
-    expect(split(100, [1, 1, 1])).toEqual([34, 33, 33]);
-    expect(split(-100, [1, 1, 1])).toEqual([-34, -33, -33]);
-    expect(split(1, [250, 9_750])).toEqual([0, 1]);
-    expect(() => split(100, [0, 0])).toThrow(RangeError);
+    expect(splitByWeights(100, [1, 1, 1])).toEqual([34, 33, 33]);
+    expect(splitByWeights(-100, [1, 1, 1])).toEqual([-34, -33, -33]);
+    expect(splitByWeights(1, [250, 9_750])).toEqual([0, 1]);
+    expect(() => splitByWeights(100, [0, 0])).toThrow(RangeError);
   });
 
   it("rounds a share once, halves away from zero, without floating point", () => {
     expect([
-      shareOf(1, 1, 2),
-      shareOf(-1, 1, 2),
-      shareOf(1, 49, 100),
-      shareOf(-1, 1, 3),
+      computeShare(1, 1, 2),
+      computeShare(-1, 1, 2),
+      computeShare(1, 49, 100),
+      computeShare(-1, 1, 3),
     ]).toEqual([1, -1, 0, 0]);
     fc.assert(
       fc.property(amounts, rates, (amount, rate) => {
-        const share = shareOf(amount, rate, 10_000);
+        const share = computeShare(amount, rate, 10_000);
         const twice = 2n * (BigInt(share) * 10_000n - BigInt(amount) * BigInt(rate));
         expect(Number.isSafeInteger(share) && twice <= 10_000n && twice >= -10_000n).toBe(
           true,

@@ -1,7 +1,7 @@
 /** Invoices and payout files are written by one function. A strict parser reads back what people wrote. */
 import { expect, it } from "@jest/globals";
 import sax from "sax";
-import { xmlOf } from "../../services/billing/basics/xml.ts";
+import { buildXml } from "../../services/billing/basics/xml.ts";
 
 /** The texts and attribute values. @throws Error if the document is not well-formed */
 function textsOf(xml: string): string[] {
@@ -21,6 +21,8 @@ it.each([
   "&#65; &#x41; &#0; &#99999999;",
   '<b a="1">]]></b>',
 ])("%s arrives unchanged in elements, lists and attributes", (text) => {
-  const xml = xmlOf({ root: { one: text, many: [{ "@name": text, "#": text }, text] } });
+  const xml = buildXml({
+    root: { one: text, many: [{ "@name": text, "#": text }, text] },
+  });
   expect(textsOf(xml)).toEqual([text, text, text, text]);
 });

@@ -1,24 +1,24 @@
 /** Runs and corrections: every day of a unit is charged once, and to the one whose day it is. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { daysOf } from "../../services/billing/house-fees/calendar.ts";
+import { countDays } from "../../services/billing/house-fees/calendar.ts";
 import {
   checkPayers,
   listRecharges,
 } from "../../services/billing/house-fees/differences.ts";
 import {
+  computeHolders,
   type Holder,
-  holdersOf,
   type Occupant,
 } from "../../services/billing/house-fees/holders.ts";
 import {
   type Charge,
-  chargesOf,
+  computeCharges,
   newPlan,
   pricePeriod,
 } from "../../services/billing/house-fees/plan.ts";
 import type {
-  Standing,
+  FeeInvoice,
   UnitFacts,
 } from "../../services/billing/house-fees/unit-history.ts";
 
@@ -45,7 +45,7 @@ const holder = (
 const unit = (holders: Holder[], joint: Holder[] = []): UnitFacts[] => [
   { unitId: "u", name: "A1", share: null, part: null, area: null, holders, joint },
 ];
-const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): Standing => ({
+const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvoice => ({
   _id: days.from,
   unitId: "u",
   period: days,
@@ -62,11 +62,11 @@ function wrongAmong(standing, units, amount = 100) {
 }
 const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
 /** `2027-03-05 Ann`, for every day. */
-const daily = (invoices: readonly Standing[]): string[] =>
+const daily = (invoices: readonly FeeInvoice[]): string[] =>
   invoices
     .flatMap(({ period, buyer }) =>
       Array.from(
-        { length: daysOf(period) },
+        { length: countDays(period) },
         (_, at) => `${day(Number(period.from.slice(8)) + at)} ${buyer.name}`,
       ),
     )
@@ -101,18 +101,18 @@ describe("a run", () => {
       all.filter((_, at) => bits & (1 << at));
     fc.assert(
       fc.property(histories, amounts, rounds, (holders, amount, earlier) => {
-        const run = (known: Holder[], standing: Standing[]) => [
+        const run = (known: Holder[], standing: FeeInvoice[]) => [
           ...standing,
-          ...chargesOf(plan(amount), "2027-03", unit(known), standing).missing.map(
+          ...computeCharges(plan(amount), "2027-03", unit(known), standing).missing.map(
             invoiceOf,
           ),
         ];
-        const before = earlier.reduce<Standing[]>(
+        const before = earlier.reduce<FeeInvoice[]>(
           (standing, { known, kept }) => some(run(some(holders, known), standing), kept),
           [],
         );
         const after = run(holders, before);
-        const { charges, missing } = chargesOf(
+        const { charges, missing } = computeCharges(
           plan(amount),
           "2027-03",
           unit(holders),
@@ -134,10 +134,15 @@ describe("a run", () => {
           real,
           ["Ann", "Bob", "Cem"].map((name) => holder(name, null, "2020-01-01")),
         );
-        const first = chargesOf(plan(amount), "2027-03", unit(thought)).missing.map(
+        const first = computeCharges(plan(amount), "2027-03", unit(thought)).missing.map(
           invoiceOf,
         );
-        const { charges, missing } = chargesOf(plan(amount), "2027-03", units, first);
+        const { charges, missing } = computeCharges(
+          plan(amount),
+          "2027-03",
+          units,
+          first,
+        );
         const standing = [...first, ...missing.map(invoiceOf)];
         const days = daily(standing).map((one) => one.slice(0, 10));
         expect(new Set(days).size).toBe(days.length);
@@ -217,10 +222,10 @@ describe("a sale", () => {
           until: seller ? "2027-04-03T10:00:00Z" : null,
         }),
       ];
-      const { charges } = chargesOf(
+      const { charges } = computeCharges(
         plan(31_000),
         "2027-03",
-        unit(holdersOf(people, "owner", "UTC")),
+        unit(computeHolders(people, "owner", "UTC")),
       );
       expect(
         charges.map(({ holder: { payerId, name }, amount }) => [payerId ?? name, amount]),
@@ -237,11 +242,11 @@ describe("a sale", () => {
       to: "2027-12-31",
       until: "2027-03-10T10:00:00Z",
     });
-    expect(holdersOf([sam], "owner", "UTC")).toMatchObject([{ to: day(10) }]);
+    expect(computeHolders([sam], "owner", "UTC")).toMatchObject([{ to: day(10) }]);
   });
 
   it("is not assumed when the second of two listed owners joins", () => {
     const people = [person("Olga", false, {}), person("Otto", true, { isListed: true })];
-    expect(holdersOf(people, "owner", "UTC")).toMatchObject([{ name: "Olga" }]);
+    expect(computeHolders(people, "owner", "UTC")).toMatchObject([{ name: "Olga" }]);
   });
 });

@@ -2,20 +2,20 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
-  daysOf,
-  dueOn,
-  nextBegin,
-  periodOf,
-  spanOf,
+  computeDueTime,
+  countDays,
+  dayToPeriod,
+  getNextPeriodStart,
+  periodToSpan,
 } from "../../services/billing/house-fees/calendar.ts";
 import {
+  computeHolders,
+  findOverlapDay,
   type Holder,
-  holdersOf,
   type Occupant,
-  overlap,
 } from "../../services/billing/house-fees/holders.ts";
 import {
-  chargesOf,
+  computeCharges,
   newPlan,
   type PlanDoc,
 } from "../../services/billing/house-fees/plan.ts";
@@ -73,7 +73,7 @@ const unit = (holders: Holder[], more: Partial<UnitFacts> = {}): UnitFacts => ({
   ...more,
 });
 const amounts = (of: PlanDoc, period: string, units: UnitFacts[]) =>
-  chargesOf(of, period, units).charges.map(({ holder: { payerId }, amount }) => [
+  computeCharges(of, period, units).charges.map(({ holder: { payerId }, amount }) => [
     payerId,
     amount,
   ]);
@@ -85,8 +85,8 @@ describe("who moves within a month", () => {
     ["2027-04", 30, "2027-04-07", 7_000],
     ["2027-01", 31, "2027-01-07", 6_774],
   ])("pays for their days of %s, which has %i", (period, days, last, amount) => {
-    const span = spanOf("month", period);
-    expect(span && daysOf(span)).toBe(days);
+    const span = periodToSpan("month", period);
+    expect(span && countDays(span)).toBe(days);
     const next = `${last.slice(0, 8)}08`;
     const charged = amounts(plan(), period, [
       unit([holder("old", null, last), holder("new", next)]),
@@ -98,7 +98,7 @@ describe("who moves within a month", () => {
   });
 
   it("leaves nobody's day to anybody: it is told, and charged to none", () => {
-    const { charges, open } = chargesOf(plan(), "2027-04", [
+    const { charges, open } = computeCharges(plan(), "2027-04", [
       unit([holder("old", null, "2027-04-10"), holder("new", "2027-04-21")]),
       unit([], { unitId: "v", name: "A2" }),
     ]);
@@ -115,14 +115,14 @@ describe("who moves within a month", () => {
       occupant("first", "2027-01-05T10:00:00Z", { until: "2027-04-10T22:30:00Z" }),
       occupant("spouse", "2027-04-21T10:00:00Z"),
     ];
-    const owners = holdersOf(found, "owner", "Europe/Berlin");
+    const owners = computeHolders(found, "owner", "Europe/Berlin");
     expect(owners).toEqual([
       holder("first", null, "2027-04-11"),
       holder("second", "2027-04-12"),
     ]);
-    expect(holdersOf(found, "tenant", "Europe/Berlin")).toEqual([]);
+    expect(computeHolders(found, "tenant", "Europe/Berlin")).toEqual([]);
     const tenants = found.map((one) => ({ ...one, relation: "tenant" as const }));
-    expect(holdersOf(tenants, "tenant", "Europe/Berlin")[1]).toEqual(
+    expect(computeHolders(tenants, "tenant", "Europe/Berlin")[1]).toEqual(
       holder("second", "2027-04-20"),
     );
   });
@@ -132,7 +132,7 @@ describe("who moves within a month", () => {
       occupant("old", "2027-01-05T10:00:00Z", { from: "2026-06-01", to: "2027-03-31" }),
       occupant("new", "2027-01-06T10:00:00Z", { from: "2027-04-15" }),
     ].map((one) => ({ ...one, relation: "tenant" as const }));
-    expect(holdersOf(tenants, "tenant", "Europe/Berlin")).toEqual([
+    expect(computeHolders(tenants, "tenant", "Europe/Berlin")).toEqual([
       holder("old", "2026-06-01", "2027-03-31"),
       holder("new", "2027-04-15"),
     ]);
@@ -146,7 +146,7 @@ describe("who moves within a month", () => {
     };
     const other = occupant("ann", "2027-02-05T10:00:00Z");
     const payers = (people: Occupant[]) =>
-      holdersOf(people, "owner", "Europe/Berlin").map(({ payerId, name }) => [
+      computeHolders(people, "owner", "Europe/Berlin").map(({ payerId, name }) => [
         payerId,
         name,
       ]);
@@ -156,12 +156,12 @@ describe("who moves within a month", () => {
 
   it("never shares a day with somebody else", () => {
     expect(
-      overlap([holder("a", null, "2027-04-10"), holder("b", "2027-04-11")]),
+      findOverlapDay([holder("a", null, "2027-04-10"), holder("b", "2027-04-11")]),
     ).toBeUndefined();
-    expect(overlap([holder("b", "2027-04-10"), holder("a", null, "2027-04-10")])).toBe(
-      "2027-04-10",
-    );
-    expect(overlap([holder("a"), holder("b", "2027-04-11")])).toBe("2027-04-11");
+    expect(
+      findOverlapDay([holder("b", "2027-04-10"), holder("a", null, "2027-04-10")]),
+    ).toBe("2027-04-10");
+    expect(findOverlapDay([holder("a"), holder("b", "2027-04-11")])).toBe("2027-04-11");
   });
 });
 
@@ -189,7 +189,7 @@ describe("a charge plan", () => {
           const units = shares.map((share, index) =>
             unit(movers, { share, unitId: `u${index}` }),
           );
-          const charged = chargesOf(
+          const charged = computeCharges(
             plan({ basis: "share", amount }),
             "2027-02",
             units,
@@ -204,9 +204,11 @@ describe("a charge plan", () => {
     const parts = (...all: (number | null)[]) =>
       all.map((part, index) => unit(owners, { part, unitId: `u${index}` }));
     const charge = (units: ReturnType<typeof parts>) =>
-      chargesOf(plan({ basis: "share", amount: 1_000 }), "2027-01", units).charges.map(
-        ({ amount }) => amount,
-      );
+      computeCharges(
+        plan({ basis: "share", amount: 1_000 }),
+        "2027-01",
+        units,
+      ).charges.map(({ amount }) => amount);
     expect(charge(parts(72, 48, 120))).toEqual([300, 200, 500]);
     expect(
       charge([...parts(72), unit(owners, { share: 10_000, unitId: "all" })]),
@@ -216,7 +218,7 @@ describe("a charge plan", () => {
 
   it("refuses shares that are not 100 %, and says what they are", () => {
     const units = [unit(owners, { share: 5_000 }), unit(owners, { share: 4_975 })];
-    expect(() => chargesOf(plan({ basis: "share" }), "2027-01", units)).toThrow(
+    expect(() => computeCharges(plan({ basis: "share" }), "2027-01", units)).toThrow(
       expect.objectContaining({
         code: "SHARES_NOT_WHOLE",
         message: expect.stringContaining("99.75 %"),
@@ -229,7 +231,7 @@ describe("a charge plan", () => {
     expect(amounts(area, "2027-01", [unit(owners, { area: 7_250 })])).toEqual([
       ["p", 18_125],
     ]);
-    expect(() => chargesOf(area, "2027-01", [unit(owners)])).toThrow(
+    expect(() => computeCharges(area, "2027-01", [unit(owners)])).toThrow(
       expect.objectContaining({ code: "AREA_MISSING" }),
     );
   });
@@ -239,49 +241,52 @@ describe("a charge plan", () => {
     expect(amounts(life, "2027-01", [unit(owners)])).toEqual([["p", 9_677]]);
     expect(amounts(life, "2027-02", [unit(owners)])).toEqual([["p", 30_000]]);
     expect(amounts(life, "2027-03", [unit(owners)])).toEqual([["p", 4_839]]);
-    expect(() => chargesOf(life, "2027-04", [unit(owners)])).toThrow(
+    expect(() => computeCharges(life, "2027-04", [unit(owners)])).toThrow(
       expect.objectContaining({ code: "PLAN_NOT_DUE" }),
     );
   });
 
   it("knows its own periods only, and wants units", () => {
     const quarterly = plan({ interval: "quarter" });
-    expect(spanOf("quarter", "2027-Q2")).toEqual({
+    expect(periodToSpan("quarter", "2027-Q2")).toEqual({
       from: "2027-04-01",
       to: "2027-06-30",
     });
-    expect(spanOf("year", "2028")).toEqual({ from: "2028-01-01", to: "2028-12-31" });
+    expect(periodToSpan("year", "2028")).toEqual({
+      from: "2028-01-01",
+      to: "2028-12-31",
+    });
     for (const period of ["2027-04", "2027-Q5", "2027"])
-      expect(() => chargesOf(quarterly, period, [unit(owners)])).toThrow(
+      expect(() => computeCharges(quarterly, period, [unit(owners)])).toThrow(
         expect.objectContaining({
           code: "PERIOD_UNKNOWN",
           message: expect.stringContaining("2026-Q1"),
         }),
       );
-    expect(() => chargesOf(plan(), "2027-01", [])).toThrow(
+    expect(() => computeCharges(plan(), "2027-01", [])).toThrow(
       expect.objectContaining({ code: "PLAN_WITHOUT_UNITS" }),
     );
   });
 
   it("is charged for the period of a day, and next on the first day after it", () => {
     const names = (["month", "quarter", "year"] as const).map((interval) => [
-      periodOf(interval, "2027-12-31"),
-      nextBegin(interval, "2027-12-31"),
+      dayToPeriod(interval, "2027-12-31"),
+      getNextPeriodStart(interval, "2027-12-31"),
     ]);
     expect(names).toEqual([
       ["2027-12", "2028-01-01"],
       ["2027-Q4", "2028-01-01"],
       ["2027", "2028-01-01"],
     ]);
-    expect(nextBegin("quarter", "2027-02-01")).toBe("2027-04-01");
+    expect(getNextPeriodStart("quarter", "2027-02-01")).toBe("2027-04-01");
   });
 
   it("is due at the end of a day on the building's own clock", () => {
     const span = { from: "2027-03-01", to: "2027-03-31" };
-    expect(dueOn(span, 28, "Europe/Berlin").toISOString()).toBe(
+    expect(computeDueTime(span, 28, "Europe/Berlin").toISOString()).toBe(
       "2027-03-28T21:59:59.999Z",
     );
-    expect(dueOn(span, 1, "Europe/Berlin").toISOString()).toBe(
+    expect(computeDueTime(span, 1, "Europe/Berlin").toISOString()).toBe(
       "2027-03-01T22:59:59.999Z",
     );
   });
@@ -319,7 +324,7 @@ describe("a unit that changes", () => {
   });
   const issued = ["a", "b", "c"].map(invoice);
   const owed = (of, period, third, standing = []) =>
-    chargesOf(of, period, [flat("a"), flat("b"), third], standing).charges.map(
+    computeCharges(of, period, [flat("a"), flat("b"), third], standing).charges.map(
       ({ amount }) => amount,
     );
 
@@ -370,7 +375,7 @@ describe("a unit that changes", () => {
       change(5_000, "2027-06-01"),
       change(10_000, "2027-06-02", "2027-04-16"),
     );
-    const { charges } = chargesOf(plan({ basis: "area", amount: 300 }), "2027-04", [
+    const { charges } = computeCharges(plan({ basis: "area", amount: 300 }), "2027-04", [
       flat("a", { area }),
     ]);
     expect(charges).toMatchObject([{ amount: 22_500 }]);
@@ -378,9 +383,9 @@ describe("a unit that changes", () => {
 
   it("lacks no tenant while its owner is known", () => {
     const units = [unit([], { owners: [holder("ida", "2027-04-11")] })];
-    expect(chargesOf(plan({ payer: "tenant" }), "2027-04", units).open).toMatchObject([
-      { days: 10 },
-    ]);
+    expect(
+      computeCharges(plan({ payer: "tenant" }), "2027-04", units).open,
+    ).toMatchObject([{ days: 10 }]);
   });
 });
 
@@ -413,7 +418,7 @@ it.each([
       since: at,
       until: null,
     }));
-    const holders = holdersOf(people, "owner", "UTC", ({ name }) => fees[name]);
+    const holders = computeHolders(people, "owner", "UTC", ({ name }) => fees[name]);
     expect(
       holders.filter(({ to }) => to === null || to > at).map(({ name }) => name),
     ).toEqual(order);

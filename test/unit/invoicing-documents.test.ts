@@ -4,10 +4,10 @@ import { extractText } from "unpdf";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
 import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
+  applyPayment,
   type InvoiceDoc,
   issue,
   type Language,
-  receive,
 } from "../../services/billing/invoices/model.ts";
 import { renderPdf } from "../../services/billing/invoices/pdf/render.ts";
 import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
@@ -58,7 +58,7 @@ describe("the PDF of an invoice", () => {
 
   it("asks nobody for money that has come", async () => {
     const [page] = await read(
-      receive(issued([line(1_000)], { paymentDays: null }), 1_000, NOW),
+      applyPayment(issued([line(1_000)], { paymentDays: null }), 1_000, NOW),
     );
     expect(page).toContain("Bezahlt: 10,00");
     expect(page).not.toContain("IBAN");
@@ -88,7 +88,7 @@ describe("the XML of an invoice", () => {
     "what is outside of the scope of tax": issued([
       line(25_000, 0, { taxCategory: "O" }),
     ]),
-    "what was paid before": receive(
+    "what was paid before": applyPayment(
       issued([line(1_000)], { paymentDays: null }),
       1_000,
       NOW,

@@ -3,24 +3,27 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor } from "#shared/actor";
 import { draft, issued, line, NOW } from "../../proof/world/invoice.ts";
-import { isIban, plainIban } from "../../services/billing/basics/iban.ts";
+import { isIban, normalizeIban } from "../../services/billing/basics/iban.ts";
 import {
+  buildReference,
+  extractReferences,
   isReference,
-  referenceOf,
-  referencesIn,
 } from "../../services/billing/basics/reference.ts";
 import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
-  aged,
+  applyCredit,
+  applyPayment,
   canSee,
-  credit,
+  computeOutstanding,
   discard,
   issue,
-  receive,
-  restOf,
+  refreshStatus,
 } from "../../services/billing/invoices/model.ts";
-import { numberOf, referenceOfNumber } from "../../services/billing/invoices/number.ts";
-import { feeFor } from "../../services/billing/invoices/reminder-fee.ts";
+import {
+  formatInvoiceNumber,
+  numberToReference,
+} from "../../services/billing/invoices/number.ts";
+import { getReminderFee } from "../../services/billing/invoices/reminder-fee.ts";
 import { invoiceStates } from "../../services/billing/invoices/states.ts";
 
 const DAY = 24 * 3_600_000;
@@ -34,7 +37,10 @@ it.each([
   "IBAN: DE89 3704 0044 0532 0130 00",
   "ＤＥ８９370400440532013000",
 ])("the account number %j is recognised, from wherever it is copied", (copied) => {
-  expect([plainIban(copied), isIban(copied)]).toEqual(["DE89370400440532013000", true]);
+  expect([normalizeIban(copied), isIban(copied)]).toEqual([
+    "DE89370400440532013000",
+    true,
+  ]);
 });
 
 describe("the sums of an invoice", () => {
@@ -132,19 +138,19 @@ describe("an invoice", () => {
 
   it("shows by its state what has come: a part, all, too much, nothing in time", () => {
     const invoice = issued([line(1_000)]);
-    const part = receive(invoice, 400, NOW);
-    expect([part.status, restOf(part)]).toEqual(["partly_paid", 600]);
-    expect(aged(part, later(15)).status).toBe("overdue");
-    expect(aged(part, later(13))).toBe(part);
-    const all = receive(part, 700, NOW);
-    expect([all.status, restOf(all)]).toEqual(["paid", -100]);
-    expect(aged(all, later(15)).status).toBe("paid");
+    const part = applyPayment(invoice, 400, NOW);
+    expect([part.status, computeOutstanding(part)]).toEqual(["partly_paid", 600]);
+    expect(refreshStatus(part, later(15)).status).toBe("overdue");
+    expect(refreshStatus(part, later(13))).toBe(part);
+    const all = applyPayment(part, 700, NOW);
+    expect([all.status, computeOutstanding(all)]).toEqual(["paid", -100]);
+    expect(refreshStatus(all, later(15)).status).toBe("paid");
   });
 
   it("is never credited above its rest: 409, which tells the rest", () => {
-    const once = credit(issued([line(1_000)]), 700, NOW);
-    expect([once.status, restOf(once)]).toEqual(["issued", 300]);
-    expect(() => credit(once, 301, NOW)).toThrow(
+    const once = applyCredit(issued([line(1_000)]), 700, NOW);
+    expect([once.status, computeOutstanding(once)]).toEqual(["issued", 300]);
+    expect(() => applyCredit(once, 301, NOW)).toThrow(
       expect.objectContaining({
         code: "CREDIT_ABOVE_REST",
         status: 409,
@@ -152,8 +158,8 @@ describe("an invoice", () => {
         message: expect.stringContaining("3.00 EUR"),
       }),
     );
-    expect(credit(once, 300, NOW).status).toBe("void");
-    expect(() => credit(draft([line(1_000)]), 1, NOW)).toThrow(
+    expect(applyCredit(once, 300, NOW).status).toBe("void");
+    expect(() => applyCredit(draft([line(1_000)]), 1, NOW)).toThrow(
       expect.objectContaining({ code: "INVOICE_NOT_ISSUED" }),
     );
   });
@@ -183,10 +189,12 @@ describe("an invoice", () => {
 describe("the fee for a reminder", () => {
   it("is what the building has set for it, not for who gets none, and never for a fee", () => {
     const [rent, settings] = [issued([line(1_000)]), { reminderFees: [0, 250] }];
-    expect([1, 2, 3].map((level) => feeFor(settings, rent, level))).toEqual([0, 250, 0]);
-    expect(feeFor({}, rent, 2)).toBe(0);
-    expect(feeFor(settings, { ...rent, payerId: null }, 2)).toBe(0);
-    expect(feeFor(settings, { ...rent, source: "reminder/other/1" }, 2)).toBe(0);
+    expect([1, 2, 3].map((level) => getReminderFee(settings, rent, level))).toEqual([
+      0, 250, 0,
+    ]);
+    expect(getReminderFee({}, rent, 2)).toBe(0);
+    expect(getReminderFee(settings, { ...rent, payerId: null }, 2)).toBe(0);
+    expect(getReminderFee(settings, { ...rent, source: "reminder/other/1" }, 2)).toBe(0);
   });
 });
 
@@ -203,7 +211,7 @@ describe("credit notes", () => {
             expect(note.total).toBe(amount);
             for (const { rate, gross } of note.taxes)
               back.set(rate, (back.get(rate) ?? 0) + gross);
-            invoice = credit(invoice, amount, NOW);
+            invoice = applyCredit(invoice, amount, NOW);
           };
           for (const amount of amounts)
             if (amount < invoice.total - invoice.credited) take(amount);
@@ -220,7 +228,7 @@ describe("credit notes", () => {
 
 describe("references of bank transfers (ISO 11649)", () => {
   it("have the check digits of the standard's example", () => {
-    expect(referenceOf("539007547034")).toBe("RF18539007547034");
+    expect(buildReference("539007547034")).toBe("RF18539007547034");
     expect(isReference("RF18 5390 0754 7034")).toBe(true);
     expect(isReference("RF18 5390 0754 7035")).toBe(false);
     expect(isReference("RF18")).toBe(false);
@@ -234,7 +242,7 @@ describe("references of bank transfers (ISO 11649)", () => {
         fc.integer({ min: 1, max: 999_999 }),
         fc.constantFrom("", " ", "  Miete "),
         (word, count, gap) => {
-          const number = numberOf(
+          const number = formatInvoiceNumber(
             {
               buildingId: "",
               kind: "invoice",
@@ -244,12 +252,12 @@ describe("references of bank transfers (ISO 11649)", () => {
             },
             count,
           );
-          const reference = referenceOfNumber(number);
+          const reference = numberToReference(number);
           expect(isReference(reference)).toBe(true);
           const written = reference.toLowerCase().replace(/(.{4})(?=.)/g, "$1 ");
-          expect(referencesIn(`Hausgeld${gap || " "}${written} Dezember 2026`)).toContain(
-            reference,
-          );
+          expect(
+            extractReferences(`Hausgeld${gap || " "}${written} Dezember 2026`),
+          ).toContain(reference);
         },
       ),
     );
@@ -265,9 +273,9 @@ it("an invoice takes exactly the steps that its table of states lists", () => {
     [later(99), later(99)],
   ] as const)
     for (const paid of [0, 100, 300]) {
-      const before = receive(fresh, paid, then);
-      const payments = [0, 100, 300].map((sum) => receive(before, sum - paid, now));
-      for (const { status } of [...payments, credit(before, 300, now)].filter(
+      const before = applyPayment(fresh, paid, then);
+      const payments = [0, 100, 300].map((sum) => applyPayment(before, sum - paid, now));
+      for (const { status } of [...payments, applyCredit(before, 300, now)].filter(
         (one) => one.status !== before.status,
       ))
         taken.add(`${before.status} ${status}`);

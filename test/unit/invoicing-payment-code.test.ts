@@ -5,7 +5,7 @@ import { extractText } from "unpdf";
 import { requirePackage } from "#shared/flow/lazy";
 import { pack } from "#shared/workers/packed";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
-import { type InvoiceDoc, receive } from "../../services/billing/invoices/model.ts";
+import { applyPayment, type InvoiceDoc } from "../../services/billing/invoices/model.ts";
 import {
   type Letter,
   renderLetters,
@@ -52,7 +52,7 @@ describe("the QR code of an invoice", () => {
   const invoice = issued([line(12_345)]);
 
   it("is a SEPA transfer of what is left to pay, with the reference", async () => {
-    expect(await scan(receive(invoice, 2_340, NOW))).toEqual([
+    expect(await scan(applyPayment(invoice, 2_340, NOW))).toEqual([
       "BCD",
       "002",
       "1",
@@ -84,7 +84,7 @@ describe("the QR code of an invoice", () => {
       seller: { ...invoice.seller, iban },
     });
     for (const other of [
-      receive(invoice, 12_345, NOW),
+      applyPayment(invoice, 12_345, NOW),
       { ...invoice, currency: "CHF" },
       toAccount(null),
       toAccount("UA213223130000026007233566001"),

@@ -1,7 +1,11 @@
 /** When an invoice is overdue, and when its payer is reminded. */
 import { describe, expect, it } from "@jest/globals";
 import { draft, line } from "../../proof/world/invoice.ts";
-import { aged, issue, receive } from "../../services/billing/invoices/model.ts";
+import {
+  applyPayment,
+  issue,
+  refreshStatus,
+} from "../../services/billing/invoices/model.ts";
 import { renderReminders } from "../../services/billing/reminders/letter.ts";
 import {
   computeNextReminder,
@@ -9,7 +13,7 @@ import {
 } from "../../services/billing/reminders/next-reminder.ts";
 import { choosePayBy } from "../../services/billing/reminders/pay-by.ts";
 import { createPlanner, findWaitReason } from "../../services/billing/reminders/plan.ts";
-import { listPaidBy } from "../../services/billing/revisions/paid-by.ts";
+import { listPaidDebtIds } from "../../services/billing/revisions/paid-by.ts";
 import { textOfPdf } from "../support/documents.ts";
 
 const ZONE = "Europe/Berlin";
@@ -22,9 +26,9 @@ describe("the due day", () => {
     [14, "2030-03-25T23:30+01:00", "2030-04-08T23:59+02:00", "2030-04-09T00:00+02:00"],
   ])("%s days from %s last until %s", (paymentDays, issuedAt, inTime, late) => {
     const invoice = issue(draft([line(100)], { paymentDays }), "A-1", at(issuedAt), ZONE);
-    expect(aged(invoice, at(inTime)).status).toBe("issued");
-    expect(receive(invoice, 1, at(inTime)).status).toBe("partly_paid");
-    expect(aged(invoice, at(late)).status).toBe("overdue");
+    expect(refreshStatus(invoice, at(inTime)).status).toBe("issued");
+    expect(applyPayment(invoice, 1, at(inTime)).status).toBe("partly_paid");
+    expect(refreshStatus(invoice, at(late)).status).toBe("overdue");
   });
 });
 
@@ -96,7 +100,7 @@ describe("what was paid by a day", () => {
     { id: "february", day: "2030-02-01", amount: 250 },
   ];
   const paid = (day: string, isAutomatic = false) =>
-    listPaidBy(
+    listPaidDebtIds(
       "2030-02-10",
       debts,
       [{ id: "money", day, amount: 250 }],

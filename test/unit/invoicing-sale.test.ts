@@ -2,10 +2,10 @@
 import { describe, expect, it } from "@jest/globals";
 import { content, NOW } from "../../proof/world/invoice.ts";
 import { linesOf, saleOfJob } from "../../services/billing/card-settlement/sale.ts";
-import { issue, newDraft, receive } from "../../services/billing/invoices/model.ts";
+import { applyPayment, issue, newDraft } from "../../services/billing/invoices/model.ts";
 import { newSettings } from "../../services/billing/invoices/settings.ts";
 import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
-import { entryOf } from "../../services/billing/issuing/entries.ts";
+import { buildInvoiceEntry } from "../../services/billing/issuing/entries.ts";
 import { brokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";
@@ -43,7 +43,7 @@ describe("the invoice of a job", () => {
     { ...content([]), ...sale, lines: linesOf({ lines }, 10_000), paymentDays: null },
     NOW,
   );
-  const invoice = receive(issue(made, "INV-JOB-2026-1", NOW, "UTC"), 10_000, NOW);
+  const invoice = applyPayment(issue(made, "INV-JOB-2026-1", NOW, "UTC"), 10_000, NOW);
 
   it("is the provider's, for who has ordered it, on the day of the work by the building's clock", () => {
     expect(sale).toMatchObject({
@@ -63,7 +63,7 @@ describe("the invoice of a job", () => {
   it("keeps the rules of EN 16931, asks for no transfer, and is no revenue of the building", () => {
     expect(invoice).toMatchObject({ total: 10_000, status: "paid", reference: null });
     expect(brokenRules(ublOf(invoice, timeZone))).toEqual([]);
-    expect(entryOf(invoice).lines).toEqual([]);
+    expect(buildInvoiceEntry(invoice).lines).toEqual([]);
   });
 
   it("is outside of the scope of tax for who has no tax id, and has no XML where tax is told without one", () => {

@@ -11,12 +11,15 @@ import {
   parseInvoiceNumbers,
 } from "../../services/billing/bank-matching/mentions.ts";
 import { pickReturnedCredit } from "../../services/billing/bank-matching/returns.ts";
-import { referencesIn } from "../../services/billing/basics/reference.ts";
-import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";
-import { referenceOfNumber } from "../../services/billing/invoices/number.ts";
+import { extractReferences } from "../../services/billing/basics/reference.ts";
+import {
+  computeOutstanding,
+  type InvoiceDoc,
+} from "../../services/billing/invoices/model.ts";
+import { numberToReference } from "../../services/billing/invoices/number.ts";
 import type { Payer } from "../../services/billing/payers/account.ts";
-import { Book, type Debt } from "../../services/billing/payers/book.ts";
-import { accountOf } from "../../services/billing/payers/find.ts";
+import { AccountBook, type Debt } from "../../services/billing/payers/book.ts";
+import { findOrOpenAccount } from "../../services/billing/payers/find.ts";
 import { newItem } from "../../services/billing/payers/item.ts";
 
 describe("a book", () => {
@@ -41,7 +44,7 @@ describe("a book", () => {
     const history = fc.property(
       fc.array(step, { maxLength: 40, size: "max" }),
       (steps) => {
-        const book = new Book(NOW);
+        const book = new AccountBook(NOW);
         const ledger = new Map<string, number>();
         const post = (
           { accountId, currency }: { accountId?: string; currency: string },
@@ -93,7 +96,7 @@ describe("a book", () => {
         expect(
           allocationFaults({ invoices, items, allocations: book.allocations.all }),
         ).toEqual([]);
-        for (const invoice of invoices) post(invoice, -restOf(invoice));
+        for (const invoice of invoices) post(invoice, -computeOutstanding(invoice));
         for (const one of items) post(one, one.side === "debt" ? -one.open : one.open);
         expect([...ledger.values()].filter((rest) => rest !== 0)).toEqual([]);
         const isUndone = steps.some(({ what }) => what === "undo");
@@ -129,9 +132,9 @@ describe("a payer without a login", () => {
     ["as the flat's buyer", { name: "Bea" }, false],
     ["as a login that calls itself so", { payerId: "u", ledger: "u" }, false],
   ])("%s", (_, other, isSame) => {
-    const book = new Book(NOW);
-    const { _id } = accountOf(book, "b", ida);
-    expect(accountOf(book, "b", { ...ida, ...other })._id === _id).toBe(isSame);
+    const book = new AccountBook(NOW);
+    const { _id } = findOrOpenAccount(book, "b", ida);
+    expect(findOrOpenAccount(book, "b", { ...ida, ...other })._id === _id).toBe(isSame);
   });
 });
 
@@ -155,7 +158,7 @@ describe("a transfer", () => {
       name: null,
       iban: null,
       text: "",
-      references: referencesIn(more.text ?? ""),
+      references: extractReferences(more.text ?? ""),
       ...more,
     }) as TransferDoc;
 
@@ -189,7 +192,7 @@ describe("a transfer", () => {
       return {
         buildingId: "b",
         number,
-        reference: referenceOfNumber(number),
+        reference: numberToReference(number),
       } as InvoiceDoc;
     };
     const all = Array.from({ length: 2_000 }, (_, index) => invoiceOf(index + 1));

@@ -1,5 +1,5 @@
 /** Checks whether the account that a bank statement names is the account of a given IBAN. The functions are pure. */
-import { plainIban } from "../basics/iban.ts";
+import { normalizeIban } from "../basics/iban.ts";
 
 /**
  * The layout of the BBAN (the IBAN without its country and check digits) by country. A BBAN consists of some letters of
@@ -49,7 +49,7 @@ export function matchesIban(accountText: string, iban: string): boolean {
       : accountText
   )
     .split("/")
-    .map((part) => plainIban(part.replaceAll(".", "")))
+    .map((part) => normalizeIban(part.replaceAll(".", "")))
     .filter((part) => !/^(?:[A-Z]{3})?$/.test(part));
   // Accept the IBAN without its country code too, because Polish banks write it like that.
   const ibanVariants = [iban, iban.slice(2), bban];

@@ -8,8 +8,8 @@ import { newId } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
-import { plainIban } from "../basics/iban.ts";
-import { referencesIn } from "../basics/reference.ts";
+import { normalizeIban } from "../basics/iban.ts";
+import { extractReferences } from "../basics/reference.ts";
 import type { BankDay } from "./chain.ts";
 import { type ReadingSchema, StatementSchema, TransferSchema } from "./contract.ts";
 import type { HoldReason } from "./holds.ts";
@@ -149,8 +149,8 @@ export function buildTransfers(
       currency,
       name,
       text,
-      iban: iban === null ? null : plainIban(iban),
-      references: referencesIn(text),
+      iban: iban === null ? null : normalizeIban(iban),
+      references: extractReferences(text),
       invoiceId: null,
       version: 1,
       createdAt,

@@ -3,7 +3,7 @@
  * banks use numbered subfields (`?20`, `~32`) that contain SEPA keywords (`SVWZ+`). Dutch and British banks use SWIFT
  * codes (`/NAME/`, `/REMI/`), and Swiss banks use labels in free text (`AUFTRAGGEBER:`). The functions are pure.
  */
-import { isIban, plainIban } from "../basics/iban.ts";
+import { isIban, normalizeIban } from "../basics/iban.ts";
 import { type PaymentDetails, parseBankReference } from "./parsed-statement.ts";
 
 const SEPA_KEYWORD =
@@ -82,7 +82,7 @@ function parseDetailsField(rows: readonly string[]): PaymentDetails {
 }
 
 const findIban = (texts: readonly (string | undefined)[]): string | null =>
-  texts.map((text = "") => plainIban(text)).find(isIban) ?? null;
+  texts.map((text = "") => normalizeIban(text)).find(isIban) ?? null;
 
 const collapseSpaces = (text = ""): string => text.replace(/\s+/g, " ").trim();
 

@@ -1,5 +1,5 @@
 /** Parses MT940 (SWIFT) bank statements. The functions are pure. */
-import { referencesIn } from "../basics/reference.ts";
+import { extractReferences } from "../basics/reference.ts";
 import { throwInvalidFile } from "./errors.ts";
 import { isReturn, parseDetails, parseIdentityDetails } from "./mt940-details.ts";
 import {
@@ -237,7 +237,7 @@ const appendReferences = (text: string, extraTexts: readonly string[]): string =
   [
     text,
     ...extraTexts.filter(
-      (extraText) => referencesIn(extraText).length > 0 && !text.includes(extraText),
+      (extraText) => extractReferences(extraText).length > 0 && !text.includes(extraText),
     ),
   ]
     .join(" ")

@@ -5,7 +5,7 @@
  */
 import type { Tx } from "#backbone";
 import { CHUNK_SIZE } from "#backbone/basics";
-import { findSettings, settingsOf } from "../invoices/repository.ts";
+import { billingSettings, findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { findSameTypeDuplicates } from "./duplicates.ts";
 import { BookedElsewhereError } from "./errors.ts";
@@ -22,7 +22,7 @@ export async function loadNeighbours(
   { _id, iban }: SettingsDoc,
 ): Promise<Neighbour[]> {
   if (iban === null) return [];
-  return settingsOf(tx)
+  return billingSettings(tx)
     .find({ iban, _id: { $ne: _id } }, { projection: { house: 1 } })
     .toArray();
 }

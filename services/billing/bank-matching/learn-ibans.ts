@@ -3,8 +3,8 @@
  * An IBAN that a manager has entered is never removed.
  */
 import { nameKey } from "#shared/text/name-key";
-import { type AccountDoc, changed } from "../payers/account.ts";
-import type { Book } from "../payers/book.ts";
+import { type AccountDoc, withAccountChanges } from "../payers/account.ts";
+import type { AccountBook } from "../payers/book.ts";
 import type { ItemDoc } from "../payers/item.ts";
 import { items, type Writer } from "../payers/repository.ts";
 
@@ -13,7 +13,7 @@ import { items, type Writer } from "../payers/repository.ts";
  * `ibanProof` what the match has proved. The item and its account must already be loaded.
  */
 export function learnIban(
-  { items, accounts, now }: Book,
+  { items, accounts, now }: AccountBook,
   itemId: string,
   isSure: boolean,
 ): void {
@@ -23,7 +23,9 @@ export function learnIban(
   const isNew = isSure && !account.ibans.includes(item.iban);
   items.put({ ...item, ibanProof: isNew ? "first" : isSure ? "further" : "none" });
   if (isNew)
-    accounts.put(changed(account, { ibans: [...account.ibans, item.iban] }, now));
+    accounts.put(
+      withAccountChanges(account, { ibans: [...account.ibans, item.iban] }, now),
+    );
 }
 
 /**
@@ -44,7 +46,7 @@ const hasOtherIbanSource = (
  */
 export async function forgetIban(
   tx: Writer,
-  { items: loadedItems, accounts, now }: Book,
+  { items: loadedItems, accounts, now }: AccountBook,
   item: ItemDoc,
   sender: string | null,
 ): Promise<void> {
@@ -69,7 +71,7 @@ export async function forgetIban(
     return;
   }
   accounts.put(
-    changed(
+    withAccountChanges(
       account,
       { ibans: account.ibans.filter((accountIban) => accountIban !== iban) },
       now,

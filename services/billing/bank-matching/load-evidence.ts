@@ -5,13 +5,13 @@
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { Neighbour } from "../bank-files/shared-account.ts";
-import { type InvoiceDoc, restOf } from "../invoices/model.ts";
+import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
-import type { Book } from "../payers/book.ts";
+import type { AccountBook } from "../payers/book.ts";
 import { isSameName } from "../payers/name-words.ts";
-import { accounts, OWED, type Writer } from "../payers/repository.ts";
-import { REST, type Reading } from "../payers/standing.ts";
+import { accounts, UNPAID_FILTER, type Writer } from "../payers/repository.ts";
+import { OUTSTANDING_EXPRESSION, type ReadContext } from "../payers/standing.ts";
 import type { Evidence } from "./evidence.ts";
 import { sumOpen } from "./matching.ts";
 import type { Mentions } from "./mentions.ts";
@@ -39,7 +39,8 @@ const isClearMatch = (
 ): boolean =>
   mentions?.referencedInvoices.some(
     (invoice) =>
-      restOf(invoice) === amount && (!name || isSameName(name, invoice.buyer.name)),
+      computeOutstanding(invoice) === amount &&
+      (!name || isSameName(name, invoice.buyer.name)),
   ) === true;
 
 const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<AccountDoc[]> =>
@@ -55,16 +56,20 @@ const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<Account
  * invoices of the given accounts whose total is one of `amounts`, even if they are paid.
  */
 function loadInvoicesByAmount(
-  { db, session }: Reading,
+  { db, session }: ReadContext,
   buildingIds: readonly string[],
   accountIds: readonly string[],
   amounts: number[],
 ): Promise<InvoiceAmounts[]> {
   const $or = [
-    { buildingId: { $in: buildingIds }, ...OWED, $expr: { $in: [REST, amounts] } },
+    {
+      buildingId: { $in: buildingIds },
+      ...UNPAID_FILTER,
+      $expr: { $in: [OUTSTANDING_EXPRESSION, amounts] },
+    },
     { accountId: { $in: accountIds }, kind: "invoice", total: { $in: amounts } },
   ];
-  const _id = { accountId: "$accountId", total: "$total", rest: REST };
+  const _id = { accountId: "$accountId", total: "$total", rest: OUTSTANDING_EXPRESSION };
   return invoices(db)
     .aggregate<InvoiceAmounts>(
       [{ $match: { $or } }, { $group: { _id } }, { $replaceWith: "$_id" }],
@@ -79,8 +84,8 @@ function loadInvoicesByAmount(
  * @param buildings all buildings that share the bank account, beginning with the credits' own building
  */
 export async function loadEvidence(
-  tx: Writer & Reading,
-  book: Book,
+  tx: Writer & ReadContext,
+  book: AccountBook,
   buildings: readonly Neighbour[],
   credits: readonly TransferDoc[],
   mentionsById: ReadonlyMap<string, Mentions>,

@@ -7,8 +7,8 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
-import { upToDate } from "../payers/adopt.ts";
-import type { Book } from "../payers/book.ts";
+import { ensureMigrated } from "../payers/adopt.ts";
+import type { AccountBook } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
 import { accounts, type Writer } from "../payers/repository.ts";
 import {
@@ -27,7 +27,7 @@ import { loadQuotedAccounts } from "./quoted-accounts.ts";
  */
 export async function loadMentions(
   tx: Writer,
-  book: Book,
+  book: AccountBook,
   [buildingId, ...neighbourIds]: readonly [buildingId: string, ...neighbourIds: string[]],
   credits: readonly TransferDoc[],
 ): Promise<Map<string, Mentions>> {
@@ -46,7 +46,7 @@ export async function loadMentions(
     foundInvoices.filter(({ reference }) => reference !== null),
     (invoice) => (invoice.buildingId === buildingId ? "ownInvoices" : "otherInvoices"),
   );
-  const currentInvoices = await upToDate(tx, ownInvoices);
+  const currentInvoices = await ensureMigrated(tx, ownInvoices);
   book.invoices.load(currentInvoices);
   const byReference = new Map<string, InvoiceDoc[]>();
   for (const invoice of [...currentInvoices, ...otherInvoices])
@@ -97,7 +97,7 @@ export async function loadMentions(
 
 /**
  * Loads the payer accounts with these IBANs in the other buildings that share the bank account. They are not added to
- * the in-memory `Book`, because it may change whatever it holds.
+ * the in-memory `AccountBook`, because it may change whatever it holds.
  */
 const loadNeighbourAccounts = async (
   tx: Writer,

@@ -4,7 +4,7 @@
  */
 
 import type { TransferDoc } from "../bank-files/model.ts";
-import { daysFrom } from "../basics/days.ts";
+import { countDaysBetween } from "../basics/days.ts";
 import type { Debt } from "../payers/book.ts";
 import {
   filterNearby,
@@ -92,7 +92,7 @@ export function findRecordedCredit(
     parts.some(({ accountId }) => accountId === payment.accountId),
   );
   const closestPayments = nearbyPayments.filter(
-    ({ day }) => Math.abs(daysFrom(day, transfer.day)) <= SAME_PAYMENT_DAYS,
+    ({ day }) => Math.abs(countDaysBetween(day, transfer.day)) <= SAME_PAYMENT_DAYS,
   );
   const samePayment = closestPayments.find(
     (payment) => payment.amount === amount && payment.isTransfer,

@@ -4,7 +4,7 @@
  */
 import { nameKey } from "#shared/text/name-key";
 import type { TransferDoc } from "../bank-files/model.ts";
-import { type InvoiceDoc, restOf } from "../invoices/model.ts";
+import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 
 /**
  * The maximum number of references or invoice numbers that are read from one transfer. It is more than fit into the
@@ -103,7 +103,7 @@ function narrowCandidates(
   const criteria: ((invoice: InvoiceDoc) => boolean)[] = [
     ({ buyer, accountId }) =>
       accountIds.includes(accountId ?? "") || nameKey(name ?? "") === nameKey(buyer.name),
-    (invoice) => restOf(invoice) === amount || invoice.total === amount,
+    (invoice) => computeOutstanding(invoice) === amount || invoice.total === amount,
   ];
   return criteria.reduce(
     (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),

@@ -7,12 +7,12 @@ import { DAY_MS } from "#backbone/basics";
 import type { ExpectedSchema } from "../bank-files/contract.ts";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
-import { dayIn, dayPlus, daysFrom } from "../basics/days.ts";
+import { addDays, countDaysBetween, toLocalDay } from "../basics/days.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { bank } from "../ledger/accounts.ts";
 import { postings } from "../ledger/postings.ts";
-import type { Book } from "../payers/book.ts";
-import { signed } from "../payers/item.ts";
+import type { AccountBook } from "../payers/book.ts";
+import { toSignedAmount } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
 import { items, type Writer } from "../payers/repository.ts";
 import { runs } from "../payouts/repository.ts";
@@ -51,7 +51,7 @@ export function filterNearby(
   payments: readonly RecordedPayment[],
 ): RecordedPayment[] {
   const countDaysApart = ({ day }: RecordedPayment): number =>
-    Math.abs(daysFrom(day, transfer.day));
+    Math.abs(countDaysBetween(day, transfer.day));
   return payments
     .filter(
       (payment) =>
@@ -68,7 +68,7 @@ interface DayRange {
 
 async function loadManualPayments(
   tx: Writer,
-  book: Book,
+  book: AccountBook,
   filter: { buildingId: string; day: DayRange },
   accountIds: readonly string[] | undefined,
 ): Promise<RecordedPayment[]> {
@@ -93,7 +93,7 @@ async function loadManualPayments(
     const { _id: id, accountId, currency, day, side, way } = item;
     const { name, ibans } = book.accounts.get(accountId);
     const kind = side === "credit" ? "receipt" : "repayment";
-    const amount = signed(item);
+    const amount = toSignedAmount(item);
     return {
       id,
       kind,
@@ -132,7 +132,7 @@ async function loadPayoutsAndRefunds(
   const defaults = { accountId: null, name: null, ibans: [], isTransfer: true };
   const payments: RecordedPayment[] = [
     ...foundRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
-      const day = dayIn(createdAt, house.timeZone);
+      const day = toLocalDay(createdAt, house.timeZone);
       const run = { ...defaults, kind: "payout" as const, currency, day };
       const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
         ...run,
@@ -149,7 +149,7 @@ async function loadPayoutsAndRefunds(
       kind: "refund" as const,
       amount,
       currency,
-      day: dayIn(at, house.timeZone),
+      day: toLocalDay(at, house.timeZone),
     })),
   ];
   if (payments.length === 0) return [];
@@ -172,15 +172,15 @@ async function loadPayoutsAndRefunds(
  */
 export async function loadRecordedPayments(
   tx: Writer,
-  book: Book,
+  book: AccountBook,
   settings: SettingsDoc,
   transfers: readonly TransferDoc[],
   accountIds?: readonly string[],
 ): Promise<RecordedPayment[]> {
   const days = transfers.map(({ day }) => day).sort();
   const day = {
-    $gte: dayPlus(days[0] ?? "", -NEARBY_PAYMENT_DAYS),
-    $lte: dayPlus(days.at(-1) ?? "", NEARBY_PAYMENT_DAYS),
+    $gte: addDays(days[0] ?? "", -NEARBY_PAYMENT_DAYS),
+    $lte: addDays(days.at(-1) ?? "", NEARBY_PAYMENT_DAYS),
   };
   return [
     ...(await loadManualPayments(

@@ -15,11 +15,17 @@ import {
   type Neighbour,
   sumBookedAmounts,
 } from "../bank-files/shared-account.ts";
-import { invoices, settingsOf } from "../invoices/repository.ts";
+import { billingSettings, invoices } from "../invoices/repository.ts";
 import { inTransaction } from "../ledger/migration-transaction.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { isSameName } from "../payers/name-words.ts";
-import { accounts, IS_OPEN, items, OWED, type Writer } from "../payers/repository.ts";
+import {
+  accounts,
+  items,
+  OPEN_ITEM_FILTER,
+  UNPAID_FILTER,
+  type Writer,
+} from "../payers/repository.ts";
 
 interface SharedAccount {
   buildings: readonly Neighbour[];
@@ -30,7 +36,7 @@ export async function settleSharedEntries(
   db: Db,
   logger: Pick<Logger, "info">,
 ): Promise<void> {
-  const allSettings = await settingsOf(db)
+  const allSettings = await billingSettings(db)
     .find({ iban: { $gt: "" } }, { projection: { iban: 1, house: 1 } })
     .toArray();
   let changedCount = 0;
@@ -156,7 +162,7 @@ async function findLikelierBuilding(
   );
   const matchingInvoice = await invoices(tx).findOne({
     buildingId: { $in: buildings.flatMap(({ _id }) => (_id === buildingId ? [] : _id)) },
-    ...OWED,
+    ...UNPAID_FILTER,
     $or: [{ reference }, { accountId: { $in: senders.map(({ _id }) => _id) }, total }],
   });
   if (!matchingInvoice || references.includes(matchingInvoice.reference ?? ""))
@@ -164,6 +170,6 @@ async function findLikelierBuilding(
   const accountId = { $in: parts.map((part) => part.accountId) };
   const belongsHere =
     (await invoices(tx).findOne({ accountId, kind: "invoice", total })) &&
-    !(await items(tx).findOne({ accountId, side: "credit", ...IS_OPEN }));
+    !(await items(tx).findOne({ accountId, side: "credit", ...OPEN_ITEM_FILTER }));
   return belongsHere ? undefined : matchingInvoice.buildingId;
 }

@@ -8,10 +8,10 @@ import type { SuggestionsSchema } from "../bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../bank-files/model.ts";
 import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { Book } from "../payers/book.ts";
+import { AccountBook } from "../payers/book.ts";
 import { splitName } from "../payers/name-words.ts";
-import { accounts, OWED } from "../payers/repository.ts";
-import { standingsOf } from "../payers/standing.ts";
+import { accounts, UNPAID_FILTER } from "../payers/repository.ts";
+import { loadAccountTotals } from "../payers/standing.ts";
 import { listPossibleNumbers, listReferences } from "./mentions.ts";
 import { filterNearby, loadRecordedPayments } from "./recorded-payments.ts";
 import { suggestReturns } from "./returns.ts";
@@ -35,7 +35,7 @@ async function suggestAccounts(
   const payerAccounts = await accounts(tx)
     .find({ buildingId }, { projection: { name: 1, ibans: 1, unitIds: 1 } })
     .toArray();
-  const standings = await standingsOf(tx, { buildingId });
+  const standings = await loadAccountTotals(tx, { buildingId });
   // Sort the oldest invoice first, because monthly fees have equal amounts, and a payment is usually meant for the
   // oldest of them.
   const options = {
@@ -50,7 +50,7 @@ async function suggestAccounts(
   const [mentionedInvoices, sameAmountInvoices] = [
     await invoices(tx).find({ buildingId, $or: mentionFilters }, options).toArray(),
     await invoices(tx)
-      .find({ buildingId, currency, ...OWED, $expr: hasEqualRest }, options)
+      .find({ buildingId, currency, ...UNPAID_FILTER, $expr: hasEqualRest }, options)
       .toArray(),
   ].map((invoiceList) => Map.groupBy(invoiceList, ({ accountId }) => accountId));
   const balanceByAccount = new Map(
@@ -102,9 +102,12 @@ export async function loadSuggestions(
 ): Promise<Suggestions> {
   const { amount, buildingId } = transfer;
   const settings = await findSettings(tx, buildingId);
-  const recordedPayments = await loadRecordedPayments(tx, new Book(tx.now), settings, [
-    transfer,
-  ]);
+  const recordedPayments = await loadRecordedPayments(
+    tx,
+    new AccountBook(tx.now),
+    settings,
+    [transfer],
+  );
   const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
   const neighbours = await loadNeighbours(tx, settings);
   const unbookedAmount = (await loadUnbookedAmounts(tx, neighbours, [transfer]))(

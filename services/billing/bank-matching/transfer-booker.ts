@@ -14,17 +14,17 @@ import { isBankDebit, pairJob } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
-import { receivableOf } from "../payers/account.ts";
-import { upToDate } from "../payers/adopt.ts";
-import { Book, Shelf } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
-import { type ItemDoc, netOf, newItem, signed } from "../payers/item.ts";
+import { getReceivableAccount } from "../payers/account.ts";
+import { ensureMigrated } from "../payers/adopt.ts";
+import { AccountBook, DocumentCache } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
+import { getNetAmount, type ItemDoc, newItem, toSignedAmount } from "../payers/item.ts";
 import {
   loadAccounts,
   loadAllocations,
   loadInto,
   loadItems,
-  replacing,
+  toReplaceOperation,
 } from "../payers/load.ts";
 import { restoreReceipts, reverseReceipts } from "../payers/receipts.ts";
 import {
@@ -50,8 +50,8 @@ const UNDECIDED_FIELDS = {
  * entries together.
  */
 export class TransferBooker {
-  readonly book: Book;
-  readonly transfers = new Shelf<TransferDoc>();
+  readonly book: AccountBook;
+  readonly transfers = new DocumentCache<TransferDoc>();
   readonly #tx: Tx<"billing">;
   readonly #arrivalEntries: Entry[] = [];
   /** For each changed transfer, by id, how much of its amount was booked before the first change. */
@@ -68,7 +68,7 @@ export class TransferBooker {
 
   constructor(tx: Tx<"billing">) {
     this.#tx = tx;
-    this.book = new Book(tx.now);
+    this.book = new AccountBook(tx.now);
   }
 
   static async release(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
@@ -170,7 +170,7 @@ export class TransferBooker {
       const posting = {
         what,
         ...this.#describePayer(item),
-        amount: signed(item),
+        amount: toSignedAmount(item),
         part,
       } as const;
       this.#decisions.push({ transfer, posting, itemId: item._id });
@@ -297,7 +297,7 @@ export class TransferBooker {
   async save(): Promise<void> {
     const { book, transfers: loadedTransfers } = this;
     await this.#updateOtherBuildings();
-    await closeBook(this.#tx, book);
+    await commitBook(this.#tx, book);
     const allocationsByItem = Map.groupBy(
       book.allocations.all.filter(
         ({ target, amount }) => amount > 0 && target.type === "invoice",
@@ -316,7 +316,7 @@ export class TransferBooker {
       return buildDecisionEntry(transfer, { subject: invoice?.subject, ...posting });
     });
     if (loadedTransfers.changed.length === 0) return;
-    await transfers(this.#tx).bulkWrite(loadedTransfers.changed.map(replacing));
+    await transfers(this.#tx).bulkWrite(loadedTransfers.changed.map(toReplaceOperation));
     const allEntries = [...this.#arrivalEntries, ...entries];
     await postEntries(this.#tx, allEntries);
     const releasedDebits = this.#decisions.filter(
@@ -422,11 +422,11 @@ export class TransferBooker {
     const { invoiceId, parts, status } = this.transfers.get(transferId);
     if (status !== "matched") return [];
     if (invoiceId && !parts) {
-      await upToDate(tx, await invoices(tx).find({ _id: invoiceId }).toArray());
+      await ensureMigrated(tx, await invoices(tx).find({ _id: invoiceId }).toArray());
     }
     await loadItems(tx, book, { transferId });
     const items = book.items.all.filter(
-      (item) => item.transferId === transferId && netOf(item) > 0,
+      (item) => item.transferId === transferId && getNetAmount(item) > 0,
     );
     await loadAccounts(
       tx,
@@ -455,7 +455,7 @@ export class TransferBooker {
     const posting = {
       what,
       ...this.#describePayer(item),
-      amount: -signed(item),
+      amount: -toSignedAmount(item),
       part: index,
       subject,
     };
@@ -467,6 +467,6 @@ export class TransferBooker {
     name: string;
   } {
     const payer = this.book.accounts.get(accountId);
-    return { account: receivableOf(payer), name: payer.name };
+    return { account: getReceivableAccount(payer), name: payer.name };
   }
 }

@@ -1,4 +1,7 @@
-/** Tells the building's audit log of a manager's correction or other step. The reason stays in billing, because it may name people. */
+/**
+ * Publishes a manager's action, such as a correction, for the building's audit log. The event leaves out the reason
+ * that the manager gave, because the reason may name people.
+ */
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 

@@ -1,35 +1,35 @@
-/** Payment terms and reminders count days of the building's calendar. Pure. */
+/** Helpers for calendar days. Payment terms and reminders count days in the building's time zone. Pure. */
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
 
-const dayAfter = (time: Date, days: number, zone: string): DateTime =>
+const addDaysInZone = (time: Date, days: number, zone: string): DateTime =>
   DateTime.fromJSDate(time, { zone }).plus({ days });
 
 export const endOfDay = (day: string, timeZone: string): Date =>
   DateTime.fromISO(day, { zone: timeZone }).endOf("day").toJSDate();
 
 export const endOfDayAfter = (time: Date, days: number, zone: string): Date =>
-  dayAfter(time, days, zone).endOf("day").toJSDate();
+  addDaysInZone(time, days, zone).endOf("day").toJSDate();
 
-/** 09:00, so that nobody is written to at midnight. */
+/** Returns 09:00 on the day that is `days` days after `time`, so that no message is sent at midnight. */
 export const morningAfter = (time: Date, days: number, zone: string): Date =>
-  dayAfter(time, days, zone).set({ hour: 9 }).startOf("hour").toJSDate();
+  addDaysInZone(time, days, zone).set({ hour: 9 }).startOf("hour").toJSDate();
 
-/** As 2026-01-31. */
-export const dayIn = (time: Date, zone: string): string =>
+/** Returns the date of `time` in the given time zone, such as `2026-01-31`. */
+export const toLocalDay = (time: Date, zone: string): string =>
   DateTime.fromJSDate(time, { zone }).toFormat("yyyy-MM-dd");
 
-export const dayPlus = (day: string, days: number): string =>
+export const addDays = (day: string, days: number): string =>
   DateTime.fromISO(day, { zone: "utc" }).plus({ days }).toFormat("yyyy-MM-dd");
 
-/** A filter for the days before and after one. */
-export const daysAround = (day: string, days: number) => ({
-  $gte: dayPlus(day, -days),
-  $lte: dayPlus(day, days),
+/** Returns a MongoDB condition that matches the dates at most `days` days before or after `day`. */
+export const buildDayRangeFilter = (day: string, days: number) => ({
+  $gte: addDays(day, -days),
+  $lte: addDays(day, days),
 });
 
-/** Below 0 if `to` is earlier. */
-export const daysFrom = (from: string, to: string): number =>
+/** Returns the number of days from `from` to `to`, which is negative if `to` is earlier. */
+export const countDaysBetween = (from: string, to: string): number =>
   (Date.parse(to) - Date.parse(from)) / DAY_MS;
 
-export const dayOf = (at: Date): string => at.toISOString().slice(0, 10);
+export const toUtcDay = (time: Date): string => time.toISOString().slice(0, 10);

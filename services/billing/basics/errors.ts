@@ -9,7 +9,8 @@ export const DayAheadError = invalid(
 
 export const DayImplausibleError = invalid(
   "DAY_IMPLAUSIBLE",
-  (_path: string, day: string, first: number, last: number) =>
-    `Check the year of ${day}: it must be between ${first} and ${last}.`,
-  (path, _day, first, last) => at(path, `must be in the years ${first} to ${last}`),
+  (_path: string, day: string, firstYear: number, lastYear: number) =>
+    `Check the year of ${day}: it must be between ${firstYear} and ${lastYear}.`,
+  (path, _day, firstYear, lastYear) =>
+    at(path, `must be in the years ${firstYear} to ${lastYear}`),
 );

@@ -1,43 +1,54 @@
-/** Refuses days that can only be slips of the hand, such as the year 0226. Pure. */
+/** Rejects dates that can only be typing mistakes, such as a date in the year 0226. Pure. */
 import { DayImplausibleError } from "./errors.ts";
 
-const YEARS_BACK = 30;
-const YEARS_AHEAD = 5;
-/** Somebody may have owned a flat for a lifetime. */
-const FIRST_YEAR_OF_TERMS = 1900;
-const LAST_YEAR = 9999;
+const MAX_YEARS_BACK = 30;
+const MAX_YEARS_AHEAD = 5;
+/**
+ * The earliest year in which a plan or an ownership may begin. It is early because somebody may have owned a unit for a
+ * lifetime.
+ */
+const MIN_TERM_YEAR = 1900;
+const MAX_TERM_YEAR = 9999;
 
-type Years = readonly [first: number, last: number];
+type YearRange = readonly [first: number, last: number];
 
-/** The years in which money can move or fall due. */
-export const plausibleYears = (now: Date): Years => [
-  now.getUTCFullYear() - YEARS_BACK,
-  now.getUTCFullYear() + YEARS_AHEAD,
+/** Returns the range of years that is accepted for the date of a payment or for a due date. */
+export const plausibleYears = (now: Date): YearRange => [
+  now.getUTCFullYear() - MAX_YEARS_BACK,
+  now.getUTCFullYear() + MAX_YEARS_AHEAD,
 ];
 
-function isWithin(day: string, [first, last]: Years): boolean {
+function isInYearRange(day: string, [firstYear, lastYear]: YearRange): boolean {
   const year = Number.parseInt(day, 10);
-  return year >= first && year <= last;
+  return year >= firstYear && year <= lastYear;
 }
 
-function check(path: string, day: string, years: Years): void {
-  if (!isWithin(day, years)) throw new DayImplausibleError(path, day, ...years);
+function checkYear(path: string, day: string, years: YearRange): void {
+  if (!isInYearRange(day, years)) throw new DayImplausibleError(path, day, ...years);
 }
 
 export const isPlausibleDay = (day: string, now: Date): boolean =>
-  isWithin(day, plausibleYears(now));
+  isInYearRange(day, plausibleYears(now));
 
-/** @param day or a period, such as 2026-Q1 @throws DayImplausibleError */
+/**
+ * Checks that a date is in one of the accepted years around `now`.
+ * @param day a date, or a period such as 2026-Q1
+ * @throws DayImplausibleError
+ */
 export const checkPlausibleDay = (path: string, day: string, now: Date): void =>
-  check(path, day, plausibleYears(now));
+  checkYear(path, day, plausibleYears(now));
 
-/** A plan or an ownership may have begun long ago, and a distant end means "until further notice". @throws DayImplausibleError */
+/**
+ * Checks the first and last day of a plan or an ownership. The limits are wide, because a term may have begun long ago,
+ * and people enter a distant last day to mean "until further notice".
+ * @throws DayImplausibleError
+ */
 export function checkPlausibleTerm(
   path: string,
   { from, to }: { from?: string | null; to?: string | null },
   now: Date,
 ): void {
-  const [, last] = plausibleYears(now);
-  if (from) check(`${path}/from`, from, [FIRST_YEAR_OF_TERMS, last]);
-  if (to) check(`${path}/to`, to, [FIRST_YEAR_OF_TERMS, LAST_YEAR]);
+  const [, lastYear] = plausibleYears(now);
+  if (from) checkYear(`${path}/from`, from, [MIN_TERM_YEAR, lastYear]);
+  if (to) checkYear(`${path}/to`, to, [MIN_TERM_YEAR, MAX_TERM_YEAR]);
 }

@@ -3,7 +3,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
-import { dayOf } from "../basics/days.ts";
+import { toUtcDay } from "../basics/days.ts";
 import type { ProviderName } from "./model.ts";
 import type { Notice } from "./provider.ts";
 
@@ -60,7 +60,7 @@ export async function countRefusal(
   why: string,
   now: Date,
 ): Promise<void> {
-  const day = dayOf(now);
+  const day = toUtcDay(now);
   const update = { $inc: { count: 1 }, $set: { at: now }, $setOnInsert: { day, why } };
   await refusals(db).updateOne({ _id: `${provider}/${why}/${day}` }, update, {
     upsert: true,
@@ -72,7 +72,7 @@ export async function refusalsOf(
   now: Date,
 ): Promise<{ status: string; count: number }[]> {
   const today = await refusals(db)
-    .find({ day: dayOf(now) })
+    .find({ day: toUtcDay(now) })
     .toArray();
   return today.map(({ why, count }) => ({ status: `refused: ${why}`, count }));
 }

@@ -6,13 +6,13 @@ import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import { InvoiceComingError } from "../invoices/errors.ts";
-import { type InvoiceDoc, receive, restOf } from "../invoices/model.ts";
+import { applyPayment, computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
-import type { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
-import { bookOf } from "../payers/open.ts";
+import type { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
+import { loadBookWithInvoice } from "../payers/open.ts";
 import { invoiceJob, sourceOfPayment } from "./invoice-payment.ts";
 import { addReturn, loadCard } from "./payer-items.ts";
 
@@ -41,7 +41,7 @@ export const creditJob = (payment: PaymentDoc, { _id: refundId, amount }: Refund
  */
 async function takeRefund(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   invoice: InvoiceDoc,
   { refundId, paymentId, amount }: RefundJob,
 ): Promise<number> {
@@ -49,8 +49,8 @@ async function takeRefund(
   const { receipt } = await loadCard(tx, book, paymentId);
   // The first payment of a provider's sale is on no account.
   if (soldBy && !receipt) {
-    book.invoices.put(receive(invoice, -amount, tx.now));
-    const tooMuch = Math.max(0, -restOf(invoice));
+    book.invoices.put(applyPayment(invoice, -amount, tx.now));
+    const tooMuch = Math.max(0, -computeOutstanding(invoice));
     return Math.min(Math.max(0, amount - tooMuch), total - credited);
   }
   const taken = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
@@ -88,10 +88,10 @@ async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
   }
   if (stored.refundIds?.includes(refundId)) return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
-  const { book, invoice } = await bookOf(tx, stored);
+  const { book, invoice } = await loadBookWithInvoice(tx, stored);
   const back = await takeRefund(tx, book, invoice, job);
   if (back > 0) book.credit(invoice._id, back);
-  await closeBook(tx, book);
+  await commitBook(tx, book);
   if (back === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = invoiceWords(invoice.language).refund;

@@ -3,13 +3,13 @@ import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#b
 import { newId } from "#backbone/basics";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
-import { knownSettings } from "../invoices/load-settings.ts";
-import { type InvoiceDoc, newDraft, receive } from "../invoices/model.ts";
+import { loadOrCreateSettings } from "../invoices/load-settings.ts";
+import { applyPayment, type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
-import { stillOwed } from "../payers/sales.ts";
+import { loadUnpaidReturnAmount } from "../payers/sales.ts";
 import { reopenAsReturned } from "./payer-items.ts";
 import { linesOf, type Sale, saleOfBooking, saleOfJob } from "./sale.ts";
 
@@ -47,7 +47,7 @@ export const invoicePayment: JobKind<"billing", PaymentJob> = {
     const { db } = tools.store;
     const payment = await payments(db).findOne({ _id: paymentId });
     if (!payment) return async () => {};
-    const settings = await knownSettings(
+    const settings = await loadOrCreateSettings(
       { db, call: tools.call, now: tools.deps.clock() },
       payment.buildingId,
     );
@@ -94,8 +94,9 @@ async function issuePaid(
     },
     tx.now,
   );
-  const kept = left - (payment.returnedAmount ? await stillOwed(tx, paymentId) : 0);
-  const settle = (invoice: InvoiceDoc) => receive(invoice, kept, tx.now);
+  const kept =
+    left - (payment.returnedAmount ? await loadUnpaidReturnAmount(tx, paymentId) : 0);
+  const settle = (invoice: InvoiceDoc) => applyPayment(invoice, kept, tx.now);
   const [issued] = await issueAll(tx, {
     settings,
     kind: "invoice",

@@ -1,7 +1,7 @@
 /** Names an account that a returned payment has opened. A transaction can't ask who the payer is. */
 import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
-import { changed } from "../payers/account.ts";
-import { replacing } from "../payers/load.ts";
+import { withAccountChanges } from "../payers/account.ts";
+import { toReplaceOperation } from "../payers/load.ts";
 import { accounts } from "../payers/repository.ts";
 
 const KIND = "name-account";
@@ -31,7 +31,9 @@ export const nameAccount: JobKind<"billing", Data> = {
         name: placeholder,
       });
       if (account && name)
-        await accounts(tx).bulkWrite([replacing(changed(account, { name }, tx.now))]);
+        await accounts(tx).bulkWrite([
+          toReplaceOperation(withAccountChanges(account, { name }, tx.now)),
+        ]);
     };
   },
   ...untilDone,

@@ -2,23 +2,23 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { invoices, settingsOf } from "../invoices/repository.ts";
-import { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
-import { accountOf, loadPayers } from "../payers/find.ts";
+import { billingSettings, invoices } from "../invoices/repository.ts";
+import { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
+import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
 import { type ItemDoc, newItem } from "../payers/item.ts";
 import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
-import { bookOf } from "../payers/open.ts";
+import { loadBookWithInvoice } from "../payers/open.ts";
 import { accounts } from "../payers/repository.ts";
-import { debtsOf } from "../payers/sales.ts";
+import { loadInvoiceDebts } from "../payers/sales.ts";
 import { nameJob } from "./name-account.ts";
 
 const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
-  settingsOf(tx).findOne({ _id: buildingId });
+  billingSettings(tx).findOne({ _id: buildingId });
 
 const invoiceOf = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
   invoices(tx).findOne(
@@ -30,8 +30,8 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
   const { _id, buildingId, currency, amount, paidAt } = payment;
   const stored = await invoiceOf(tx, payment);
   if (!stored) return;
-  const { book, invoice } = await bookOf(tx, stored);
-  const { accountId: charged, debtIds } = await debtsOf(tx, book, invoice);
+  const { book, invoice } = await loadBookWithInvoice(tx, stored);
+  const { accountId: charged, debtIds } = await loadInvoiceDebts(tx, book, invoice);
   if (!charged) return;
   // The login may have lost the invoice's account while the payment was under way.
   const [own] = !book.accounts.get(charged).ledgers.includes(payment.account)
@@ -42,16 +42,16 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
     : [];
   const accountId = own?._id ?? charged;
   const timeZone = (await loadSettings(tx, payment))?.house.timeZone ?? "UTC";
-  const day = dayIn(paidAt ?? tx.now, timeZone);
+  const day = toLocalDay(paidAt ?? tx.now, timeZone);
   const about = { buildingId, accountId, currency, amount, day };
   book.add(newItem({ _id, way: "card", paymentId: _id, ...about }, tx.now), debtIds);
-  await closeBook(tx, book);
+  await commitBook(tx, book);
 }
 
 /** Loads a payment's receipt and its returns, with their allocations. */
 export async function loadCard(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   paymentId: string,
 ): Promise<{ receipt: ItemDoc | undefined; returns: ItemDoc[] }> {
   const found = await loadItems(tx, book, { paymentId });
@@ -72,7 +72,7 @@ export async function loadCard(
  */
 export async function addReturn(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   payment: PaymentDoc,
   amount: number,
 ): Promise<void> {
@@ -84,10 +84,10 @@ export async function addReturn(
     (await invoiceOf(tx, payment))?.buyer ?? {};
   const payer = { payerId, ledger, name, address, email: null, unitId: null };
   await loadPayers(tx, book, buildingId, [payer]);
-  const { _id: accountId, name: known } = accountOf(book, buildingId, payer);
+  const { _id: accountId, name: known } = findOrOpenAccount(book, buildingId, payer);
   if (payerId && known === placeholder)
     await tx.schedule(nameJob({ accountId, userId: payerId, placeholder }));
-  const day = dayIn(tx.now, settings?.house.timeZone ?? "UTC");
+  const day = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
   const about = { buildingId, accountId, currency, amount, day, paymentId };
   book.add(
     newItem(
@@ -103,11 +103,11 @@ export async function reopenAsReturned(
   invoice: InvoiceDoc,
   paymentId: string,
 ): Promise<void> {
-  const { book } = await bookOf(tx, invoice);
+  const { book } = await loadBookWithInvoice(tx, invoice);
   const { receipt, returns } = await loadCard(tx, book, paymentId);
   if (!receipt) return;
   for (const { _id } of returns) book.takeBack(receipt._id, book.takeBack(_id));
-  await closeBook(tx, book);
+  await commitBook(tx, book);
 }
 
 /** @param amount below 0 if returned money has come back */
@@ -117,7 +117,9 @@ export async function returnCard(
   amount: number,
 ): Promise<void> {
   const stored = await invoiceOf(tx, payment);
-  const book = stored ? (await bookOf(tx, stored)).book : new Book(tx.now);
+  const book = stored
+    ? (await loadBookWithInvoice(tx, stored)).book
+    : new AccountBook(tx.now);
   const { receipt, returns } = await loadCard(tx, book, payment._id);
   if (amount > 0) {
     const taken = receipt ? book.takeBack(receipt._id, amount, stored?._id) : 0;
@@ -128,5 +130,5 @@ export async function returnCard(
     if (receipt && book.restore(receipt._id, left) > 0 && stored)
       book.allocate(receipt._id, stored._id);
   }
-  await closeBook(tx, book);
+  await commitBook(tx, book);
 }

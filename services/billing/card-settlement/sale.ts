@@ -1,11 +1,11 @@
 /** Describes a sale for its invoice: the building sells bookings, and service providers sell their work. Pure. */
 import { DateTime } from "luxon";
 import type { ResultOf } from "#shared/contract";
-import { split } from "../basics/money.ts";
-import type { Content, Line } from "../invoices/model.ts";
+import { splitByWeights } from "../basics/money.ts";
+import type { DraftContent, Line } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { residentOf, type SettingsDoc, sellerOf } from "../invoices/settings.ts";
-import { type TaxCategory, WHOLE } from "../invoices/tax.ts";
+import { type SettingsDoc, toResidentBuyer, toSeller } from "../invoices/settings.ts";
+import { QUANTITY_ONE, type TaxCategory } from "../invoices/tax.ts";
 
 interface Sold {
   text: string;
@@ -15,7 +15,7 @@ interface Sold {
 }
 
 export interface Sale
-  extends Pick<Content, "seller" | "buyer" | "soldBy" | "period" | "note"> {
+  extends Pick<DraftContent, "seller" | "buyer" | "soldBy" | "period" | "note"> {
   lines: readonly Sold[];
 }
 
@@ -35,8 +35,8 @@ export function saleOfBooking(
   const last = end.hasSame(start, "day") ? DateTime.TIME_SIMPLE : DateTime.DATETIME_MED;
   const hours = `${start.toLocaleString(DateTime.DATETIME_MED)} – ${end.toLocaleString(last)}`;
   return {
-    seller: sellerOf(settings),
-    buyer: residentOf(settings, payer),
+    seller: toSeller(settings),
+    buyer: toResidentBuyer(settings, payer),
     lines: [{ text: `${resourceName}, ${hours}`, amount, taxRate, taxCategory }],
   };
 }
@@ -50,7 +50,7 @@ export function saleOfJob(
   const words = invoiceWords(settings.language);
   const { providerId, userId, ...party } = seller;
   const name = party.name || words.formerProvider;
-  const { iban: _, ...house } = sellerOf(settings);
+  const { iban: _, ...house } = toSeller(settings);
   const isTaxed = lines.some(({ taxRate }) => taxRate > 0);
   // A line without tax is exempt (E) if the seller is liable for tax, and otherwise out of scope (O).
   const untaxed = isTaxed || party.taxId !== null ? "E" : "O";
@@ -58,7 +58,7 @@ export function saleOfJob(
     DateTime.fromISO(time, { zone: settings.house.timeZone }).toFormat("yyyy-MM-dd");
   return {
     seller: { ...party, name, iban: null },
-    buyer: isForHouse ? house : residentOf(settings, payer),
+    buyer: isForHouse ? house : toResidentBuyer(settings, payer),
     soldBy: { providerId, userId },
     period: { from: day(from), to: day(to) },
     note: words.onBehalf({ house: house.name, provider: name }),
@@ -72,13 +72,13 @@ export function saleOfJob(
 
 /** @param amount the total after refunds, which is split proportionally over the lines */
 export function linesOf({ lines }: Pick<Sale, "lines">, amount: number): Line[] {
-  const parts = split(
+  const parts = splitByWeights(
     amount,
     lines.map((line) => line.amount),
   );
   return lines.map(({ text, taxRate, taxCategory }, index) => ({
     text,
-    quantity: WHOLE,
+    quantity: QUANTITY_ONE,
     unitPrice: parts[index] ?? 0,
     taxRate,
     taxCategory,

@@ -5,15 +5,20 @@
 import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { sumAmounts } from "../bank-files/parsed-statement.ts";
-import { without } from "../house-fees/calendar.ts";
-import { type Comparison, compareRun } from "../house-fees/compare-run.ts";
+import { subtractSpans } from "../house-fees/calendar.ts";
+import { compareRun, type RunComparison } from "../house-fees/compare-run.ts";
 import { checkPayers } from "../house-fees/differences.ts";
 import { listPeriods } from "../house-fees/open-periods.ts";
 import { pricePeriod } from "../house-fees/plan.ts";
-import { loadReplaced, plans, runs, standingIn } from "../house-fees/repository.ts";
-import type { Standing } from "../house-fees/unit-history.ts";
-import { occupancyOf } from "../house-fees/units.ts";
-import type { Asking } from "../invoices/load-settings.ts";
+import {
+  loadActiveInvoices,
+  loadReplacedInvoices,
+  plans,
+  runs,
+} from "../house-fees/repository.ts";
+import type { FeeInvoice } from "../house-fees/unit-history.ts";
+import { loadOccupancy } from "../house-fees/units.ts";
+import type { LoadContext } from "../invoices/load-settings.ts";
 import { invoices } from "../invoices/repository.ts";
 import { type Calendar, toLocalDay } from "../ledger/calendar.ts";
 import { readCalendar } from "../ledger/periods.ts";
@@ -29,7 +34,7 @@ type UnchargedFees = PeriodCheck["unchargedFees"];
  * Compares a period's invoices with its fee plan.
  * @returns null if the plan's fees can't be calculated, for example because a unit has no area
  */
-function tryToCompare(...args: Parameters<typeof compareRun>): Comparison | null {
+function tryToCompare(...args: Parameters<typeof compareRun>): RunComparison | null {
   try {
     return compareRun(...args);
   } catch (error) {
@@ -39,8 +44,8 @@ function tryToCompare(...args: Parameters<typeof compareRun>): Comparison | null
 }
 
 function sumMissing(
-  comparison: Comparison | null,
-  issuedInvoices: readonly Standing[],
+  comparison: RunComparison | null,
+  issuedInvoices: readonly FeeInvoice[],
 ): Pick<UnchargedFees[number], "amount" | "withoutPayer"> {
   if (!comparison) return { amount: null };
   const { missing, open, openDays, priceOf } = comparison;
@@ -49,7 +54,7 @@ function sumMissing(
     .flatMap((unit) =>
       (openDays.get(unit.unitId) ?? [])
         .flatMap((days) =>
-          without(
+          subtractSpans(
             days,
             invoicesByUnit.get(unit.unitId)?.map(({ period }) => period) ?? [],
           ),
@@ -90,14 +95,14 @@ async function findDraftedImports(
     }));
 }
 
-const isIssued = ({ number }: Standing): boolean => number !== null;
+const isIssued = ({ number }: FeeInvoice): boolean => number !== null;
 
 /**
  * Finds the fees up to the day `until` that are not issued, or that were issued with a wrong amount or payer. Call it
  * outside a transaction, because it calls another service.
  */
 export async function checkFees(
-  { db, call }: Asking,
+  { db, call }: LoadContext,
   buildingId: string,
   until: string,
 ): Promise<FeeCheck> {
@@ -107,8 +112,8 @@ export async function checkFees(
   const chargePlans = await plans(db).find({ buildingId }).toArray();
   if (chargePlans.length === 0)
     return { unchargedFees, mispricedFees, feeCorrections: 0 };
-  const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
-  const hasOpenDay = ({ period: { from, to } }: Standing): boolean =>
+  const occupancy = await loadOccupancy(call, db, buildingId, calendar.timeZone);
+  const hasOpenDay = ({ period: { from, to } }: FeeInvoice): boolean =>
     from <= until && to > (calendar.closedUntil ?? "");
   let feeCorrections = 0;
   for (const plan of chargePlans) {
@@ -119,13 +124,15 @@ export async function checkFees(
     const recentPeriods = listPeriods({ ...plan, to: null }, calendar, until);
     for (const period of new Set([...duePeriods, ...recentPeriods])) {
       const run = await runs(db).findOne({ planId, period });
-      const issuedInvoices = (await standingIn(invoices(db), run)).filter(isIssued);
+      const issuedInvoices = (await loadActiveInvoices(invoices(db), run)).filter(
+        isIssued,
+      );
       feeCorrections += checkPayers(
         pricePeriod(plan, period, units, issuedInvoices),
         issuedInvoices.filter(hasOpenDay),
       ).filter(({ isWrong }) => isWrong).length;
       if (!duePeriods.includes(period)) continue;
-      const replaced = await loadReplaced(invoices(db), run);
+      const replaced = await loadReplacedInvoices(invoices(db), run);
       const comparison = tryToCompare({ plan, period, units }, issuedInvoices, replaced);
       const missing = sumMissing(comparison, issuedInvoices);
       if (missing.amount !== 0)

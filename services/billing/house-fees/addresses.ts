@@ -1,45 +1,46 @@
 /**
- * Finds the e-mail address of a payer without a login, by their record or the name on the invoice, else on their account.
- * Invoices keep no copy of it, so a corrected address counts at once, and an erased one is gone.
+ * Finds the e-mail address of a payer without a user account. It looks among the unit's payers and on the contact list,
+ * by the payer's id or name, and then on the payer account. Invoices store no e-mail address, so correcting or erasing
+ * an address takes effect immediately.
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { accounts } from "../payers/repository.ts";
-import { listEntered } from "./entered-holders.ts";
+import { listEnteredHolders } from "./entered-holders.ts";
 import { feeUnits } from "./repository.ts";
 
-type Charged = Pick<InvoiceDoc, "unitId" | "buyer" | "accountId">;
-type AddressOf = (invoice: Charged) => string | undefined;
-interface Tools {
+type AddressedInvoice = Pick<InvoiceDoc, "unitId" | "buyer" | "accountId">;
+type EmailLookup = (invoice: AddressedInvoice) => string | undefined;
+interface LookupContext {
   db: Db;
   call: Call;
 }
 
-export async function addressBook(
-  tools: Tools,
+export async function loadEmailLookup(
+  context: LookupContext,
   buildingId: string,
-  charged: readonly Charged[],
-): Promise<AddressOf> {
-  const _id = { $in: charged.flatMap(({ accountId }) => accountId ?? []) };
-  const found = await accounts(tools.db)
+  invoices: readonly AddressedInvoice[],
+): Promise<EmailLookup> {
+  const _id = { $in: invoices.flatMap(({ accountId }) => accountId ?? []) };
+  const payerAccounts = await accounts(context.db)
     .find({ _id }, { projection: { email: 1, recordIds: 1 } })
     .toArray();
-  const byId = new Map(found.map((account) => [account._id, account]));
-  const listed = await listedAddresses(tools, buildingId, charged);
+  const byId = new Map(payerAccounts.map((account) => [account._id, account]));
+  const findListedEmail = await loadListedEmails(context, buildingId, invoices);
   return (invoice) => {
     const { email, recordIds = [] } = byId.get(invoice.accountId ?? "") ?? {};
-    return listed(invoice, recordIds) ?? email ?? undefined;
+    return findListedEmail(invoice, recordIds) ?? email ?? undefined;
   };
 }
 
-async function listedAddresses(
-  { db, call }: Tools,
+async function loadListedEmails(
+  { db, call }: LookupContext,
   buildingId: string,
-  charged: readonly Charged[],
-): Promise<(invoice: Charged, recordIds: string[]) => string | undefined> {
-  const unitIds = [...new Set(charged.flatMap(({ unitId }) => unitId ?? []))];
+  invoices: readonly AddressedInvoice[],
+): Promise<(invoice: AddressedInvoice, recordIds: string[]) => string | undefined> {
+  const unitIds = [...new Set(invoices.flatMap(({ unitId }) => unitId ?? []))];
   if (unitIds.length === 0) return () => undefined;
   const [units, { people }] = await Promise.all([
     feeUnits(db)
@@ -48,24 +49,25 @@ async function listedAddresses(
     call("residency.listedAddresses", { buildingId, unitIds }),
   ]);
   const holders = units.flatMap((unit) =>
-    (listEntered(unit) ?? []).flatMap(({ recordId, name, email }) =>
+    (listEnteredHolders(unit) ?? []).flatMap(({ recordId, name, email }) =>
       name && email
         ? { unitId: unit._id, ...(recordId && { recordId }), name, email }
         : [],
     ),
   );
-  const books = [holders, people].map((some) =>
-    Map.groupBy(some, ({ unitId }) => unitId),
+  const contactsBySource = [holders, people].map((contacts) =>
+    Map.groupBy(contacts, ({ unitId }) => unitId),
   );
   return ({ unitId = "", buyer }, recordIds) => {
-    const found = books
-      .map((book) => book.get(unitId) ?? [])
-      .flatMap((all) => [
-        all.filter(({ recordId = "" }) => recordIds.includes(recordId)),
-        all.filter(({ name }) => nameKey(name) === nameKey(buyer.name)),
+    const candidates = contactsBySource
+      .map((contactsByUnit) => contactsByUnit.get(unitId) ?? [])
+      .flatMap((contacts) => [
+        contacts.filter(({ recordId = "" }) => recordIds.includes(recordId)),
+        contacts.filter(({ name }) => nameKey(name) === nameKey(buyer.name)),
       ])
-      .map((some) => [...new Set(some.map(({ email }) => email))]);
-    // Of two people with one name, the wrong one might get it.
-    return found.find((emails) => emails.length === 1)?.[0];
+      .map((contacts) => [...new Set(contacts.map(({ email }) => email))]);
+    // A match with several addresses is ignored, because the wrong one of two people with the same name might get the
+    // invoice.
+    return candidates.find((emails) => emails.length === 1)?.[0];
   };
 }

@@ -5,85 +5,105 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import type { Asking } from "../invoices/load-settings.ts";
-import { settingsOf } from "../invoices/repository.ts";
+import type { LoadContext } from "../invoices/load-settings.ts";
+import { billingSettings } from "../invoices/repository.ts";
 import {
   dayAfter,
-  localDay,
-  morningOf,
-  nextBegin,
-  periodOf,
-  spanOf,
+  dayToPeriod,
+  getNextPeriodStart,
+  periodToSpan,
+  timestampToDay,
+  toMorning,
 } from "./calendar.ts";
-import { charge } from "./charge.ts";
+import { loadChargingContext } from "./charge.ts";
 import { beginIssuing } from "./issue-run.ts";
-import { type PlanDoc, windowOf } from "./plan.ts";
+import { clipToPlanTerm, type PlanDoc } from "./plan.ts";
 import { plans } from "./repository.ts";
-import { type Charging, draftsOf, writeRun } from "./run.ts";
+import { buildDrafts, type ChargingContext, writeRun } from "./run.ts";
 
 const KIND = "charge-plan";
 
-interface Data {
+interface ChargeJobData {
   planId: string;
   period: string;
   timeZone: string;
-  /** The manager was already notified that the plan is blocked. */
+  /** Whether the managers have already been notified that the plan can't be charged. */
   isTold: boolean;
 }
 
-const jobOf = (data: Data, day: string) => ({
+const buildChargeJob = (data: ChargeJobData, day: string) => ({
   kind: KIND,
   key: data.planId,
   data,
-  dueAt: morningOf(day, data.timeZone),
+  dueAt: toMorning(day, data.timeZone),
 });
 
-type Timers = Pick<Tx<"billing">, "now" | "reschedule" | "unschedule">;
+type Scheduler = Pick<Tx<"billing">, "now" | "reschedule" | "unschedule">;
 
 /** Replaces the plan's timer with one for the next period, or removes it if there is nothing more to charge. */
-export function chargeNext(tx: Timers, plan: PlanDoc, timeZone: string): Promise<void> {
-  const today = localDay(tx.now.toISOString(), timeZone);
-  return chargeFrom(tx, plan, timeZone, nextBegin(plan.interval, today));
+export function scheduleNextPeriod(
+  tx: Scheduler,
+  plan: PlanDoc,
+  timeZone: string,
+): Promise<void> {
+  const today = timestampToDay(tx.now.toISOString(), timeZone);
+  return schedulePeriod(tx, plan, timeZone, getNextPeriodStart(plan.interval, today));
 }
 
-/** After a change of the plan, a period that is due or waits for something stays the next one. */
-export async function followPlan(
+/**
+ * Updates the plan's timer after the plan has changed. The timer is kept if the plan still charges the timer's period
+ * automatically, so that a period that is due or blocked is not skipped.
+ */
+export async function rescheduleAfterChange(
   tx: Tx<"billing">,
   plan: PlanDoc,
   timeZone: string,
 ): Promise<void> {
   const timer = await tx
-    .collection<JobDoc<Data>>(JOBS)
+    .collection<JobDoc<ChargeJobData>>(JOBS)
     .findOne({ _id: `${KIND}/${plan._id}` });
-  const span = timer && spanOf(plan.interval, timer.data.period);
-  if (!plan.automatic || !span || !windowOf(plan, span))
-    await chargeNext(tx, plan, timeZone);
+  const span = timer && periodToSpan(plan.interval, timer.data.period);
+  if (!plan.automatic || !span || !clipToPlanTerm(plan, span))
+    await scheduleNextPeriod(tx, plan, timeZone);
 }
 
-/** @param day the first day of a period; in the past when catching up after downtime */
-function chargeFrom(
-  tx: Timers,
+/**
+ * Sets the plan's timer to the morning of `day`, or of the plan's first day if that is later. Removes the timer if the
+ * plan has ended or is not automatic.
+ * @param day the first day of a period. It is in the past when the job catches up after downtime.
+ */
+function schedulePeriod(
+  tx: Scheduler,
   { _id: planId, automatic, interval, from, to }: PlanDoc,
   timeZone: string,
   day: string,
 ): Promise<void> {
-  const first = from > day ? from : day;
-  if (!automatic || (to !== null && to < first))
+  const firstDay = from > day ? from : day;
+  if (!automatic || (to !== null && to < firstDay))
     return tx.unschedule({ kind: KIND, key: planId });
-  const data = { planId, period: periodOf(interval, first), timeZone, isTold: false };
-  return tx.reschedule(jobOf(data, first));
+  const data = {
+    planId,
+    period: dayToPeriod(interval, firstDay),
+    timeZone,
+    isTold: false,
+  };
+  return tx.reschedule(buildChargeJob(data, firstDay));
 }
 
-type Outcome =
-  | { charging: Charging }
+type PrepareResult =
+  | { charging: ChargingContext }
   /** The code of the error that blocks charging. */
   | { problem: string };
 
-async function prepare(asking: Asking, plan: PlanDoc, period: string): Promise<Outcome> {
+async function prepare(
+  context: LoadContext,
+  plan: PlanDoc,
+  period: string,
+): Promise<PrepareResult> {
   try {
-    const charging = await charge(asking, plan, period);
-    // An invoice that can't be drafted blocks the plan too.
-    draftsOf(charging, charging.charges, asking.now);
+    const charging = await loadChargingContext(context, plan, period);
+    // Builds the drafts only to validate them, because an invalid draft also blocks the plan.
+    buildDrafts(charging, charging.charges, context.now);
     return { charging };
   } catch (error) {
     // A 5xx error, such as an unavailable service, is rethrown so that the job retries.
@@ -92,49 +112,61 @@ async function prepare(asking: Asking, plan: PlanDoc, period: string): Promise<O
   }
 }
 
-export const chargeByItself: JobKind<"billing", Data> = {
+export const automaticChargeJob: JobKind<"billing", ChargeJobData> = {
   kind: KIND,
   async run({ data }, { store, call, deps }): Promise<Settle<"billing">> {
     const plan = await plans(store.db).findOne({ _id: data.planId });
     if (!plan?.automatic) return async () => {};
-    const asking = { db: store.db, call, now: deps.clock() };
-    const outcome = await prepare(asking, plan, data.period);
-    return (tx) => settle(tx, data, outcome);
+    const context = { db: store.db, call, now: deps.clock() };
+    const outcome = await prepare(context, plan, data.period);
+    return (tx) => applyOutcome(tx, data, outcome);
   },
   ...untilDone,
 };
 
-async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<void> {
+async function applyOutcome(
+  tx: Tx<"billing">,
+  data: ChargeJobData,
+  outcome: PrepareResult,
+): Promise<void> {
   const plan = await plans(tx).findOne({ _id: data.planId });
-  // Automatic charging was disabled in the meantime.
+  // Does nothing if automatic charging was turned off after the job started.
   if (!plan?.automatic) return;
-  const { planId, period, isTold } = data;
+  const { planId, period, isTold: wasNotified } = data;
   const { name, buildingId, automatic, interval } = plan;
-  const about = { planId, name, buildingId, period };
-  const settings = await settingsOf(tx).findOne({ _id: buildingId });
-  // The building's time zone may have been corrected since.
+  const eventFields = { planId, name, buildingId, period };
+  const settings = await billingSettings(tx).findOne({ _id: buildingId });
+  // Prefers the building's current time zone, because it may have been corrected since the job was scheduled.
   const timeZone = settings?.house.timeZone ?? data.timeZone;
-  const next = nextBegin(interval, spanOf(interval, period)?.to ?? "");
+  const nextPeriodStart = getNextPeriodStart(
+    interval,
+    periodToSpan(interval, period)?.to ?? "",
+  );
   const aggregate = { aggregateId: planId, aggregateVersion: plan.version };
   if ("problem" in outcome) {
-    if (!isTold)
-      tx.publish("charge_plan.blocked", { ...about, code: outcome.problem }, aggregate);
-    const tomorrow = dayAfter(localDay(tx.now.toISOString(), timeZone));
-    if (tomorrow >= next) return chargeFrom(tx, plan, timeZone, next);
-    return tx.reschedule(jobOf({ ...data, timeZone, isTold: true }, tomorrow));
+    if (!wasNotified)
+      tx.publish(
+        "charge_plan.blocked",
+        { ...eventFields, code: outcome.problem },
+        aggregate,
+      );
+    const tomorrow = dayAfter(timestampToDay(tx.now.toISOString(), timeZone));
+    if (tomorrow >= nextPeriodStart)
+      return schedulePeriod(tx, plan, timeZone, nextPeriodStart);
+    return tx.reschedule(buildChargeJob({ ...data, timeZone, isTold: true }, tomorrow));
   }
   const { charging } = outcome;
-  const { run, added } = await writeRun(tx, { ...charging, plan });
+  const { run, added: addedDrafts } = await writeRun(tx, { ...charging, plan });
   if (automatic === "issue") await beginIssuing(tx, run);
-  const charged = {
-    ...about,
+  const payload = {
+    ...eventFields,
     runId: run._id,
-    invoices: added.length,
-    total: added.reduce((sum, { total }) => sum + total, 0),
+    invoices: addedDrafts.length,
+    total: addedDrafts.reduce((sum, { total }) => sum + total, 0),
     currency: charging.currency,
     isIssued: automatic === "issue",
     open: run.open.length,
   };
-  tx.publish("charge_plan.charged", charged, aggregate);
-  await chargeFrom(tx, plan, timeZone, next);
+  tx.publish("charge_plan.charged", payload, aggregate);
+  await schedulePeriod(tx, plan, timeZone, nextPeriodStart);
 }

@@ -1,24 +1,30 @@
-/** A manager may have invoiced by hand what a correction is about to charge. Only they can tell, so they are shown it. */
+/**
+ * Finds manually written invoices that may already charge what a fee correction is about to charge. Billing can't tell
+ * whether they do, so it only shows them to the manager.
+ */
 import type { Db } from "mongodb";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
-import { common } from "./calendar.ts";
+import { intersect } from "./calendar.ts";
 import type { Correction } from "./corrections.ts";
-import { findCharged } from "./identity.ts";
+import { findChargedHolders } from "./identity.ts";
 
-/** @returns a function that lists the invoices to those whom one of the corrections charges more than before */
-export async function loadByHand(
+/**
+ * Loads the manually written invoices that may overlap with the corrections.
+ * @returns a function that lists, for one correction, the manual invoices of the payers who would owe more after it
+ */
+export async function loadManualInvoices(
   db: Db,
   buildingId: string,
   corrections: readonly Correction[],
 ): Promise<(correction: Correction) => InvoiceDoc[]> {
-  const findStart = ({ invoice: { period, issuedAt } }: Correction): number =>
+  const getEarliestTime = ({ invoice: { period, issuedAt } }: Correction): number =>
     Math.min(Date.parse(period.from), issuedAt?.getTime() ?? Number.POSITIVE_INFINITY);
   if (corrections.length === 0) return () => [];
-  const found = await invoices(db)
+  const manualInvoices = await invoices(db)
     .find({
       buildingId,
-      issuedAt: { $gte: new Date(Math.min(...corrections.map(findStart))) },
+      issuedAt: { $gte: new Date(Math.min(...corrections.map(getEarliestTime))) },
       kind: "invoice",
       status: { $ne: "void" },
       source: { $exists: false },
@@ -26,17 +32,18 @@ export async function loadByHand(
     .toArray();
   return (correction) => {
     const { invoice, recharges } = correction;
-    const charged = invoice.total - (invoice.credited ?? 0);
-    const raised = recharges.filter(
+    const chargedAmount = invoice.total - (invoice.credited ?? 0);
+    const raisedCharges = recharges.filter(
       ({ holder, amount }) =>
-        amount > charged || findCharged(invoice, [holder]).length === 0,
+        amount > chargedAmount || findChargedHolders(invoice, [holder]).length === 0,
     );
-    return found.filter(
-      (one) =>
-        Number(one.issuedAt) >= findStart(correction) &&
-        raised.some(
+    return manualInvoices.filter(
+      (manualInvoice) =>
+        Number(manualInvoice.issuedAt) >= getEarliestTime(correction) &&
+        raisedCharges.some(
           ({ holder, days }) =>
-            common(one.period ?? days, days) && findCharged(one, [holder])[0],
+            intersect(manualInvoice.period ?? days, days) &&
+            findChargedHolders(manualInvoice, [holder])[0],
         ),
     );
   };

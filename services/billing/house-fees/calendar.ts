@@ -1,7 +1,7 @@
 /** Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. Pure. */
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
-import { shareOf } from "../basics/money.ts";
+import { computeShare } from "../basics/money.ts";
 
 export type Interval = "month" | "quarter" | "year";
 
@@ -11,99 +11,107 @@ export interface Span {
   to: string;
 }
 
-const FORMS: Readonly<Record<Interval, RegExp>> = {
+const PERIOD_PATTERNS: Readonly<Record<Interval, RegExp>> = {
   month: /^\d{4}-(0[1-9]|1[0-2])$/,
   quarter: /^\d{4}-Q[1-4]$/,
   year: /^\d{4}$/,
 };
-export const EXAMPLES: Readonly<Record<Interval, string>> = {
+export const PERIOD_EXAMPLES: Readonly<Record<Interval, string>> = {
   month: "2026-01",
   quarter: "2026-Q1",
   year: "2026",
 };
 
-const dayOf = (text: string): DateTime => DateTime.fromISO(text, { zone: "UTC" });
-const isoDay = (day: DateTime): string => day.toISODate() ?? "";
+const parseDay = (text: string): DateTime => DateTime.fromISO(text, { zone: "UTC" });
+const formatDay = (day: DateTime): string => day.toISODate() ?? "";
 
-/** @returns undefined if the period's format doesn't match the interval */
-export function spanOf(interval: Interval, period: string): Span | undefined {
-  if (!FORMS[interval].test(period)) return undefined;
+/**
+ * Returns the first and last day of a period such as `2026-Q1`, or undefined if its format doesn't match the interval.
+ */
+export function periodToSpan(interval: Interval, period: string): Span | undefined {
+  if (!PERIOD_PATTERNS[interval].test(period)) return undefined;
   const quarter = /^(\d{4})-Q(\d)$/.exec(period);
-  const first = quarter
+  const firstMonth = quarter
     ? `${quarter[1]}-${String(Number(quarter[2]) * 3 - 2).padStart(2, "0")}`
     : period;
-  const from = dayOf(first);
-  return { from: isoDay(from), to: isoDay(from.endOf(interval)) };
+  const from = parseDay(firstMonth);
+  return { from: formatDay(from), to: formatDay(from.endOf(interval)) };
 }
 
-const NAMES: Readonly<Record<Interval, string>> = {
+const PERIOD_FORMATS: Readonly<Record<Interval, string>> = {
   month: "yyyy-MM",
   quarter: "yyyy-'Q'q",
   year: "yyyy",
 };
-export const periodOf = (interval: Interval, day: string): string =>
-  dayOf(day).toFormat(NAMES[interval]);
-/** The first day of the next period. */
-export const nextBegin = (interval: Interval, day: string): string =>
-  isoDay(
-    dayOf(day)
+export const dayToPeriod = (interval: Interval, day: string): string =>
+  parseDay(day).toFormat(PERIOD_FORMATS[interval]);
+/** Returns the first day of the period after the one that contains `day`. */
+export const getNextPeriodStart = (interval: Interval, day: string): string =>
+  formatDay(
+    parseDay(day)
       .startOf(interval)
       .plus({ [interval]: 1 }),
   );
 
-/** The intersection of two spans, or undefined if it is empty. ISO dates sort chronologically. */
-export function common(one: Span, other: Span): Span | undefined {
-  const [, from = one.from] = [one.from, other.from].toSorted();
-  const [to = one.to] = [one.to, other.to].toSorted();
+/** Returns the days that two spans have in common, or undefined if there are none. ISO dates can be sorted as strings. */
+export function intersect(a: Span, b: Span): Span | undefined {
+  const [, from = a.from] = [a.from, b.from].toSorted();
+  const [to = a.to] = [a.to, b.to].toSorted();
   return from > to ? undefined : { from, to };
 }
 
-/** The days of a span that none of the others has, in their order. */
-export const without = (span: Span, others: readonly Span[]): Span[] =>
-  others.reduce(
-    (rest, other) =>
-      rest.flatMap((one) =>
-        common(one, other)
+/** Returns the parts of `span` that none of the excluded spans covers, in chronological order. */
+export const subtractSpans = (span: Span, excludedSpans: readonly Span[]): Span[] =>
+  excludedSpans.reduce(
+    (remainingSpans, excluded) =>
+      remainingSpans.flatMap((part) =>
+        intersect(part, excluded)
           ? [
-              ...(one.from < other.from
-                ? [{ from: one.from, to: dayBefore(other.from) }]
+              ...(part.from < excluded.from
+                ? [{ from: part.from, to: dayBefore(excluded.from) }]
                 : []),
-              ...(one.to > other.to ? [{ from: dayAfter(other.to), to: one.to }] : []),
+              ...(part.to > excluded.to
+                ? [{ from: dayAfter(excluded.to), to: part.to }]
+                : []),
             ]
-          : [one],
+          : [part],
       ),
     [span],
   );
 
-// Without Luxon, which is too slow for every invoice of a large building.
-export const daysOf = ({ from, to }: Span): number =>
+// Counts the days of a span without using Luxon, which is too slow to call for every invoice of a large building.
+export const countDays = ({ from, to }: Span): number =>
   (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
 
-const shifted = (day: string, days: number): string =>
+const shiftDay = (day: string, days: number): string =>
   new Date(Date.parse(day) + days * DAY_MS)
     .toISOString()
     .slice(0, -"T00:00:00.000Z".length);
-export const dayAfter = (day: string): string => shifted(day, 1);
-export const dayBefore = (day: string): string => shifted(day, -1);
+export const dayAfter = (day: string): string => shiftDay(day, 1);
+export const dayBefore = (day: string): string => shiftDay(day, -1);
 
 /**
- * The part of an amount for `whole` that falls on `days`. It is the difference of two running totals, so the parts add
- * up exactly, however and whenever the days are divided.
+ * Returns the part of a period's `amount` that falls on `days`. For example, 10 of 31 days of €310 cost €100. The
+ * result is the difference of two rounded running totals, so the parts add up exactly, however the period is divided.
  */
-export function prorated(amount: number, whole: Span, days: Span): number {
-  const upTo = (count: number): number => shareOf(amount, count, daysOf(whole));
-  const last = daysOf({ from: whole.from, to: days.to });
-  return upTo(last) - upTo(last - daysOf(days));
+export function prorate(amount: number, periodSpan: Span, days: Span): number {
+  const amountForFirstDays = (count: number): number =>
+    computeShare(amount, count, countDays(periodSpan));
+  const lastDayNumber = countDays({ from: periodSpan.from, to: days.to });
+  return (
+    amountForFirstDays(lastDayNumber) -
+    amountForFirstDays(lastDayNumber - countDays(days))
+  );
 }
 
-/** The date of a timestamp in the building's time zone. */
-export const localDay = (time: string, timeZone: string): string =>
-  isoDay(DateTime.fromISO(time, { zone: "UTC" }).setZone(timeZone));
+/** Returns the date of an ISO timestamp in the given time zone. */
+export const timestampToDay = (time: string, timeZone: string): string =>
+  formatDay(DateTime.fromISO(time, { zone: "UTC" }).setZone(timeZone));
 
-/** 06:00 on that day in the building's time zone. */
-export const morningOf = (day: string, timeZone: string): Date =>
+/** Returns 06:00 on the given day in the given time zone. */
+export const toMorning = (day: string, timeZone: string): Date =>
   DateTime.fromISO(day, { zone: timeZone }).set({ hour: 6 }).toJSDate();
 
-/** The end of the given day of the period's first month, in the building's time zone. */
-export const dueOn = ({ from }: Span, day: number, timeZone: string): Date =>
+/** Returns the time at which a fee is due: the end of day number `day` in the month in which the span begins. */
+export const computeDueTime = ({ from }: Span, day: number, timeZone: string): Date =>
   DateTime.fromISO(from, { zone: timeZone }).set({ day }).endOf("day").toJSDate();

@@ -1,45 +1,57 @@
-/** Loads what a plan's charges and their invoices depend on. */
+/** Loads the data that is needed to compute a plan's charges and to draft their invoices. */
 
 import { checkPlausibleDay } from "../basics/plausible-days.ts";
 import { CurrencyMissingError } from "../invoices/errors.ts";
-import { type Asking, knownSettings } from "../invoices/load-settings.ts";
+import { type LoadContext, loadOrCreateSettings } from "../invoices/load-settings.ts";
 import { invoices } from "../invoices/repository.ts";
-import { chargesOf, type PlanDoc } from "./plan.ts";
-import { runs, standingIn } from "./repository.ts";
-import { type Charging, namesOf } from "./run.ts";
-import { occupancyOf } from "./units.ts";
+import { computeCharges, type PlanDoc } from "./plan.ts";
+import { loadActiveInvoices, runs } from "./repository.ts";
+import { type ChargingContext, loadPayerNames } from "./run.ts";
+import { loadOccupancy } from "./units.ts";
 
-/** @throws CurrencyMissingError, NotFoundError */
-export async function settingsFor(asking: Asking, buildingId: string) {
-  const settings = await knownSettings(asking, buildingId);
+/**
+ * Loads a building's billing settings, and checks that a currency is set.
+ * @throws CurrencyMissingError, NotFoundError
+ */
+export async function loadSettingsWithCurrency(context: LoadContext, buildingId: string) {
+  const settings = await loadOrCreateSettings(context, buildingId);
   if (settings.currency === null) throw new CurrencyMissingError();
   return { settings, currency: settings.currency };
 }
 
-/** The building's settings and who lives in it. @throws CurrencyMissingError, NotFoundError */
-export async function houseFor(asking: Asking, buildingId: string) {
-  const { settings, currency } = await settingsFor(asking, buildingId);
+/**
+ * Loads a building's billing settings, and its units with their owners and tenants.
+ * @throws CurrencyMissingError, NotFoundError
+ */
+export async function loadBuildingContext(context: LoadContext, buildingId: string) {
+  const { settings, currency } = await loadSettingsWithCurrency(context, buildingId);
   const { timeZone } = settings.house;
-  const occupancy = await occupancyOf(asking.call, asking.db, buildingId, timeZone);
+  const occupancy = await loadOccupancy(context.call, context.db, buildingId, timeZone);
   return { settings, currency, occupancy };
 }
 
-/** @throws CurrencyMissingError, DayImplausibleError, and whatever `chargesOf` throws */
-export async function charge(
-  asking: Asking,
+/**
+ * Loads the building's data, and computes what the plan charges for one period.
+ * @throws CurrencyMissingError, DayImplausibleError, and the errors of `computeCharges`
+ */
+export async function loadChargingContext(
+  context: LoadContext,
   plan: PlanDoc,
   period: string,
-): Promise<Charging> {
-  checkPlausibleDay("/period", period, asking.now);
-  const { settings, currency, occupancy } = await houseFor(asking, plan.buildingId);
+): Promise<ChargingContext> {
+  checkPlausibleDay("/period", period, context.now);
+  const { settings, currency, occupancy } = await loadBuildingContext(
+    context,
+    plan.buildingId,
+  );
   const units = occupancy.unitsFor(plan.payer);
-  const run = await runs(asking.db).findOne({ planId: plan._id, period });
-  const { charges } = chargesOf(
+  const run = await runs(context.db).findOne({ planId: plan._id, period });
+  const { charges } = computeCharges(
     plan,
     period,
     units,
-    await standingIn(invoices(asking.db), run),
+    await loadActiveInvoices(invoices(context.db), run),
   );
-  const names = await namesOf(asking.call, charges);
+  const names = await loadPayerNames(context.call, charges);
   return { plan, period, settings, currency, names, units, charges };
 }

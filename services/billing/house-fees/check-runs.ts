@@ -1,4 +1,7 @@
-/** When people or units change, corrects the names of accounts, and tells the managers once of each fee that is wrong. */
+/**
+ * A job that runs when a building's people or units change. It updates the names of payer accounts, and notifies the
+ * managers once of each fee invoice that has become wrong.
+ */
 import {
   type HandlersOf,
   type JobKind,
@@ -6,26 +9,28 @@ import {
   type Tx,
   untilDone,
 } from "#backbone";
-import { knownSettings } from "../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../invoices/load-settings.ts";
 import { ACCOUNTS } from "../payers/repository.ts";
-import { correctionsIn } from "./corrections.ts";
+import { findCorrections } from "./corrections.ts";
 import { renameAccounts } from "./rename-accounts.ts";
 import { RUNS, runs } from "./repository.ts";
-import { occupancyOf } from "./units.ts";
+import { loadOccupancy } from "./units.ts";
 
 const KIND = "check-runs";
 
-interface Data {
+interface CheckJobData {
   buildingId: string;
 }
 
-export async function checkSoon(
-  { payload: { buildingId } }: { payload: Data },
+export async function scheduleRunCheck(
+  { payload: { buildingId } }: { payload: CheckJobData },
   tx: Tx<"billing">,
 ): Promise<void> {
-  const has = (name: string, filter: object) =>
-    tx.collection(name).findOne({ buildingId, ...filter }, { projection: { _id: 1 } });
-  if ((await has(RUNS, {})) ?? (await has(ACCOUNTS, { names: { $gt: "" } })))
+  const findAny = (collectionName: string, filter: object) =>
+    tx
+      .collection(collectionName)
+      .findOne({ buildingId, ...filter }, { projection: { _id: 1 } });
+  if ((await findAny(RUNS, {})) ?? (await findAny(ACCOUNTS, { names: { $gt: "" } })))
     await tx.reschedule({
       kind: KIND,
       key: buildingId,
@@ -35,38 +40,48 @@ export async function checkSoon(
 }
 
 export const onOccupancy = {
-  "resident.unverified": checkSoon,
-  "residency.updated": checkSoon,
-  "contact_list.updated": checkSoon,
-  "unit.updated": checkSoon,
-  "unit.retired": checkSoon,
-  "unit.restored": checkSoon,
+  "resident.unverified": scheduleRunCheck,
+  "residency.updated": scheduleRunCheck,
+  "contact_list.updated": scheduleRunCheck,
+  "unit.updated": scheduleRunCheck,
+  "unit.retired": scheduleRunCheck,
+  "unit.restored": scheduleRunCheck,
 } satisfies HandlersOf<"billing">;
 
-export const checkRuns: JobKind<"billing", Data> = {
+export const checkRuns: JobKind<"billing", CheckJobData> = {
   kind: KIND,
   async run(
     { data: { buildingId } },
     { store: { db }, call, deps },
   ): Promise<Settle<"billing">> {
-    const { house } = await knownSettings({ db, call, now: deps.clock() }, buildingId);
-    const occupancy = await occupancyOf(call, db, buildingId, house.timeZone);
-    const { found } = await correctionsIn(db, { id: buildingId }, occupancy);
+    const { house } = await loadOrCreateSettings(
+      { db, call, now: deps.clock() },
+      buildingId,
+    );
+    const occupancy = await loadOccupancy(call, db, buildingId, house.timeZone);
+    const { found: corrections } = await findCorrections(
+      db,
+      { id: buildingId },
+      occupancy,
+    );
     return async (tx) => {
       await renameAccounts(tx, occupancy);
-      let isNew = false;
-      for (const [_id, some] of Map.groupBy(found, ({ run }) => run._id)) {
-        const ids = some.map(({ invoice }) => invoice._id);
+      let hasNewCorrection = false;
+      for (const [_id, runCorrections] of Map.groupBy(
+        corrections,
+        ({ run }) => run._id,
+      )) {
+        const ids = runCorrections.map(({ invoice }) => invoice._id);
         const { modifiedCount } = await runs(tx).updateOne(
           { _id },
           { $addToSet: { told: { $each: ids } } },
         );
-        isNew ||= modifiedCount > 0;
+        hasNewCorrection ||= modifiedCount > 0;
       }
-      if (isNew)
+      if (hasNewCorrection)
         tx.publish(
           "charge_run.outdated",
-          { buildingId, invoices: found.length },
+          { buildingId, invoices: corrections.length },
           { aggregateId: buildingId },
         );
     };

@@ -1,10 +1,13 @@
-/** Compares the invoices and drafts of a run with what its plan says. Previews, drafting and issuing all use it. Pure. */
+/**
+ * Compares the invoices and drafts of a run with what its plan charges now. Previews, drafting and issuing all use this
+ * comparison. Pure.
+ */
 import { nameKey } from "#shared/text/name-key";
-import { type Checked, checkPayers, isMispriced } from "./differences.ts";
+import { type CheckedInvoice, checkPayers, isMispriced } from "./differences.ts";
 import { hasNoLogin } from "./identity.ts";
-import { type Charges, chargesOf, type PlanDoc } from "./plan.ts";
-import { Rebates, type Replaced, withOrigin } from "./replaced.ts";
-import type { Standing, UnitFacts } from "./unit-history.ts";
+import { computeCharges, type PeriodCharges, type PlanDoc } from "./plan.ts";
+import { Rebates, type ReplacedInvoice, withReplacedInvoice } from "./replaced.ts";
+import type { FeeInvoice, UnitFacts } from "./unit-history.ts";
 
 export interface PlanPeriod {
   plan: PlanDoc;
@@ -12,16 +15,19 @@ export interface PlanPeriod {
   units: readonly UnitFacts[];
 }
 
-export interface Comparison extends Charges {
-  /** Invoices and drafts with days that are not their payer's. */
-  wrong: Standing[];
-  /** Drafts with another amount, payer or name than the plan's. Their days count as missing. */
-  outdated: Standing[];
-  /** Issued invoices with another amount than the plan's. */
-  mispriced: Standing[];
+export interface RunComparison extends PeriodCharges {
+  /** The invoices and drafts that charge their payer for days that this payer doesn't owe. */
+  wrong: FeeInvoice[];
+  /**
+   * The drafts whose amount, payer or payer's name differs from what the plan gives now. Their days count as not yet
+   * invoiced.
+   */
+  outdated: FeeInvoice[];
+  /** The issued invoices whose amount differs from the plan's price for their days. */
+  mispriced: FeeInvoice[];
 }
 
-const hasOldName = ({ invoice, parts }: Checked): boolean =>
+const hasOldName = ({ invoice, parts }: CheckedInvoice): boolean =>
   invoice.payerId === null &&
   parts.some(
     ({ holder }) =>
@@ -30,36 +36,46 @@ const hasOldName = ({ invoice, parts }: Checked): boolean =>
       nameKey(holder.name) !== nameKey(invoice.buyer.name),
   );
 
-/** @throws as `chargesOf` */
+/**
+ * Returns the period's charges, together with the invoices and drafts that differ from them.
+ * @throws the errors of `computeCharges`
+ */
 export function compareRun(
   { plan, period, units }: PlanPeriod,
-  standing: readonly Standing[],
-  replaced: readonly Replaced[],
-): Comparison {
-  const all = chargesOf(plan, period, units, standing);
-  const checked = checkPayers(all, standing);
-  const list = (matches: (one: Checked) => boolean): Standing[] =>
-    checked.filter(matches).map(({ invoice }) => invoice);
-  const outdated = list((one) => {
-    const { number, total, rebate = 0, unitId, period: days } = one.invoice;
+  activeInvoices: readonly FeeInvoice[],
+  replacedInvoices: readonly ReplacedInvoice[],
+): RunComparison {
+  const initialCharges = computeCharges(plan, period, units, activeInvoices);
+  const checkedInvoices = checkPayers(initialCharges, activeInvoices);
+  const filterInvoices = (
+    matches: (checkedInvoice: CheckedInvoice) => boolean,
+  ): FeeInvoice[] => checkedInvoices.filter(matches).map(({ invoice }) => invoice);
+  const outdatedDrafts = filterInvoices((checkedInvoice) => {
+    const { number, total, rebate = 0, unitId, period: days } = checkedInvoice.invoice;
     return (
       number === null &&
-      (one.isWrong || hasOldName(one) || total + rebate !== all.priceOf(unitId, days))
+      (checkedInvoice.isWrong ||
+        hasOldName(checkedInvoice) ||
+        total + rebate !== initialCharges.priceOf(unitId, days))
     );
   });
-  const kept = [...new Set(standing).difference(new Set(outdated))];
-  const owed = outdated.length > 0 ? chargesOf(plan, period, units, kept) : all;
+  const keptInvoices = [...new Set(activeInvoices).difference(new Set(outdatedDrafts))];
+  const currentCharges =
+    outdatedDrafts.length > 0
+      ? computeCharges(plan, period, units, keptInvoices)
+      : initialCharges;
   return {
-    ...owed,
-    missing: new Rebates(owed, kept, replaced)
-      .deduct(owed.missing)
-      .map((charge) => withOrigin(charge, replaced)),
-    wrong: list(({ isWrong }) => isWrong),
-    outdated,
-    // Days on which the plan or the unit was not in force make an invoice wrong instead.
-    mispriced: list(
+    ...currentCharges,
+    missing: new Rebates(currentCharges, keptInvoices, replacedInvoices)
+      .deduct(currentCharges.missing)
+      .map((charge) => withReplacedInvoice(charge, replacedInvoices)),
+    wrong: filterInvoices(({ isWrong }) => isWrong),
+    outdated: outdatedDrafts,
+    // An invoice with days outside the plan's term or the unit's time in use counts as wrong, so it is not listed here
+    // too.
+    mispriced: filterInvoices(
       ({ invoice, isInForce }) =>
-        invoice.number !== null && isInForce && isMispriced(all, invoice),
+        invoice.number !== null && isInForce && isMispriced(initialCharges, invoice),
     ),
   };
 }

@@ -28,16 +28,19 @@ export const feeSchemas = {
 };
 export const feeStateMachines = { "a run of a charge plan": runStates };
 
-const ofPlan = {
+const planEventFields = {
   planId: Id,
   name: Type.String(),
   buildingId: Id,
   period: Type.String({ description: "2027-01, 2027-Q1 or 2027." }),
 };
-/** Only what happens by itself is published: a manager who charges manually already knows the result. */
+/**
+ * Events are published only for what billing does automatically, because a manager who charges a plan manually already
+ * knows the result.
+ */
 export const feeEvents = {
   "charge_plan.charged": event({
-    ...ofPlan,
+    ...planEventFields,
     runId: Id,
     invoices: Type.Integer(),
     total: Amount,
@@ -56,14 +59,14 @@ export const feeEvents = {
     }),
   }),
   "charge_plan.blocked": event({
-    ...ofPlan,
+    ...planEventFields,
     code: Type.String({
       description: "The error code that a preview of the plan would return.",
     }),
   }),
 };
 
-/** After these, a fee may have gone to the wrong payer. */
+/** The events after which billing checks its fee invoices again, because a unit or its payer may have changed. */
 export const feeConsumes = [
   "resident.unverified",
   "residency.updated",
@@ -74,9 +77,9 @@ export const feeConsumes = [
   "unit_areas.imported",
 ] as const;
 
-const forPeriod = { id: Id, period: Period };
-const ofBuilding = { id: Id, ...pagingParams };
-const noteIds = (description: string) =>
+const periodParams = { id: Id, period: Period };
+const buildingListParams = { id: Id, ...pagingParams };
+const noteIdsSchema = (description: string) =>
   Type.Optional(
     Type.Array(Id, {
       maxItems: 1_000,
@@ -84,7 +87,7 @@ const noteIds = (description: string) =>
       description: `Send \`discounts\` instead. ${description}`,
     }),
   );
-const correctionChoice = {
+const correctionParams = {
   id: Id,
   unitId: Type.Optional(Id),
   runId: Type.Optional(
@@ -93,10 +96,10 @@ const correctionChoice = {
       "Only this run, and also its invoices whose plan has another amount by now.",
     ),
   ),
-  usedNoteIds: noteIds(
+  usedNoteIds: noteIdsSchema(
     "Credit notes that were for the removed days, and are used up. Default for each invoice: its notes that are marked as a mistake.",
   ),
-  keptNoteIds: noteIds(
+  keptNoteIds: noteIdsSchema(
     "Credit notes that were for something else. The payer keeps them.",
   ),
   discounts: Type.Optional(
@@ -119,7 +122,7 @@ export const feeActions = {
   listPlans: action({
     summary: "The charge plans of a building",
     access: "manager",
-    params: ofBuilding,
+    params: buildingListParams,
     result: pageOf(PlanSchema),
     rest: { method: "GET", path: "/buildings/{id}/charge-plans" },
   }),
@@ -143,7 +146,7 @@ export const feeActions = {
       "Give units their own amounts in a plan from a period on. What the other units pay stays as it is",
     access: "manager",
     params: {
-      ...forPeriod,
+      ...periodParams,
       units: Type.Array(UnitAmountInputSchema, { minItems: 1, maxItems: 1_000 }),
     },
     result: PlanSchema,
@@ -152,7 +155,7 @@ export const feeActions = {
   previewPlan: action({
     summary: "Who would owe what for a period; nothing is written",
     access: "manager",
-    params: forPeriod,
+    params: periodParams,
     result: PreviewSchema,
     rest: { method: "GET", path: "/charge-plans/{id}/preview" },
   }),
@@ -160,14 +163,14 @@ export const feeActions = {
     summary:
       "Draft the invoices of a period. Repeating it adds missing invoices and replaces outdated drafts",
     access: "manager",
-    params: forPeriod,
+    params: periodParams,
     result: RunSchema,
     rest: creation("/charge-plans/{id}/runs", "/charge-runs/{id}", { perMinute: 120 }),
   }),
   listRuns: action({
     summary: "The runs of a building's charge plans",
     access: "manager",
-    params: ofBuilding,
+    params: buildingListParams,
     result: pageOf(RunSchema),
     rest: { method: "GET", path: "/buildings/{id}/charge-runs" },
   }),
@@ -226,7 +229,7 @@ export const feeActions = {
     summary:
       "Fees that differ from what is owed after a move or a change of a flat, and what replaces them; nothing is written",
     access: "manager",
-    params: correctionChoice,
+    params: correctionParams,
     result: Type.Object(correctionFields),
     rest: { method: "GET", path: "/buildings/{id}/fee-corrections", problems: [409] },
   }),
@@ -235,7 +238,7 @@ export const feeActions = {
       "Credit the fees that differ from what is owed, and charge the right ones: all, those of a unit or a run, or the named invoices",
     access: "manager",
     params: {
-      ...correctionChoice,
+      ...correctionParams,
       invoiceIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 1_000 })),
     },
     result: Type.Object({
@@ -289,7 +292,7 @@ export const feeActions = {
   listFeeUnits: action({
     summary: "Shares, areas and payers of units, where they were set",
     access: "manager",
-    params: ofBuilding,
+    params: buildingListParams,
     result: pageOf(FeeUnitSchema),
     rest: { method: "GET", path: "/buildings/{id}/fee-units" },
   }),

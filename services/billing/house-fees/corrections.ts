@@ -9,62 +9,84 @@ import { issueCredits } from "../issuing/issue-credit.ts";
 import { suspendWriteOffs } from "../payers/write-off.ts";
 import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import {
-  type Checked,
+  type CheckedInvoice,
   checkPayers,
-  estimateGranted,
-  findGranted,
+  estimateDiscount,
+  findDiscount,
   isMispriced,
   listRecharges,
 } from "./differences.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
+import { listReopenedCharges, Rebates, type ReplacedInvoice } from "./replaced.ts";
 import {
-  isTakenBack,
-  loadReplaced,
+  isBeingOrWasCancelled,
+  loadActiveInvoices,
+  loadReplacedInvoices,
   plans,
   type RunDoc,
   runs,
-  standingIn,
 } from "./repository.ts";
-import { type Billing, draftsOf, reviseRun } from "./run.ts";
+import { type BillingContext, buildDrafts, reviseRun } from "./run.ts";
 import {
   type FeeHistory,
-  rewind,
-  type Standing,
+  type FeeInvoice,
   type UnitFacts,
+  withoutLaterChanges,
 } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
-/** The newest runs of a building are checked: two years of four monthly plans. */
-export const CHECKED_RUNS = 100;
-/** Invoices per request. Each takes up to three documents, during which the building's other invoices wait. */
-export const CORRECTED_AT_ONCE = 50;
+/**
+ * Only this many of a building's newest runs are checked for wrong invoices. With four monthly plans, that is two
+ * years.
+ */
+export const MAX_CHECKED_RUNS = 100;
+/**
+ * The maximum number of invoices that one request corrects. Each correction renders several documents, and the
+ * building's other invoices have to wait during that time.
+ */
+export const MAX_CORRECTIONS_PER_REQUEST = 50;
 
 export interface Correction extends NoteDecision {
-  /** It may be replaced already, if some of its days are owed again. */
-  invoice: Standing;
+  /**
+   * The wrong invoice or draft. It can also be an invoice that was already replaced, if some of its days are now owed
+   * again.
+   */
+  invoice: FeeInvoice;
   unitName: string;
-  /** The part of the grant that no replacement takes off. */
+  /**
+   * The amount of the invoice's credit notes that made up for days that the payer doesn't owe. It is not deducted from
+   * the new invoices.
+   */
   setOff?: number;
+  /** The charges that replace the wrong invoice. */
   recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
 }
 
-interface Findings {
+interface CheckResult {
   found: Correction[];
   unpriced: Refusal[];
 }
 
-/** When a change of a unit was last dated to the period's days, or before them. */
-const findLastDated = ({ units, whole }: Pricing): number =>
+/**
+ * Returns the last time at which a manager entered a unit change that is dated in or before the period, or 0 if there
+ * is none. An invoice that was issued before that time may have the wrong price.
+ */
+const findLastDatedChangeTime = ({ units, whole: periodSpan }: Pricing): number =>
   units
     .flatMap(({ history }) => Object.values(history ?? {}) as FeeHistory<unknown>[])
-    .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= whole.to))
-    .reduce((last, { at }) => Math.max(last, Date.parse(at)), 0);
+    .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= periodSpan.to))
+    .reduce((latestTime, { at }) => Math.max(latestTime, Date.parse(at)), 0);
 
-/** Whether it was written while a unit was removed by mistake, and so may have had that unit's part. */
-const isFromMistake = ({ createdAt }: Standing, { units }: Pricing): boolean =>
+/**
+ * Returns whether the invoice was created while some unit was removed by mistake. Such an invoice may include a part of
+ * the removed unit's fee, so its price must be checked.
+ */
+const wasCreatedDuringUndoneRemoval = (
+  { createdAt }: FeeInvoice,
+  { units }: Pricing,
+): boolean =>
   units.some(({ undoneRemovals = [] }) =>
     undoneRemovals.some(
       ({ at, undoneAt }) =>
@@ -72,8 +94,11 @@ const isFromMistake = ({ createdAt }: Standing, { units }: Pricing): boolean =>
     ),
   );
 
-/** Returns the plan's former amounts, the latest first. Those before the run's corrected amount are left out, because they were wrong. */
-function listAmountsSince(
+/**
+ * Returns the plan's former amounts, the latest first. If the run was once corrected to an amount (`run.amount`), the
+ * amounts before that one are left out, because they were wrong.
+ */
+function listUsableFormerAmounts(
   { amount, formerAmounts = [] }: PlanDoc,
   run: RunDoc,
 ): number[] {
@@ -85,94 +110,116 @@ function listAmountsSince(
 }
 
 /**
- * Another amount of a plan alone is corrected only for a named run: release 1.0.0 kept no earlier amounts, so a raise
- * would be charged for all past periods. Until then, another payer takes over an invoice's days at its price.
- * @returns those of the oldest run first
+ * Returns the corrections for a building's wrong fee invoices, starting with the oldest run.
+ *
+ * A change of the plan's amount leads to corrections only if `runId` is given. Release 1.0.0 stored no earlier amounts,
+ * so a raise would otherwise be charged for all past periods. Without `runId`, a new payer takes over an invoice's days
+ * at the price that was invoiced.
  */
-export async function correctionsIn(
+export async function findCorrections(
   source: DbOrTx,
   {
     id: buildingId,
     runId,
     ...answers
   }: NoteAnswers & { id: string; runId?: string | undefined },
-  { unitsFor }: Occupancy,
-): Promise<Findings> {
+  { unitsFor: listUnits }: Occupancy,
+): Promise<CheckResult> {
   const allPlans = await plans(source).find({ buildingId }).toArray();
-  const newest = await runs(source)
+  const newestRuns = await runs(source)
     .find(
       { buildingId, imported: { $ne: true }, ...(runId && { _id: runId }) },
-      { sort: { _id: -1 }, limit: CHECKED_RUNS },
+      { sort: { _id: -1 }, limit: MAX_CHECKED_RUNS },
     )
     .toArray();
-  const found: Correction[] = [];
+  const corrections: Correction[] = [];
   const unpriced: Refusal[] = [];
-  for (const run of newest.toReversed()) {
+  for (const run of newestRuns.toReversed()) {
     const plan = allPlans.find(({ _id }) => _id === run.planId);
     if (!plan) continue;
-    const standing = await standingIn(invoices(source), run);
-    const replaced = await loadReplaced(invoices(source), run);
-    const checked = checkRun(
-      { run, plan, standing, replaced, answers },
-      unitsFor(plan.payer),
+    const activeInvoices = await loadActiveInvoices(invoices(source), run);
+    const replacedInvoices = await loadReplacedInvoices(invoices(source), run);
+    const result = checkRun(
+      { run, plan, standing: activeInvoices, replaced: replacedInvoices, answers },
+      listUnits(plan.payer),
       !!runId,
     );
-    found.push(...checked.found);
-    unpriced.push(...checked.unpriced);
+    corrections.push(...result.found);
+    unpriced.push(...result.unpriced);
   }
-  return { found, unpriced };
+  return { found: corrections, unpriced };
 }
 
-interface Invoiced extends Pick<Correction, "run" | "plan"> {
-  standing: readonly Standing[];
-  replaced: readonly Replaced[];
+interface RunInvoices extends Pick<Correction, "run" | "plan"> {
+  standing: readonly FeeInvoice[];
+  replaced: readonly ReplacedInvoice[];
   answers: NoteAnswers;
 }
 
 function checkRun(
-  { run, plan, standing, replaced, answers }: Invoiced,
+  {
+    run,
+    plan,
+    standing: activeInvoices,
+    replaced: replacedInvoices,
+    answers,
+  }: RunInvoices,
   units: readonly UnitFacts[],
-  isNamed: boolean,
-): Findings {
-  const priceAt = (amount: number, known = units): Pricing =>
-    pricePeriod({ ...plan, amount }, run.period, known, standing);
+  isRunRequested: boolean,
+): CheckResult {
+  const priceAt = (amount: number, pricedUnits = units): Pricing =>
+    pricePeriod({ ...plan, amount }, run.period, pricedUnits, activeInvoices);
   const { formerAmounts = [] } = plan;
   const pricing = priceAt(plan.amount);
-  const former = isNamed ? [] : listAmountsSince(plan, run).map((one) => priceAt(one));
-  const runPricing = (run.amount !== undefined && former.at(-1)) || pricing;
-  /** The pricing that explains an invoice's total. @throws as `priceOf` */
-  function findFitting(invoice: Standing): Pricing {
-    const fits = (one: Pricing): boolean => !isMispriced(one, invoice);
-    return former.length === 0 || fits(pricing)
+  const formerPricings = isRunRequested
+    ? []
+    : listUsableFormerAmounts(plan, run).map((amount) => priceAt(amount));
+  const runPricing = (run.amount !== undefined && formerPricings.at(-1)) || pricing;
+  /**
+   * Returns the pricing that explains the invoice's total, trying the plan's current amount first and then its former
+   * amounts. If none matches, returns the run's pricing.
+   * @throws the errors of `priceDays`
+   */
+  function findMatchingPricing(invoice: FeeInvoice): Pricing {
+    const matchesTotal = (candidate: Pricing): boolean =>
+      !isMispriced(candidate, invoice);
+    return formerPricings.length === 0 || matchesTotal(pricing)
       ? pricing
-      : (former.find(fits) ?? runPricing);
+      : (formerPricings.find(matchesTotal) ?? runPricing);
   }
-  const lastDated = findLastDated(pricing);
-  const rebates = new Rebates(pricing, standing, replaced);
-  const findings: Findings = { found: [], unpriced: [] };
-  function addFinding(find: () => Omit<Correction, "run" | "plan"> | undefined): void {
+  const lastChangeTime = findLastDatedChangeTime(pricing);
+  const rebates = new Rebates(pricing, activeInvoices, replacedInvoices);
+  const result: CheckResult = { found: [], unpriced: [] };
+  function tryAddCorrection(
+    find: () => Omit<Correction, "run" | "plan"> | undefined,
+  ): void {
     try {
-      const one = find();
-      if (one) findings.found.push({ ...one, run, plan });
+      const correction = find();
+      if (correction) result.found.push({ ...correction, run, plan });
     } catch (error) {
-      findings.unpriced = [refusalOf(run._id, error)];
+      result.unpriced = [refusalOf(run._id, error)];
     }
   }
-  /** What its credit notes have granted beyond taking back an overcharge. */
-  function sumGranted(invoice: Standing, fitting: Pricing): number {
+  /**
+   * Returns the discount that the invoice's credit notes have granted. What only reversed an overcharge doesn't count.
+   */
+  function computeDiscount(invoice: FeeInvoice, matchingPricing: Pricing): number {
     const { creditedAt } = invoice;
     if (!creditedAt) return 0;
-    const then = units.map((unit) => rewind(unit, creditedAt));
+    const unitsWhenCredited = units.map((unit) => withoutLaterChanges(unit, creditedAt));
     const pricings = [plan.amount, ...formerAmounts].map((amount) =>
-      priceAt(amount, then),
+      priceAt(amount, unitsWhenCredited),
     );
-    return findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings);
+    return findDiscount(matchingPricing, invoice) ?? estimateDiscount(invoice, pricings);
   }
-  function replace(wrong: Checked, fitting: Pricing): Omit<Correction, "run" | "plan"> {
-    const { invoice, unitName } = wrong;
-    const decision = decideNotes(invoice, sumGranted(invoice, fitting), {
+  function buildCorrection(
+    checkedInvoice: CheckedInvoice,
+    matchingPricing: Pricing,
+  ): Omit<Correction, "run" | "plan"> {
+    const { invoice, unitName } = checkedInvoice;
+    const decision = decideNotes(invoice, computeDiscount(invoice, matchingPricing), {
       pricing,
-      replaced,
+      replaced: replacedInvoices,
       answers,
     });
     const { grant } = decision;
@@ -182,36 +229,46 @@ function checkRun(
       unitName,
       ...decision,
       setOff: rebates.findSetOff(invoice, grant),
-      recharges: rebates.deduct(listRecharges(fitting, wrong)),
+      recharges: rebates.deduct(listRecharges(matchingPricing, checkedInvoice)),
     };
   }
-  const checked = checkPayers(pricing, standing);
-  for (const one of checked)
-    addFinding(() => {
-      const { invoice, isWrong } = one;
+  const checkedInvoices = checkPayers(pricing, activeInvoices);
+  for (const checkedInvoice of checkedInvoices)
+    tryAddCorrection(() => {
+      const { invoice, isWrong } = checkedInvoice;
       const { issuedAt } = invoice;
       const mayBeRepriced =
         issuedAt &&
-        (isNamed || issuedAt.getTime() <= lastDated || isFromMistake(invoice, pricing));
+        (isRunRequested ||
+          issuedAt.getTime() <= lastChangeTime ||
+          wasCreatedDuringUndoneRemoval(invoice, pricing));
       if (!isWrong && !mayBeRepriced) return undefined;
-      const fitting = findFitting(invoice);
-      return isWrong || isMispriced(fitting, invoice) ? replace(one, fitting) : undefined;
+      const matchingPricing = findMatchingPricing(invoice);
+      return isWrong || isMispriced(matchingPricing, invoice)
+        ? buildCorrection(checkedInvoice, matchingPricing)
+        : undefined;
     });
-  for (const invoice of isTakenBack(run) ? [] : replaced)
-    addFinding(() => {
+  for (const invoice of isBeingOrWasCancelled(run) ? [] : replacedInvoices)
+    tryAddCorrection(() => {
       const unit = pricing.units.find(({ unitId }) => unitId === invoice.unitId);
-      if (!unit || listOwedAgain(unit, pricing, invoice, standing).length === 0)
+      if (
+        !unit ||
+        listReopenedCharges(unit, pricing, invoice, activeInvoices).length === 0
+      )
         return undefined;
-      const fitting = findFitting({ ...invoice, credited: 0 });
-      const recharges = rebates.deduct(listOwedAgain(unit, fitting, invoice, standing));
+      const matchingPricing = findMatchingPricing({ ...invoice, credited: 0 });
+      const recharges = rebates.deduct(
+        listReopenedCharges(unit, matchingPricing, invoice, activeInvoices),
+      );
       const grant = { granted: invoice.granted };
       return recharges[0] && { invoice, unitName: unit.name, grant, recharges };
     });
-  // An unused discount is deducted from another invoice of its payer. That waits until the unit needs no other correction,
-  // so that a manager's answers never change which invoices a request corrects.
-  const busyUnitIds = new Set(findings.found.map(({ invoice }) => invoice.unitId));
-  for (const candidate of checked)
-    addFinding(() => {
+  // If a payer has a discount that no invoice deducts yet, another invoice of that payer is replaced to deduct it.
+  // Units that need another correction are skipped for now, so that the `discounts` in a request never change which
+  // invoices the request corrects.
+  const busyUnitIds = new Set(result.found.map(({ invoice }) => invoice.unitId));
+  for (const candidate of checkedInvoices)
+    tryAddCorrection(() => {
       const {
         invoice,
         parts: [part],
@@ -224,49 +281,56 @@ function checkRun(
       )
         return undefined;
       busyUnitIds.add(unitId);
-      return replace(candidate, findFitting(invoice));
+      return buildCorrection(candidate, findMatchingPricing(invoice));
     });
-  return findings;
+  return result;
 }
 
 /**
- * An issued invoice is credited and its replacements are issued, all booked on its day; a draft is replaced by drafts.
- * @returns the credit notes and the replacements
+ * Applies the corrections. A wrong draft is replaced by new drafts. A wrong invoice is cancelled with a credit note and
+ * replaced by new invoices, and the ledger records all of them on the day of the wrong invoice.
+ * @returns the credit notes, and the new invoices and drafts
  */
-export async function correct(
+export async function applyCorrections(
   tx: Tx<"billing">,
-  billing: Billing,
+  billing: BillingContext,
   corrections: readonly Correction[],
 ): Promise<InvoiceDoc[]> {
-  const revised = new Map<string, RunDoc>();
-  const written: InvoiceDoc[] = [];
-  for (const { invoice, grant, recharges, plan, run: before } of corrections) {
-    const wrong = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
-    const isDraft = wrong.status === "draft";
+  const revisedRuns = new Map<string, RunDoc>();
+  const newDocuments: InvoiceDoc[] = [];
+  for (const { invoice, grant, recharges, plan, run: originalRun } of corrections) {
+    const wrongInvoice = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
+    const isDraft = wrongInvoice.status === "draft";
     const run = await reviseRun(
       tx,
-      { ...(revised.get(before._id) ?? before), ...(!isDraft && { hasReplaced: true }) },
+      {
+        ...(revisedRuns.get(originalRun._id) ?? originalRun),
+        ...(!isDraft && { hasReplaced: true }),
+      },
       isDraft,
     );
-    revised.set(run._id, run);
+    revisedRuns.set(run._id, run);
     const charging = { ...billing, plan, period: run.period };
-    const charges = recharges.map((one) =>
-      isDraft ? one : { ...one, replaces: invoice },
+    const charges = recharges.map((charge) =>
+      isDraft ? charge : { ...charge, replaces: invoice },
     );
-    const drafts = draftsOf(charging, charges, tx.now, run.version).map((draft) => ({
+    const drafts = buildDrafts(charging, charges, tx.now, run.version).map((draft) => ({
       ...draft,
       runId: run._id,
     }));
-    written.push(
+    newDocuments.push(
       ...(isDraft
-        ? await replaceDraft(tx, wrong, drafts)
-        : await replaceInvoice(tx, { ...wrong, ...grant }, drafts, billing)),
+        ? await replaceDraft(tx, wrongInvoice, drafts)
+        : await replaceInvoice(tx, { ...wrongInvoice, ...grant }, drafts, billing)),
     );
   }
-  return written;
+  return newDocuments;
 }
 
-/** Stores the plan's amount on a run whose invoices are all corrected, so that no later correction uses the earlier price. */
+/**
+ * Stores the plan's current amount on a run whose invoices are all corrected, so that later corrections don't use an
+ * earlier amount.
+ */
 export async function storeRunAmount(
   tx: Tx<"billing">,
   { id: buildingId, runId }: { id: string; runId: string },
@@ -278,40 +342,46 @@ export async function storeRunAmount(
 
 async function replaceDraft(
   tx: Tx<"billing">,
-  wrong: InvoiceDoc,
+  wrongDraft: InvoiceDoc,
   drafts: InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  await saveInvoice(tx, discard(wrong, tx.now));
+  await saveInvoice(tx, discard(wrongDraft, tx.now));
   if (drafts.length > 0) await invoices(tx).insertMany(drafts);
   return drafts;
 }
 
-async function cancel(tx: Tx<"billing">, wrong: InvoiceDoc): Promise<InvoiceDoc[]> {
-  const reason = invoiceWords(wrong.language).otherDays({
-    fee: wrong.lines[0]?.text ?? "",
+async function cancelInvoice(
+  tx: Tx<"billing">,
+  wrongInvoice: InvoiceDoc,
+): Promise<InvoiceDoc[]> {
+  const reason = invoiceWords(wrongInvoice.language).otherDays({
+    fee: wrongInvoice.lines[0]?.text ?? "",
   });
-  await suspendWriteOffs(tx, wrong);
+  await suspendWriteOffs(tx, wrongInvoice);
   await invoices(tx).updateOne(
-    { _id: wrong._id },
+    { _id: wrongInvoice._id },
     {
       $set: {
-        granted: wrong.granted ?? 0,
-        ...(wrong.isDiscountConfirmed && { isDiscountConfirmed: true }),
-        ...(wrong.mistake && { mistake: wrong.mistake }),
-        ...(wrong.undecidedNoteIds && { undecidedNoteIds: wrong.undecidedNoteIds }),
+        granted: wrongInvoice.granted ?? 0,
+        ...(wrongInvoice.isDiscountConfirmed && { isDiscountConfirmed: true }),
+        ...(wrongInvoice.mistake && { mistake: wrongInvoice.mistake }),
+        ...(wrongInvoice.undecidedNoteIds && {
+          undecidedNoteIds: wrongInvoice.undecidedNoteIds,
+        }),
       },
     },
   );
-  return issueCredits(tx, [wrong], { reason, isMistake: true });
+  return issueCredits(tx, [wrongInvoice], { reason, isMistake: true });
 }
 
 async function replaceInvoice(
   tx: Tx<"billing">,
-  wrong: InvoiceDoc,
+  wrongInvoice: InvoiceDoc,
   drafts: InvoiceDoc[],
-  { settings }: Billing,
+  { settings }: BillingContext,
 ): Promise<InvoiceDoc[]> {
-  const notes = wrong.status === "void" ? [] : await cancel(tx, wrong);
+  const notes =
+    wrongInvoice.status === "void" ? [] : await cancelInvoice(tx, wrongInvoice);
   if (drafts.length === 0) return notes;
   return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
 }

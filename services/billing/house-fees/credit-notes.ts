@@ -1,11 +1,12 @@
 /**
- * A payer owes the price of their days, less their discounts. Only the manager knows how much of a credit note is one.
- * Without `discounts`, billing guesses as release 1.6.0 did. Never change that guess, because applications rely on it. Pure.
+ * Decides how much of a wrong invoice's credit notes is a discount that the corrected invoice must keep. Only the
+ * manager knows this, and sends it as `discounts`. Without `discounts`, billing guesses as release 1.6.0 did. Never
+ * change that guess, because applications rely on it. Pure.
  */
 import type { Span } from "./calendar.ts";
 import type { Pricing } from "./plan.ts";
-import { type Grant, listRemovedDays, type Replaced } from "./replaced.ts";
-import type { CreditNote, Standing } from "./unit-history.ts";
+import { type Grant, listRemovedDays, type ReplacedInvoice } from "./replaced.ts";
+import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 
 export interface NoteAnswers {
   usedNoteIds?: string[] | undefined;
@@ -22,77 +23,97 @@ export const parseDiscounts = ({ discounts = [] }: NoteAnswers): [string, number
 
 export interface NoteDecision {
   grant: Grant;
-  /** For the manager: how much of each is a discount on top of the right fee? */
+  /** The credit notes for which the manager must say how much is a discount on top of the right fee. */
   notes?: CreditNote[];
-  /** For the manager: was each of these notes for the removed days? */
+  /**
+   * Data for the deprecated yes/no question to the manager: did each credit note make up for the days that the payer
+   * doesn't owe?
+   */
   question?: { removedDays: Span[]; creditNotes: (CreditNote & { isUsed: boolean })[] };
 }
 
 const sumNotes = (notes: readonly CreditNote[]): number =>
   notes.reduce((sum, { amount }) => sum + amount, 0);
 
-/** Without a "yes", the notes that are marked as a mistake are used up. Applications that send no answers rely on that. */
-function chooseUsed(
+/**
+ * Returns the credit notes that made up for days that the payer doesn't owe. These are the notes in `usedNoteIds`. If
+ * it names none of them, they are the notes that are marked as a mistake and are not in `keptNoteIds`. Applications
+ * that send no answers rely on this default.
+ */
+function selectUsedNotes(
   notes: readonly CreditNote[],
   { usedNoteIds = [], keptNoteIds = [] }: NoteAnswers,
 ): CreditNote[] {
-  const used = notes.filter(({ id }) => usedNoteIds.includes(id));
-  if (used.length > 0) return used;
+  const usedNotes = notes.filter(({ id }) => usedNoteIds.includes(id));
+  if (usedNotes.length > 0) return usedNotes;
   return notes.filter(({ id, isMistake }) => isMistake && !keptNoteIds.includes(id));
 }
 
-/** @param granted by the invoice's own notes, beyond taking back an overcharge @throws as `priceOf` */
+/**
+ * Decides how much of an invoice's credit notes carries over to the invoices that replace it.
+ * @param granted the discount that the invoice's own credit notes have granted, not counting reversed overcharges
+ * @throws the errors of `priceDays`
+ */
 export function decideNotes(
-  invoice: Standing,
+  invoice: FeeInvoice,
   granted: number,
   {
     pricing,
-    replaced,
+    replaced: replacedInvoices,
     answers,
-  }: { pricing: Pricing; replaced: readonly Replaced[]; answers: NoteAnswers },
+  }: { pricing: Pricing; replaced: readonly ReplacedInvoice[]; answers: NoteAnswers },
 ): NoteDecision {
   const { unitId, accountId, number, total, credited = 0, rebate = 0 } = invoice;
-  const unit = pricing.units.find((one) => one.unitId === unitId);
+  const unit = pricing.units.find((candidate) => candidate.unitId === unitId);
   if (number === null || !unit) return { grant: { granted } };
-  const previous = replaced.findLast(
-    (one) => one.unitId === unitId && one.accountId === accountId,
+  const previousInvoice = replacedInvoices.findLast(
+    (candidate) => candidate.unitId === unitId && candidate.accountId === accountId,
   );
-  const inherited = (rebate > 0 && previous?.notes) || [];
-  const notes = [...inherited, ...(invoice.notes ?? [])];
-  // Release 1.3.0 has noted a rebate only on the replacement.
-  const earlier = previous ? 0 : rebate;
+  const inheritedNotes = (rebate > 0 && previousInvoice?.notes) || [];
+  const notes = [...inheritedNotes, ...(invoice.notes ?? [])];
+  // Release 1.3.0 stored a rebate only on the new invoice, and not on the replaced one. So if no replaced invoice is
+  // known, the rebate is carried over from this invoice.
+  const legacyRebate = previousInvoice ? 0 : rebate;
   const discounts = new Map(parseDiscounts(answers));
   if (notes.length > 0 && notes.every(({ id }) => discounts.has(id))) {
     const discount = notes.reduce((sum, { id }) => sum + (discounts.get(id) ?? 0), 0);
-    // An earlier correction without an answer has granted the inherited notes, and the answer replaces that guess.
-    const guessed = Math.min(rebate, sumNotes(inherited));
+    // An earlier correction had no answer from the manager, and guessed that the inherited notes were discounts. The
+    // manager's answer replaces that guess, so the guessed amount is subtracted.
+    const guessedDiscount = Math.min(rebate, sumNotes(inheritedNotes));
     return {
-      grant: { granted: earlier + discount - guessed, isDiscountConfirmed: true },
+      grant: {
+        granted: legacyRebate + discount - guessedDiscount,
+        isDiscountConfirmed: true,
+      },
       notes,
     };
   }
   const price = total + rebate - credited + granted;
   const removedDays = listRemovedDays(unit, invoice);
-  const isAsked = notes.length > 0 && removedDays.length > 0;
-  const used = isAsked ? chooseUsed(notes, answers) : [];
-  const others = notes.filter((one) => !used.includes(one));
-  // A note that took back an overcharge has nothing left to use up, and a note for goodwill must not stand in for it.
-  const goodwill = sumNotes(others.filter(({ isMistake }) => !isMistake));
-  const amount = Math.max(
+  const needsAnswer = notes.length > 0 && removedDays.length > 0;
+  const usedNotes = needsAnswer ? selectUsedNotes(notes, answers) : [];
+  const otherNotes = notes.filter((note) => !usedNotes.includes(note));
+  // The used amount can't exceed the discount that the notes have granted, because a note that reversed an overcharge
+  // granted nothing. The other notes' goodwill is subtracted from this limit, so that the payer keeps it.
+  const goodwill = sumNotes(otherNotes.filter(({ isMistake }) => !isMistake));
+  const usedAmount = Math.max(
     0,
-    Math.min(sumNotes(used), granted + sumNotes(inherited) - goodwill),
+    Math.min(sumNotes(usedNotes), granted + sumNotes(inheritedNotes) - goodwill),
   );
-  const undecidedNoteIds = others
+  const undecidedNoteIds = otherNotes
     .map(({ id }) => id)
     .filter((id) => !answers.keptNoteIds?.includes(id));
-  const creditNotes = notes.map((one) => ({ ...one, isUsed: used.includes(one) }));
+  const creditNotes = notes.map((note) => ({
+    ...note,
+    isUsed: usedNotes.includes(note),
+  }));
   return {
     grant: {
-      granted: earlier + granted - amount,
-      ...(amount > 0 && { mistake: { amount, price } }),
+      granted: legacyRebate + granted - usedAmount,
+      ...(usedAmount > 0 && { mistake: { amount: usedAmount, price } }),
       ...(undecidedNoteIds.length > 0 && { undecidedNoteIds }),
     },
     notes,
-    ...(isAsked && { question: { removedDays, creditNotes } }),
+    ...(needsAnswer && { question: { removedDays, creditNotes } }),
   };
 }

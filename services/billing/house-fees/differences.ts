@@ -1,91 +1,116 @@
-/** Compares what was charged with what the dated facts say. Pure. */
+/** Compares fee invoices with the current records of who paid for each unit on which days, and at what price. Pure. */
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { daysOf, type Span, without } from "./calendar.ts";
-import { type Holder, within } from "./holders.ts";
-import { findCharged } from "./identity.ts";
+import { countDays, type Span, subtractSpans } from "./calendar.ts";
+import { type Holder, listHolderDays } from "./holders.ts";
+import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
-import type { Standing } from "./unit-history.ts";
+import type { FeeInvoice } from "./unit-history.ts";
 
-export interface Checked {
-  invoice: Standing;
+export interface CheckedInvoice {
+  invoice: FeeInvoice;
   unitName: string;
-  /** Who owes its days. Its own payer comes first, so that joint owners don't change places. */
+  /**
+   * Who owes which of the invoice's days. The invoice's own payer is preferred, so that an invoice doesn't move from
+   * one joint owner to another.
+   */
   parts: { holder: Holder; days: Span; isOwn: boolean }[];
-  /** It has days that are not its payer's. */
+  /** Whether the invoice charges its payer for days that this payer doesn't owe. */
   isWrong: boolean;
-  /** The plan and the unit are in force on all its days. */
+  /** Whether the plan applies and the unit is in use on all days of the invoice. */
   isInForce: boolean;
 }
 
 export function checkPayers(
   { units }: Pricing,
-  standing: readonly Standing[],
-): Checked[] {
+  activeInvoices: readonly FeeInvoice[],
+): CheckedInvoice[] {
   const byId = new Map(units.map((unit) => [unit.unitId, unit]));
-  return standing.flatMap((invoice) => {
+  return activeInvoices.flatMap((invoice) => {
     const { unitId, period } = invoice;
     const unit = byId.get(unitId);
     if (!unit) return [];
     const { name: unitName, holders, joint = [], inUse } = unit;
-    const own = findCharged(invoice, [...holders, ...joint]);
-    const ended = without(period, inUse ? [inUse] : []);
-    const parts: Checked["parts"] = [];
-    for (const holder of [...own, ...holders])
-      for (const free of without(period, [...ended, ...parts.map(({ days }) => days)]))
-        for (const part of within([holder], free))
-          parts.push({ ...part, isOwn: own.includes(holder) });
+    const chargedHolders = findChargedHolders(invoice, [...holders, ...joint]);
+    const daysNotInUse = subtractSpans(period, inUse ? [inUse] : []);
+    const parts: CheckedInvoice["parts"] = [];
+    for (const holder of [...chargedHolders, ...holders])
+      for (const unassignedDays of subtractSpans(period, [
+        ...daysNotInUse,
+        ...parts.map(({ days }) => days),
+      ]))
+        for (const part of listHolderDays([holder], unassignedDays))
+          parts.push({ ...part, isOwn: chargedHolders.includes(holder) });
     parts.sort((a, b) => a.days.from.localeCompare(b.days.from));
-    const theirs = parts.flatMap(({ days, isOwn }) => (isOwn ? days : []));
-    // The draft for a deleted person stays until somebody else is known.
-    const isUnknown = own.length + parts.length + ended.length === 0;
-    const isWrong = !isUnknown && without(period, theirs).length > 0;
-    return { invoice, unitName, parts, isWrong, isInForce: ended.length === 0 };
+    const payerDays = parts.flatMap(({ days, isOwn: isInvoicePayer }) =>
+      isInvoicePayer ? days : [],
+    );
+    // If the payer was deleted and nobody else is known for these days, the draft doesn't count as wrong.
+    const isPayerUnknown =
+      chargedHolders.length + parts.length + daysNotInUse.length === 0;
+    const isWrong = !isPayerUnknown && subtractSpans(period, payerDays).length > 0;
+    return { invoice, unitName, parts, isWrong, isInForce: daysNotInUse.length === 0 };
   });
 }
 
 /**
- * A credit note either takes back what was charged too much, or grants a rebate, which a correction must keep. The
- * price says which. @returns the rebate; undefined if the invoice has another price @throws as `priceOf`
+ * Returns the discount that the invoice's credit notes have granted, which a correction must keep. A note may instead
+ * have reversed an overcharge, and the price tells which: for €340 with a note of €30, the discount is €30 if the price
+ * is €340, and 0 if it is €310.
+ * @returns undefined if the price explains the invoice in neither way
+ * @throws the errors of `priceDays`
  */
-export function findGranted(
-  { whole, priceOf }: Pricing,
-  invoice: Standing,
+export function findDiscount(
+  { whole: periodSpan, priceOf: priceDays }: Pricing,
+  invoice: FeeInvoice,
 ): number | undefined {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
-  const price = priceOf(unitId, period);
-  // Earlier releases divided an amount that was rounded already.
-  const rounding = daysOf(period) < daysOf(whole) ? 1 : 0;
+  const price = priceDays(unitId, period);
+  // For a part of a period, a difference of one minor unit is accepted, because earlier releases prorated an amount
+  // that was already rounded.
+  const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
   return [0, credited, goodwill].find(
-    (some) => Math.abs(total - credited + rebate + some - price) <= rounding,
+    (discount) => Math.abs(total - credited + rebate + discount - price) <= tolerance,
   );
 }
 
-/** @throws as `priceOf` */
-export const isMispriced = (pricing: Pricing, invoice: Standing): boolean =>
-  findGranted(pricing, invoice) === undefined;
+/**
+ * Returns whether the invoice's amount differs from the price of its days, even after allowing for its credit notes.
+ * @throws the errors of `priceDays`
+ */
+export const isMispriced = (pricing: Pricing, invoice: FeeInvoice): boolean =>
+  findDiscount(pricing, invoice) === undefined;
 
 /**
- * The rebate of an invoice whose price has changed since. A credit note for a mistake has taken back no more than the
- * invoice was too high then. @param pricings by what was known when it was credited
+ * Estimates the discount of an invoice whose price has changed since it was credited. A credit note for a mistake
+ * counts as a reversed overcharge only up to the amount by which the invoice was too high at that time. The rest is a
+ * discount.
+ * @param pricings the possible prices according to the data that was known when the invoice was credited
  */
-export function estimateGranted(invoice: Standing, pricings: readonly Pricing[]): number {
+export function estimateDiscount(
+  invoice: FeeInvoice,
+  pricings: readonly Pricing[],
+): number {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   try {
-    const excess = pricings.map(
-      ({ priceOf }) => total + rebate - priceOf(unitId, period),
+    const overcharges = pricings.map(
+      ({ priceOf: priceDays }) => total + rebate - priceDays(unitId, period),
     );
-    return Math.max(goodwill, credited - Math.max(0, ...excess));
+    return Math.max(goodwill, credited - Math.max(0, ...overcharges));
   } catch (error) {
-    // There was no price then, so the manager's word counts.
+    // No price can be computed for that time, so only the notes that the manager did not mark as a mistake count as a
+    // discount.
     if (isAppError(error)) return goodwill;
     throw error;
   }
 }
 
-/** What should have been charged for an invoice's days. @throws as `priceOf` */
+/**
+ * Returns the charges that should have been invoiced for the invoice's days.
+ * @throws the errors of `priceDays`
+ */
 export const listRecharges = (
-  { priceOf }: Pricing,
-  { invoice: { unitId }, unitName, parts }: Checked,
+  { priceOf: priceDays }: Pricing,
+  { invoice: { unitId }, unitName, parts }: CheckedInvoice,
 ): Charge[] =>
   parts
     .map(({ holder, days }) => ({
@@ -93,6 +118,6 @@ export const listRecharges = (
       unitName,
       holder,
       days,
-      amount: priceOf(unitId, days),
+      amount: priceDays(unitId, days),
     }))
     .filter(({ amount }) => amount > 0);

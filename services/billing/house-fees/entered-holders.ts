@@ -1,4 +1,7 @@
-/** The payers that a manager has entered for a fee unit, in place of its owners and tenants. Pure. */
+/**
+ * Handles the payers that a manager has entered for a unit. They are charged instead of the unit's owners and tenants.
+ * Pure.
+ */
 import { v5 } from "uuid";
 import { newId } from "#backbone/basics";
 import type { ParamsOf } from "#shared/contract";
@@ -6,52 +9,65 @@ import { nameKey } from "#shared/text/name-key";
 import { listNames } from "./identity.ts";
 import type { FeeUnitDoc } from "./repository.ts";
 
-export type Entered = NonNullable<FeeUnitDoc["holders"]>[number];
-type Input = NonNullable<
+export type EnteredHolder = NonNullable<FeeUnitDoc["holders"]>[number];
+type HolderInput = NonNullable<
   ParamsOf<"billing.putFeeUnits">["units"][number]["holders"]
 >[number];
 
-const NOBODY = { payerId: null, name: null, address: null, from: null, to: null };
+const EMPTY_HOLDER = { payerId: null, name: null, address: null, from: null, to: null };
 
-/** The payers of earlier releases have no id, so theirs is derived from their name. */
-export const listEntered = (unit: FeeUnitDoc | undefined): Entered[] | undefined =>
-  unit?.holders?.map((one) =>
-    one.recordId || !one.name
-      ? one
-      : { ...one, recordId: v5(`${unit._id}/${nameKey(one.name)}`, v5.URL) },
+/**
+ * Returns the payers that a manager has entered for the unit. Earlier releases stored payers without an id, so a
+ * missing id is derived from the payer's name.
+ */
+export const listEnteredHolders = (
+  unit: FeeUnitDoc | undefined,
+): EnteredHolder[] | undefined =>
+  unit?.holders?.map((holder) =>
+    holder.recordId || !holder.name
+      ? holder
+      : { ...holder, recordId: v5(`${unit._id}/${nameKey(holder.name)}`, v5.URL) },
   );
 
-/** @returns the stored payer whose entry has got another name and a later first day */
-export const findTypedOver = (
-  { id, name, from }: Input,
-  stored: readonly Entered[] = [],
-): Entered | undefined =>
-  stored.find(
-    (old) =>
+/** Returns the stored payer with the input's id, if the input gives that payer another name and a later first day. */
+export const findOverwrittenHolder = (
+  { id, name, from }: HolderInput,
+  storedHolders: readonly EnteredHolder[] = [],
+): EnteredHolder | undefined =>
+  storedHolders.find(
+    (storedHolder) =>
       id &&
-      old.recordId === id &&
-      nameKey(name ?? "") !== nameKey(old.name ?? "") &&
-      (from ?? "") > (old.from ?? ""),
+      storedHolder.recordId === id &&
+      nameKey(name ?? "") !== nameKey(storedHolder.name ?? "") &&
+      (from ?? "") > (storedHolder.from ?? ""),
   );
 
-/** Whoever has a stored payer's name, or the id of one whose name is gone, stays that payer, with their account. */
-export function toEntered(
-  inputs: readonly Input[],
-  stored: readonly Entered[] = [],
-): Entered[] {
-  // Somebody who is listed twice, as with two addresses, is one payer.
+/**
+ * Converts a request's payers to their stored form. An input keeps the id of a stored payer, and so their payer
+ * account, if it has the same name. It also does so if it has the stored payer's id, and no input has that payer's old
+ * name.
+ */
+export function toEnteredHolders(
+  inputs: readonly HolderInput[],
+  storedHolders: readonly EnteredHolder[] = [],
+): EnteredHolder[] {
+  // New ids are assigned by name, so that a person who is listed twice, for example with two addresses, is one payer.
   const newIds = new Map(inputs.map(({ name }) => [name, newId()]));
   return inputs.map(({ id, isSamePerson: _, ...input }) => {
-    const old =
-      stored.find(({ name }) => name && name === input.name) ??
-      stored.find(
-        (one) =>
-          id && one.recordId === id && !inputs.some(({ name }) => name === one.name),
+    const storedHolder =
+      storedHolders.find(({ name }) => name && name === input.name) ??
+      storedHolders.find(
+        (holder) =>
+          id &&
+          holder.recordId === id &&
+          !inputs.some(({ name }) => name === holder.name),
       );
-    const { recordId = newIds.get(input.name), formerPayerId } = old ?? {};
-    const knownAs = (old ? listNames(old) : []).filter((name) => name !== input.name);
+    const { recordId = newIds.get(input.name), formerPayerId } = storedHolder ?? {};
+    const knownAs = (storedHolder ? listNames(storedHolder) : []).filter(
+      (name) => name !== input.name,
+    );
     return {
-      ...NOBODY,
+      ...EMPTY_HOLDER,
       ...input,
       ...(input.name && recordId && { recordId }),
       ...(formerPayerId && { formerPayerId }),
@@ -60,7 +76,7 @@ export function toEntered(
   });
 }
 
-export function viewEntered(holder: Entered) {
-  const { recordId, formerPayerId: _, knownAs: __, ...rest } = holder;
-  return { ...(recordId && { id: recordId }), ...rest };
+export function viewEnteredHolder(holder: EnteredHolder) {
+  const { recordId, formerPayerId: _, knownAs: __, ...fields } = holder;
+  return { ...(recordId && { id: recordId }), ...fields };
 }

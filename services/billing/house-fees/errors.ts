@@ -1,5 +1,5 @@
 import { at, conflict, invalid } from "#backbone/basics";
-import { pointed } from "../basics/decimals.ts";
+import { formatFixedPoint } from "../basics/decimals.ts";
 
 export const PeriodUnknownError = invalid(
   "PERIOD_UNKNOWN",
@@ -22,30 +22,30 @@ export const PlanWithoutUnitsError = conflict(
   "PLAN_WITHOUT_UNITS",
   "The building has no units that could be charged. Add them first.",
 );
-/** `sum` in basis points. */
+/** The units' shares don't add up to 100 %. `sum` is their total in basis points. */
 export const SharesNotWholeError = conflict(
   "SHARES_NOT_WHOLE",
   (sum: number) =>
-    `The shares of all units add up to ${pointed(sum, 2)} %, not to 100 %. Correct the shares of the fee units.`,
+    `The shares of all units add up to ${formatFixedPoint(sum, 2)} %, not to 100 %. Correct the shares of the fee units.`,
 );
 type Units = readonly { unitId: string; name: string }[];
-const MAX_NAMED = 100;
-const nameUnits = (_first: string, units: Units) => ({
+const MAX_LISTED_UNITS = 100;
+const toConflictDetails = (_firstUnit: string, units: Units) => ({
   conflicts: units
-    .slice(0, MAX_NAMED)
+    .slice(0, MAX_LISTED_UNITS)
     .map(({ unitId, name }) => ({ unitId, unitName: name })),
 });
 export const ShareMissingError = conflict(
   "SHARE_MISSING",
-  (unit: string, _all: Units) =>
+  (unit: string, _units: Units) =>
     `The plan is charged by shares, and ${unit} has none. Give every unit its share, or its own amount.`,
-  nameUnits,
+  toConflictDetails,
 );
 export const AreaMissingError = conflict(
   "AREA_MISSING",
-  (unit: string, _all: Units) =>
+  (unit: string, _units: Units) =>
     `The plan is charged by the square metre, and the area of ${unit} is not set. Give every unit its area, or its own amount.`,
-  nameUnits,
+  toConflictDetails,
 );
 export const HoldersOverlapError = invalid(
   "HOLDERS_OVERLAP",

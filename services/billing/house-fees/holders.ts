@@ -1,22 +1,28 @@
-/** Who owns or rents a unit, and for which dates. Fees are prorated by day for someone who moves within a period. Pure. */
+/**
+ * Determines who pays a unit's fees on which days. A person who moves within a period pays only for their own days.
+ * Pure.
+ */
 import type { ResultOf } from "#shared/contract";
-import { common, dayAfter, dayBefore, localDay, type Span } from "./calendar.ts";
+import { dayAfter, dayBefore, intersect, type Span, timestampToDay } from "./calendar.ts";
 
-/** `from` and `to` are null if no start or end date is known. */
+/** A person who pays a unit's fees from `from` to `to`. These dates are null if no first or last day is known. */
 export interface Holder {
-  /** null: somebody without an account. */
+  /** The id of the person's user account, or null if they have none. */
   payerId: string | null;
-  /** The login that they have deleted. Their fees stay on its payer account. */
+  /** The id of the user account that the person has deleted. Their fees still go to that user's payer account. */
   formerPayerId?: string;
-  /** The entry of the contact list, or of the fee unit. A corrected name leaves it as it is. */
+  /**
+   * The id of the person's entry on the contact list or in the unit's list of payers. It stays the same when their name
+   * is corrected.
+   */
   recordId?: string;
-  /** Their payer accounts. Somebody without a login is charged on the first. */
+  /** The ids of the person's payer accounts. A person without a user account is charged on the first of them. */
   accountIds?: string[];
-  /** Their other names, by which invoices and accounts without a record may know them. */
+  /** The person's other names. They are used to match invoices and payer accounts that have no `recordId`. */
   knownAs?: string[];
-  /** null: use the account's display name. */
+  /** If it is null, the display name of the user account is used. */
   name: string | null;
-  /** null: use the unit's address. */
+  /** If it is null, the unit's address is used. */
   address: string | null;
   from: string | null;
   to: string | null;
@@ -27,21 +33,27 @@ export type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
 type Relation = Occupant["relation"];
 
-/** Somebody's first fee for a unit. */
+/** The first fee that a person was charged for a unit. */
 export interface FirstFee {
   from: string;
-  /** When it was written. */
+  /** When the fee's invoice was created, as an ISO timestamp. */
   at: string;
 }
 
-/** The earlier of the planned last day and the day on which the residency was ended. */
-function lastDay({ to, until }: Occupant, timeZone: string): string | null {
-  const ended = until === null ? null : localDay(until, timeZone);
-  return to !== null && (ended === null || to < ended) ? to : ended;
+/**
+ * Returns the earlier of the planned last day and the day on which the residency was ended, or null if there is
+ * neither.
+ */
+function getLastDay({ to, until }: Occupant, timeZone: string): string | null {
+  const endDay = until === null ? null : timestampToDay(until, timeZone);
+  return to !== null && (endDay === null || to < endDay) ? to : endDay;
 }
 
-/** A deleted login changes nothing about who pays. */
-const hasJoined = ({ userId, formerUserId }: Occupant): boolean =>
+/**
+ * Returns whether the person has or had a user account. A deleted account counts, because deleting it doesn't change
+ * who pays.
+ */
+const hasOrHadLogin = ({ userId, formerUserId }: Occupant): boolean =>
   userId !== null || formerUserId !== undefined;
 
 export const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occupant) => ({
@@ -54,17 +66,21 @@ export const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occup
 });
 
 /**
- * Somebody who has joined with a code, and of whom no first day is known, is taken for the household that the list had
- * then, unless that has a last day, or begins after theirs.
+ * Returns whether a user who has joined a unit with a code is charged instead of a person on the contact list. For
+ * example, if Ann Oak joins a unit whose listed owner is "A. Oak", both are assumed to be the same household. They
+ * count as different people if the dates suggest a sale, such as a first day for the user or a last day for the listed
+ * person.
  */
-const standsIn = (joined: Occupant, listed: Occupant): boolean =>
-  hasJoined(joined) &&
-  !joined.isListed &&
-  joined.from === null &&
-  !hasJoined(listed) &&
-  listed.to === null &&
-  listed.since <= joined.since &&
-  [joined.since, joined.to].every((day) => day === null || (listed.from ?? "") < day);
+const replacesListedPerson = (joinedUser: Occupant, listedPerson: Occupant): boolean =>
+  hasOrHadLogin(joinedUser) &&
+  !joinedUser.isListed &&
+  joinedUser.from === null &&
+  !hasOrHadLogin(listedPerson) &&
+  listedPerson.to === null &&
+  listedPerson.since <= joinedUser.since &&
+  [joinedUser.since, joinedUser.to].every(
+    (day) => day === null || (listedPerson.from ?? "") < day,
+  );
 
 interface Stay {
   one: Occupant;
@@ -72,35 +88,52 @@ interface Stay {
   began: string;
 }
 
-/** @param isAnyDebt a cancelled fee or an opening balance counts too */
-type FindFirstFee = (one: Occupant, isAnyDebt?: boolean) => FirstFee | undefined;
+/**
+ * Returns the first fee that an occupant was charged.
+ * @param isAnyDebt whether cancelled fees, imported charges and opening balances count too
+ */
+type FindFirstFee = (occupant: Occupant, isAnyDebt?: boolean) => FirstFee | undefined;
 
 const compareFees = (a: FirstFee, b: FirstFee): number =>
   a.from.localeCompare(b.from) || a.at.localeCompare(b.at);
 
-/** Nobody who was there together with the person who was charged first takes their days, whatever first day they get. */
-function preferCharged(inOrder: readonly Stay[], findFirstFee: FindFirstFee): Stay[] {
-  const fees = inOrder.map(({ one }) => findFirstFee(one));
-  const isBeside = ({ one, to }: Stay, { from, at }: FirstFee): boolean =>
-    // A seller who is recorded late had left before they were entered.
-    to === null || (to >= from && !(one.since > at && to < one.since.slice(0, 10)));
-  const behind = new Map<Stay | undefined, Stay[]>();
-  return inOrder.flatMap((stay, at) => {
-    // A seller stays the first, even if a wrong last day has cancelled all their fees.
-    const own = findFirstFee(stay.one, stay.to !== null);
-    const charged = inOrder.find((_, later) => {
-      const fee = fees[later];
-      if (later <= at || !fee || !isBeside(stay, fee)) return false;
-      // The first fee of somebody who has left and returned belongs to their first stay.
-      const isReturn = fees
-        .slice(0, at)
-        .some((one) => one && compareFees(one, fee) === 0);
-      return !own || (compareFees(fee, own) < 0 && !isReturn);
+/**
+ * Reorders overlapping stays so that the person who was charged first keeps paying. For example, if Ann has been
+ * charged and her co-owner Bert is later entered with an earlier first day, Bert pays only for the days before Ann's
+ * first day.
+ */
+function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee): Stay[] {
+  const fees = sortedStays.map(({ one: occupant }) => findFirstFee(occupant));
+  const overlapsFee = (
+    { one: occupant, to }: Stay,
+    { from, at: recordedAt }: FirstFee,
+  ): boolean =>
+    // A person who was entered after the fee was created, and who had already left by then, is a seller and not a
+    // co-owner.
+    to === null ||
+    (to >= from && !(occupant.since > recordedAt && to < occupant.since.slice(0, 10)));
+  const displacedStays = new Map<Stay | undefined, Stay[]>();
+  return sortedStays.flatMap((stay, index) => {
+    // For a person with a last day, cancelled fees count too. So a seller stays first even if all their fees were
+    // cancelled because of a wrong last day.
+    const ownFee = findFirstFee(stay.one, stay.to !== null);
+    const chargedStay = sortedStays.find((_, laterIndex) => {
+      const fee = fees[laterIndex];
+      if (laterIndex <= index || !fee || !overlapsFee(stay, fee)) return false;
+      // A person who has left and returned has two stays with the same first fee. That fee counts only for the first
+      // stay.
+      const hasReturned = fees
+        .slice(0, index)
+        .some((earlierFee) => earlierFee && compareFees(earlierFee, fee) === 0);
+      return !ownFee || (compareFees(fee, ownFee) < 0 && !hasReturned);
     });
-    const group = [stay, ...(behind.get(stay) ?? [])];
-    if (!charged) return group;
-    behind.set(charged, [...(behind.get(charged) ?? []), ...group]);
-    const { from } = charged.one;
+    const group = [stay, ...(displacedStays.get(stay) ?? [])];
+    if (!chargedStay) return group;
+    displacedStays.set(chargedStay, [
+      ...(displacedStays.get(chargedStay) ?? []),
+      ...group,
+    ]);
+    const { from } = chargedStay.one;
     if (from === null) return [];
     return {
       ...stay,
@@ -110,44 +143,60 @@ function preferCharged(inOrder: readonly Stay[], findFirstFee: FindFirstFee): St
 }
 
 /**
- * Determines who pays for which days. Of joint owners, one is charged: whoever was charged first, or else the first. The first holder is assumed to predate
- * this system, unless a start date is known. Owners follow each other without a gap, since a unit always has an owner; a
- * tenant pays from their own start date.
+ * Determines who pays for which days.
+ * - Of joint owners, only one is charged: the one who was charged first, or else the one who came first.
+ * - The first holder pays for all earlier days too, unless their first day is known.
+ * - An owner pays from the day after the previous owner's last day, because a unit always has an owner.
+ * - A tenant pays only from their own first day.
  */
-export function holdersOf(
+export function computeHolders(
   people: readonly Occupant[],
   payer: Relation,
   timeZone: string,
   findFirstFee: FindFirstFee = () => undefined,
 ): Holder[] {
-  const all = people.filter(({ relation }) => relation === payer);
-  const inOrder = all
-    .filter((one) => !all.some((other) => standsIn(other, one)))
-    .map((one) => {
-      const to = lastDay(one, timeZone);
-      // Time zones are slow, and a single person needs no place in the order.
-      const added = one.from ?? (all.length > 1 ? localDay(one.since, timeZone) : "");
-      // A move-out that is recorded late may lie before the day on which the person was added.
-      return { one, to, began: to !== null && to < added ? to : added };
+  const occupants = people.filter(({ relation }) => relation === payer);
+  const sortedStays = occupants
+    .filter(
+      (occupant) =>
+        !occupants.some((otherOccupant) => replacesListedPerson(otherOccupant, occupant)),
+    )
+    .map((occupant) => {
+      const to = getLastDay(occupant, timeZone);
+      // The start day is needed only for sorting. It is skipped for a single person, because converting time zones is
+      // slow.
+      const startDay =
+        occupant.from ??
+        (occupants.length > 1 ? timestampToDay(occupant.since, timeZone) : "");
+      // If a move-out was recorded late, the last day can be before the day on which the person was added. The last day
+      // then serves as the start day.
+      return { one: occupant, to, began: to !== null && to < startDay ? to : startDay };
     })
     .toSorted(
       (a, b) => a.began.localeCompare(b.began) || a.one.since.localeCompare(b.one.since),
     );
   const holders: Holder[] = [];
-  for (const { one, to, began } of preferCharged(inOrder, findFirstFee)) {
-    const last = holders.at(-1);
-    // The previous holder has no end date, so they keep paying.
-    if (last?.to === null) continue;
-    const next = last?.to ? dayAfter(last.to) : null;
-    const from = next === null ? one.from : firstDay(began, next, payer);
-    if (to !== null && [from, one.from].some((day) => day !== null && to < day)) continue;
-    holders.push({ ...toPayer(one), from, to });
+  for (const { one: occupant, to, began: startDay } of preferCharged(
+    sortedStays,
+    findFirstFee,
+  )) {
+    const previousHolder = holders.at(-1);
+    // The previous holder has no last day and keeps paying, so this person is not charged.
+    if (previousHolder?.to === null) continue;
+    const firstFreeDay = previousHolder?.to ? dayAfter(previousHolder.to) : null;
+    const from =
+      firstFreeDay === null
+        ? occupant.from
+        : getFirstChargedDay(startDay, firstFreeDay, payer);
+    if (to !== null && [from, occupant.from].some((day) => day !== null && to < day))
+      continue;
+    holders.push({ ...toPayer(occupant), from, to });
   }
   return holders;
 }
 
-/** Joint owners or tenants who are not charged, because another one is. */
-export const jointWith = (
+/** Returns the joint owners or tenants who are not charged, because another person pays for the unit. */
+export const listJointHolders = (
   holders: readonly Holder[],
   people: readonly Occupant[],
   payer: Relation,
@@ -158,39 +207,55 @@ export const jointWith = (
       ({ relation, userId, recordId, name }) =>
         relation === payer &&
         !holders.some(
-          (one) =>
-            one.payerId === userId && one.recordId === recordId && one.name === name,
+          (holder) =>
+            holder.payerId === userId &&
+            holder.recordId === recordId &&
+            holder.name === name,
         ),
     )
-    .map((one) => ({ ...toPayer(one), from: one.from, to: lastDay(one, timeZone) }));
+    .map((occupant) => ({
+      ...toPayer(occupant),
+      from: occupant.from,
+      to: getLastDay(occupant, timeZone),
+    }));
 
-/** An owner follows without a gap; a tenant pays from their own first day. */
-const firstDay = (began: string, next: string, payer: Relation): string =>
-  payer === "owner" || began < next ? next : began;
+/**
+ * Returns the first day for which a successor pays. An owner pays from the day after the previous holder's last day. A
+ * tenant pays from their own start day, if that is later.
+ */
+const getFirstChargedDay = (
+  startDay: string,
+  firstFreeDay: string,
+  payer: Relation,
+): string => (payer === "owner" || startDay < firstFreeDay ? firstFreeDay : startDay);
 
-/** Each holder's days within a span. Holders with none are omitted. */
-export const within = (
+/** Returns each holder's days within a span. Holders without such days are left out. */
+export const listHolderDays = (
   holders: readonly Holder[],
   span: Span,
 ): { holder: Holder; days: Span }[] =>
   holders.flatMap((holder) => {
-    const days = common(span, {
+    const days = intersect(span, {
       from: holder.from ?? span.from,
       to: holder.to ?? span.to,
     });
     return days ? [{ holder, days }] : [];
   });
 
-/** Finds days that would be charged twice. @returns the first day that two holders share, or undefined */
-export function overlap(holders: readonly Holder[]): string | undefined {
-  const sorted = holders.toSorted((a, b) => (a.from ?? "").localeCompare(b.from ?? ""));
-  const clash = sorted.findIndex((one, index) => {
-    const next = sorted[index + 1];
+/** Returns the first day for which two holders would both be charged, or undefined if there is none. */
+export function findOverlapDay(holders: readonly Holder[]): string | undefined {
+  const sortedHolders = holders.toSorted((a, b) =>
+    (a.from ?? "").localeCompare(b.from ?? ""),
+  );
+  const overlapIndex = sortedHolders.findIndex((holder, index) => {
+    const nextHolder = sortedHolders[index + 1];
     return (
-      next !== undefined && (one.to === null || next.from === null || one.to >= next.from)
+      nextHolder !== undefined &&
+      (holder.to === null || nextHolder.from === null || holder.to >= nextHolder.from)
     );
   });
-  return clash < 0
+  return overlapIndex < 0
     ? undefined
-    : (sorted[clash + 1]?.from ?? dayBefore(sorted[clash]?.to ?? "9999-12-31"));
+    : (sortedHolders[overlapIndex + 1]?.from ??
+        dayBefore(sortedHolders[overlapIndex]?.to ?? "9999-12-31"));
 }

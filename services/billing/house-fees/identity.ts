@@ -1,9 +1,9 @@
 /**
- * Says which accounts and invoices are whose. Ids decide. A name counts only where they say nothing: for what earlier
- * releases have stored, and for an entry that was deleted and made again. Pure.
+ * Matches payer accounts and invoices to a unit's owners and tenants. Matching is by id. Names are compared only where
+ * ids don't help: for data from earlier releases, and for a person who was deleted from a list and entered again. Pure.
  */
 import { nameKey } from "#shared/text/name-key";
-import { type AccountDoc, markOf, type Payer, union } from "../payers/account.ts";
+import { type AccountDoc, buildMark, type Payer, union } from "../payers/account.ts";
 import type { Holder } from "./holders.ts";
 
 export type AccountKeys = Pick<
@@ -11,10 +11,10 @@ export type AccountKeys = Pick<
   "_id" | "ledgers" | "recordIds" | "marks" | "unitIds"
 >;
 
-/** What an invoice says about its payer. */
-export interface Addressed {
+/** The fields of an invoice that identify its payer. */
+export interface InvoiceAddressee {
   payerId: string | null;
-  /** Its name in the ledger, which outlasts a login. */
+  /** The payer's id in the ledger, which remains after their user account is deleted. */
   account?: string;
   accountId?: string;
   recordId?: string;
@@ -27,48 +27,70 @@ export const listNames = ({ name, knownAs = [] }: Holder): string[] =>
 export const hasNoLogin = ({ payerId, formerPayerId }: Holder): boolean =>
   payerId === null && formerPayerId === undefined;
 
-/** What finds the account of a holder who has no login. */
+/**
+ * Returns the ids by which the payer account of a holder without a user account is found. Returns no ids for other
+ * holders.
+ */
 export const toAccountKeys = (holder: Holder): Pick<Payer, "recordId" | "accountId"> =>
   hasNoLogin(holder)
     ? { recordId: holder.recordId, accountId: holder.accountIds?.[0] }
     : {};
 
-/** @returns a function that adds the accounts to one of a unit's owners, or one of its tenants */
+/**
+ * Indexes a building's payer accounts by their ids and names.
+ * @returns a function that adds the matching `accountIds` to an owner or tenant of a unit
+ */
 export function indexAccounts(
   accounts: readonly AccountKeys[],
 ): (holder: Holder, unitId: string, people: readonly Holder[]) => Holder {
   const byKey = new Map<string, AccountKeys[]>();
-  for (const one of accounts)
-    for (const key of [...one.ledgers, ...(one.recordIds ?? []), ...one.marks])
-      byKey.set(key, [...(byKey.get(key) ?? []), one]);
+  for (const account of accounts)
+    for (const key of [
+      ...account.ledgers,
+      ...(account.recordIds ?? []),
+      ...account.marks,
+    ])
+      byKey.set(key, [...(byKey.get(key) ?? []), account]);
   const find = (keys: readonly (string | null | undefined)[]): AccountKeys[] =>
     keys.flatMap((key) => byKey.get(key ?? "") ?? []);
   return (holder, unitId, people) => {
     const { payerId, formerPayerId, recordId } = holder;
-    const byId = find([payerId, formerPayerId, recordId]);
-    const isFree = ({ recordIds = [] }: AccountKeys): boolean =>
-      !people.some((one) => recordIds.includes(one.recordId ?? ""));
-    const byName = hasNoLogin(holder)
-      ? find(listNames(holder).map((name) => markOf(name, unitId))).filter(isFree)
+    const idMatches = find([payerId, formerPayerId, recordId]);
+    const isUnclaimed = ({ recordIds = [] }: AccountKeys): boolean =>
+      !people.some((person) => recordIds.includes(person.recordId ?? ""));
+    const nameMatches = hasNoLogin(holder)
+      ? find(listNames(holder).map((name) => buildMark(name, unitId))).filter(isUnclaimed)
       : [];
-    return { ...holder, accountIds: union([...byId, ...byName].map(({ _id }) => _id)) };
+    return {
+      ...holder,
+      accountIds: union([...idMatches, ...nameMatches].map(({ _id }) => _id)),
+    };
   };
 }
 
-/** Those of a unit's people to whom an invoice went. Somebody who has left and returned occurs twice. */
-export function findCharged(invoice: Addressed, people: readonly Holder[]): Holder[] {
+/**
+ * Returns the entries of `people` to whom the invoice was addressed. There can be several, because a person who has
+ * left and returned has two entries.
+ */
+export function findChargedHolders(
+  invoice: InvoiceAddressee,
+  people: readonly Holder[],
+): Holder[] {
   const { payerId, account, accountId, recordId, buyer } = invoice;
   const ids = [payerId, account, accountId, recordId];
-  const byId = people.filter((one) =>
-    [one.payerId, one.formerPayerId, one.recordId, ...(one.accountIds ?? [])].some(
-      (id) => id && ids.includes(id),
-    ),
+  const idMatches = people.filter((person) =>
+    [
+      person.payerId,
+      person.formerPayerId,
+      person.recordId,
+      ...(person.accountIds ?? []),
+    ].some((id) => id && ids.includes(id)),
   );
-  if (byId.length > 0) return byId;
-  return people.filter((one) => {
-    if (payerId !== null && one.payerId !== null) return false;
-    const names = listNames(one).map(nameKey);
-    // Erased people can't be told from each other.
+  if (idMatches.length > 0) return idMatches;
+  return people.filter((person) => {
+    if (payerId !== null && person.payerId !== null) return false;
+    const names = listNames(person).map(nameKey);
+    // A person whose name was erased can't be identified, so they match every invoice that has no `payerId`.
     return names.length === 0 ? payerId === null : names.includes(nameKey(buyer.name));
   });
 }

@@ -1,4 +1,7 @@
-/** Saves the fee shares, areas and payers of units. The earlier shares and areas stay in their history. */
+/**
+ * Saves the share, area and payers that are used for each unit's fees. Earlier shares and areas are kept in the unit's
+ * history.
+ */
 import type { HandlersOf, Tx } from "#backbone";
 import { type History, newestIn, unchanged, withChange } from "#shared/dated";
 import { type FeeUnitDoc, feeUnits } from "./repository.ts";
@@ -8,8 +11,11 @@ export type FeeUnitChange = { unitId: string } & Partial<
   Pick<FeeUnitDoc, Measure | "holders">
 >;
 
-/** A node of an earlier release changes a value without its history, which is then outdated. */
-export function listMeasures(
+/**
+ * Returns the history of a unit's share or area. A history that doesn't end in the current value is ignored, because a
+ * node of an earlier release has then changed the value without updating the history.
+ */
+export function getMeasureHistory(
   unit: FeeUnitDoc | undefined,
   name: Measure,
 ): History<number | null> {
@@ -17,18 +23,22 @@ export function listMeasures(
   return history && newestIn(history) === value ? history : unchanged(value);
 }
 
-/** @param when `from` is null if no day is named */
+/**
+ * Saves changes to the shares, areas and payers of units.
+ * @param timing `at` is when the changes were entered. `from` is the day from which they apply, or null if no day was
+ * given.
+ */
 export async function saveFeeUnits(
   tx: Tx<"billing">,
   buildingId: string,
   changes: readonly FeeUnitChange[],
-  when: { at: string; from: string | null },
+  timing: { at: string; from: string | null },
 ): Promise<void> {
   const collection = feeUnits(tx);
-  const stored = await collection
+  const storedUnits = await collection
     .find({ _id: { $in: changes.map(({ unitId }) => unitId) } })
     .toArray();
-  const units = new Map(stored.map((unit) => [unit._id, unit]));
+  const units = new Map(storedUnits.map((unit) => [unit._id, unit]));
   for (const { unitId: _id, holders, ...measures } of changes) {
     const unit = units.get(_id) ?? {
       _id,
@@ -41,8 +51,8 @@ export async function saveFeeUnits(
     if (holders !== undefined) unit.holders = holders;
     for (const name of ["share", "area"] as const) {
       const value = measures[name];
-      if (value === undefined || (when.from === null && value === unit[name])) continue;
-      const history = withChange(listMeasures(unit, name), { ...when, value });
+      if (value === undefined || (timing.from === null && value === unit[name])) continue;
+      const history = withChange(getMeasureHistory(unit, name), { ...timing, value });
       unit[name] = newestIn(history);
       unit.history = { ...unit.history, [name]: history };
     }

@@ -1,11 +1,14 @@
 import type { Calendar } from "../ledger/calendar.ts";
-import { dayBefore, periodOf, spanOf } from "./calendar.ts";
+import { dayBefore, dayToPeriod, periodToSpan } from "./calendar.ts";
 import type { PlanDoc } from "./plan.ts";
 
-/** Bounds the work for a plan that began long before the first close. */
+/** Limits the number of periods to check when a plan began long before the books were first closed. */
 const MAX_PERIODS = 24;
 
-/** The plan's last periods that have an open day up to `until`. */
+/**
+ * Returns the plan's latest periods up to the day `until`, oldest first. Periods for which the books are completely
+ * closed are left out.
+ */
 export function listPeriods(
   { interval, from, to }: PlanDoc,
   { closedUntil }: Calendar,
@@ -14,9 +17,9 @@ export function listPeriods(
   const periods: string[] = [];
   let day = to !== null && to < until ? to : until;
   while (day >= from && day > (closedUntil ?? "") && periods.length < MAX_PERIODS) {
-    const period = periodOf(interval, day);
+    const period = dayToPeriod(interval, day);
     periods.unshift(period);
-    day = dayBefore(spanOf(interval, period)?.from ?? from);
+    day = dayBefore(periodToSpan(interval, period)?.from ?? from);
   }
   return periods;
 }

@@ -1,31 +1,41 @@
-/** What some units' payers have been charged, for the few units whose records leave open who pays. */
+/**
+ * Loads what was charged for a unit in the past. This is needed only for the few units whose list of owners and tenants
+ * doesn't settle who pays.
+ */
 import type { Db } from "mongodb";
 import { invoices } from "../invoices/repository.ts";
 import { items } from "../payers/repository.ts";
-import { type Span, spanOf } from "./calendar.ts";
-import type { Addressed } from "./identity.ts";
+import { periodToSpan, type Span } from "./calendar.ts";
+import type { InvoiceAddressee } from "./identity.ts";
 import type { PlanDoc } from "./plan.ts";
 import { plans, runs } from "./repository.ts";
 
-/** A fee, an imported charge or an opening balance. */
-export interface PastDebt extends Addressed {
+/** Something that a unit's payer was charged: a fee, an imported charge or an opening balance. */
+export interface PastDebt extends InvoiceAddressee {
   accountId: string;
   days: Span;
-  /** When it was written. */
+  /** When the debt was created, as an ISO timestamp. */
   at: string;
-  /** When it was credited in full. */
+  /** When the invoice was cancelled by credit notes, as an ISO timestamp. */
   voidAt?: string;
-  /** Of a fee: whom its plan charges, and when that plan first charged a later day. */
+  /**
+   * Set only for a fee. `payer` says whether its plan charges owners or tenants, and `nextChargeAt` is when that plan
+   * first charged a later day.
+   */
   payer?: PlanDoc["payer"];
   followedAt?: string | undefined;
 }
 
-/** @param soleUnits the unit of each account whose opening balance counts @returns by unit, in the order of their days */
+/**
+ * Loads the issued invoices and the opening balances of the given units.
+ * @param unitIdByAccount the payer accounts whose opening balances count, each with the id of its only unit
+ * @returns the debts by unit id, sorted by their first day
+ */
 export async function loadPastDebts(
   db: Db,
   buildingId: string,
   unitIds: readonly string[],
-  soleUnits: ReadonlyMap<string, string>,
+  unitIdByAccount: ReadonlyMap<string, string>,
 ): Promise<Map<string, PastDebt[]>> {
   if (unitIds.length === 0) return new Map();
   const projection = {
@@ -39,7 +49,7 @@ export async function loadPastDebts(
     createdAt: 1,
     updatedAt: 1,
   };
-  const [issued, openings, allPlans, allRuns] = await Promise.all([
+  const [issuedInvoices, openings, allPlans, allRuns] = await Promise.all([
     invoices(db)
       .find(
         { unitId: { $in: unitIds }, kind: "invoice", number: { $ne: null } },
@@ -47,27 +57,33 @@ export async function loadPastDebts(
       )
       .toArray(),
     items(db)
-      .find({ accountId: { $in: [...soleUnits.keys()] }, kind: "opening", takenBack: 0 })
+      .find({
+        accountId: { $in: [...unitIdByAccount.keys()] },
+        kind: "opening",
+        takenBack: 0,
+      })
       .toArray(),
     plans(db).find({ buildingId }).toArray(),
     runs(db)
       .find({ buildingId }, { projection: { planId: 1, period: 1, createdAt: 1 } })
       .toArray(),
   ]);
-  const byRun = new Map(
+  const runInfoById = new Map(
     allPlans.flatMap(({ _id, payer, interval }) =>
       allRuns
         .filter(({ planId }) => planId === _id)
-        .map((run, _, own) => {
-          const later = own.filter(({ period }) => period > run.period);
-          const [followedAt] = later.map((one) => one.createdAt.toISOString()).sort();
-          const lastDay = spanOf(interval, run.period)?.to;
+        .map((run, _, planRuns) => {
+          const laterRuns = planRuns.filter(({ period }) => period > run.period);
+          const [followedAt] = laterRuns
+            .map((laterRun) => laterRun.createdAt.toISOString())
+            .sort();
+          const lastDay = periodToSpan(interval, run.period)?.to;
           return [run._id, { payer, lastDay, followedAt }] as const;
         }),
     ),
   );
   const debts = [
-    ...issued.map(({ accountId = "", unitId = "", ...invoice }) => {
+    ...issuedInvoices.map(({ accountId = "", unitId = "", ...invoice }) => {
       const {
         payerId,
         buyer,
@@ -77,25 +93,28 @@ export async function loadPastDebts(
         createdAt,
         updatedAt,
       } = invoice;
-      const at = createdAt.toISOString();
-      const days = period ?? { from: at.slice(0, 10), to: at.slice(0, 10) };
-      const run = byRun.get(runId);
+      const recordedAt = createdAt.toISOString();
+      const days = period ?? {
+        from: recordedAt.slice(0, 10),
+        to: recordedAt.slice(0, 10),
+      };
+      const run = runInfoById.get(runId);
       return {
         unitId,
         payerId,
         accountId,
         buyer,
         days,
-        at,
+        at: recordedAt,
         ...(status === "void" && { voidAt: updatedAt.toISOString() }),
         ...(run && {
           payer: run.payer,
-          followedAt: days.to === run.lastDay ? run.followedAt : at,
+          followedAt: days.to === run.lastDay ? run.followedAt : recordedAt,
         }),
       };
     }),
     ...openings.map(({ accountId, day, createdAt }) => ({
-      unitId: soleUnits.get(accountId) ?? "",
+      unitId: unitIdByAccount.get(accountId) ?? "",
       payerId: null,
       accountId,
       buyer: { name: "" },

@@ -2,17 +2,17 @@
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
-import { BASIS_POINTS, shareOf, split } from "../basics/money.ts";
+import { BASIS_POINTS, computeShare, splitByWeights } from "../basics/money.ts";
 import type { TaxCategory } from "../invoices/tax.ts";
 import {
-  common,
-  daysOf,
-  EXAMPLES,
+  countDays,
   type Interval,
-  prorated,
+  intersect,
+  PERIOD_EXAMPLES,
+  periodToSpan,
+  prorate,
   type Span,
-  spanOf,
-  without,
+  subtractSpans,
 } from "./calendar.ts";
 import {
   AreaMissingError,
@@ -22,13 +22,13 @@ import {
   ShareMissingError,
   SharesNotWholeError,
 } from "./errors.ts";
-import { type Holder, within } from "./holders.ts";
+import { type Holder, listHolderDays } from "./holders.ts";
 import { findRate, type Rate, type Rates } from "./rates.ts";
 import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
 import { findUnitAmounts, type UnitAmount } from "./unit-amounts.ts";
 import {
+  type FeeInvoice,
   listStretches,
-  type Standing,
   type Stretch,
   type UnitFacts,
   withDaysInUse,
@@ -42,12 +42,15 @@ export interface PlanDoc extends ResourceDoc, Rates {
   taxRate: number;
   taxCategory: TaxCategory;
   interval: Interval;
-  /** Day of the first month of the period. */
+  /** The day of the month on which the fee is due, in the first month of each period. */
   dueDay: number;
   from: string;
   to: string | null;
   payer: "owner" | "tenant";
-  /** Absent in plans created by earlier releases. */
+  /**
+   * Whether each period's invoices are drafted or issued automatically. It is absent in plans that earlier releases
+   * have created.
+   */
   automatic?: "draft" | "issue" | null;
   unitAmounts?: UnitAmount[];
 }
@@ -58,30 +61,33 @@ export interface Charge {
   holder: Holder;
   days: Span;
   amount: number;
-  /** An earlier credit note that is taken off `amount`. */
+  /** A discount from an earlier credit note. It has already been subtracted from `amount`. */
   rebate?: number;
-  /** The corrected invoice that had these days. */
-  replaces?: Standing;
+  /** The cancelled invoice that charged these days before a correction. */
+  replaces?: FeeInvoice;
 }
 
-/** What the dated facts say about one period of a plan. */
+/** The prices of all units for one period of a plan. */
 export interface Pricing {
   whole: Span;
-  /** The units, with the days on which both they and the plan are in force. */
+  /** All units. Each unit's `inUse` has the days on which the unit is in use and the plan applies. */
   units: UnitFacts[];
-  /** What some days of a unit cost. @throws SharesNotWholeError, ShareMissingError, AreaMissingError */
+  /**
+   * Returns the price of the given days for a unit.
+   * @throws SharesNotWholeError, ShareMissingError, AreaMissingError
+   */
   priceOf(unitId: string, days: Span): number;
 }
 
-export interface Charges extends Pricing {
+export interface PeriodCharges extends Pricing {
   span: Span;
-  /** Everything that is owed. */
+  /** Everything that is owed for the period. */
   charges: Charge[];
-  /** What of it no invoice covers yet. */
+  /** The part of `charges` that no invoice or draft covers yet. */
   missing: Charge[];
   /** Units with days for which no payer is known. */
   open: { unitId: string; unitName: string; days: number }[];
-  /** These days, by the unit's id. */
+  /** The days for which no payer is known, by unit id. */
   openDays: Map<string, Span[]>;
 }
 
@@ -104,118 +110,148 @@ export const newPlan = (
   updatedAt: now,
 });
 
-/** The days of a period on which the plan is in force. */
-export const windowOf = ({ from, to }: PlanDoc, span: Span): Span | undefined =>
-  common(span, { from, to: to ?? span.to });
+/** Returns the days of `span` that lie between the plan's first and last day, or undefined if there are none. */
+export const clipToPlanTerm = ({ from, to }: PlanDoc, span: Span): Span | undefined =>
+  intersect(span, { from, to: to ?? span.to });
 
-/** @throws PeriodUnknownError */
+/**
+ * Returns the first and last day of one of the plan's periods.
+ * @throws PeriodUnknownError if the period's format doesn't match the plan's interval
+ */
 export function parsePeriod(
   { interval }: PlanDoc,
   period: string,
   path = "/period",
 ): Span {
-  const span = spanOf(interval, period);
-  if (!span) throw new PeriodUnknownError(interval, EXAMPLES[interval], path);
+  const span = periodToSpan(interval, period);
+  if (!span) throw new PeriodUnknownError(interval, PERIOD_EXAMPLES[interval], path);
   return span;
 }
 
-/** Hundredths in a square metre. */
-const SQUARE_METRE = 100;
+/** Areas are stored in hundredths of a square metre. */
+const HUNDREDTHS_PER_SQUARE_METRE = 100;
 
-/** Uses the shares set for fees, or each unit's `part` if none are set. @throws SharesNotWholeError, ShareMissingError */
-function sharesOf(units: readonly UnitFacts[], byPlan: readonly UnitFacts[]): number[] {
+/**
+ * Returns each unit's share. These are the shares that a manager has set for fees. If no unit has such a share, the
+ * shares from the building's list of units are used.
+ * @throws SharesNotWholeError, ShareMissingError
+ */
+function listShares(
+  units: readonly UnitFacts[],
+  unitsAtPlanRate: readonly UnitFacts[],
+): number[] {
   if (units.every(({ share }) => share === null)) {
-    const lacking = byPlan.filter(({ part }) => part === null);
-    if (lacking[0]) throw new ShareMissingError(lacking[0].name, lacking);
-    return units.map(({ part }) => part ?? 0);
+    const incompleteUnits = unitsAtPlanRate.filter(
+      ({ part: listedShare }) => listedShare === null,
+    );
+    if (incompleteUnits[0])
+      throw new ShareMissingError(incompleteUnits[0].name, incompleteUnits);
+    return units.map(({ part: listedShare }) => listedShare ?? 0);
   }
   const shares = units.map(({ share }) => share ?? 0);
-  const sum = shares.reduce((all, share) => all + share, 0);
+  const sum = shares.reduce((total, share) => total + share, 0);
   if (sum !== BASIS_POINTS) throw new SharesNotWholeError(sum);
   return shares;
 }
 
 /**
- * @param byPlan the units without an own amount. Only they need a share or an area
+ * Returns what each unit would pay at the plan's rate for a whole period.
+ * @param unitsAtPlanRate the units that have no individual amount. Only these units need a share or an area.
  * @throws SharesNotWholeError, ShareMissingError, AreaMissingError
  */
-function fullAmounts(
+function computeFullAmounts(
   { basis }: PlanDoc,
   { amount }: Rate,
   units: readonly UnitFacts[],
-  byPlan: readonly UnitFacts[],
+  unitsAtPlanRate: readonly UnitFacts[],
 ): number[] {
-  if (basis === "unit" || byPlan.length === 0) return units.map(() => amount);
-  if (basis === "share") return split(amount, sharesOf(units, byPlan));
-  const lacking = byPlan.filter(({ area }) => area === null);
-  if (lacking[0]) throw new AreaMissingError(lacking[0].name, lacking);
-  return units.map(({ area }) => shareOf(amount, area ?? 0, SQUARE_METRE));
+  if (basis === "unit" || unitsAtPlanRate.length === 0) return units.map(() => amount);
+  if (basis === "share")
+    return splitByWeights(amount, listShares(units, unitsAtPlanRate));
+  const incompleteUnits = unitsAtPlanRate.filter(({ area }) => area === null);
+  if (incompleteUnits[0])
+    throw new AreaMissingError(incompleteUnits[0].name, incompleteUnits);
+  return units.map(({ area }) =>
+    computeShare(amount, area ?? 0, HUNDREDTHS_PER_SQUARE_METRE),
+  );
 }
 
 /**
- * Prices a period by day. Previews, runs, corrections and the close all use it. A unit's parts always add up to its total.
- * Days are priced on demand, so a share that is missing on other days is no obstacle. @throws PeriodUnknownError
+ * Returns the pricing of a period, which gives the price of any days of a unit. The prices of a unit's days always add
+ * up to its fee for the period. Prices are computed on demand, so a missing share causes an error only for the days on
+ * which it is missing.
+ * @throws PeriodUnknownError
  */
 export function pricePeriod(
   plan: PlanDoc,
   period: string,
-  all: readonly UnitFacts[],
-  standing: readonly Standing[],
+  allUnits: readonly UnitFacts[],
+  activeInvoices: readonly FeeInvoice[],
 ): Pricing {
   const span = parsePeriod(plan, period);
-  const window = windowOf(plan, span);
-  const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
-  const stretches = window
-    ? listStretches(window, all, standing, plan.basis === "share")
+  const planDays = clipToPlanTerm(plan, span);
+  const unitAmounts = findUnitAmounts(plan.unitAmounts ?? [], span.from);
+  const stretches = planDays
+    ? listStretches(planDays, allUnits, activeInvoices, plan.basis === "share")
     : [];
-  const known = new Map<Stretch, Map<string, number>>();
+  const priceCache = new Map<Stretch, Map<string, number>>();
   function priceStretch(stretch: Stretch): Map<string, number> {
     const { units } = stretch;
-    const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
-    const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
-    const prices = new Map(
-      units.map(({ unitId }, at) => [unitId, own.get(unitId) ?? full[at] ?? 0]),
+    const unitsAtPlanRate = units.filter(
+      ({ unitId }) => (unitAmounts.get(unitId) ?? null) === null,
     );
-    known.set(stretch, prices);
+    const fullAmounts = computeFullAmounts(
+      plan,
+      findRate(plan, span.from),
+      units,
+      unitsAtPlanRate,
+    );
+    const prices = new Map(
+      units.map(({ unitId }, index) => [
+        unitId,
+        unitAmounts.get(unitId) ?? fullAmounts[index] ?? 0,
+      ]),
+    );
+    priceCache.set(stretch, prices);
     return prices;
   }
   return {
     whole: span,
-    units: withDaysInUse(all, stretches, standing),
-    priceOf: (unitId, asked) =>
+    units: withDaysInUse(allUnits, stretches, activeInvoices),
+    priceOf: (unitId, requestedDays) =>
       stretches.reduce((sum, stretch) => {
-        const days = common(stretch.days, asked);
+        const days = intersect(stretch.days, requestedDays);
         if (!days) return sum;
-        const prices = known.get(stretch) ?? priceStretch(stretch);
-        return sum + prorated(prices.get(unitId) ?? 0, span, days);
+        const prices = priceCache.get(stretch) ?? priceStretch(stretch);
+        return sum + prorate(prices.get(unitId) ?? 0, span, days);
       }, 0),
   };
 }
 
 /**
- * Computes what everybody owes for a period, and what of it is still to be invoiced.
+ * Computes what each payer owes for a period, and which of these charges have no invoice yet.
  * @throws PeriodUnknownError, PlanNotDueError, PlanWithoutUnitsError, SharesNotWholeError, ShareMissingError,
  * AreaMissingError
  */
-export function chargesOf(
+export function computeCharges(
   plan: PlanDoc,
   period: string,
-  all: readonly UnitFacts[],
-  standing: readonly Standing[] = [],
-): Charges {
+  allUnits: readonly UnitFacts[],
+  activeInvoices: readonly FeeInvoice[] = [],
+): PeriodCharges {
   const span = parsePeriod(plan, period);
-  const window = windowOf(plan, span);
-  if (!window) throw new PlanNotDueError(plan.from, plan.to);
-  if (!all[0]) throw new PlanWithoutUnitsError();
-  const pricing = pricePeriod(plan, period, all, standing);
-  const { units, priceOf } = pricing;
-  // A missing share or area is reported even if nobody is charged yet.
-  priceOf(all[0].unitId, window);
-  const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
-  const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
-  const result: Charges = {
+  const planDays = clipToPlanTerm(plan, span);
+  if (!planDays) throw new PlanNotDueError(plan.from, plan.to);
+  if (!allUnits[0]) throw new PlanWithoutUnitsError();
+  const pricing = pricePeriod(plan, period, allUnits, activeInvoices);
+  const { units, priceOf: priceDays } = pricing;
+  // Called only for its errors, so that a missing share or area is reported even if no unit has a payer yet.
+  priceDays(allUnits[0].unitId, planDays);
+  const unitAmounts = findUnitAmounts(plan.unitAmounts ?? [], span.from);
+  const invoicesByUnit = Map.groupBy(activeInvoices, ({ unitId }) => unitId);
+  const result: PeriodCharges = {
     ...pricing,
-    span: window,
+    span: planDays,
     charges: [],
     missing: [],
     open: [],
@@ -223,28 +259,32 @@ export function chargesOf(
   };
   for (const { unitId, name: unitName, holders, owners = [], inUse } of units) {
     if (!inUse) continue;
-    const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
-    const chargeOf = (holder: Holder, days: Span): Charge[] => {
-      const amount = priceOf(unitId, days);
+    const invoicedDays = (invoicesByUnit.get(unitId) ?? []).map(
+      ({ period: days }) => days,
+    );
+    const buildCharge = (holder: Holder, days: Span): Charge[] => {
+      const amount = priceDays(unitId, days);
       return amount > 0 ? [{ unitId, unitName, holder, days, amount }] : [];
     };
-    for (const { holder, days } of within(holders, inUse)) {
-      result.charges.push(...chargeOf(holder, days));
+    for (const { holder, days } of listHolderDays(holders, inUse)) {
+      result.charges.push(...buildCharge(holder, days));
       result.missing.push(
-        ...without(days, taken).flatMap((some) => chargeOf(holder, some)),
+        ...subtractSpans(days, invoicedDays).flatMap((uninvoicedDays) =>
+          buildCharge(holder, uninvoicedDays),
+        ),
       );
     }
-    const open = without(
+    const daysWithoutPayer = subtractSpans(
       inUse,
-      within([...holders, ...owners], inUse).map(({ days }) => days),
+      listHolderDays([...holders, ...owners], inUse).map(({ days }) => days),
     );
-    if (open.length === 0 || own.get(unitId) === 0) continue;
+    if (daysWithoutPayer.length === 0 || unitAmounts.get(unitId) === 0) continue;
     result.open.push({
       unitId,
       unitName,
-      days: open.reduce((sum, some) => sum + daysOf(some), 0),
+      days: daysWithoutPayer.reduce((sum, gap) => sum + countDays(gap), 0),
     });
-    result.openDays.set(unitId, open);
+    result.openDays.set(unitId, daysWithoutPayer);
   }
   return result;
 }

@@ -1,16 +1,19 @@
-/** One PDF of the invoices that reach their payers neither by a login nor by e-mail. */
+/**
+ * Prints the invoices that must be sent by post, because their payers have neither a user account nor an e-mail
+ * address.
+ */
 import { Readable } from "node:stream";
 import { CHUNK_SIZE, NotFoundError } from "#backbone/basics";
 import type { ActionContext } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { pack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
-import { knownSettings } from "../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../invoices/load-settings.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { renderLetters } from "../invoices/pdf/render.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { addressBook } from "./addresses.ts";
+import { loadEmailLookup } from "./addresses.ts";
 import { RunBusyError } from "./errors.ts";
 import { findRun } from "./repository.ts";
 
@@ -20,8 +23,9 @@ const render = inWorker<typeof renderLetters>(
 );
 
 /**
- * @throws NotFoundError if a run is not the caller's, or nothing needs printing; RunBusyError while some of the letters
- * are still being issued or taken back
+ * Returns one PDF with the runs' invoices that must be sent by post.
+ * @throws NotFoundError if the caller doesn't manage a run's building, or if nothing needs printing
+ * @throws RunBusyError while some of these invoices are still being issued or credited
  */
 export async function printRuns(
   {
@@ -34,10 +38,15 @@ export async function printRuns(
   runIds: readonly string[],
 ): Promise<Readable> {
   const letters: InvoiceDoc[] = [];
-  const houses: Record<string, SettingsDoc["house"]> = {};
+  const buildings: Record<string, SettingsDoc["house"]> = {};
   let title = "";
   for (const id of runIds) {
-    const { buildingId, period, status, found } = await readSnapshot(db, async (db) => ({
+    const {
+      buildingId,
+      period,
+      status,
+      found: runInvoices,
+    } = await readSnapshot(db, async (db) => ({
       ...(await findRun(db, id, actor)),
       found: await invoices(db)
         .find({ runId: id, status: { $ne: "void" }, payerId: null })
@@ -45,20 +54,23 @@ export async function printRuns(
         .batchSize(CHUNK_SIZE)
         .toArray(),
     }));
-    const addressOf = await addressBook({ db, call }, buildingId, found);
-    const byPost = found.filter((invoice) => addressOf(invoice) === undefined);
-    const issued = byPost.filter((invoice) => invoice.status !== "draft");
-    if (status === "issuing" && issued.length < byPost.length)
+    const findEmail = await loadEmailLookup({ db, call }, buildingId, runInvoices);
+    const postalInvoices = runInvoices.filter(
+      (invoice) => findEmail(invoice) === undefined,
+    );
+    const issuedInvoices = postalInvoices.filter((invoice) => invoice.status !== "draft");
+    if (status === "issuing" && issuedInvoices.length < postalInvoices.length)
       throw new RunBusyError(status);
-    if (status === "crediting" && issued.length > 0) throw new RunBusyError(status);
-    letters.push(...issued);
-    const { house, prefix } = await knownSettings({ db, call, now }, buildingId);
-    houses[buildingId] = house;
+    if (status === "crediting" && issuedInvoices.length > 0)
+      throw new RunBusyError(status);
+    letters.push(...issuedInvoices);
+    const { house, prefix } = await loadOrCreateSettings({ db, call, now }, buildingId);
+    buildings[buildingId] = house;
     title = runIds.length > 1 ? period : `${prefix} ${period}`;
   }
   if (letters.length === 0)
     throw new NotFoundError("An issued invoice that needs printing");
-  const file = await render(await pack(letters), houses, title);
+  const file = await render(await pack(letters), buildings, title);
   sendFile({ name: `${title}.pdf`, type: "application/pdf", bytes: file.length });
   return Readable.from([file]);
 }

@@ -1,4 +1,4 @@
-/** What a plan charges over time: its newest rate, and those that held before it. Pure. */
+/** The amounts that a plan charges over time: its newest rate, and the rates that applied before it. Pure. */
 import { dayBefore } from "./calendar.ts";
 
 export interface Rate {
@@ -6,9 +6,14 @@ export interface Rate {
 }
 
 export interface Rates extends Rate {
-  /** Oldest first, each with its last day, which ends a period. */
+  /**
+   * The rates of earlier periods, oldest first. `until` is a rate's last day, which is always the last day of a period.
+   */
   earlierRates?: (Rate & { until: string })[];
-  /** The amounts that were replaced without a day, the latest first. Invoices may still have them. */
+  /**
+   * The amounts that a manager has overwritten without giving a first period, the latest first. They are kept because
+   * issued invoices may still be based on them.
+   */
   formerAmounts?: number[];
 }
 
@@ -16,9 +21,9 @@ const MAX_FORMER_AMOUNTS = 20;
 
 export function keepFormerAmount(
   { amount, formerAmounts = [] }: Rates,
-  next = amount,
+  newAmount = amount,
 ): Pick<Rates, "formerAmounts"> {
-  if (next === amount) return {};
+  if (newAmount === amount) return {};
   return { formerAmounts: [amount, ...formerAmounts].slice(0, MAX_FORMER_AMOUNTS) };
 }
 
@@ -27,13 +32,13 @@ const toRate = ({ amount }: Rate): Rate => ({ amount });
 export const findRate = (rates: Rates, day: string): Rate =>
   toRate(rates.earlierRates?.find(({ until }) => day <= until) ?? rates);
 
-/** @returns the `earlierRates` of a plan whose new rate holds from `day` on, in place of all later ones */
+/** Returns the plan's new `earlierRates` when a new rate applies from `day` on. Rates for later days are dropped. */
 export function keepRatesBefore(
   plan: Rates & { from: string },
   day: string,
 ): NonNullable<Rates["earlierRates"]> {
   if (day <= plan.from) return [];
   const until = dayBefore(day);
-  const ended = (plan.earlierRates ?? []).filter((rate) => rate.until < until);
-  return [...ended, { ...findRate(plan, until), until }];
+  const endedRates = (plan.earlierRates ?? []).filter((rate) => rate.until < until);
+  return [...endedRates, { ...findRate(plan, until), until }];
 }

@@ -1,17 +1,20 @@
-/** An account follows the corrected name of its owner or tenant, so that letters and bank transfers have it at once. */
+/**
+ * Renames a payer account when the name of its owner or tenant is corrected, so that letters and the matching of bank
+ * transfers use the new name immediately.
+ */
 import type { Tx } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
-import { changed, learned } from "../payers/account.ts";
-import { Book } from "../payers/book.ts";
+import { collectPayerDetails, withAccountChanges } from "../payers/account.ts";
+import { AccountBook } from "../payers/book.ts";
 import { loadAccounts, saveBook } from "../payers/load.ts";
 import { hasNoLogin } from "./identity.ts";
 import type { Occupancy } from "./units.ts";
 
 export async function renameAccounts(
   tx: Tx<"billing">,
-  { unitsFor }: Occupancy,
+  { unitsFor: listUnits }: Occupancy,
 ): Promise<void> {
-  const renamed = [...unitsFor("owner"), ...unitsFor("tenant")].flatMap(
+  const renamedPayers = [...listUnits("owner"), ...listUnits("tenant")].flatMap(
     ({ unitId, holders, joint = [] }) =>
       [...holders, ...joint]
         .filter(hasNoLogin)
@@ -21,32 +24,33 @@ export async function renameAccounts(
             : [],
         ),
   );
-  const book = new Book(tx.now);
+  const book = new AccountBook(tx.now);
   await loadAccounts(
     tx,
     book,
-    renamed.map(({ accountId }) => accountId),
+    renamedPayers.map(({ accountId }) => accountId),
   );
-  for (const { knownAs, ...payer } of renamed) {
+  for (const { knownAs, ...payer } of renamedPayers) {
     const account = book.accounts.find(payer.accountId);
     if (!account) continue;
     const { name, address, names, isEdited } = account;
-    // A manager may have set an earlier name on purpose.
+    // The account keeps its name if a manager has edited it and it already knows the new name, because the manager may
+    // have restored the old name on purpose.
     const isOutdated =
       knownAs.includes(name) && !(isEdited && names.includes(nameKey(payer.name)));
-    const facts = learned(account, {
+    const payerDetails = collectPayerDetails(account, {
       ...payer,
       payerId: null,
       ledger: null,
       address,
       email: null,
     });
-    const after = changed(
+    const updatedAccount = withAccountChanges(
       account,
-      { ...facts, ...(isOutdated && { name: payer.name }) },
+      { ...payerDetails, ...(isOutdated && { name: payer.name }) },
       tx.now,
     );
-    if (after !== account) book.accounts.put(after);
+    if (updatedAccount !== account) book.accounts.put(updatedAccount);
   }
   await saveBook(tx, book);
 }

@@ -1,70 +1,83 @@
-/** What outlasts a fee that a correction has replaced: the rebate of its payer, and the day on which it was booked. Pure. */
+/**
+ * Carries two things over from a fee invoice that a correction has replaced to the new invoices: the payer's rebate (a
+ * discount from credit notes), and the day on which the ledger recorded the fee. Pure.
+ */
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { common, daysOf, type Span, without } from "./calendar.ts";
-import { type Holder, within } from "./holders.ts";
-import { findCharged } from "./identity.ts";
+import { countDays, intersect, type Span, subtractSpans } from "./calendar.ts";
+import { type Holder, listHolderDays } from "./holders.ts";
+import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
-import type { Standing, UnitFacts } from "./unit-history.ts";
+import type { FeeInvoice, UnitFacts } from "./unit-history.ts";
 
-/** What the credit notes of a fee have granted. */
+/** The discount that the credit notes of a fee invoice have granted to its payer. */
 export interface Grant
   extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds" | "isDiscountConfirmed"> {
   granted: number;
 }
 
-export interface Replaced extends Standing, Grant {
-  /** Its days, except those of a later invoice that is cancelled too. */
+export interface ReplacedInvoice extends FeeInvoice, Grant {
+  /** The days of this invoice, without those that a later cancelled invoice of the unit also covers. */
   days: Span[];
 }
 
-/** The days of an invoice that its payer does not owe. */
+/** Returns the days of an invoice that its payer does not owe, for example the days after a sale. */
 export function listRemovedDays(
   { holders, joint = [], inUse }: UnitFacts,
-  invoice: Standing,
+  invoice: FeeInvoice,
 ): Span[] {
-  const own = inUse ? within(findCharged(invoice, [...holders, ...joint]), inUse) : [];
-  return without(
+  const payerDays = inUse
+    ? listHolderDays(findChargedHolders(invoice, [...holders, ...joint]), inUse)
+    : [];
+  return subtractSpans(
     invoice.period,
-    own.map(({ days }) => days),
+    payerDays.map(({ days }) => days),
   );
 }
 
-/** @param price of all the invoice's days when it was credited, because a note refers to that @throws as `priceOf` */
+/**
+ * Returns the price of the invoice's days that its payer does not owe.
+ * @param price the price of all the invoice's days when it was credited. The credit note was based on that price, so it
+ * is used even if the price has changed since.
+ * @throws the errors of `priceDays`
+ */
 function priceRemovedDays(
-  { priceOf }: Pricing,
+  { priceOf: priceDays }: Pricing,
   unit: UnitFacts,
-  invoice: Standing,
+  invoice: FeeInvoice,
   price: number,
 ): number {
   const { unitId, period } = invoice;
-  const priceDays = (days: Span): number =>
-    priceOf(unitId, period) === price
-      ? priceOf(unitId, days)
-      : Math.ceil((price * daysOf(days)) / daysOf(period));
-  return listRemovedDays(unit, invoice).reduce((sum, days) => sum + priceDays(days), 0);
+  const priceSpan = (days: Span): number =>
+    priceDays(unitId, period) === price
+      ? priceDays(unitId, days)
+      : Math.ceil((price * countDays(days)) / countDays(period));
+  return listRemovedDays(unit, invoice).reduce((sum, days) => sum + priceSpan(days), 0);
 }
 
-type Entry = Grant & { invoice: Standing };
+type RebateEntry = Grant & { invoice: FeeInvoice };
 
-/** What each payer of a unit was granted for a period, less what their invoices have taken off. */
+/**
+ * Tracks the rebates of one period: the discounts that each payer was granted, minus what their invoices have already
+ * deducted.
+ */
 export class Rebates {
   readonly #pricing: Pricing;
   readonly #units: Map<string, UnitFacts>;
-  readonly #entries = new Map<string, Entry[]>();
+  readonly #entries = new Map<string, RebateEntry[]>();
 
   constructor(
     pricing: Pricing,
-    standing: readonly Standing[],
-    replaced: readonly Replaced[],
+    activeInvoices: readonly FeeInvoice[],
+    replacedInvoices: readonly ReplacedInvoice[],
   ) {
     this.#pricing = pricing;
     this.#units = new Map(pricing.units.map((unit) => [unit.unitId, unit]));
-    for (const one of replaced) this.add(one, one.granted, one);
-    for (const one of standing) this.add(one, -(one.rebate ?? 0));
+    for (const invoice of replacedInvoices) this.add(invoice, invoice.granted, invoice);
+    for (const invoice of activeInvoices) this.add(invoice, -(invoice.rebate ?? 0));
   }
 
   add(
-    invoice: Standing,
+    invoice: FeeInvoice,
     granted: number,
     { mistake, isDiscountConfirmed }: Partial<Grant> = {},
   ): void {
@@ -81,89 +94,112 @@ export class Rebates {
       ]);
   }
 
-  /** Whether a payer has a confirmed discount that no invoice or draft deducts yet. @throws as `priceOf` */
+  /**
+   * Returns whether a payer has a discount that a manager has confirmed, and that no invoice or draft deducts yet.
+   * @throws the errors of `priceDays`
+   */
   hasUnusedDiscount(unitId: string, holder: Holder): boolean {
     const unit = this.#units.get(unitId);
     if (!unit) return false;
-    const own = this.#findEntries(unit, holder);
+    const payerEntries = this.#findEntries(unit, holder);
     return (
-      own.some(({ isDiscountConfirmed }) => isDiscountConfirmed) &&
-      this.#sumLeft(unit, own) > 0
+      payerEntries.some(({ isDiscountConfirmed }) => isDiscountConfirmed) &&
+      this.#sumRemaining(unit, payerEntries) > 0
     );
   }
 
-  #findEntries({ unitId, holders, joint = [] }: UnitFacts, holder: Holder): Entry[] {
+  #findEntries(
+    { unitId, holders, joint = [] }: UnitFacts,
+    holder: Holder,
+  ): RebateEntry[] {
     return (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
-      findCharged(invoice, [...holders, ...joint]).includes(holder),
+      findChargedHolders(invoice, [...holders, ...joint]).includes(holder),
     );
   }
 
   /**
-   * How much of the credit notes newly counts as being for the days that leave the invoice's payer. Its grant must
-   * have been added. @throws as `priceOf`
+   * Returns how much of the invoice's credit notes this correction uses up, because they made up for days that the
+   * payer doesn't owe. Call `add` with the invoice's grant first.
+   * @throws the errors of `priceDays`
    */
-  findSetOff(invoice: Standing, { granted, mistake }: Grant): number {
+  findSetOff(invoice: FeeInvoice, { granted, mistake }: Grant): number {
     const { unitId, accountId, rebate = 0 } = invoice;
     const unit = this.#units.get(unitId);
-    const own = (this.#entries.get(unitId) ?? []).filter(
-      (one) => one.invoice.accountId === accountId,
+    const payerEntries = (this.#entries.get(unitId) ?? []).filter(
+      (entry) => entry.invoice.accountId === accountId,
     );
-    if (!unit || !own.some((one) => one.mistake)) return 0;
-    const had = rebate + granted + (mistake?.amount ?? 0);
-    return Math.max(0, had - Math.max(0, this.#sumLeft(unit, own)));
+    if (!unit || !payerEntries.some((entry) => entry.mistake)) return 0;
+    const totalCredit = rebate + granted + (mistake?.amount ?? 0);
+    return Math.max(0, totalCredit - Math.max(0, this.#sumRemaining(unit, payerEntries)));
   }
 
-  /** A charge that its rebate covers is left out. @throws as `priceOf` */
+  /**
+   * Deducts each payer's remaining rebate from their charges. A charge that is fully covered is left out.
+   * @throws the errors of `priceDays`
+   */
   deduct(charges: readonly Charge[]): Charge[] {
     return charges.flatMap((charge) => {
       const { unitId, holder, amount } = charge;
       const unit = this.#units.get(unitId);
       if (!unit) return charge;
-      const own = this.#findEntries(unit, holder);
-      const rebate = Math.min(amount, this.#sumLeft(unit, own));
-      if (!own[0] || rebate <= 0) return charge;
-      this.add(own[0].invoice, -rebate);
+      const payerEntries = this.#findEntries(unit, holder);
+      const rebate = Math.min(amount, this.#sumRemaining(unit, payerEntries));
+      if (!payerEntries[0] || rebate <= 0) return charge;
+      this.add(payerEntries[0].invoice, -rebate);
       return rebate === amount ? [] : { ...charge, amount: amount - rebate, rebate };
     });
   }
 
-  #sumLeft(unit: UnitFacts, entries: readonly Entry[]): number {
-    let left = 0;
+  #sumRemaining(unit: UnitFacts, entries: readonly RebateEntry[]): number {
+    let remaining = 0;
     for (const { invoice, granted, mistake } of entries) {
-      left += granted;
-      // The payer keeps what a note for the removed days has beyond their price.
+      remaining += granted;
+      // If a credit note for days that the payer doesn't owe exceeds the price of these days, the payer keeps the
+      // excess. For example, a note of €230 for days that cost €210 leaves a rebate of €20.
       if (mistake)
-        left += Math.max(
+        remaining += Math.max(
           0,
           mistake.amount - priceRemovedDays(this.#pricing, unit, invoice, mistake.price),
         );
     }
-    return left;
+    return remaining;
   }
 }
 
-/** The days of a replaced fee that went to nobody, and that somebody owes by now. @throws as `priceOf` */
-export function listOwedAgain(
+/**
+ * Returns charges for the days of a replaced invoice that no current invoice covers, and that now have a payer. For
+ * example, the next tenant may have been entered only after the correction.
+ * @throws the errors of `priceDays`
+ */
+export function listReopenedCharges(
   unit: UnitFacts,
-  { priceOf }: Pricing,
-  { days }: Replaced,
-  standing: readonly Standing[],
+  { priceOf: priceDays }: Pricing,
+  { days }: ReplacedInvoice,
+  activeInvoices: readonly FeeInvoice[],
 ): Charge[] {
   const { unitId, name: unitName, holders, inUse } = unit;
-  const taken = standing.flatMap((one) => (one.unitId === unitId ? one.period : []));
+  const invoicedDays = activeInvoices.flatMap((invoice) =>
+    invoice.unitId === unitId ? invoice.period : [],
+  );
   return days
-    .flatMap((some) => (inUse && common(some, inUse)) || [])
-    .flatMap((some) => without(some, taken))
-    .flatMap((free) => within(holders, free))
-    .map((part) => ({ unitId, unitName, ...part, amount: priceOf(unitId, part.days) }))
+    .flatMap((span) => (inUse && intersect(span, inUse)) || [])
+    .flatMap((span) => subtractSpans(span, invoicedDays))
+    .flatMap((uninvoicedDays) => listHolderDays(holders, uninvoicedDays))
+    .map((part) => ({ unitId, unitName, ...part, amount: priceDays(unitId, part.days) }))
     .filter(({ amount }) => amount > 0);
 }
 
-/** Days that were charged before are booked as they were then. */
-export function withOrigin(charge: Charge, replaced: readonly Replaced[]): Charge {
-  const replaces = replaced.find(
+/**
+ * Sets `replaces` on a charge whose days a replaced invoice had covered, so that the ledger records the charge on the
+ * day of that invoice.
+ */
+export function withReplacedInvoice(
+  charge: Charge,
+  replacedInvoices: readonly ReplacedInvoice[],
+): Charge {
+  const replaces = replacedInvoices.find(
     ({ unitId, days }) =>
-      unitId === charge.unitId && days.some((some) => common(some, charge.days)),
+      unitId === charge.unitId && days.some((span) => intersect(span, charge.days)),
   );
   return replaces ? { ...charge, replaces } : charge;
 }

@@ -9,17 +9,17 @@ import { declareCollection } from "#shared/mongo/collection";
 import { save } from "#shared/mongo/save";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
-import { without } from "./calendar.ts";
+import { subtractSpans } from "./calendar.ts";
 import type { Holder } from "./holders.ts";
-import type { Charges, PlanDoc } from "./plan.ts";
-import type { Replaced } from "./replaced.ts";
+import type { PeriodCharges, PlanDoc } from "./plan.ts";
+import type { ReplacedInvoice } from "./replaced.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
-import type { CreditNote, Standing } from "./unit-history.ts";
+import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 
 export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
 
-/** `_id` is the unit's id. */
+/** The share, area and payers that a manager has set for a unit's fees. `_id` is the unit's id. */
 export interface FeeUnitDoc
   extends Omit<Static<typeof FeeUnitSchema>, "unitId" | "holders"> {
   _id: string;
@@ -32,28 +32,35 @@ export interface RunDoc extends ResourceDoc {
   buildingId: string;
   period: string;
   status: Static<typeof RunStatusSchema>;
-  open: Charges["open"];
-  /** It holds the charges of a spreadsheet. There is no plan, and `planId` is its own id. */
+  /** The units with days for which no payer is known. */
+  open: PeriodCharges["open"];
+  /**
+   * Set if the run holds charges that were imported from a spreadsheet. Such a run has no plan, and `planId` is the
+   * run's own id.
+   */
   imported?: true;
-  /** The wrong invoices of which the managers have been told. */
+  /** The ids of the wrong invoices that the managers have already been notified of. */
   told?: string[];
-  /** The text of its credit notes. */
+  /** The reason for cancelling the whole run. It becomes the text of the credit notes. */
   creditReason?: string;
-  /** A correction has replaced some of its invoices. */
+  /** Set once a correction has replaced an issued invoice of this run. */
   hasReplaced?: true;
-  /** The plan's amount when the whole run was last corrected or drafted anew. Absent: it was never corrected as a whole. */
+  /**
+   * The plan's amount when the whole run was last corrected or drafted again. It is absent if the run was never
+   * corrected as a whole.
+   */
   amount?: number;
 }
 
-export const isTakenBack = ({ status }: RunDoc): boolean =>
+export const isBeingOrWasCancelled = ({ status }: RunDoc): boolean =>
   status === "crediting" || status === "cancelled";
 
-/** Inside or outside a transaction. */
+/** A collection that can be queried, either inside or outside a transaction. */
 export interface Finder<D> {
   find(filter: object, options?: object): { toArray(): Promise<D[]> };
 }
 
-const COMPARED = {
+const FEE_INVOICE_FIELDS = {
   unitId: 1,
   period: 1,
   number: 1,
@@ -73,9 +80,9 @@ const COMPARED = {
   isDiscountConfirmed: 1,
   undecidedNoteIds: 1,
 };
-const OLDEST_FIRST = { projection: COMPARED, sort: { _id: 1 } };
+const OLDEST_FIRST = { projection: FEE_INVOICE_FIELDS, sort: { _id: 1 } };
 
-function toStanding(invoice: InvoiceDoc): Standing[] {
+function toFeeInvoice(invoice: InvoiceDoc): FeeInvoice[] {
   const { unitId, period } = invoice;
   return unitId && period
     ? [{ ...invoice, unitId, period, issuedAt: findOwedSince(invoice) }]
@@ -108,61 +115,68 @@ const toNote = ({ _id, number, lines, total, isMistake }: InvoiceDoc): CreditNot
   isMistake: isMistake === true,
 });
 
-export async function standingIn(
+/** Loads the drafts and invoices of a run that are neither discarded nor cancelled, together with their credit notes. */
+export async function loadActiveInvoices(
   invoices: Finder<InvoiceDoc>,
   run: Pick<RunDoc, "_id"> | null,
-): Promise<Standing[]> {
+): Promise<FeeInvoice[]> {
   if (!run) return [];
-  const found = await invoices
+  const docs = await invoices
     .find({ runId: run._id, status: { $ne: "void" } }, OLDEST_FIRST)
     .toArray();
-  const $in = found.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
+  const $in = docs.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
   const notes =
     $in.length > 0 ? await loadNotes(invoices, { "subject.id": { $in } }) : [];
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
-  return found.flatMap(toStanding).map((invoice) => {
-    const own = byInvoice.get(invoice._id) ?? [];
-    const goodwill = own.reduce((sum, one) => sum + (one.isMistake ? 0 : one.total), 0);
+  return docs.flatMap(toFeeInvoice).map((invoice) => {
+    const invoiceNotes = byInvoice.get(invoice._id) ?? [];
+    const goodwill = invoiceNotes.reduce(
+      (sum, note) => sum + (note.isMistake ? 0 : note.total),
+      0,
+    );
     return {
       ...invoice,
       goodwill,
-      notes: own.map(toNote),
-      creditedAt: own.at(-1)?.createdAt,
+      notes: invoiceNotes.map(toNote),
+      creditedAt: invoiceNotes.at(-1)?.createdAt,
     };
   });
 }
 
-export async function loadReplaced(
+/** Loads the invoices of a run that corrections have cancelled. */
+export async function loadReplacedInvoices(
   invoices: Finder<InvoiceDoc>,
   run: RunDoc | null,
-): Promise<Replaced[]> {
+): Promise<ReplacedInvoice[]> {
   if (!run?.hasReplaced) return [];
-  const cancelled = { runId: run._id, status: "void", number: { $ne: null } };
-  const found = await invoices.find(cancelled, OLDEST_FIRST).toArray();
-  const $in = found.flatMap(({ undecidedNoteIds = [] }) => undecidedNoteIds);
+  const cancelledFilter = { runId: run._id, status: "void", number: { $ne: null } };
+  const docs = await invoices.find(cancelledFilter, OLDEST_FIRST).toArray();
+  const $in = docs.flatMap(({ undecidedNoteIds = [] }) => undecidedNoteIds);
   const notes = $in.length > 0 ? await loadNotes(invoices, { _id: { $in } }) : [];
-  return [...Map.groupBy(found, ({ unitId }) => unitId).values()].flatMap((own) =>
-    own.flatMap(({ granted, ...invoice }, at) => {
-      const later = own.slice(at + 1).flatMap(({ period }) => period ?? []);
+  return [...Map.groupBy(docs, ({ unitId }) => unitId).values()].flatMap((unitInvoices) =>
+    unitInvoices.flatMap(({ granted, ...invoice }, index) => {
+      const laterPeriods = unitInvoices
+        .slice(index + 1)
+        .flatMap(({ period }) => period ?? []);
       return granted === undefined
         ? []
-        : toStanding(invoice).map((one) => ({
-            ...one,
+        : toFeeInvoice(invoice).map((feeInvoice) => ({
+            ...feeInvoice,
             granted,
             notes: notes
               .filter(({ _id }) => invoice.undecidedNoteIds?.includes(_id))
               .map(toNote),
-            days: without(one.period, later),
+            days: subtractSpans(feeInvoice.period, laterPeriods),
           }));
     }),
   );
 }
 
-/** @returns the run with its next version */
+/** Saves a run, and returns it with its incremented version. */
 export const saveRun = (tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> =>
   save(tx, runs, run, {});
 
-/** @returns how many there were */
+/** Discards the drafts that match the filter, and returns their number. */
 export async function discardDrafts(
   tx: Tx<"billing">,
   filter: Filter<InvoiceDoc>,
@@ -190,7 +204,10 @@ export async function ensureFeeIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError, also if the actor doesn't manage the building */
+/**
+ * Loads a plan for a manager of its building.
+ * @throws NotFoundError if the plan doesn't exist, or the actor doesn't manage its building
+ */
 export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDoc> {
   const plan = await plans(db).findOne({ _id: id });
   if (!plan || !isManagerOf(actor, plan.buildingId))
@@ -198,7 +215,10 @@ export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDo
   return plan;
 }
 
-/** @throws NotFoundError, also if the actor doesn't manage the building */
+/**
+ * Loads a run for a manager of its building.
+ * @throws NotFoundError if the run doesn't exist, or the actor doesn't manage its building
+ */
 export async function findRun(db: Db, id: string, actor: Actor): Promise<RunDoc> {
   const run = await runs(db).findOne({ _id: id });
   if (!run || !isManagerOf(actor, run.buildingId)) throw new NotFoundError("The run");

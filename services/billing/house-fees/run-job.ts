@@ -1,15 +1,21 @@
 /**
- * Works through the invoices of a run in batches, one transaction each. After a crash, committed batches keep their
- * numbers, and the job resumes with the first remaining invoice.
+ * Defines jobs that process the invoices of a run in batches, with one transaction for each batch. After a crash, the
+ * committed batches remain, and the job resumes with the first unprocessed invoice.
  */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { issuingGroup } from "../issuing/issue.ts";
 import { type RunDoc, runs, saveRun } from "./repository.ts";
 
-/** A batch takes about 0.5 s, which bounds the wait of others who need the building's invoice counter. */
-export const BATCH = 50;
-/** The time budget of one job, well below its lease. A follow-up job does the rest. */
-const MOST_MS = 30_000;
+/**
+ * The number of invoices in one transaction. A batch takes about 0.5 s, so other transactions that need the building's
+ * invoice counter wait no longer than that.
+ */
+export const BATCH_SIZE = 50;
+/**
+ * How long one job keeps processing batches before it schedules a follow-up job for the rest. This is well below the
+ * time after which the job's lock expires.
+ */
+const MAX_JOB_DURATION_MS = 30_000;
 
 export interface RunJobData {
   runId: string;
@@ -28,39 +34,40 @@ export const newRunJob = (
   data: { runId, buildingId, part },
 });
 
-interface Work {
+interface RunJobDefinition {
   kind: string;
-  /** The run's status during the work, which stops as soon as it has another. */
+  /** The status that the run has while the job works on it. The job stops as soon as the run has another status. */
   during: RunDoc["status"];
   after: RunDoc["status"];
-  /** @returns whether there was anything to do */
+  /** Processes the next batch, and returns false if nothing was left to do. */
   doBatch(tx: Tx<"billing">, run: RunDoc): Promise<boolean>;
 }
 
 export const defineRunJob = ({
   kind,
-  during,
-  after,
+  during: activeStatus,
+  after: finalStatus,
   doBatch,
-}: Work): JobKind<"billing", RunJobData> => ({
+}: RunJobDefinition): JobKind<"billing", RunJobData> => ({
   kind,
   async run({ data }, { store }): Promise<Settle<"billing">> {
-    const findRunning = (tx: Tx<"billing">) =>
-      runs(tx).findOne({ _id: data.runId, status: during });
+    const findActiveRun = (tx: Tx<"billing">) =>
+      runs(tx).findOne({ _id: data.runId, status: activeStatus });
     const advance = async (tx: Tx<"billing">): Promise<boolean> => {
-      const run = await findRunning(tx);
+      const run = await findActiveRun(tx);
       if (!run) return false;
       if (await doBatch(tx, run)) return true;
-      // Whoever adds invoices meanwhile writes the run too, so one of the two runs again.
-      await saveRun(tx, { ...run, status: after });
+      // A transaction that adds invoices at the same time also writes the run. The two then conflict and one is
+      // retried, so no invoice is missed.
+      await saveRun(tx, { ...run, status: finalStatus });
       return false;
     };
-    const until = performance.now() + MOST_MS;
-    while (performance.now() < until)
+    const deadline = performance.now() + MAX_JOB_DURATION_MS;
+    while (performance.now() < deadline)
       if (!(await store.inTransaction(advance, issuingGroup(data.buildingId))))
         return async () => {};
     return async (tx) => {
-      const run = await findRunning(tx);
+      const run = await findActiveRun(tx);
       if (run) await tx.schedule(newRunJob(kind, run, data.part + 1));
     };
   },

@@ -6,26 +6,26 @@ import { newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices } from "../invoices/repository.ts";
-import { residentOf, type SettingsDoc, sellerOf } from "../invoices/settings.ts";
-import { WHOLE } from "../invoices/tax.ts";
-import { dueOn, type Span } from "./calendar.ts";
+import { type SettingsDoc, toResidentBuyer, toSeller } from "../invoices/settings.ts";
+import { QUANTITY_ONE } from "../invoices/tax.ts";
+import { computeDueTime, type Span } from "./calendar.ts";
 import { compareRun, type PlanPeriod } from "./compare-run.ts";
 import { RunBusyError } from "./errors.ts";
 import { toAccountKeys } from "./identity.ts";
 import type { Charge, PlanDoc } from "./plan.ts";
 import {
   discardDrafts,
-  loadReplaced,
+  loadActiveInvoices,
+  loadReplacedInvoices,
   type RunDoc,
   runs,
   saveRun,
-  standingIn,
 } from "./repository.ts";
 
-const QUESTIONS_AT_A_TIME = 16;
+const MAX_CONCURRENT_LOOKUPS = 16;
 
 /** Looks up the payers' display names, keyed by user id. */
-export async function namesOf(
+export async function loadPayerNames(
   call: Call,
   charges: readonly Pick<Charge, "holder">[],
 ): Promise<Map<string, string>> {
@@ -34,26 +34,28 @@ export async function namesOf(
       payerId && name === null ? [payerId] : [],
     ),
   );
-  const limit = pLimit(QUESTIONS_AT_A_TIME);
-  const ask = async (userId: string) =>
+  const limit = pLimit(MAX_CONCURRENT_LOOKUPS);
+  const loadName = async (userId: string) =>
     [userId, (await call("iam.userExists", { userId })).displayName] as const;
-  return new Map(await Promise.all([...ids].map((userId) => limit(ask, userId))));
+  return new Map(await Promise.all([...ids].map((userId) => limit(loadName, userId))));
 }
 
-/** What the invoices of a building need besides their charges. */
-export interface Billing {
+/**
+ * The data that is needed to turn a building's charges into invoices. `names` has the payers' display names by user id.
+ */
+export interface BillingContext {
   settings: SettingsDoc;
   currency: string;
   names: ReadonlyMap<string, string>;
 }
 
 /** A plan's charges for one period, with the data for their invoices. */
-export interface Charging extends Billing, PlanPeriod {
+export interface ChargingContext extends BillingContext, PlanPeriod {
   charges: readonly Charge[];
 }
 
-/** What an invoice to the holder of a unit is about. */
-export interface Item
+/** The content of one invoice to a unit's payer. */
+export interface DraftInput
   extends Omit<Charge, "days">,
     Pick<PlanDoc, "taxRate" | "taxCategory"> {
   text: string;
@@ -63,7 +65,7 @@ export interface Item
 }
 
 export function toBuyer(
-  { settings, names }: Billing,
+  { settings, names }: BillingContext,
   holder: Charge["holder"],
   unitName: string,
 ): InvoiceDoc["buyer"] {
@@ -71,14 +73,21 @@ export function toBuyer(
   const name =
     holder.name ??
     (names.get(payerId ?? "") || invoiceWords(settings.language).formerResident);
-  const buyer = residentOf(settings, name, unitName);
+  const buyer = toResidentBuyer(settings, name, unitName);
   return address === null ? buyer : { ...buyer, address };
 }
 
-/** @throws AmountTooLargeError and other invoice validation errors */
-export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
+/**
+ * Builds a draft invoice with one line for a unit's payer.
+ * @throws AmountTooLargeError and other invoice validation errors
+ */
+export function buildDraft(
+  billing: BillingContext,
+  input: DraftInput,
+  now: Date,
+): InvoiceDoc {
   const { settings, currency } = billing;
-  const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = item;
+  const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = input;
   const { payerId } = holder;
   const { recordId, accountId } = toAccountKeys(holder);
   return newDraft(
@@ -89,53 +98,56 @@ export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
       account: payerId ?? holder.formerPayerId ?? unitId,
       ...(recordId && { recordId }),
       ...(accountId && { accountId }),
-      ...(item.rebate && { rebate: item.rebate }),
+      ...(input.rebate && { rebate: input.rebate }),
       unitId,
       currency,
-      source: item.source,
+      source: input.source,
       language: settings.language,
       paymentDays: settings.paymentDays,
-      seller: sellerOf(settings),
+      seller: toSeller(settings),
       buyer: toBuyer(billing, holder, unitName),
       lines: [
         {
-          text: `${item.text}, ${unitName}`,
-          quantity: WHOLE,
+          text: `${input.text}, ${unitName}`,
+          quantity: QUANTITY_ONE,
           unitPrice: amount,
           taxRate,
           taxCategory,
         },
       ],
       period: days,
-      dueAt: item.dueAt,
+      dueAt: input.dueAt,
     },
     now,
   );
 }
 
 /**
- * @param version of the run after they are added. Days can be charged again after a discard or a credit note, so it is
- * part of the idempotency key.
- * @throws as `draftOf`
+ * Builds a draft invoice for each charge.
+ * @param version the version that the run has once the drafts are added. It is part of each draft's idempotency key, so
+ * that the same days can be charged again after a draft was discarded or an invoice was cancelled.
+ * @throws the errors of `buildDraft`
  */
-export function draftsOf(
-  charging: Billing & Pick<Charging, "plan" | "period">,
+export function buildDrafts(
+  charging: BillingContext & Pick<ChargingContext, "plan" | "period">,
   charges: readonly Charge[],
   now: Date,
   version = 1,
 ): InvoiceDoc[] {
   const { plan, period, settings } = charging;
   const { name: text, taxRate, taxCategory } = plan;
-  const dueDays = new Map<string, Date>();
+  const dueTimeByFirstDay = new Map<string, Date>();
   return charges.map((charge) => {
     const { unitId, days, replaces } = charge;
     const day = Math.max(plan.dueDay, Number(days.from.slice(8)));
-    const dueAt = dueDays.get(days.from) ?? dueOn(days, day, settings.house.timeZone);
-    dueDays.set(days.from, dueAt);
+    const dueAt =
+      dueTimeByFirstDay.get(days.from) ??
+      computeDueTime(days, day, settings.house.timeZone);
+    dueTimeByFirstDay.set(days.from, dueAt);
     const source = `fee/${plan._id}/${period}/${unitId}/${days.from}/${version}`;
-    const item = { ...charge, text, taxRate, taxCategory, dueAt, source };
+    const input = { ...charge, text, taxRate, taxCategory, dueAt, source };
     return {
-      ...draftOf(charging, item, now),
+      ...buildDraft(charging, input, now),
       ...(replaces && {
         bookedLike: `invoice.issued/${replaces._id}`,
         owedSince: replaces.issuedAt ?? now,
@@ -144,45 +156,63 @@ export function draftsOf(
   });
 }
 
-export interface Written {
+export interface WriteRunResult {
   run: RunDoc;
   /** The newly inserted drafts. */
   added: InvoiceDoc[];
 }
 
 /**
- * Drafts what is missing for a period, and replaces outdated drafts. Two writers conflict on the run, so that no day is
- * charged twice. @throws RunBusyError
+ * Creates the drafts that are missing for a period, and replaces outdated drafts. Concurrent calls both write the run
+ * and therefore conflict, so no day is charged twice.
+ * @throws RunBusyError
  */
-export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<Written> {
+export async function writeRun(
+  tx: Tx<"billing">,
+  charging: ChargingContext,
+): Promise<WriteRunResult> {
   const { plan, period } = charging;
-  const known = await runs(tx).findOne({ planId: plan._id, period });
-  if (known?.status === "crediting") throw new RunBusyError(known.status);
-  const standing = await standingIn(invoices(tx), known);
-  const replaced = await loadReplaced(invoices(tx), known);
-  const { missing, open, outdated } = compareRun(charging, standing, replaced);
+  const existingRun = await runs(tx).findOne({ planId: plan._id, period });
+  if (existingRun?.status === "crediting") throw new RunBusyError(existingRun.status);
+  const activeInvoices = await loadActiveInvoices(invoices(tx), existingRun);
+  const replacedInvoices = await loadReplacedInvoices(invoices(tx), existingRun);
+  const {
+    missing: missingCharges,
+    open: unitsWithoutPayer,
+    outdated: outdatedDrafts,
+  } = compareRun(charging, activeInvoices, replacedInvoices);
   if (
-    known &&
-    missing.length + outdated.length === 0 &&
-    isDeepStrictEqual(known.open, open)
+    existingRun &&
+    missingCharges.length + outdatedDrafts.length === 0 &&
+    isDeepStrictEqual(existingRun.open, unitsWithoutPayer)
   )
-    return { run: known, added: [] };
-  if (outdated.length > 0)
-    await discardDrafts(tx, { _id: { $in: outdated.map(({ _id }) => _id) } });
-  const about = { planId: plan._id, buildingId: plan.buildingId, period };
-  const run = known
-    ? await reviseRun(tx, { ...known, open }, missing.length > 0)
-    : newRun({ _id: newId(), ...about, open }, tx.now);
-  if (!known) await runs(tx).insertOne(run);
-  // A run without issued invoices is charged anew, so the amount to which it was once corrected no longer applies.
-  else if (known.amount !== undefined && standing.every(({ number }) => number === null))
+    return { run: existingRun, added: [] };
+  if (outdatedDrafts.length > 0)
+    await discardDrafts(tx, { _id: { $in: outdatedDrafts.map(({ _id }) => _id) } });
+  const runFields = { planId: plan._id, buildingId: plan.buildingId, period };
+  const run = existingRun
+    ? await reviseRun(
+        tx,
+        { ...existingRun, open: unitsWithoutPayer },
+        missingCharges.length > 0,
+      )
+    : newRun({ _id: newId(), ...runFields, open: unitsWithoutPayer }, tx.now);
+  if (!existingRun) await runs(tx).insertOne(run);
+  // A run without issued invoices is charged from scratch, so the plan's current amount replaces the amount that an
+  // earlier correction has stored.
+  else if (
+    existingRun.amount !== undefined &&
+    activeInvoices.every(({ number }) => number === null)
+  )
     await runs(tx).updateOne({ _id: run._id }, { $set: { amount: plan.amount } });
-  const added = draftsOf(charging, missing, tx.now, run.version).map((draft) => ({
-    ...draft,
-    runId: run._id,
-  }));
-  if (added.length > 0) await invoices(tx).insertMany(added);
-  return { run, added };
+  const addedDrafts = buildDrafts(charging, missingCharges, tx.now, run.version).map(
+    (draft) => ({
+      ...draft,
+      runId: run._id,
+    }),
+  );
+  if (addedDrafts.length > 0) await invoices(tx).insertMany(addedDrafts);
+  return { run, added: addedDrafts };
 }
 
 export const newRun = (
@@ -190,7 +220,10 @@ export const newRun = (
   now: Date,
 ): RunDoc => ({ ...fields, status: "draft", version: 1, createdAt: now, updatedAt: now });
 
-/** Call it before invoices are added to a run. */
+/**
+ * Increments the run's version, and reopens a finished run if it gets new drafts. Call it before adding invoices to a
+ * run.
+ */
 export function reviseRun(
   tx: Tx<"billing">,
   run: RunDoc,

@@ -1,6 +1,9 @@
 import { stateMachine } from "#shared/states";
 
-/** A run returns to `draft` when drafts are added. `cancelled`: it was discarded or credited as a whole. */
+/**
+ * The allowed status changes of a run. A finished run returns to `draft` when drafts are added. `cancelled` means that
+ * the whole run was discarded or credited.
+ */
 export const runStates = stateMachine(["draft"], {
   draft: ["issuing", "issued", "crediting", "cancelled"],
   issuing: ["issued", "crediting", "cancelled"],

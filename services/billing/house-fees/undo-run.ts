@@ -1,4 +1,4 @@
-/** Takes back a run as a whole. Its days are missing again afterwards, and can be charged anew. */
+/** Undoes a whole run by discarding its drafts or crediting its invoices. The run's days can then be charged again. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
@@ -6,9 +6,14 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { RunBusyError, RunIssuedError } from "./errors.ts";
-import { discardDrafts, isTakenBack, type RunDoc, saveRun } from "./repository.ts";
-import { type Charging, writeRun } from "./run.ts";
-import { BATCH, defineRunJob, newRunJob } from "./run-job.ts";
+import {
+  discardDrafts,
+  isBeingOrWasCancelled,
+  type RunDoc,
+  saveRun,
+} from "./repository.ts";
+import { type ChargingContext, writeRun } from "./run.ts";
+import { BATCH_SIZE, defineRunJob, newRunJob } from "./run-job.ts";
 
 const KIND = "credit-run";
 const CREDITABLE = { status: { $nin: ["draft", "void"] } } satisfies Filter<InvoiceDoc>;
@@ -16,24 +21,30 @@ const CREDITABLE = { status: { $nin: ["draft", "void"] } } satisfies Filter<Invo
 const countCreditable = (tx: Tx<"billing">, { _id: runId }: RunDoc): Promise<number> =>
   invoices(tx).countDocuments({ runId, ...CREDITABLE });
 
-/** Replaces all drafts, so that they also get the current names, texts and bank account. @throws RunBusyError, RunIssuedError */
+/**
+ * Replaces all drafts of a run, so that they also get the current names, texts and bank account.
+ * @throws RunBusyError, RunIssuedError
+ */
 export async function redraft(
   tx: Tx<"billing">,
   run: RunDoc,
-  charging: Charging,
+  charging: ChargingContext,
 ): Promise<RunDoc> {
   if (run.status === "issuing" || run.status === "crediting")
     throw new RunBusyError(run.status);
   if (run.status === "issued") throw new RunIssuedError();
   await discardDrafts(tx, { runId: run._id });
-  const written = await writeRun(tx, charging);
-  publishCorrection(tx, "run_redrafted", run, { count: written.added.length });
-  return written.run;
+  const result = await writeRun(tx, charging);
+  publishCorrection(tx, "run_redrafted", run, { count: result.added.length });
+  return result.run;
 }
 
-/** Also stops a run that is being issued. @throws RunIssuedError */
+/**
+ * Discards all drafts of a run. This also stops a run that is being issued.
+ * @throws RunIssuedError
+ */
 export async function discardAll(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
-  if (isTakenBack(run)) return run;
+  if (isBeingOrWasCancelled(run)) return run;
   if (run.status === "issued") throw new RunIssuedError();
   const count = await discardDrafts(tx, { runId: run._id });
   publishCorrection(tx, "run_discarded", run, { count });
@@ -47,12 +58,12 @@ export async function beginCrediting(
   run: RunDoc,
   creditReason: string,
 ): Promise<RunDoc> {
-  if (isTakenBack(run)) return run;
+  if (isBeingOrWasCancelled(run)) return run;
   await discardDrafts(tx, { runId: run._id });
   publishCorrection(tx, "run_credited", run, { count: await countCreditable(tx, run) });
-  const after = await saveRun(tx, { ...run, status: "crediting", creditReason });
-  await tx.schedule(newRunJob(KIND, after));
-  return after;
+  const updatedRun = await saveRun(tx, { ...run, status: "crediting", creditReason });
+  await tx.schedule(newRunJob(KIND, updatedRun));
+  return updatedRun;
 }
 
 export const creditRun = defineRunJob({
@@ -60,10 +71,10 @@ export const creditRun = defineRunJob({
   during: "crediting",
   after: "cancelled",
   async doBatch(tx, { _id: runId, creditReason: reason = "" }) {
-    const issued = await invoices(tx)
-      .find({ runId, ...CREDITABLE }, { limit: BATCH })
+    const issuedInvoices = await invoices(tx)
+      .find({ runId, ...CREDITABLE }, { limit: BATCH_SIZE })
       .toArray();
-    await issueCredits(tx, issued, { reason, isMistake: true });
-    return issued.length > 0;
+    await issueCredits(tx, issuedInvoices, { reason, isMistake: true });
+    return issuedInvoices.length > 0;
   },
 });

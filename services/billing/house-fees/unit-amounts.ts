@@ -1,31 +1,41 @@
-/** The amounts that single units pay instead of their plan's, over time. Pure. */
+/** The amounts that individual units pay instead of their plan's amount, and from when. Pure. */
 
 export interface UnitAmount {
   unitId: string;
-  /** The first day of a period. */
+  /** The day from which the amount applies. It is always the first day of a period. */
   from: string;
-  /** null: the plan's amount holds again. */
+  /** If it is null, the unit pays the plan's amount again. */
   amount: number | null;
 }
 
-/** @param all each unit's oldest first @returns by the unit's id */
+/**
+ * Returns the individual amounts that apply on `day`, by unit id.
+ * @param unitAmounts must list each unit's amounts oldest first
+ */
 export const findUnitAmounts = (
-  all: readonly UnitAmount[],
+  unitAmounts: readonly UnitAmount[],
   day: string,
 ): Map<string, number | null> =>
   new Map(
-    all.filter(({ from }) => from <= day).map(({ unitId, amount }) => [unitId, amount]),
+    unitAmounts
+      .filter(({ from }) => from <= day)
+      .map(({ unitId, amount }) => [unitId, amount]),
   );
 
-/** An amount that repeats the previous one is stored too, so that correcting last year leaves this year alone. */
+/**
+ * Returns the list with the given amounts set from the day `from`. An amount is stored even if it equals the unit's
+ * previous amount, so that a later correction of last year's amount doesn't change this year's.
+ */
 export function setUnitAmounts(
-  all: readonly UnitAmount[],
+  unitAmounts: readonly UnitAmount[],
   from: string,
   amounts: ReadonlyMap<string, number | null>,
 ): UnitAmount[] {
-  const others = all.filter((one) => one.from !== from || !amounts.has(one.unitId));
-  const added = [...amounts].map(([unitId, amount]) => ({ unitId, from, amount }));
-  return [...others, ...added].sort((a, b) =>
+  const keptAmounts = unitAmounts.filter(
+    (entry) => entry.from !== from || !amounts.has(entry.unitId),
+  );
+  const addedAmounts = [...amounts].map(([unitId, amount]) => ({ unitId, from, amount }));
+  return [...keptAmounts, ...addedAmounts].sort((a, b) =>
     a.from + a.unitId < b.from + b.unitId ? -1 : 1,
   );
 }

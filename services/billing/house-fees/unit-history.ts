@@ -1,14 +1,18 @@
 /**
- * What a unit was on the days of one period. A change with a day holds from that day. One without a day holds from the
- * first period that had neither ended nor been issued when it was made, so it never alters what was owed. Pure.
+ * Determines each unit's share, area and use on the days of one period. A change with a date applies from that date. A
+ * change without a date applies from the first period that had neither ended nor been issued when the change was
+ * entered, so it never alters a fee that was already owed. Pure.
  */
 import type { Change, History } from "#shared/dated";
-import { dayBefore, type Span, without } from "./calendar.ts";
-import { type Holder, within } from "./holders.ts";
-import { type Addressed, findCharged } from "./identity.ts";
+import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
+import { type Holder, listHolderDays } from "./holders.ts";
+import { findChargedHolders, type InvoiceAddressee } from "./identity.ts";
 
 export interface FeeChange<T> extends Change<T> {
-  /** The building's day on which it was entered. Empty before its first fee, when a change completes the set-up. */
+  /**
+   * The day on which the change was entered, in the building's time zone. It is empty if the building had not yet
+   * issued a fee, so that a change during the initial set-up applies to all periods.
+   */
   enteredOn: string;
 }
 
@@ -23,122 +27,152 @@ export interface UnitHistory {
   area: FeeHistory<number | null>;
 }
 
-/** Days on which no unit changes, with the units that are in use. */
+/** A range of days during which no unit changes, with the units that are in use on these days. */
 export interface Stretch {
   days: Span;
   units: UnitFacts[];
 }
 
-/** The first day of a change in a period; undefined if it does not count there. */
-type FirstDay = (change: FeeChange<unknown>) => string | undefined;
+/**
+ * Returns the day from which a change applies. An empty string means the whole period, and undefined means that the
+ * change doesn't apply in this period.
+ */
+type StartDayResolver = (change: FeeChange<unknown>) => string | undefined;
 
-function valueOn<T>(
+function getValueOnDay<T>(
   { first, changes }: FeeHistory<T>,
   day: string,
-  firstDay: FirstDay,
+  getStartDay: StartDayResolver,
 ): T {
-  const last = changes.findLast((change) => (firstDay(change) ?? "9") <= day);
-  return last ? last.value : first;
+  const lastChange = changes.findLast((change) => (getStartDay(change) ?? "9") <= day);
+  return lastChange ? lastChange.value : first;
 }
 
-/** A share or an area that was only missing holds for the earlier days too. */
-const firstKnown = ({ changes }: FeeHistory<number | null>): number | null =>
+/**
+ * Returns the first share or area that was ever entered. It is also used for earlier days that had no value, so that
+ * these days can be charged.
+ */
+const findFirstValue = ({ changes }: FeeHistory<number | null>): number | null =>
   changes.find(({ value }) => value !== null)?.value ?? null;
 
 /**
- * @param standing the period's invoices and drafts
- * @param isShared the units divide one amount, so that adding one changes what the others owe
+ * Splits a span at every day on which a unit is added or removed, or gets another share or area.
+ * @param activeInvoices the period's invoices and drafts
+ * @param isSplitByShares whether the units divide one amount, so that adding a unit changes what the others owe
  */
 export function listStretches(
   span: Span,
   units: readonly UnitFacts[],
-  standing: readonly Standing[],
-  isShared: boolean,
+  activeInvoices: readonly FeeInvoice[],
+  isSplitByShares: boolean,
 ): Stretch[] {
-  const issued = standing.filter(({ issuedAt }) => issuedAt);
-  const [issuedAt] = issued.flatMap((one) => one.issuedAt?.toISOString() ?? []).sort();
-  const charged = Map.groupBy(issued, ({ unitId }) => unitId);
-  const firstDay: FirstDay = ({ from, at, enteredOn }) =>
-    from ?? (enteredOn <= span.to && !(issuedAt && issuedAt < at) ? "" : undefined);
-  function findUseDay(unitId: string, change: FeeChange<unknown>): string | undefined {
+  const issuedInvoices = activeInvoices.filter(({ issuedAt }) => issuedAt);
+  const [firstIssuedAt] = issuedInvoices
+    .flatMap((invoice) => invoice.issuedAt?.toISOString() ?? [])
+    .sort();
+  const invoicesByUnit = Map.groupBy(issuedInvoices, ({ unitId }) => unitId);
+  const getStartDay: StartDayResolver = ({ from, at, enteredOn }) =>
+    from ??
+    (enteredOn <= span.to && !(firstIssuedAt && firstIssuedAt < at) ? "" : undefined);
+  function getInUseStartDay(
+    unitId: string,
+    change: FeeChange<unknown>,
+  ): string | undefined {
     const { from, enteredOn, value: isAdded } = change;
-    const days = (charged.get(unitId) ?? []).map(({ period }) => period.from);
+    const invoicedStarts = (invoicesByUnit.get(unitId) ?? []).map(
+      ({ period }) => period.from,
+    );
     if (from !== null) return from;
-    // Earlier releases charged a new unit for past periods too, and those invoices stand.
-    if (isAdded && !isShared) return [enteredOn, ...days].sort()[0];
-    if (isAdded && days.length > 0) return "";
-    if (isShared || days.length > 0) return firstDay(change);
+    // An added unit counts from the day on which it was entered, or from its first invoiced day if that is earlier.
+    // Earlier releases charged a new unit for past periods too, and those invoices must stay valid.
+    if (isAdded && !isSplitByShares) return [enteredOn, ...invoicedStarts].sort()[0];
+    if (isAdded && invoicedStarts.length > 0) return "";
+    if (isSplitByShares || invoicedStarts.length > 0) return getStartDay(change);
     return enteredOn <= span.to ? "" : undefined;
   }
   const starts = new Set([span.from]);
   for (const { unitId, history } of units) {
     if (!history) continue;
-    const { inUse, share, part, area } = history;
-    const days = [
-      ...inUse.changes.map((change) => findUseDay(unitId, change)),
-      ...[share, part, area].flatMap(({ changes }) => changes.map(firstDay)),
+    const { inUse, share, part: listedShare, area } = history;
+    const changeDays = [
+      ...inUse.changes.map((change) => getInUseStartDay(unitId, change)),
+      ...[share, listedShare, area].flatMap(({ changes }) => changes.map(getStartDay)),
     ];
-    for (const day of days) if (day && day > span.from && day <= span.to) starts.add(day);
+    for (const day of changeDays)
+      if (day && day > span.from && day <= span.to) starts.add(day);
   }
-  return [...starts].sort().map((from, index, all) => {
-    const next = all[index + 1];
+  return [...starts].sort().map((from, index, sortedStarts) => {
+    const nextStart = sortedStarts[index + 1];
     return {
-      days: { from, to: next ? dayBefore(next) : span.to },
+      days: { from, to: nextStart ? dayBefore(nextStart) : span.to },
       units: units.flatMap((unit) => {
         if (!unit.history) return unit;
-        const { inUse, share, part, area } = unit.history;
-        if (!valueOn(inUse, from, (change) => findUseDay(unit.unitId, change))) return [];
-        const own = valueOn(part, from, firstDay) ?? firstKnown(part);
+        const { inUse, share, part: listedShare, area } = unit.history;
+        if (
+          !getValueOnDay(inUse, from, (change) => getInUseStartDay(unit.unitId, change))
+        )
+          return [];
+        const currentListedShare =
+          getValueOnDay(listedShare, from, getStartDay) ?? findFirstValue(listedShare);
         return {
           ...unit,
-          part: own,
+          part: currentListedShare,
           share:
-            valueOn(share, from, firstDay) ?? (own === null ? firstKnown(share) : null),
-          area: valueOn(area, from, firstDay) ?? firstKnown(area),
+            getValueOnDay(share, from, getStartDay) ??
+            (currentListedShare === null ? findFirstValue(share) : null),
+          area: getValueOnDay(area, from, getStartDay) ?? findFirstValue(area),
         };
       }),
     };
   });
 }
 
-/** The units with the days of a period on which they are in use. Those with none are there too. */
+/**
+ * Returns the units, each with the days of the period on which it is in use (`inUse`). Units without such days are
+ * included too.
+ */
 export function withDaysInUse(
   units: readonly UnitFacts[],
   stretches: readonly Stretch[],
-  standing: readonly Standing[],
+  activeInvoices: readonly FeeInvoice[],
 ): UnitFacts[] {
-  const used = Map.groupBy(
+  const stretchesByUnit = Map.groupBy(
     stretches.flatMap(({ days, units }) => units.map(({ unitId }) => ({ unitId, days }))),
     ({ unitId }) => unitId,
   );
-  const charged = Map.groupBy(standing, ({ unitId }) => unitId);
+  const invoicesByUnit = Map.groupBy(activeInvoices, ({ unitId }) => unitId);
   return units.map((unit) => {
-    const days = used.get(unit.unitId)?.map((one) => one.days) ?? [];
-    const [first, last] = [days[0], days.at(-1)];
-    const inUse = first && last ? { from: first.from, to: last.to } : null;
-    const deleted = listDeletedHolders(unit, charged.get(unit.unitId) ?? []);
-    return { ...unit, inUse, holders: [...deleted, ...unit.holders] };
+    const days = stretchesByUnit.get(unit.unitId)?.map((stretch) => stretch.days) ?? [];
+    const [firstSpan, lastSpan] = [days[0], days.at(-1)];
+    const inUse =
+      firstSpan && lastSpan ? { from: firstSpan.from, to: lastSpan.to } : null;
+    const deletedHolders = listDeletedHolders(
+      unit,
+      invoicesByUnit.get(unit.unitId) ?? [],
+    );
+    return { ...unit, inUse, holders: [...deletedHolders, ...unit.holders] };
   });
 }
 
 /**
- * That somebody was deleted from the list does not say that they never owed anything. They keep the days of their
- * invoices that are nobody else's. Earlier releases deleted the people of a removed unit too.
+ * Returns holders for the people who have an invoice for the unit, but have since been deleted from its list. Deleting
+ * a person doesn't cancel their debt, so they keep the invoiced days for which no other payer is known. This also
+ * covers removed units, whose people earlier releases deleted.
  */
 function listDeletedHolders(
   { holders, joint = [], isRetired }: UnitFacts,
-  own: readonly Standing[],
+  unitInvoices: readonly FeeInvoice[],
 ): Holder[] {
-  return own.flatMap((invoice) => {
+  return unitInvoices.flatMap((invoice) => {
     const { number, payerId, accountId, buyer, period } = invoice;
-    const free = without(
+    const unassignedDays = subtractSpans(
       period,
-      within(holders, period).map(({ days }) => days),
+      listHolderDays(holders, period).map(({ days }) => days),
     );
-    if (free.length === 0 || (number === null && !isRetired)) return [];
-    if (findCharged(invoice, [...holders, ...joint]).length > 0) return [];
+    if (unassignedDays.length === 0 || (number === null && !isRetired)) return [];
+    if (findChargedHolders(invoice, [...holders, ...joint]).length > 0) return [];
     const payer = { payerId, name: buyer.name, address: null };
-    return free.map((days) => ({
+    return unassignedDays.map((days) => ({
       ...payer,
       ...days,
       accountIds: accountId ? [accountId] : [],
@@ -146,25 +180,25 @@ function listDeletedHolders(
   });
 }
 
-/** A removed unit exists for the days up to its last. */
-export const existsOn = (
+/** Returns whether a unit exists on a day. A removed unit exists up to and including its last day. */
+export const existsOnDay = (
   { isRetired, lastDay }: Pick<UnitFacts, "isRetired" | "lastDay">,
   day: string,
 ): boolean => !isRetired || (!!lastDay && day <= lastDay);
 
-/** The unit without the changes that were entered after a time. */
-export function rewind(unit: UnitFacts, time: Date): UnitFacts {
+/** Returns the unit with only those changes in its history that had been entered by `time`. */
+export function withoutLaterChanges(unit: UnitFacts, time: Date): UnitFacts {
   if (!unit.history) return unit;
-  const cut = <T>({ first, changes }: FeeHistory<T>): FeeHistory<T> => ({
+  const truncateHistory = <T>({ first, changes }: FeeHistory<T>): FeeHistory<T> => ({
     first,
     changes: changes.filter(({ at }) => at <= time.toISOString()),
   });
-  const { inUse, share, part, area } = unit.history;
+  const { inUse, share, part: listedShare, area } = unit.history;
   const history = {
-    inUse: cut(inUse),
-    share: cut(share),
-    part: cut(part),
-    area: cut(area),
+    inUse: truncateHistory(inUse),
+    share: truncateHistory(share),
+    part: truncateHistory(listedShare),
+    area: truncateHistory(area),
   };
   return { ...unit, history };
 }
@@ -175,24 +209,27 @@ export interface UnitFacts {
   name: string;
   /** The unit's share of the building in basis points, if a manager has set one for fees. */
   share: number | null;
-  /** The unit's share from the list of residents, on the building's own scale. */
+  /** The unit's share from the building's list of units. It can use any scale, such as thousandths. */
   part: number | null;
-  /** Hundredths of a square metre. */
+  /** The area in hundredths of a square metre. */
   area: number | null;
   holders: readonly Holder[];
-  /** Who owns or rents it together with the holders. */
+  /** The co-owners or co-tenants who are not charged, because one of `holders` pays. */
   joint?: readonly Holder[];
-  /** In a plan for tenants. Where an owner is known, days without a tenant are nobody's to pay. */
+  /**
+   * The unit's owners, in a plan that charges tenants. If an owner is known, days without a tenant count as a vacancy
+   * and not as a missing payer.
+   */
   owners?: readonly Holder[];
   isRetired?: boolean;
-  /** The days that a manager has named for its beginning and its removal. */
+  /** The unit's first and last day, if a manager gave them when adding or removing the unit. */
   firstDay?: string | null;
   lastDay?: string | null;
-  /** From when to when a removal stood that was a mistake. */
+  /** Removals of the unit that were mistakes, each with the times at which it was entered and undone. */
   undoneRemovals?: readonly { at: string; undoneAt: string }[];
-  /** Absent: it has always been as it is. */
+  /** The changes to the unit over time. If it is absent, the unit has never changed. */
   history?: UnitHistory;
-  /** Its days in one period; null: none. Absent: all. */
+  /** The days of one period on which the unit is in use. null means no days, and an absent value means all days. */
   inUse?: Span | null;
 }
 
@@ -204,22 +241,25 @@ export interface CreditNote {
   isMistake: boolean;
 }
 
-/** A draft or an invoice of a run that is neither discarded nor fully credited. */
-export interface Standing extends Addressed {
+/** A draft or an invoice of a run, with the fields that are needed to check it against the plan. */
+export interface FeeInvoice extends InvoiceAddressee {
   _id: string;
   unitId: string;
   period: Span;
   number: string | null;
   total: number;
   credited?: number;
-  /** The part of `credited` that was not for a mistake. */
+  /** The part of `credited` that comes from credit notes that are not marked as a mistake. */
   goodwill?: number;
-  /** Its credit notes. Of a replaced invoice: the undecided ones. */
+  /**
+   * The invoice's credit notes. For a replaced invoice, these are only the notes for which no manager has said whether
+   * they are a discount.
+   */
   notes?: readonly CreditNote[];
-  /** When its last credit note was issued. */
+  /** When the invoice's latest credit note was created. */
   creditedAt?: Date | undefined;
   rebate?: number;
   createdAt?: Date;
-  /** When its days were first issued, also if it replaces that invoice. */
+  /** When these days were first invoiced. For a replacement, this is when the replaced invoice was issued. */
   issuedAt?: Date | null;
 }

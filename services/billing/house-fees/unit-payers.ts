@@ -1,9 +1,18 @@
-/** Who pays for one unit: its owners and tenants on record, those on its invoices, or those that a manager has entered. Pure. */
+/**
+ * Determines who pays for one unit. The payers come from the unit's recorded owners and tenants, from its past
+ * invoices, or from a list that a manager has entered. Pure.
+ */
 import { nameKey } from "#shared/text/name-key";
-import { dayBefore, type Span, without } from "./calendar.ts";
-import type { Entered } from "./entered-holders.ts";
-import { type Holder, holdersOf, jointWith, type Occupant, toPayer } from "./holders.ts";
-import { findCharged, listNames } from "./identity.ts";
+import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
+import type { EnteredHolder } from "./entered-holders.ts";
+import {
+  computeHolders,
+  type Holder,
+  listJointHolders,
+  type Occupant,
+  toPayer,
+} from "./holders.ts";
+import { findChargedHolders, listNames } from "./identity.ts";
 import type { PastDebt } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
 import type { UnitFacts } from "./unit-history.ts";
@@ -13,13 +22,16 @@ export const RELATIONS: readonly Relation[] = ["owner", "tenant"];
 
 export interface UnitRecords {
   people: readonly Occupant[];
-  entered: readonly Entered[] | undefined;
-  /** Absent while it is in use. */
+  entered: readonly EnteredHolder[] | undefined;
+  /** When the unit was removed, or undefined while it is in use. */
   removedAt: string | undefined;
   timeZone: string;
-  /** Whom the building's plans charge. */
+  /** Whether the building's plans charge owners, tenants or both. */
   planned: ReadonlySet<Relation>;
-  /** Adds a person's accounts. @param people all of the unit with their relation */
+  /**
+   * Returns the holder with the ids of their payer accounts.
+   * @param people all people of the unit who have the same relation (owner or tenant) as the holder
+   */
   identify(holder: Holder, people: readonly Holder[]): Holder;
 }
 
@@ -28,61 +40,85 @@ export interface Payers {
   joint: Holder[];
 }
 
-const EVER: Span = { from: "0001-01-01", to: "9999-12-31" };
+const ALL_TIME: Span = { from: "0001-01-01", to: "9999-12-31" };
 
-const toHolder = (one: Occupant): Holder => ({ ...toPayer(one), from: null, to: null });
+const toHolder = (occupant: Occupant): Holder => ({
+  ...toPayer(occupant),
+  from: null,
+  to: null,
+});
 
-function listOnRecord(
-  { people, timeZone, identify }: UnitRecords,
+function listRecordedPayers(
+  { people, timeZone, identify: withAccountIds }: UnitRecords,
   relation: Relation,
   fees: readonly PastDebt[] = [],
   debts: readonly PastDebt[] = [],
 ): Payers {
-  const all = people.filter((one) => one.relation === relation).map(toHolder);
-  const paying = holdersOf(people, relation, timeZone, (one, isAnyDebt) => {
-    if (fees.length === 0) return undefined;
-    const { accountIds = [] } = identify(toHolder(one), all);
-    const fee = (isAnyDebt ? debts : fees).find(({ accountId }) =>
-      accountIds.includes(accountId),
-    );
-    // An opening balance precedes the fees of its day, whenever it was entered.
-    return fee && { from: fee.days.from, at: fee.payer ? fee.at : "" };
-  });
+  const candidates = people
+    .filter((occupant) => occupant.relation === relation)
+    .map(toHolder);
+  const payingHolders = computeHolders(
+    people,
+    relation,
+    timeZone,
+    (occupant, isAnyDebt) => {
+      if (fees.length === 0) return undefined;
+      const { accountIds = [] } = withAccountIds(toHolder(occupant), candidates);
+      const fee = (isAnyDebt ? debts : fees).find(({ accountId }) =>
+        accountIds.includes(accountId),
+      );
+      // A debt that is no fee, such as an opening balance, gets an empty timestamp, so that it sorts before the fees of
+      // the same day.
+      return fee && { from: fee.days.from, at: fee.payer ? fee.at : "" };
+    },
+  );
   return {
-    holders: paying.map((one) => identify(one, all)),
-    joint: jointWith(paying, people, relation, timeZone).map((one) => identify(one, all)),
+    holders: payingHolders.map((holder) => withAccountIds(holder, candidates)),
+    joint: listJointHolders(payingHolders, people, relation, timeZone).map((holder) =>
+      withAccountIds(holder, candidates),
+    ),
   };
 }
 
 const mayOverlap = (a: Occupant, b: Occupant): boolean =>
-  (a.from ?? "") <= (b.to ?? EVER.to) && (b.from ?? "") <= (a.to ?? EVER.to);
+  (a.from ?? "") <= (b.to ?? ALL_TIME.to) && (b.from ?? "") <= (a.to ?? ALL_TIME.to);
 
-/** Whether `findPayers` can come to another result with the unit's past debts than without them. */
+/** Returns whether the unit's past debts can change the result of `determinePayers`, and so must be loaded. */
 export function needsPastDebts(unit: UnitRecords): boolean {
-  const { people, entered = [], removedAt, planned } = unit;
+  const {
+    people,
+    entered: enteredHolders = [],
+    removedAt,
+    planned: chargedRelations,
+  } = unit;
   const hasAccount = ({ accountIds = [] }: Holder): boolean => accountIds.length > 0;
   function isOrderInDoubt(relation: Relation): boolean {
-    const all = people.filter((one) => one.relation === relation);
-    if (!all.some((a) => all.some((b) => a !== b && mayOverlap(a, b)))) return false;
-    const { holders, joint } = listOnRecord(unit, relation);
+    const occupants = people.filter((occupant) => occupant.relation === relation);
+    if (!occupants.some((a) => occupants.some((b) => a !== b && mayOverlap(a, b))))
+      return false;
+    const { holders, joint } = listRecordedPayers(unit, relation);
     return [...holders, ...joint].slice(1).some(hasAccount);
   }
   return (
     removedAt !== undefined ||
-    (planned.size > 1 && entered.some(({ relation }) => !relation)) ||
+    (chargedRelations.size > 1 && enteredHolders.some(({ relation }) => !relation)) ||
     people.some(({ predecessors }) => predecessors) ||
     RELATIONS.some(isOrderInDoubt)
   );
 }
 
-/** Another name with a later first day is a sale if a manager has said so, or if earlier days were charged. Otherwise it has corrected the same person. */
+/**
+ * Splits a contact that was overwritten with a new name and a later first day into the seller and the buyer. The change
+ * counts as a sale if a manager has said so, or if the old name was charged for earlier days. Otherwise it counts as a
+ * corrected name of the same person.
+ */
 function separateSellers(
   { predecessors = [], ...person }: Occupant,
-  wasCharged: (seller: Occupant, before: string, at: string) => boolean,
+  wasCharged: (seller: Occupant, before: string, replacedAt: string) => boolean,
 ): Occupant[] {
-  const last = predecessors.at(-1);
-  if (!last) return [person];
-  const { replacedAt, replacedFrom, isConfirmed, ...record } = last;
+  const predecessor = predecessors.at(-1);
+  if (!predecessor) return [person];
+  const { replacedAt, replacedFrom, isConfirmed, ...record } = predecessor;
   const lastDay = dayBefore(person.from ?? replacedFrom);
   const seller: Occupant = {
     unitId: person.unitId,
@@ -96,47 +132,57 @@ function separateSellers(
   if (isConfirmed || wasCharged(seller, replacedFrom, replacedAt))
     return [...separateSellers(seller, wasCharged), person];
   const knownAs = [...listNames(toHolder(seller)), ...(person.knownAs ?? [])];
-  const { formerUserId, predecessors: earlier = [] } = seller;
+  const { formerUserId, predecessors: earlierPredecessors = [] } = seller;
   return separateSellers(
-    { ...(formerUserId && { formerUserId }), ...person, knownAs, predecessors: earlier },
+    {
+      ...(formerUserId && { formerUserId }),
+      ...person,
+      knownAs,
+      predecessors: earlierPredecessors,
+    },
     wasCharged,
   );
 }
 
 /**
- * Releases up to 1.2.0 deleted the people of a removed unit, but its invoices name them. The last owner stays to its end,
- * and so does a tenant who was charged for the last period before the removal.
+ * Reconstructs the payers of a removed unit from its invoices, because releases up to 1.2.0 deleted the people of a
+ * removed unit. The last owner gets no last day, so they pay until the unit's removal. The same applies to a tenant who
+ * was charged for the last period before the removal.
  */
-function listInvoiced(
+function listHoldersFromInvoices(
   { holders, joint }: Payers,
   fees: readonly PastDebt[],
   removedAt: string,
 ): Holder[] {
   const stays: { fee: PastDebt; days: Span }[] = [];
   for (const fee of fees) {
-    const last = stays.at(-1);
-    if (last?.fee.accountId !== fee.accountId) stays.push({ fee, days: { ...fee.days } });
-    else if (fee.days.to > last.days.to)
-      Object.assign(last, { fee, days: { ...last.days, to: fee.days.to } });
+    const lastStay = stays.at(-1);
+    if (lastStay?.fee.accountId !== fee.accountId)
+      stays.push({ fee, days: { ...fee.days } });
+    else if (fee.days.to > lastStay.days.to)
+      Object.assign(lastStay, { fee, days: { ...lastStay.days, to: fee.days.to } });
   }
-  const taken = holders.map(({ from, to }) => ({
-    from: from ?? EVER.from,
-    to: to ?? EVER.to,
+  const assignedDays = holders.map(({ from, to }) => ({
+    from: from ?? ALL_TIME.from,
+    to: to ?? ALL_TIME.to,
   }));
-  return stays.flatMap(({ fee, days }, at) => {
+  return stays.flatMap(({ fee, days }, index) => {
     const { payerId, accountId, buyer, payer, followedAt = removedAt } = fee;
-    if (findCharged(fee, [...holders, ...joint]).length > 0) return [];
-    const lasts =
-      at === stays.length - 1 && (payer === "owner" || followedAt >= removedAt);
-    const free = without(lasts ? { ...days, to: EVER.to } : days, taken);
-    taken.push(...free);
-    return free.map(({ from, to }) => ({
+    if (findChargedHolders(fee, [...holders, ...joint]).length > 0) return [];
+    const isOpenEnded =
+      index === stays.length - 1 && (payer === "owner" || followedAt >= removedAt);
+    const unassignedDays = subtractSpans(
+      isOpenEnded ? { ...days, to: ALL_TIME.to } : days,
+      assignedDays,
+    );
+    assignedDays.push(...unassignedDays);
+    return unassignedDays.map(({ from, to }) => ({
       payerId,
       name: buyer.name,
       address: null,
       accountIds: [accountId],
       from,
-      to: to === EVER.to ? null : to,
+      to: to === ALL_TIME.to ? null : to,
     }));
   });
 }
@@ -145,22 +191,24 @@ const isSamePerson = (a: Holder, b: Holder): boolean =>
   (a.payerId !== null && a.payerId === b.payerId) ||
   listNames(a).some((name) => listNames(b).map(nameKey).includes(nameKey(name)));
 
-/** @returns why an entered payer may not be charged the fees that the manager has in mind */
-export function warnOfRelation(
-  holder: Entered,
-  { people, planned }: Pick<UnitRecords, "people" | "planned">,
+/** Returns a warning if a payer whom a manager has entered might not be charged the fees that the manager intends. */
+export function findRelationWarning(
+  holder: EnteredHolder,
+  { people, planned: chargedRelations }: Pick<UnitRecords, "people" | "planned">,
 ): { code: string; message: string } | undefined {
   const { relation } = holder;
-  if (relation && planned.size > 0 && !planned.has(relation))
+  if (relation && chargedRelations.size > 0 && !chargedRelations.has(relation))
     return {
       code: "RELATION_UNCHARGED",
       message: `says whose fees this payer pays, and no plan charges the ${relation}`,
     };
-  // A tenant would stop paying the owner's fees as soon as the building gets a plan for tenants.
-  const isInDoubt = planned.has("tenant")
-    ? planned.has("owner")
+  // Also warns about a tenant while no plan charges tenants, because they would stop paying the owner's fees as soon as
+  // such a plan is added.
+  const isInDoubt = chargedRelations.has("tenant")
+    ? chargedRelations.has("owner")
     : people.some(
-        (one) => one.relation === "tenant" && isSamePerson(toHolder(one), holder),
+        (occupant) =>
+          occupant.relation === "tenant" && isSamePerson(toHolder(occupant), holder),
       );
   if (relation || !isInDoubt) return undefined;
   return {
@@ -170,64 +218,102 @@ export function warnOfRelation(
   };
 }
 
-export function findPayers(
+/** Returns who pays the unit's fees in plans for owners, and who pays them in plans for tenants. */
+export function determinePayers(
   records: UnitRecords,
   debts: readonly PastDebt[],
 ): Record<Relation, Payers & Pick<UnitFacts, "owners">> {
-  const { entered = [], removedAt, planned, identify } = records;
-  const until = removedAt ?? EVER.to;
-  const people = records.people.flatMap((one) =>
-    separateSellers(one, (seller, day, time) => {
-      const { accountIds = [] } = identify(toHolder(seller), []);
+  const {
+    entered: enteredHolders = [],
+    removedAt,
+    planned: chargedRelations,
+    identify: withAccountIds,
+  } = records;
+  const until = removedAt ?? ALL_TIME.to;
+  const people = records.people.flatMap((occupant) =>
+    separateSellers(occupant, (seller, day, time) => {
+      const { accountIds = [] } = withAccountIds(toHolder(seller), []);
       return debts.some(
-        ({ accountId, days, at }) =>
-          accountIds.includes(accountId) && days.from < day && at <= time,
+        ({ accountId, days, at: recordedAt }) =>
+          accountIds.includes(accountId) && days.from < day && recordedAt <= time,
       );
     }),
   );
-  /** Those that stood when the unit was removed, since a later correction may have gone by the wrong payers. */
+  /**
+   * Returns the fees that are not cancelled. For a removed unit, it returns the fees that were valid at the time of the
+   * removal, because a later correction may have used the wrong payers.
+   */
   const listFees = (relation: Relation): PastDebt[] =>
     debts.filter(
-      ({ payer, at, voidAt = until }) =>
-        payer === relation && at <= until && voidAt >= until,
+      ({ payer, at: recordedAt, voidAt = until }) =>
+        payer === relation && recordedAt <= until && voidAt >= until,
     );
-  function listOwn(relation: Relation): Payers {
+  function listDefaultPayers(relation: Relation): Payers {
     const fees = listFees(relation);
-    const owed = debts.filter(({ payer = relation }) => payer === relation);
-    const own = listOnRecord({ ...records, people }, relation, fees, owed);
-    if (removedAt) own.holders.push(...listInvoiced(own, fees, removedAt));
-    return own;
-  }
-  const own = { owner: listOwn("owner"), tenant: listOwn("tenant") };
-  if (!records.entered)
-    return { ...own, tenant: { ...own.tenant, owners: own.owner.holders } };
-
-  const all = entered.map((one) => ({ ...one, ...identify(one, entered) }));
-  const unsaid = all.filter(({ relation }) => !relation);
-  const areAmong = ({ holders, joint }: Payers): boolean =>
-    [...holders, ...joint].some((a) => unsaid.some((b) => isSamePerson(a, b)));
-  /** Entered payers without a relation are what the unit knows them as, or else its owners. Strangers also rent it if nobody else does. */
-  function choose(relation: Relation, other: Relation): Payers {
-    const isTheirs =
-      !planned.has(other) ||
-      areAmong(own[relation]) ||
-      listFees(relation).some((fee) => findCharged(fee, unsaid).length > 0) ||
-      (!areAmong(own[other]) &&
-        (relation === "owner" || own.tenant.holders.length === 0));
-    const holders = all.filter(
-      (one) => (one.relation ?? (isTheirs && relation)) === relation,
+    const relationDebts = debts.filter(({ payer = relation }) => payer === relation);
+    const payers = listRecordedPayers(
+      { ...records, people },
+      relation,
+      fees,
+      relationDebts,
     );
-    // They have no days in this relation, so an invoice that says otherwise is wrong.
-    const others = all
-      .filter((one) => !holders.includes(one))
-      .map((one) => ({ ...one, from: EVER.from, to: EVER.from }));
-    const payers =
-      holders.length > 0 || all.length === 0 ? { holders, joint: [] } : own[relation];
-    return { holders: payers.holders, joint: [...payers.joint, ...others] };
+    if (removedAt)
+      payers.holders.push(...listHoldersFromInvoices(payers, fees, removedAt));
+    return payers;
   }
-  const owners = [...own.owner.holders, ...all.filter((one) => one.relation === "owner")];
+  const defaultPayers = {
+    owner: listDefaultPayers("owner"),
+    tenant: listDefaultPayers("tenant"),
+  };
+  if (!records.entered)
+    return {
+      ...defaultPayers,
+      tenant: { ...defaultPayers.tenant, owners: defaultPayers.owner.holders },
+    };
+
+  const manualPayers = enteredHolders.map((holder) => ({
+    ...holder,
+    ...withAccountIds(holder, enteredHolders),
+  }));
+  const payersWithoutRelation = manualPayers.filter(({ relation }) => !relation);
+  const includesPayerWithoutRelation = ({ holders, joint }: Payers): boolean =>
+    [...holders, ...joint].some((a) =>
+      payersWithoutRelation.some((b) => isSamePerson(a, b)),
+    );
+  /**
+   * Chooses who pays the owner's fees or the tenant's fees. If a manager has entered payers without a `relation`, they
+   * pay the fees of the relation in which the unit's records or invoices know them. Unknown people pay the owner's
+   * fees, and also the tenant's fees if the unit has no tenant.
+   */
+  function choosePayers(relation: Relation, otherRelation: Relation): Payers {
+    const isDefaultRelation =
+      !chargedRelations.has(otherRelation) ||
+      includesPayerWithoutRelation(defaultPayers[relation]) ||
+      listFees(relation).some(
+        (fee) => findChargedHolders(fee, payersWithoutRelation).length > 0,
+      ) ||
+      (!includesPayerWithoutRelation(defaultPayers[otherRelation]) &&
+        (relation === "owner" || defaultPayers.tenant.holders.length === 0));
+    const holders = manualPayers.filter(
+      (holder) => (holder.relation ?? (isDefaultRelation && relation)) === relation,
+    );
+    // The other entered payers are listed with a date range outside every period, so that an invoice to them for these
+    // fees is recognized as wrong.
+    const unchargedPayers = manualPayers
+      .filter((holder) => !holders.includes(holder))
+      .map((holder) => ({ ...holder, from: ALL_TIME.from, to: ALL_TIME.from }));
+    const payers =
+      holders.length > 0 || manualPayers.length === 0
+        ? { holders, joint: [] }
+        : defaultPayers[relation];
+    return { holders: payers.holders, joint: [...payers.joint, ...unchargedPayers] };
+  }
+  const owners = [
+    ...defaultPayers.owner.holders,
+    ...manualPayers.filter((holder) => holder.relation === "owner"),
+  ];
   return {
-    owner: choose("owner", "tenant"),
-    tenant: { ...choose("tenant", "owner"), owners },
+    owner: choosePayers("owner", "tenant"),
+    tenant: { ...choosePayers("tenant", "owner"), owners },
   };
 }

@@ -5,30 +5,33 @@ import { type History, unchanged } from "#shared/dated";
 import { invoices } from "../invoices/repository.ts";
 import { accounts } from "../payers/repository.ts";
 import { dayBefore } from "./calendar.ts";
-import { listEntered } from "./entered-holders.ts";
+import { listEnteredHolders } from "./entered-holders.ts";
 import type { Holder } from "./holders.ts";
 import { type AccountKeys, indexAccounts } from "./identity.ts";
-import { listMeasures } from "./measures.ts";
+import { getMeasureHistory } from "./measures.ts";
 import { loadPastDebts } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
 import { feeUnits, plans } from "./repository.ts";
 import type { FeeHistory, UnitFacts } from "./unit-history.ts";
-import { findPayers, needsPastDebts, type UnitRecords } from "./unit-payers.ts";
+import { determinePayers, needsPastDebts, type UnitRecords } from "./unit-payers.ts";
 
 export interface Occupancy {
-  /** In the order of their names, also those that were removed. */
+  /**
+   * Returns all units, including removed ones, sorted by name. Their `holders` are the owners or the tenants, depending
+   * on `payer`.
+   */
   unitsFor(payer: PlanDoc["payer"]): UnitFacts[];
 }
 
-const byName = new Intl.Collator("en", { numeric: true });
+const nameCollator = new Intl.Collator("en", { numeric: true });
 
-export async function occupancyOf(
+export async function loadOccupancy(
   call: Call,
   db: Db,
   buildingId: string,
   timeZone: string,
 ): Promise<Occupancy> {
-  const [{ units, retiredUnits = [], people }, known, payers, firstFee] =
+  const [{ units, retiredUnits = [], people }, storedFeeUnits, payerAccounts, firstFee] =
     await Promise.all([
       call("residency.occupancy", { buildingId }),
       feeUnits(db).find({ buildingId }).toArray(),
@@ -47,75 +50,92 @@ export async function occupancyOf(
         { sort: { issuedAt: 1 }, projection: { issuedAt: 1 } },
       ),
     ]);
-  const setUpUntil = firstFee?.issuedAt?.toISOString();
+  const setupEndedAt = firstFee?.issuedAt?.toISOString();
   const toDay = new Intl.DateTimeFormat("sv", { timeZone }).format;
-  const withDays = <T>({ first, changes }: History<T>): FeeHistory<T> => ({
+  const withEntryDays = <T>({ first, changes }: History<T>): FeeHistory<T> => ({
     first,
-    changes: changes.map((one) => ({
-      ...one,
-      enteredOn: setUpUntil && one.at > setUpUntil ? toDay(new Date(one.at)) : "",
+    changes: changes.map((change) => ({
+      ...change,
+      enteredOn:
+        setupEndedAt && change.at > setupEndedAt ? toDay(new Date(change.at)) : "",
     })),
   });
-  const retired = new Set(retiredUnits.map(({ id }) => id));
-  const byUnit = Map.groupBy(people, ({ unitId }) => unitId);
-  const byId = new Map(known.map((unit) => [unit._id, unit]));
-  const withAccounts = indexAccounts(payers);
-  const byUser = Map.groupBy(people, ({ userId }) => userId);
+  const retiredIds = new Set(retiredUnits.map(({ id }) => id));
+  const peopleByUnit = Map.groupBy(people, ({ unitId }) => unitId);
+  const feeUnitById = new Map(storedFeeUnits.map((unit) => [unit._id, unit]));
+  const withAccounts = indexAccounts(payerAccounts);
+  const peopleByUser = Map.groupBy(people, ({ userId }) => userId);
   const withNames = <H extends Holder>(holder: H): H =>
     holder.payerId === null
       ? holder
       : {
           ...holder,
           knownAs:
-            byUser.get(holder.payerId)?.flatMap(({ knownAs = [] }) => knownAs) ?? [],
+            peopleByUser.get(holder.payerId)?.flatMap(({ knownAs = [] }) => knownAs) ??
+            [],
         };
-  const planned = new Set(
-    known.some(({ holders }) => holders)
+  const chargedRelations = new Set(
+    storedFeeUnits.some(({ holders }) => holders)
       ? await plans(db).distinct("payer", { buildingId })
       : [],
   );
-  const all = [...units, ...retiredUnits]
-    .toSorted((a, b) => byName.compare(a.name, b.name))
+  const sortedUnits = [...units, ...retiredUnits]
+    .toSorted((a, b) => nameCollator.compare(a.name, b.name))
     .map(({ id, inUse = unchanged(true), ...unit }) => {
       const records: UnitRecords = {
-        people: byUnit.get(id) ?? [],
-        entered: listEntered(byId.get(id))?.map(withNames),
-        removedAt: retired.has(id) ? inUse.changes.at(-1)?.at : undefined,
+        people: peopleByUnit.get(id) ?? [],
+        entered: listEnteredHolders(feeUnitById.get(id))?.map(withNames),
+        removedAt: retiredIds.has(id) ? inUse.changes.at(-1)?.at : undefined,
         timeZone,
-        planned,
-        identify: (holder, others) => withAccounts(holder, id, others),
+        planned: chargedRelations,
+        identify: (holder, unitPeople) => withAccounts(holder, id, unitPeople),
       };
       return { id, inUse, ...unit, records };
     });
-  const inDoubt = all.flatMap(({ id, records }) => (needsPastDebts(records) ? id : []));
-  const soleUnits = payers.flatMap(({ _id, unitIds: [unitId = "", other] }) =>
-    !other && inDoubt.includes(unitId) ? [[_id, unitId] as const] : [],
+  const unclearUnitIds = sortedUnits.flatMap(({ id, records }) =>
+    needsPastDebts(records) ? id : [],
   );
-  const debts = await loadPastDebts(db, buildingId, inDoubt, new Map(soleUnits));
-  const facts: Record<PlanDoc["payer"], UnitFacts[]> = { owner: [], tenant: [] };
-  for (const { id, name, share: part, shares = unchanged(part), inUse, ...more } of all) {
-    const { share = null, area = null } = byId.get(id) ?? {};
-    const { owner, tenant } = findPayers(more.records, debts.get(id) ?? []);
-    const last = inUse.changes.at(-1);
+  const singleUnitAccounts = payerAccounts.flatMap(
+    ({ _id, unitIds: [unitId = "", secondUnitId] }) =>
+      !secondUnitId && unclearUnitIds.includes(unitId) ? [[_id, unitId] as const] : [],
+  );
+  const debts = await loadPastDebts(
+    db,
+    buildingId,
+    unclearUnitIds,
+    new Map(singleUnitAccounts),
+  );
+  const unitsByPayer: Record<PlanDoc["payer"], UnitFacts[]> = { owner: [], tenant: [] };
+  for (const {
+    id,
+    name,
+    share: listedShare,
+    shares = unchanged(listedShare),
+    inUse,
+    ...details
+  } of sortedUnits) {
+    const { share = null, area = null } = feeUnitById.get(id) ?? {};
+    const { owner, tenant } = determinePayers(details.records, debts.get(id) ?? []);
+    const lastChange = inUse.changes.at(-1);
     const unit = {
       unitId: id,
       name,
       share,
-      part,
+      part: listedShare,
       area,
-      isRetired: retired.has(id),
+      isRetired: retiredIds.has(id),
       firstDay: inUse.changes[0]?.from ?? null,
-      lastDay: last?.from && !last.value ? dayBefore(last.from) : null,
-      undoneRemovals: more.undoneRemovals ?? [],
+      lastDay: lastChange?.from && !lastChange.value ? dayBefore(lastChange.from) : null,
+      undoneRemovals: details.undoneRemovals ?? [],
       history: {
-        inUse: withDays(inUse),
-        part: withDays(shares),
-        share: withDays(listMeasures(byId.get(id), "share")),
-        area: withDays(listMeasures(byId.get(id), "area")),
+        inUse: withEntryDays(inUse),
+        part: withEntryDays(shares),
+        share: withEntryDays(getMeasureHistory(feeUnitById.get(id), "share")),
+        area: withEntryDays(getMeasureHistory(feeUnitById.get(id), "area")),
       },
     };
-    facts.owner.push({ ...unit, ...owner });
-    facts.tenant.push({ ...unit, ...tenant });
+    unitsByPayer.owner.push({ ...unit, ...owner });
+    unitsByPayer.tenant.push({ ...unit, ...tenant });
   }
-  return { unitsFor: (payer) => facts[payer] };
+  return { unitsFor: (payer) => unitsByPayer[payer] };
 }

@@ -3,7 +3,7 @@ import { viewResource } from "#shared/fields";
 import { invoices } from "../invoices/repository.ts";
 import type { RunDoc } from "./repository.ts";
 
-interface Count {
+interface RunTotals {
   _id: string;
   drafts: number;
   issued: number;
@@ -12,14 +12,17 @@ interface Count {
   issuedTotal: number;
 }
 
-/** Adds each run's progress, counted in one query. */
-export async function viewRuns(db: Db, found: readonly RunDoc[]) {
+/**
+ * Returns the API views of the runs, each with the number and total of its drafts and invoices. One query counts them
+ * for all runs.
+ */
+export async function viewRuns(db: Db, runs: readonly RunDoc[]) {
   const isDraft = { $cond: [{ $eq: ["$status", "draft"] }, 1, 0] };
   const isIssued = { $cond: [{ $ne: ["$number", null] }, 1, 0] };
   const sign = { $cond: [{ $eq: ["$kind", "invoice"] }, 1, -1] };
-  const counts = await invoices(db)
-    .aggregate<Count>([
-      { $match: { runId: { $in: found.map(({ _id }) => _id) } } },
+  const totals = await invoices(db)
+    .aggregate<RunTotals>([
+      { $match: { runId: { $in: runs.map(({ _id }) => _id) } } },
       {
         $group: {
           _id: "$runId",
@@ -34,8 +37,8 @@ export async function viewRuns(db: Db, found: readonly RunDoc[]) {
       },
     ])
     .toArray();
-  const byId = new Map(counts.map((count) => [count._id, count]));
-  return found.map((run) => {
+  const byId = new Map(totals.map((runTotals) => [runTotals._id, runTotals]));
+  return runs.map((run) => {
     const {
       drafts = 0,
       issued = 0,

@@ -1,18 +1,21 @@
-/** Charges and corrections as clients see them. Pure. */
+/** Converts charges and corrections to the form that the API returns. Pure. */
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { Correction } from "./corrections.ts";
 import type { Charge } from "./plan.ts";
-import type { Billing } from "./run.ts";
+import type { BillingContext } from "./run.ts";
 
 export const viewCharge =
-  (names: Billing["names"]) =>
+  (names: BillingContext["names"]) =>
   ({ unitId, unitName, holder: { payerId, name }, days, amount }: Charge) => {
-    const shown = name ?? names.get(payerId ?? "") ?? null;
-    return { unitId, unitName, payerId, name: shown, ...days, amount };
+    const displayName = name ?? names.get(payerId ?? "") ?? null;
+    return { unitId, unitName, payerId, name: displayName, ...days, amount };
   };
 
 export const viewCorrection =
-  (names: Billing["names"], listByHand: (correction: Correction) => InvoiceDoc[]) =>
+  (
+    names: BillingContext["names"],
+    listManualInvoices: (correction: Correction) => InvoiceDoc[],
+  ) =>
   (correction: Correction) => {
     const { invoice, unitName, setOff = 0, question, notes, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
@@ -26,12 +29,12 @@ export const viewCorrection =
       ...question,
       ...(notes?.[0] && { notes }),
       recharges: recharges.map(viewCharge(names)),
-      byHand: listByHand(correction).map((one) => ({
-        id: one._id,
-        number: one.number ?? "",
-        name: one.buyer.name,
-        text: one.lines[0]?.text ?? "",
-        amount: one.total - one.credited,
+      byHand: listManualInvoices(correction).map((manualInvoice) => ({
+        id: manualInvoice._id,
+        number: manualInvoice.number ?? "",
+        name: manualInvoice.buyer.name,
+        text: manualInvoice.lines[0]?.text ?? "",
+        amount: manualInvoice.total - manualInvoice.credited,
       })),
     };
   };

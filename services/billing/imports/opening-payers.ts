@@ -1,9 +1,9 @@
 /** Decides which payer each row in a spreadsheet of opening balances belongs to. The functions are pure. */
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import type { Holder } from "../house-fees/holders.ts";
-import { within } from "../house-fees/holders.ts";
+import { listHolderDays } from "../house-fees/holders.ts";
 import { listNames, toAccountKeys } from "../house-fees/identity.ts";
-import { type Billing, toBuyer } from "../house-fees/run.ts";
+import { type BillingContext, toBuyer } from "../house-fees/run.ts";
 import type { Payer } from "../payers/account.ts";
 import { isSameName } from "../payers/name-words.ts";
 import type { AmountRow } from "./read-amounts.ts";
@@ -24,10 +24,10 @@ export interface PayerRow {
 function findHolder(
   { unit, name }: AmountRow,
   day: string,
-  { names }: Billing,
+  { names }: BillingContext,
 ): Holder | undefined {
   const listHoldersOnDay = (holders: readonly Holder[] = []): Holder[] =>
-    within(holders, { from: day, to: day }).map(({ holder }) => holder);
+    listHolderDays(holders, { from: day, to: day }).map(({ holder }) => holder);
   const [currentHolder] = listHoldersOnDay(unit.holders);
   if (name === undefined) return currentHolder;
   const isNamed = (holder: Holder): boolean =>
@@ -45,7 +45,7 @@ function findHolder(
 export function assignPayers(
   sheet: Sheet<AmountRow>,
   day: string,
-  billing: Billing,
+  billing: BillingContext,
 ): Sheet<PayerRow> {
   const [faults, leftOut] = [[...sheet.faults], [...sheet.leftOut]];
   const rows = new Map<Holder, PayerRow>();

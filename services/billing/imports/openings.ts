@@ -2,10 +2,15 @@
 import type { Tx } from "#backbone";
 import { inChunks, newId } from "#backbone/basics";
 import { type Entry, postEntries } from "../ledger/postings.ts";
-import type { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
-import { accountOf, loadPayers } from "../payers/find.ts";
-import { entryOfManual, type ItemDoc, newItem, signed } from "../payers/item.ts";
+import type { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
+import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
+import {
+  buildManualEntry,
+  type ItemDoc,
+  newItem,
+  toSignedAmount,
+} from "../payers/item.ts";
 import { loadAllocations, loadItems } from "../payers/load.ts";
 import type { PayerRow } from "./opening-payers.ts";
 
@@ -31,7 +36,7 @@ export interface OpeningBalance {
  */
 export async function loadOpenings(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   { buildingId, day }: OpeningFields,
   payerRows: readonly PayerRow[],
 ): Promise<OpeningBalance[]> {
@@ -43,7 +48,7 @@ export async function loadOpenings(
   );
   const byAccount = Map.groupBy(
     payerRows,
-    ({ payer }) => accountOf(book, buildingId, payer)._id,
+    ({ payer }) => findOrOpenAccount(book, buildingId, payer)._id,
   );
   const items = await loadItems(tx, book, {
     accountId: { $in: [...byAccount.keys()] },
@@ -70,7 +75,7 @@ export async function loadOpenings(
 
 /** Returns the sum of opening balances, which is positive for a debt. */
 export const sumBalances = (items: readonly ItemDoc[]): number =>
-  items.reduce((sum, item) => sum - signed(item), 0);
+  items.reduce((sum, item) => sum - toSignedAmount(item), 0);
 
 /**
  * Returns true if each row has its own stored opening balance with the same amount and day. Such rows are unchanged
@@ -82,7 +87,7 @@ function hasItemForEachRow(
   day: string,
 ): boolean {
   const unmatchedAmounts = storedItems.flatMap((item) =>
-    item.day === day ? -signed(item) : [],
+    item.day === day ? -toSignedAmount(item) : [],
   );
   return rows.every(
     ({ amount }) =>
@@ -93,7 +98,7 @@ function hasItemForEachRow(
 
 export async function bookOpenings(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   commonFields: OpeningFields,
   openings: readonly OpeningBalance[],
 ): Promise<void> {
@@ -107,7 +112,7 @@ export async function bookOpenings(
     const account = book.accounts.get(accountId);
     for (const oldItem of storedItems) {
       book.cancel(oldItem._id);
-      entries.push(entryOfManual(oldItem, account, "reversed"));
+      entries.push(buildManualEntry(oldItem, account, "reversed"));
     }
     if (amount === 0) continue;
     const side = amount > 0 ? "debt" : "credit";
@@ -124,8 +129,8 @@ export async function bookOpenings(
       tx.now,
     );
     book.add(item);
-    entries.push(entryOfManual(item, account, "booked"));
+    entries.push(buildManualEntry(item, account, "booked"));
   }
-  await closeBook(tx, book);
+  await commitBook(tx, book);
   for await (const chunk of inChunks(entries)) await postEntries(tx, chunk);
 }

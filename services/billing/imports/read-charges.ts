@@ -8,7 +8,7 @@ import type { Row } from "#shared/tables/read-table";
 import { nameKey } from "#shared/text/name-key";
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { isPlausibleDay, plausibleYears } from "../basics/plausible-days.ts";
-import { type Holder, within } from "../house-fees/holders.ts";
+import { type Holder, listHolderDays } from "../house-fees/holders.ts";
 import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
 import {
   applySign,
@@ -152,7 +152,7 @@ function buildChargeRow(
 ): ChargeRow {
   const { due = "" } = values;
   const text = joinLines(values.text ?? "");
-  const holder = within(holders, { from: due, to: due })[0]?.holder;
+  const holder = listHolderDays(holders, { from: due, to: due })[0]?.holder;
   const hash = createHash("sha256")
     .update(nameKey(text))
     .digest("base64url")

@@ -16,7 +16,7 @@ import {
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
 import { TooMuchWorkError } from "#shared/workers/errors";
-import { existsOn, type UnitFacts } from "../house-fees/unit-history.ts";
+import { existsOnDay, type UnitFacts } from "../house-fees/unit-history.ts";
 
 export const UNIT_COLUMN = {
   type: "text",
@@ -135,7 +135,7 @@ export function createUnitFinder(
     ];
     const [unit, secondUnit] = criteria.reduce(
       (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),
-      candidates.filter((candidate) => existsOn(candidate, day)),
+      candidates.filter((candidate) => existsOnDay(candidate, day)),
     );
     if (secondUnit || candidates.length === 0) return { fault: UNKNOWN_UNIT };
     return unit

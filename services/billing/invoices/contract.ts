@@ -1,4 +1,4 @@
-/** Invoicing's part of billing's contract: invoices, credit notes, billing settings of buildings. */
+/** The part of billing's contract for invoices, credit notes and the billing settings of buildings. */
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -49,7 +49,7 @@ export const invoicingEvents = {
     issuedAt: Time,
     dueAt: nullable(Time),
   }),
-  /** A reminder, on a day that the building has set. */
+  /** Published when a payer is reminded of an overdue invoice. The building's `reminderDays` set when this happens. */
   "invoice.overdue": event({
     invoiceId: Id,
     number: Type.String(),

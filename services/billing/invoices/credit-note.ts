@@ -1,44 +1,51 @@
 /** A credit note cancels all or part of an invoice, including its tax. Pure. */
-import { split } from "../basics/money.ts";
+import { splitByWeights } from "../basics/money.ts";
 import { type InvoiceDoc, type Line, newDraft } from "./model.ts";
-import { WHOLE } from "./tax.ts";
+import { QUANTITY_ONE } from "./tax.ts";
 
 /**
- * Splits the amount over the invoice's tax rates in proportion to their gross sums. The split is cumulative, so that
- * all credit notes together reverse exactly what was charged at each rate.
+ * Splits a credited amount over the invoice's tax rates in proportion to their gross sums. Earlier credit notes are
+ * taken into account, so that all credit notes together reverse exactly what was charged at each rate.
  */
-function partsOf({ taxes, credited }: InvoiceDoc, amount: number): number[] {
+function splitByTaxRate({ taxes, credited }: InvoiceDoc, amount: number): number[] {
   const weights = taxes.map(({ gross }) => gross);
-  const before = split(credited, weights);
-  const parts = split(credited + amount, weights).map(
-    (part, index) => part - (before[index] ?? 0),
+  const earlierParts = splitByWeights(credited, weights);
+  const parts = splitByWeights(credited + amount, weights).map(
+    (part, index) => part - (earlierParts[index] ?? 0),
   );
-  // With three or more rates, the largest remainder method can shrink one part by a minor unit as the sum grows.
-  return parts.some((part) => part < 0) ? split(amount, weights) : parts;
+  // With three or more tax rates, rounding can make a part negative. In that case, the amount is split without regard
+  // to earlier credit notes.
+  return parts.some((part) => part < 0) ? splitByWeights(amount, weights) : parts;
 }
 
-const linesOf = (invoice: InvoiceDoc, amount: number, text: string): Line[] =>
-  partsOf(invoice, amount).flatMap((unitPrice, index) => {
+const buildCreditLines = (invoice: InvoiceDoc, amount: number, text: string): Line[] =>
+  splitByTaxRate(invoice, amount).flatMap((unitPrice, index) => {
     const tax = invoice.taxes[index];
     if (!tax || unitPrice === 0) return [];
     return [
-      { text, quantity: WHOLE, unitPrice, taxRate: tax.rate, taxCategory: tax.category },
+      {
+        text,
+        quantity: QUANTITY_ONE,
+        unitPrice,
+        taxRate: tax.rate,
+        taxCategory: tax.category,
+      },
     ];
   });
 
-export interface Credit {
+export interface CreditNoteInput {
   id: string;
   amount: number;
-  /** The reason, used as the text of its lines. */
+  /** The reason for the credit note, which becomes the text of its lines. */
   text: string;
-  /** The idempotency key, which names what caused it. */
+  /** An idempotency key that names what caused the credit note. */
   source?: string;
 }
 
 /** Drafts a credit note. The invoice that it corrects must already be issued. */
 export function newCreditNote(
   invoice: InvoiceDoc,
-  { id, amount, text, source }: Credit,
+  { id, amount, text, source }: CreditNoteInput,
   now: Date,
 ): InvoiceDoc {
   const {
@@ -55,7 +62,7 @@ export function newCreditNote(
     note,
     accountId,
   } = invoice;
-  const about = {
+  const content = {
     buildingId,
     payerId,
     account,
@@ -66,13 +73,13 @@ export function newCreditNote(
     buyer,
     paymentDays: null,
     ...(accountId && { accountId }),
-    // A provider's invoice is also credited in the provider's name.
+    // If the invoice was issued in a service provider's name, so is its credit note.
     ...(soldBy && { soldBy, note }),
   };
-  const lines = linesOf(invoice, amount, text);
+  const lines = buildCreditLines(invoice, amount, text);
   const draft = newDraft(
     id,
-    { ...about, ...(source !== undefined && { source }), lines },
+    { ...content, ...(source !== undefined && { source }), lines },
     now,
   );
   return {

@@ -1,7 +1,7 @@
 import { at, conflict, failure, invalid, notFound } from "#backbone/basics";
 import { decimal, type Money } from "#shared/money";
 
-const sumOf = (money: Money): string => `${decimal(money)} ${money.currency}`;
+const formatMoney = (money: Money): string => `${decimal(money)} ${money.currency}`;
 
 export const NotDraftError = conflict(
   "INVOICE_ISSUED",
@@ -20,9 +20,9 @@ export const NothingToPayError = conflict(
 );
 export const CreditAboveRestError = conflict(
   "CREDIT_ABOVE_REST",
-  (asked: Money, rest: Money) =>
-    `A credit note of ${sumOf(asked)} is above what is left of the invoice: ${sumOf(rest)}.`,
-  (_asked, { amount }) => ({ rest: amount }),
+  (requested: Money, rest: Money) =>
+    `A credit note of ${formatMoney(requested)} is above what is left of the invoice: ${formatMoney(rest)}.`,
+  (_requested, { amount }) => ({ rest: amount }),
 );
 export const EmptyInvoiceError = invalid(
   "INVOICE_EMPTY",
@@ -31,24 +31,24 @@ export const EmptyInvoiceError = invalid(
 );
 export const AmountTooLargeError = invalid(
   "AMOUNT_TOO_LARGE",
-  (total: number, most: number) =>
-    `The lines add up to ${total} minor units; an invoice takes at most ${most}. Write several.`,
-  (_total, most) => at("/lines", `must add up to at most ${most} minor units`),
+  (total: number, maximum: number) =>
+    `The lines add up to ${total} minor units; an invoice takes at most ${maximum}. Write several.`,
+  (_total, maximum) => at("/lines", `must add up to at most ${maximum} minor units`),
 );
 
-const TAX_FAULTS = {
+const TAX_PROBLEMS = {
   rate: "must be S with a rate above 0, or one of Z, E, AE, O with the rate 0",
   buyer: "can't be AE (reverse charge): the payer has no tax id",
   vat: "can't be AE (reverse charge): the payer's tax id is no VAT id, such as DE123456789",
   mix: "can't be O (outside of the scope of tax) beside lines of another category",
 } as const;
 
-/** `line` is zero-based. */
+/** The tax category of an invoice line is not allowed. `line` is the line's zero-based index. */
 export const TaxCategoryError = invalid(
   "TAX_CATEGORY",
-  (line: number, fault: keyof typeof TAX_FAULTS) =>
-    `The tax category of line ${line + 1} ${TAX_FAULTS[fault]}.`,
-  (line, fault) => at(`/lines/${line}/taxCategory`, TAX_FAULTS[fault]),
+  (line: number, problem: keyof typeof TAX_PROBLEMS) =>
+    `The tax category of line ${line + 1} ${TAX_PROBLEMS[problem]}.`,
+  (line, problem) => at(`/lines/${line}/taxCategory`, TAX_PROBLEMS[problem]),
 );
 export const TaxRateError = invalid(
   "TAX_RATE",

@@ -1,4 +1,7 @@
-/** Invoice files are stored in the issuing transaction, so every numbered invoice has its document. */
+/**
+ * Stores the PDF and XML files of invoices. They are written in the transaction that issues the invoice, so every
+ * numbered invoice has its files.
+ */
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
@@ -9,7 +12,7 @@ const documents = storedFiles("documents");
 export const { store: storeFiles, ensureIndexes: ensureFileIndexes } = documents;
 export type { NewFile };
 
-export const storedFile = ({ id, content }: NewFile): StoredFile => ({
+export const toStoredFile = ({ id, content }: NewFile): StoredFile => ({
   id,
   bytes: content.length,
   sha256: createHash("sha256").update(content).digest("hex"),

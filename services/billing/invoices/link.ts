@@ -8,31 +8,34 @@ import { partsOf, signed } from "#shared/access/signed";
 import { secretOf } from "#shared/mongo/secret";
 import { LinkInvalidError } from "./errors.ts";
 
-const DAYS = 90;
+const LINK_LIFETIME_DAYS = 90;
 
 export const loadSecret = async (db: Db): Promise<Buffer> =>
   Buffer.from(await secretOf(db, "invoice-links"), "base64");
 
 export interface Link {
   invoiceId: string;
-  /** The login to which it was mailed. undefined: a payer without one. */
+  /** The id of the user to whom the link was e-mailed, or undefined for a payer without a user account. */
   userId: string | undefined;
 }
 
-/** `{invoiceId}.{last day}[.{userId}].{signature}`. Pure. */
-export function linkToken(
+/** Returns a signed token of the form `{invoiceId}.{last day}[.{userId}].{signature}`. Pure. */
+export function createLinkToken(
   secret: Buffer,
   { invoiceId, userId }: Link,
   now: Date,
 ): string {
-  const lastDay = Math.floor(now.getTime() / DAY_MS) + DAYS;
+  const lastDay = Math.floor(now.getTime() / DAY_MS) + LINK_LIFETIME_DAYS;
   return signed(secret, "invoice", [invoiceId, lastDay, userId ?? []].flat().join("."));
 }
 
-/** @throws LinkInvalidError. Pure. */
-export function readLink(secret: Buffer, token: string, now: Date): Link {
+/**
+ * Verifies a token, and returns the ids that it contains. Pure.
+ * @throws LinkInvalidError if the token was altered or has expired
+ */
+export function parseLinkToken(secret: Buffer, token: string, now: Date): Link {
   const [invoiceId, lastDay, userId] = partsOf(secret, "invoice", token);
-  const over = Math.floor(now.getTime() / DAY_MS) > Number(lastDay);
-  if (over || !isId(invoiceId)) throw new LinkInvalidError();
+  const isExpired = Math.floor(now.getTime() / DAY_MS) > Number(lastDay);
+  if (isExpired || !isId(invoiceId)) throw new LinkInvalidError();
   return { invoiceId, userId };
 }

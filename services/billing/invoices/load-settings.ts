@@ -1,31 +1,38 @@
 /**
- * Loads a building's billing settings. If the building predates billing, they are created from residency's data on
- * first use.
+ * Loads a building's billing settings. If the building has none yet, default settings are created with the name and
+ * address from the residency service.
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { readSettings, settingsOf } from "./repository.ts";
+import { billingSettings, readSettings } from "./repository.ts";
 import { newSettings, type SettingsDoc } from "./settings.ts";
 
-export interface Asking {
+export interface LoadContext {
   db: Db;
   call: Call;
   now: Date;
 }
 
-/** Call this outside a transaction. @throws NotFoundError if the building doesn't exist */
-export async function knownSettings(
-  { db, call, now }: Asking,
+/**
+ * Returns a building's billing settings, and creates them if they are missing. Call it outside a transaction.
+ * @throws NotFoundError if the building doesn't exist
+ */
+export async function loadOrCreateSettings(
+  { db, call, now }: LoadContext,
   buildingId: string,
 ): Promise<SettingsDoc> {
-  const known = await readSettings(db, buildingId);
-  if (known) return known;
-  const fresh = newSettings(
+  const storedSettings = await readSettings(db, buildingId);
+  if (storedSettings) return storedSettings;
+  const defaults = newSettings(
     buildingId,
     await call("residency.addressOf", { buildingId }),
     now,
   );
-  const { _id, ...fields } = fresh;
-  await settingsOf(db).updateOne({ _id }, { $setOnInsert: fields }, { upsert: true });
-  return (await readSettings(db, buildingId)) ?? fresh;
+  const { _id, ...fields } = defaults;
+  await billingSettings(db).updateOne(
+    { _id },
+    { $setOnInsert: fields },
+    { upsert: true },
+  );
+  return (await readSettings(db, buildingId)) ?? defaults;
 }

@@ -1,4 +1,4 @@
-/** Invoices and credit notes: types and decisions. Pure. */
+/** The types of invoices and credit notes, and the pure functions that create and change them. */
 
 import type { Static } from "typebox";
 import { type Actor, isManagerOf } from "#shared/actor";
@@ -17,24 +17,27 @@ import {
   NotIssuedError,
   TaxCategoryError,
 } from "./errors.ts";
-import { type Kind, referenceOfNumber } from "./number.ts";
+import { type Kind, numberToReference } from "./number.ts";
 import type { LanguageSchema } from "./schemas.ts";
 import type { invoiceStates } from "./states.ts";
-import { type Amounts, type Priced, priced, type TaxSum } from "./tax.ts";
+import { type Amounts, type LinePrice, priceLines, type TaxSum } from "./tax.ts";
 
 export type InvoiceStatus = StateOf<typeof invoiceStates>;
 export type Language = Static<typeof LanguageSchema>;
 
-export interface Line extends Priced {
+export interface Line extends LinePrice {
   text: string;
 }
 export type PricedLine = Line & Amounts;
 
-/** A snapshot: a later change of name or address doesn't alter an issued invoice. */
+/**
+ * The seller or the buyer of an invoice. The data is a copy, so a later change of name or address doesn't alter an
+ * issued invoice.
+ */
 export interface Party {
   name: string;
   address: string;
-  /** ISO 3166-1 alpha-2. null if unknown, in which case there is no electronic invoice. */
+  /** The country code (ISO 3166-1 alpha-2). If it is null, no electronic invoice can be created. */
   country: string | null;
   taxId: string | null;
 }
@@ -46,12 +49,12 @@ export interface StoredFile {
   /** The GridFS file id. */
   id: string;
   bytes: number;
-  /** Hex. */
+  /** The file's SHA-256 hash in hexadecimal. */
   sha256: string;
 }
 
 export interface Period {
-  /** Inclusive dates, such as 2026-01-31. */
+  /** The first day, such as 2026-01-31. Both `from` and `to` belong to the period. */
   from: string;
   to: string;
 }
@@ -59,47 +62,74 @@ export interface Period {
 /** The service provider on whose behalf the building issued an invoice. */
 export interface SoldBy {
   providerId: string;
-  /** null: the provider has deleted their account. */
+  /** The provider's user id, or null if the provider has deleted their user account. */
   userId: string | null;
 }
 
 export interface InvoiceDoc extends ResourceDoc {
   kind: Kind;
   status: InvoiceStatus;
-  /** null for a draft. */
+  /** The invoice number, or null for a draft. */
   number: string | null;
   buildingId: string;
-  /** null: the payer has no account, or has deleted it. */
+  /** The payer's user id, or null if the payer has no user account or has deleted it. */
   payerId: string | null;
-  /** The payer's ledger account. It is kept after the user is deleted, but no longer identifies anyone. */
+  /**
+   * The id under which the ledger records the payer's debts. It is kept after the user is deleted, but then identifies
+   * nobody.
+   */
   account: string;
-  /** The payer account. It is found at issue, unless the draft names it. A provider's sale has none. */
+  /**
+   * The id of the payer account. Unless the draft names it, it is set when the invoice is issued. An invoice in a
+   * service provider's name has none.
+   */
   accountId?: string;
-  /** The record of an owner or tenant without a login, by which their account is found. */
+  /**
+   * For an owner or tenant without a user account, the id of their contact entry. It is used to find their payer
+   * account.
+   */
   recordId?: string;
-  /** Of a corrected fee: what was credited of the invoice that it replaces, and is left out of its total. */
+  /**
+   * Set on a fee that replaces a corrected invoice: the discount that is carried over from that invoice's credit notes.
+   * It is already subtracted from `total`.
+   */
   rebate?: number;
-  /** Of a fee that a correction has replaced: what its credit notes had granted, which its payer keeps. */
+  /**
+   * Set on a fee that a correction has replaced: the discount that its credit notes had granted, and that its payer
+   * keeps.
+   */
   granted?: number;
-  /** Beside `granted`: what was credited for days that the payer does not owe, and what the fee's days cost then. */
+  /**
+   * Set only together with `granted`. `amount` was credited for days that the payer doesn't owe, and `price` is what
+   * all days of the fee cost at that time.
+   */
   mistake?: { amount: number; price: number };
-  /** Beside `granted`: its credit notes that nobody has been asked about. A later correction that removes days asks. */
+  /**
+   * Set only together with `granted`: the credit notes for which no manager has said whether they are a discount. A
+   * later correction asks the manager about them.
+   */
   undecidedNoteIds?: string[];
-  /** A manager has named the discounts that make up `granted`, so the amount is not a guess. */
+  /** Set if a manager has entered the discounts that make up `granted`, so that the amount is not a guess. */
   isDiscountConfirmed?: true;
-  /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
+  /**
+   * The sum of the payments that are allocated to the invoice. It equals `paid`, unless a node of an earlier release
+   * has changed `paid`.
+   */
   allocated?: number;
-  /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */
+  /** The payer's balance just before this invoice was issued, in minor units. It is negative if the payer had credit. */
   previousBalance?: number;
   subject: Subject;
-  /** The idempotency key, which names what caused the invoice (unique index). Absent on manual invoices. */
+  /**
+   * An idempotency key that names what caused the invoice, and that has a unique index. Manually written invoices have
+   * none.
+   */
   source?: string;
-  /** The charge run that created it, and the unit charged. */
+  /** The charge run that created the invoice, and the unit that it charges. */
   runId?: string;
   unitId?: string;
-  /** Absent if the building is the seller. */
+  /** The service provider in whose name the invoice was issued. It is absent if the building is the seller. */
   soldBy?: SoldBy;
-  /** Refunds made before it was issued, which are already deducted from its total. */
+  /** The refunds that were made before the invoice was issued. They are already subtracted from `total`. */
   refundIds?: string[];
   currency: string;
   language: Language;
@@ -119,35 +149,53 @@ export interface InvoiceDoc extends ResourceDoc {
   /** The creditor reference for bank transfers (ISO 11649). */
   reference: string | null;
   issuedAt: Date | null;
-  /** The payment term in days from issue; null if it was already paid when issued. */
+  /**
+   * The number of days after issue within which the invoice must be paid. It is null if nothing is to be paid, as for a
+   * booking that was paid in advance.
+   */
   paymentDays: number | null;
-  /** The end of the due day. Earlier releases stored a time during that day. */
+  /** The end of the day on which the invoice is due. Earlier releases stored a time during that day. */
   dueAt: Date | null;
   /** The invoice that a credit note corrects. */
   corrects: { id: string; number: string } | null;
-  /** A credit note for what should never have been charged. It is booked on the day of its invoice. */
+  /**
+   * Set on a credit note for an amount that should never have been charged. The ledger records such a note on the day
+   * of its invoice.
+   */
   isMistake?: true;
   note: string | null;
   files: { pdf: StoredFile; xml: StoredFile | null } | null;
   /** The number of reminders sent. */
   reminders: number;
-  /** When the last one was sent. Earlier releases did not store it. */
+  /** When the last reminder was sent. Earlier releases did not store this time. */
   remindedAt?: Date;
-  /** Of a reminder's fee: the invoices that it is charged for. In earlier releases only `source` names one. */
+  /**
+   * Set on the invoice for a reminder fee: the overdue invoices for which the fee is charged, and the time of the
+   * reminder. Earlier releases named one overdue invoice in `source` instead.
+   */
   feeOf?: { invoiceIds: string[]; remindedAt: Date };
-  /** A reminder's fee that was credited because the money had come. */
+  /** Set on a reminder fee that was credited because the payer turned out to have paid before the reminder. */
   isDisproved?: true;
-  /** The ledger's cause of the document that it replaces or takes back. It is booked on that one's day. */
+  /**
+   * Makes the ledger record this invoice on the same day as the document that it replaces or reverses. The value
+   * identifies that document's ledger entry, such as `invoice.issued/<id>`.
+   */
   bookedLike?: string;
-  /** When the invoice that it replaces after a move was issued. Its debt is as old as that. */
+  /**
+   * Set on an invoice that replaces a corrected invoice: the time at which the original was issued. The debt's age
+   * counts from this time.
+   */
   owedSince?: Date;
-  /** When a payment that had settled it was last taken back. */
+  /** When the invoice last became unpaid again, because a payment for it was reversed or returned. */
   reopenedAt?: Date;
-  /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
+  /**
+   * When a card payment for the invoice was last started. Writing this field forces a write conflict with any
+   * transaction that changes the invoice at the same time.
+   */
   cardAt?: Date;
 }
 
-export type Content = Pick<
+export type DraftContent = Pick<
   InvoiceDoc,
   | "buildingId"
   | "payerId"
@@ -177,13 +225,16 @@ export type Content = Pick<
     >
   > & { lines: readonly Line[]; dueAt?: Date };
 
-/** Categories under which no tax is due. */
-const UNTAXED = new Set(["Z", "E", "AE", "O"]);
+/** The tax categories under which no tax is due. */
+const UNTAXED_CATEGORIES = new Set(["Z", "E", "AE", "O"]);
 
-/** @throws TaxCategoryError if a category doesn't fit the rate, the buyer or the other lines */
+/**
+ * Checks the tax category of each line.
+ * @throws TaxCategoryError if a category doesn't fit the line's rate, the buyer or the other lines
+ */
 function checkTax(lines: readonly Line[], buyer: Party): void {
   lines.forEach(({ taxCategory, taxRate }, index) => {
-    if (UNTAXED.has(taxCategory) !== (taxRate === 0))
+    if (UNTAXED_CATEGORIES.has(taxCategory) !== (taxRate === 0))
       throw new TaxCategoryError(index, "rate");
     if (taxCategory === "AE" && buyer.taxId === null)
       throw new TaxCategoryError(index, "buyer");
@@ -192,11 +243,12 @@ function checkTax(lines: readonly Line[], buyer: Party): void {
   });
 }
 
-/** A VAT id begins with its country, unlike a national tax number. */
+/** Returns whether a tax id is a VAT id. A VAT id begins with a country code, unlike a national tax number. */
 export const isVatId = (taxId: string | null): boolean => /^[A-Z]{2}/.test(taxId ?? "");
 
 /**
- * Rule BR-AE-02 of EN 16931. It is no part of `checkTax`, so that an invoice that breaks it can still be credited.
+ * Checks that the buyer has a VAT id if a line uses reverse charge (rule BR-AE-02 of EN 16931). This check is separate
+ * from `checkTax`, so that an existing invoice that breaks the rule can still be credited.
  * @throws TaxCategoryError
  */
 export function checkReverseCharge({ lines, buyer }: InvoiceDoc): void {
@@ -204,25 +256,28 @@ export function checkReverseCharge({ lines, buyer }: InvoiceDoc): void {
   if (index >= 0 && !isVatId(buyer.taxId)) throw new TaxCategoryError(index, "vat");
 }
 
-function amountsOf(lines: readonly Line[]) {
-  const result = priced(lines);
-  const sum = (of: (one: TaxSum) => number): number =>
-    result.taxes.reduce((all, one) => all + of(one), 0);
+function computeAmounts(lines: readonly Line[]) {
+  const result = priceLines(lines);
+  const sum = (getAmount: (taxSum: TaxSum) => number): number =>
+    result.taxes.reduce((subtotal, taxSum) => subtotal + getAmount(taxSum), 0);
   const total = sum(({ gross }) => gross);
   if (total < 1) throw new EmptyInvoiceError();
   if (total > MAX_AMOUNT) throw new AmountTooLargeError(total, MAX_AMOUNT);
   return { ...result, net: sum(({ net }) => net), tax: sum(({ tax }) => tax), total };
 }
 
-/** @throws TaxCategoryError, EmptyInvoiceError, AmountTooLargeError */
-export function newDraft(id: string, content: Content, now: Date): InvoiceDoc {
+/**
+ * Builds a draft invoice, and computes its tax and totals.
+ * @throws TaxCategoryError, EmptyInvoiceError, AmountTooLargeError
+ */
+export function newDraft(id: string, content: DraftContent, now: Date): InvoiceDoc {
   const {
     lines,
     subject = { type: "invoice", id },
     period = null,
     note = null,
     dueAt = null,
-    ...rest
+    ...fields
   } = content;
   checkTax(lines, content.buyer);
   return {
@@ -230,9 +285,9 @@ export function newDraft(id: string, content: Content, now: Date): InvoiceDoc {
     kind: "invoice",
     status: "draft",
     number: null,
-    ...rest,
+    ...fields,
     subject,
-    ...amountsOf(lines),
+    ...computeAmounts(lines),
     paid: 0,
     credited: 0,
     period,
@@ -249,7 +304,10 @@ export function newDraft(id: string, content: Content, now: Date): InvoiceDoc {
   };
 }
 
-/** @throws NotDraftError, TaxCategoryError */
+/**
+ * Turns a draft into an issued invoice with its number, due date and payment reference.
+ * @throws NotDraftError, TaxCategoryError
+ */
 export function issue(
   draft: InvoiceDoc,
   number: string,
@@ -259,13 +317,15 @@ export function issue(
   if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
   const { kind, paymentDays, soldBy } = draft;
   if (kind === "invoice") checkReverseCharge(draft);
-  const owed = kind === "invoice" && paymentDays !== null;
-  const latest = owed ? endOfDayAfter(now, paymentDays, timeZone) : null;
-  // An invoice can't fall due before it is issued.
-  const dueAt = draft.dueAt && latest && draft.dueAt > now ? draft.dueAt : latest;
-  const reference = kind === "invoice" && !soldBy ? referenceOfNumber(number) : null;
+  const isPayable = kind === "invoice" && paymentDays !== null;
+  const defaultDueAt = isPayable ? endOfDayAfter(now, paymentDays, timeZone) : null;
+  // The draft's own due date is used only if it is still in the future, because an invoice can't be due before it is
+  // issued.
+  const dueAt =
+    draft.dueAt && defaultDueAt && draft.dueAt > now ? draft.dueAt : defaultDueAt;
+  const reference = kind === "invoice" && !soldBy ? numberToReference(number) : null;
   return {
-    ...changed(draft, now),
+    ...withNextVersion(draft, now),
     number,
     reference,
     issuedAt: now,
@@ -274,34 +334,41 @@ export function issue(
   };
 }
 
-const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => revise(invoice, now);
+const withNextVersion = (invoice: InvoiceDoc, now: Date): InvoiceDoc =>
+  revise(invoice, now);
 
-/** null for a draft. */
+/** Returns the time since which the invoice's amount has been owed, or null for a draft. */
 export const findOwedSince = ({ owedSince, issuedAt }: InvoiceDoc): Date | null =>
   owedSince ?? issuedAt;
 
-/** The payment from which it was made, as for a booking. */
-export const paymentIdOf = ({ source }: InvoiceDoc): string | undefined =>
+/**
+ * Returns the id of the payment for which the invoice was created, such as the payment for a booking. Returns undefined
+ * for other invoices.
+ */
+export const getSourcePaymentId = ({ source }: InvoiceDoc): string | undefined =>
   source?.startsWith("payment/") ? source.split("/")[1] : undefined;
 
-/** The outstanding amount; negative if overpaid. */
-export const restOf = ({
+/** Returns the amount that is still to be paid. It is negative if the invoice is overpaid. */
+export const computeOutstanding = ({
   total,
   paid,
   credited,
 }: Pick<InvoiceDoc, "total" | "paid" | "credited">): number => total - credited - paid;
 
-/** The amount to charge. @throws NotIssuedError, NothingToPayError */
-export function payableOf(invoice: InvoiceDoc): number {
+/**
+ * Returns the amount that is still to be paid, after checking that the invoice can be paid.
+ * @throws NotIssuedError, NothingToPayError
+ */
+export function getPayableAmount(invoice: InvoiceDoc): number {
   if (invoice.status === "draft" || invoice.kind === "credit_note")
     throw new NotIssuedError();
-  const rest = restOf(invoice);
-  if (rest <= 0) throw new NothingToPayError();
-  return rest;
+  const outstanding = computeOutstanding(invoice);
+  if (outstanding <= 0) throw new NothingToPayError();
+  return outstanding;
 }
 
 /** Derives an issued invoice's status from its amounts and due date. */
-export function statusOf(invoice: InvoiceDoc, now: Date): InvoiceStatus {
+export function computeStatus(invoice: InvoiceDoc, now: Date): InvoiceStatus {
   if (
     invoice.status === "draft" ||
     invoice.status === "void" ||
@@ -309,48 +376,77 @@ export function statusOf(invoice: InvoiceDoc, now: Date): InvoiceStatus {
   )
     return invoice.status;
   if (invoice.credited >= invoice.total) return "void";
-  if (restOf(invoice) <= 0) return "paid";
+  if (computeOutstanding(invoice) <= 0) return "paid";
   if (invoice.dueAt && invoice.dueAt <= now) return "overdue";
   return invoice.paid > 0 ? "partly_paid" : "issued";
 }
 
-const settled = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
+const withCurrentStatus = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   ...invoice,
-  status: statusOf(invoice, now),
-  ...(invoice.status === "paid" && restOf(invoice) > 0 && { reopenedAt: now }),
+  status: computeStatus(invoice, now),
+  ...(invoice.status === "paid" &&
+    computeOutstanding(invoice) > 0 && { reopenedAt: now }),
 });
 
-/** Updates the status when only time has passed. */
-export const aged = (invoice: InvoiceDoc, now: Date): InvoiceDoc => {
-  const status = statusOf(invoice, now);
-  return status === invoice.status ? invoice : { ...changed(invoice, now), status };
+/**
+ * Updates the invoice's status for the current time, for example to `overdue`. Returns the same object if the status
+ * stays the same.
+ */
+export const refreshStatus = (invoice: InvoiceDoc, now: Date): InvoiceDoc => {
+  const status = computeStatus(invoice, now);
+  return status === invoice.status
+    ? invoice
+    : { ...withNextVersion(invoice, now), status };
 };
 
-/** Applies a payment. @param amount negative for a refund or reversal */
-export const receive = (invoice: InvoiceDoc, amount: number, now: Date): InvoiceDoc =>
-  settled({ ...changed(invoice, now), paid: invoice.paid + amount }, now);
+/**
+ * Adds a payment to the invoice, and updates its status.
+ * @param amount negative for a refund or a reversal
+ */
+export const applyPayment = (
+  invoice: InvoiceDoc,
+  amount: number,
+  now: Date,
+): InvoiceDoc =>
+  withCurrentStatus(
+    { ...withNextVersion(invoice, now), paid: invoice.paid + amount },
+    now,
+  );
 
-/** @throws NotIssuedError, CreditAboveRestError */
-export function credit(invoice: InvoiceDoc, amount: number, now: Date): InvoiceDoc {
+/**
+ * Adds the amount of a credit note to the invoice, and updates its status.
+ * @throws NotIssuedError, CreditAboveRestError
+ */
+export function applyCredit(invoice: InvoiceDoc, amount: number, now: Date): InvoiceDoc {
   if (invoice.status === "draft" || invoice.kind === "credit_note")
     throw new NotIssuedError();
-  const left = invoice.total - invoice.credited;
-  if (amount > left) {
+  const creditableAmount = invoice.total - invoice.credited;
+  if (amount > creditableAmount) {
     const { currency } = invoice;
-    throw new CreditAboveRestError({ amount, currency }, { amount: left, currency });
+    throw new CreditAboveRestError(
+      { amount, currency },
+      { amount: creditableAmount, currency },
+    );
   }
-  return settled({ ...changed(invoice, now), credited: invoice.credited + amount }, now);
-}
-
-/** Voids a draft, which never had a number. @throws NotDraftError */
-export function discard(draft: InvoiceDoc, now: Date): InvoiceDoc {
-  if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
-  return { ...changed(draft, now), status: "void" };
+  return withCurrentStatus(
+    { ...withNextVersion(invoice, now), credited: invoice.credited + amount },
+    now,
+  );
 }
 
 /**
- * Payers see their own issued invoices, providers those issued in their name, and managers those of their buildings.
- * The staff role gives no access to financial data.
+ * Discards a draft by setting its status to `void`.
+ * @throws NotDraftError
+ */
+export function discard(draft: InvoiceDoc, now: Date): InvoiceDoc {
+  if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
+  return { ...withNextVersion(draft, now), status: "void" };
+}
+
+/**
+ * Returns whether the actor may see an invoice. Payers see their own issued invoices, service providers see the
+ * invoices issued in their name, and managers see all invoices of their buildings. The staff role gives no access to
+ * financial data.
  */
 export const canSee = (
   actor: Actor,

@@ -1,10 +1,10 @@
 /**
- * Numbers of invoices and credit notes: `LIME-2026-17`, `LIME-CN-2026-3`. Those issued on behalf of providers use
- * separate series (`LIME-JOB-2026-5`), so that the building's own have no gaps.
+ * Numbers invoices and credit notes, such as `LIME-2026-17` and `LIME-CN-2026-3`. Invoices in the name of service
+ * providers have separate series (`LIME-JOB-2026-5`), so that the building's own series have no gaps.
  */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
-import { referenceOf } from "../basics/reference.ts";
+import { buildReference } from "../basics/reference.ts";
 
 export type Kind = "invoice" | "credit_note";
 
@@ -15,58 +15,63 @@ interface CounterDoc {
   value: number;
 }
 
-/** A restore leaves this counter. Series that are new in that year begin above it, because they may have been begun and lost. */
-export const floorId = (year: number): string => `restored/${year}`;
+/**
+ * Returns the id of a counter that is written when a backup is restored. A series that starts in that year begins above
+ * this counter's value, because its first numbers may have been issued after the backup and then lost.
+ */
+export const toRestoreCounterId = (year: number): string => `restored/${year}`;
 
 export interface Series {
   buildingId: string;
   kind: Kind;
-  /** Letters only, so that the creditor reference derived from a number is unambiguous. */
+  /** The prefix has only letters, so that the payment reference that is derived from an invoice number is unambiguous. */
   prefix: string;
   year: number;
   ofProviders: boolean;
 }
 
-/** Pure. */
-export const numberOf = (
+/** Formats an invoice number such as `LIME-CN-2026-3`. Pure. */
+export const formatInvoiceNumber = (
   { kind, prefix, year, ofProviders }: Series,
-  count: number,
+  sequenceNumber: number,
 ): string =>
   [
     prefix,
     ...(ofProviders ? ["JOB"] : []),
     ...(kind === "credit_note" ? ["CN"] : []),
     year,
-    count,
+    sequenceNumber,
   ].join("-");
 
 /** Derives the creditor reference for bank transfers from an invoice number. Pure. */
-export const referenceOfNumber = (number: string): string =>
-  referenceOf(number.replaceAll("-", ""));
+export const numberToReference = (number: string): string =>
+  buildReference(number.replaceAll("-", ""));
 
 /**
  * Allocates the next `count` numbers of a series. The counter is updated in the issuing transaction, so no number is
  * skipped or reused, even after an abort.
  */
-export async function nextNumbers(
+export async function allocateNumbers(
   tx: Tx<"billing">,
   series: Series,
   count: number,
 ): Promise<string[]> {
   const { buildingId, kind, year, ofProviders } = series;
-  const row = ofProviders ? `job_${kind}` : kind;
-  const advance = async (by: number): Promise<number> => {
+  const seriesKey = ofProviders ? `job_${kind}` : kind;
+  const advance = async (increment: number): Promise<number> => {
     const counter = await counters(tx).findOneAndUpdate(
-      { _id: `${buildingId}/${row}/${year}` },
-      { $inc: { value: by } },
+      { _id: `${buildingId}/${seriesKey}/${year}` },
+      { $inc: { value: increment } },
       { upsert: true },
     );
     return (counter as CounterDoc).value;
   };
-  const counted = await advance(count);
-  const floor = counted === count && (await counters(tx).findOne({ _id: floorId(year) }));
-  const last = floor ? await advance(floor.value) : counted;
+  const counterValue = await advance(count);
+  const restoreCounter =
+    counterValue === count &&
+    (await counters(tx).findOne({ _id: toRestoreCounterId(year) }));
+  const lastNumber = restoreCounter ? await advance(restoreCounter.value) : counterValue;
   return Array.from({ length: count }, (_, index) =>
-    numberOf(series, last - count + 1 + index),
+    formatInvoiceNumber(series, lastNumber - count + 1 + index),
   );
 }

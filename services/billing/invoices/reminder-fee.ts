@@ -1,46 +1,57 @@
-/** What a reminder costs. Pure. */
+/** Determines the fee for a payment reminder, and recognizes the invoices that charge such fees. Pure. */
 import type { InvoiceDoc } from "./model.ts";
 import type { SettingsDoc } from "./settings.ts";
 
 export const FEE_KIND = "reminder-fee";
-const SOURCE = "reminder/";
+const SOURCE_PREFIX = "reminder/";
 
 export interface ReminderFee {
   invoiceId: string;
-  /** All that are late enough for it. Absent in the jobs of earlier releases. */
+  /**
+   * All invoices that are overdue long enough for this fee. Jobs that earlier releases have created don't have this
+   * field.
+   */
   invoiceIds?: string[];
   buildingId: string;
-  /** 1: the first reminder. */
+  /** The number of the reminder, starting at 1. */
   level: number;
   amount: number;
 }
 
-/** The idempotency key of the fee's invoice. */
-export const sourceOfFee = (invoiceId: string, level: number): string =>
-  `${SOURCE}${invoiceId}/${level}`;
+/** Returns the idempotency key (`source`) of the invoice that charges a reminder fee. */
+export const buildFeeSource = (invoiceId: string, level: number): string =>
+  `${SOURCE_PREFIX}${invoiceId}/${level}`;
 
-/** Minor units. Only somebody who gets the reminder pays for it, and there is no fee on a fee. */
-export const feeFor = (
+/**
+ * Returns the fee for a reminder in minor units. It is 0 if the payer has no user account, or if the overdue invoice is
+ * itself a reminder fee.
+ */
+export const getReminderFee = (
   { reminderFees = [] }: Pick<SettingsDoc, "reminderFees">,
   { payerId, source = "" }: Pick<InvoiceDoc, "payerId" | "source">,
   level: number,
 ): number =>
-  payerId === null || source.startsWith(SOURCE) ? 0 : (reminderFees[level - 1] ?? 0);
+  payerId === null || source.startsWith(SOURCE_PREFIX)
+    ? 0
+    : (reminderFees[level - 1] ?? 0);
 
-export const feeJob = (data: ReminderFee) => ({
+export const buildFeeJob = (data: ReminderFee) => ({
   kind: FEE_KIND,
   key: `${data.invoiceId}/${data.level}`,
   data,
 });
 
 export const isReminderFee = ({ source = "" }: Pick<InvoiceDoc, "source">): boolean =>
-  source.startsWith(SOURCE);
+  source.startsWith(SOURCE_PREFIX);
 
-/** Matches the fees of one invoice's reminders. A range, unlike an expression, can define a partial index. */
-export const matchFees = (invoiceId = "") => ({
-  source: { $gte: SOURCE + invoiceId, $lt: `${SOURCE}${invoiceId}~` },
+/**
+ * Returns a filter for the reminder fees of one invoice, or of all invoices if no id is given. It uses a range, because
+ * a partial index can't be defined with a regular expression.
+ */
+export const buildFeeFilter = (invoiceId = "") => ({
+  source: { $gte: SOURCE_PREFIX + invoiceId, $lt: `${SOURCE_PREFIX}${invoiceId}~` },
 });
-export const ARE_FEES = matchFees();
+export const REMINDER_FEE_FILTER = buildFeeFilter();
 
 export const findFeeBasis = ({
   feeOf,

@@ -1,9 +1,12 @@
-/** Sets a building's timer for reminders. */
+/** Schedules the job that sends a building's payment reminders. */
 import type { Tx } from "#backbone";
 
 export const REMINDERS_DUE = "reminders-due";
 
-/** Call it whenever an invoice may need a reminder earlier than was planned. */
+/**
+ * Sets the time of the building's next reminder check. Call it whenever an invoice may need a reminder earlier than
+ * planned.
+ */
 export const scheduleReminders = (
   tx: Tx<"billing">,
   buildingId: string,

@@ -5,12 +5,12 @@ import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { ensureFileIndexes } from "./files.ts";
 import { canSee, type InvoiceDoc } from "./model.ts";
-import { ARE_FEES } from "./reminder-fee.ts";
+import { REMINDER_FEE_FILTER } from "./reminder-fee.ts";
 import type { SettingsDoc } from "./settings.ts";
 
 export const INVOICES = "invoices";
 export const invoices = declareCollection<InvoiceDoc>(INVOICES);
-export const settingsOf = declareCollection<SettingsDoc>("settings");
+export const billingSettings = declareCollection<SettingsDoc>("settings");
 
 export async function ensureInvoiceIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -33,42 +33,49 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
       { key: { reference: 1 } },
       { key: { accountId: 1, status: 1 } },
-      { key: { accountId: 1, source: 1 }, partialFilterExpression: ARE_FEES },
+      { key: { accountId: 1, source: 1 }, partialFilterExpression: REMINDER_FEE_FILTER },
       { key: { "subject.id": 1 } },
       { key: { unitId: 1, _id: -1 }, partialFilterExpression: { unitId: { $gt: "" } } },
-      // No query uses the unique index, because its filter has `$type`.
+      // Searches by number need their own index. MongoDB doesn't use the unique index above for them, because its
+      // partial filter has `$type`.
       { key: { number: 1, _id: -1 } },
       { key: { buildingId: 1, issuedAt: 1 } },
       { key: { buildingId: 1, "period.from": 1, issuedAt: 1 } },
       { key: { buildingId: 1, dueAt: 1 } },
     ]),
-    settingsOf(db).createIndex({ iban: 1 }),
+    billingSettings(db).createIndex({ iban: 1 }),
     ensureFileIndexes(db),
   ]);
 }
 
-/** Reads outside a transaction. */
+/** Reads a building's billing settings outside a transaction. */
 export const readSettings = (db: Db, buildingId: string): Promise<SettingsDoc | null> =>
-  settingsOf(db).findOne({ _id: buildingId });
+  billingSettings(db).findOne({ _id: buildingId });
 export const readInvoice = (db: Db, id: string): Promise<InvoiceDoc | null> =>
   invoices(db).findOne({ _id: id });
 
-/** @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads an invoice that the actor may see.
+ * @throws NotFoundError if the invoice doesn't exist, or the actor may not see it
+ */
 export async function findInvoice(db: Db, id: string, actor: Actor): Promise<InvoiceDoc> {
   const invoice = await readInvoice(db, id);
   if (!invoice || !canSee(actor, invoice)) throw new NotFoundError("The invoice");
   return invoice;
 }
 
-/** Matches invoices issued to the user, or on their behalf as a provider. */
-export const ownInvoices = (userId: string) =>
+/** Returns a filter for the invoices that were issued to the user, or in the user's name as a service provider. */
+export const buildOwnInvoicesFilter = (userId: string) =>
   ({
     $or: [{ payerId: userId }, { "soldBy.userId": userId }],
     number: { $type: "string" },
   }) satisfies Filter<InvoiceDoc>;
 
-/** The query filter for what the caller may see. @throws NotFoundError if they don't manage the given building */
-export function visibleInvoices(
+/**
+ * Returns a filter for the invoices that the actor may see.
+ * @throws NotFoundError if the actor doesn't manage the given building
+ */
+export function buildVisibleFilter(
   actor: Actor,
   buildingId: string | undefined,
 ): Filter<InvoiceDoc> {
@@ -77,14 +84,19 @@ export function visibleInvoices(
     return { buildingId };
   }
   if (isAdmin(actor)) return {};
-  const own = ownInvoices(actor.userId);
-  const managed = actor.roles.flatMap(({ role, buildingId: id }) =>
+  const ownFilter = buildOwnInvoicesFilter(actor.userId);
+  const managedBuildingIds = actor.roles.flatMap(({ role, buildingId: id }) =>
     role === "manager" && id ? [id] : [],
   );
-  return managed.length === 0 ? own : { $or: [own, { buildingId: { $in: managed } }] };
+  return managedBuildingIds.length === 0
+    ? ownFilter
+    : { $or: [ownFilter, { buildingId: { $in: managedBuildingIds } }] };
 }
 
-/** @throws NotFoundError */
+/**
+ * Checks that the actor manages the building.
+ * @throws NotFoundError otherwise
+ */
 export function checkManages(actor: Actor, buildingId: string): void {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
 }
@@ -98,8 +110,12 @@ export interface ManagedChange {
   ifMatch: number | undefined;
 }
 
-/** Loads an invoice for update. @throws NotFoundError unless the actor manages its building, VersionMismatchError */
-export async function findManaged(
+/**
+ * Loads an invoice that a manager wants to change, and checks its version against `ifMatch`.
+ * @throws NotFoundError unless the actor manages the invoice's building
+ * @throws VersionMismatchError
+ */
+export async function findManagedInvoice(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<InvoiceDoc> {
@@ -110,12 +126,15 @@ export async function findManaged(
   return invoice;
 }
 
-/** @throws NotFoundError */
+/**
+ * Loads a building's billing settings inside a transaction.
+ * @throws NotFoundError if the building has none
+ */
 export async function findSettings(
   tx: Tx<"billing">,
   buildingId: string,
 ): Promise<SettingsDoc> {
-  const settings = await settingsOf(tx).findOne({ _id: buildingId });
+  const settings = await billingSettings(tx).findOne({ _id: buildingId });
   if (!settings) throw new NotFoundError("The building");
   return settings;
 }

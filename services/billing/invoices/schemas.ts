@@ -185,7 +185,7 @@ export const AccountNumbersSchema = Type.Record(Type.String(), line(20), {
 });
 
 /** The billing settings of a building. */
-const fields = {
+const settingsFields = {
   ownerName: nullable(line(200)),
   ownerAddress: nullable(line(300)),
   country: nullable(Country),
@@ -235,16 +235,16 @@ const fields = {
 export const SettingsSchema = Type.Object({
   ...resource,
   buildingId: Id,
-  ...fields,
+  ...settingsFields,
   currency: nullable(Type.String()),
 });
 
-export const SettingsChangeSchema = Type.Partial(Type.Object(fields), closed);
+export const SettingsChangeSchema = Type.Partial(Type.Object(settingsFields), closed);
 
-const From = Type.Optional(described(Time, "At this time or later."));
-const To = Type.Optional(described(Time, "Before this time."));
+const FromTime = Type.Optional(described(Time, "At this time or later."));
+const ToTime = Type.Optional(described(Time, "Before this time."));
 
-/** The filters of the list of invoices. */
+/** The query parameters for filtering the list of invoices. */
 export const searchParams = {
   status: Type.Optional(
     Type.Union(
@@ -268,8 +268,8 @@ export const searchParams = {
   runId: Type.Optional(described(Id, "The charge run that drafted them.")),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
   q: Type.Optional(described(line(100), "A part of the number, or of the buyer's name.")),
-  issuedFrom: From,
-  issuedTo: To,
-  dueFrom: From,
-  dueTo: To,
+  issuedFrom: FromTime,
+  issuedTo: ToTime,
+  dueFrom: FromTime,
+  dueTo: ToTime,
 };

@@ -1,10 +1,13 @@
-/** How a building bills: who owns it, where the money goes, how invoices are numbered. Pure. */
+/**
+ * A building's billing settings, such as who issues its invoices, its bank account, and how invoices are numbered.
+ * Pure.
+ */
 import type { Static } from "typebox";
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { revise } from "#shared/revise";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { DayAheadError } from "../basics/errors.ts";
-import { isIban, plainIban } from "../basics/iban.ts";
+import { isIban, normalizeIban } from "../basics/iban.ts";
 import { checkPlausibleDay } from "../basics/plausible-days.ts";
 import { CurrencyFixedError, IbanInvalidError, TaxRateError } from "./errors.ts";
 import type { Language, Party, Seller } from "./model.ts";
@@ -12,44 +15,50 @@ import type { SettingsChangeSchema } from "./schemas.ts";
 import type { TaxCategory } from "./tax.ts";
 
 /** The building's details from the residency service. */
-export interface House {
+export interface BuildingDetails {
   name: string;
   address: string;
   timeZone: string;
 }
 
 export interface SettingsDoc extends ResourceDoc {
-  house: House;
-  /** null: the building's own name and address. */
+  house: BuildingDetails;
+  /** The seller's name and address on invoices. If they are null, the building's own name and address are used. */
   ownerName: string | null;
   ownerAddress: string | null;
   country: string | null;
   taxId: string | null;
   iban: string | null;
   prefix: string;
-  /** null: nobody has set it, and nothing was charged by the building yet. */
+  /** The building's currency, or null if no manager has set it and the building has not charged anything yet. */
   currency: string | null;
   language: Language;
   paymentDays: number;
-  /** The tax rate on what is booked. */
+  /** The tax rate for bookings, in basis points. */
   taxRate: number;
   taxCategory: TaxCategory;
-  /** A note for the firm. Nothing is deleted by it. */
+  /**
+   * The number of years for which the firm must keep invoices. It is only a note, and billing deletes nothing because
+   * of it.
+   */
   retentionYears: number;
-  /** Days after the due date on which a reminder is sent; none: nobody is reminded. */
+  /** The numbers of days after the due date on which reminders are sent. With an empty list, no reminders are sent. */
   reminderDays: number[];
-  /** The fees for the first reminder, the second, and so on. Absent: no fees. */
+  /** The fees for the first reminder, the second, and so on. If the list is absent, reminders are free. */
   reminderFees?: number[];
-  /** Absent: true. */
+  /** Whether reminders wait until bank statements past the due day are imported. The default is true. */
   remindersWaitForBank?: boolean;
-  /** The firm's own numbers for the accounts of the journal. */
+  /**
+   * The account numbers that the firm's own bookkeeping uses for the ledger's accounts. They appear in the exported
+   * journal.
+   */
   accountNumbers?: Record<string, string>;
 }
 
-/** `_id` is the building's id. */
+/** Returns the default settings for a building. Their `_id` is the building's id. */
 export const newSettings = (
   buildingId: string,
-  house: House,
+  house: BuildingDetails,
   now: Date,
 ): SettingsDoc => ({
   _id: buildingId,
@@ -72,34 +81,39 @@ export const newSettings = (
   updatedAt: now,
 });
 
-/** @param charged whether the building has issued an invoice @throws CurrencyFixedError, IbanInvalidError, TaxRateError */
+/**
+ * Validates the changes, and returns the settings with the changes applied.
+ * @param hasInvoices whether the building has issued an invoice, after which its currency is fixed
+ * @throws CurrencyFixedError, IbanInvalidError, TaxRateError
+ */
 export function changeSettings(
   settings: SettingsDoc,
   changes: Static<typeof SettingsChangeSchema>,
-  charged: boolean,
+  hasInvoices: boolean,
   now: Date,
 ): SettingsDoc {
   const { iban, currency, reminderDays } = changes;
   if (
-    charged &&
+    hasInvoices &&
     currency !== undefined &&
     settings.currency !== null &&
     currency !== settings.currency
   )
     throw new CurrencyFixedError(settings.currency);
   if (typeof iban === "string" && !isIban(iban)) throw new IbanInvalidError();
-  const after = revise(settings, now, {
+  const updatedSettings = revise(settings, now, {
     ...changes,
-    ...(typeof iban === "string" && { iban: plainIban(iban) }),
+    ...(typeof iban === "string" && { iban: normalizeIban(iban) }),
     ...(reminderDays && {
       reminderDays: [...new Set(reminderDays)].toSorted((a, b) => a - b),
     }),
   });
-  if ((after.taxCategory === "S") !== after.taxRate > 0) throw new TaxRateError();
-  return after;
+  if ((updatedSettings.taxCategory === "S") !== updatedSettings.taxRate > 0)
+    throw new TaxRateError();
+  return updatedSettings;
 }
 
-export const sellerOf = ({
+export const toSeller = ({
   house,
   ownerName,
   ownerAddress,
@@ -114,8 +128,8 @@ export const sellerOf = ({
   iban,
 });
 
-/** A resident as the buyer, at the building's address. */
-export const residentOf = (
+/** Returns the buyer's details for an invoice to a resident, using the building's address. */
+export const toResidentBuyer = (
   { house, country }: SettingsDoc,
   name: string,
   unitName?: string,
@@ -127,25 +141,34 @@ export const residentOf = (
 });
 
 export const viewSettings = ({ house: _, ...doc }: SettingsDoc) => {
-  const { _id: buildingId, version: __, createdAt: ___, updatedAt: ____, ...rest } = doc;
+  const {
+    _id: buildingId,
+    version: __,
+    createdAt: ___,
+    updatedAt: ____,
+    ...fields
+  } = doc;
   return {
     ...viewResource(doc),
     buildingId,
     reminderFees: [],
     remindersWaitForBank: true,
     accountNumbers: {},
-    ...rest,
+    ...fields,
   };
 };
 
-/** @throws DayAheadError, DayImplausibleError */
+/**
+ * Checks that a day is not in the future in the building's time zone, and that its year is plausible.
+ * @throws DayAheadError, DayImplausibleError
+ */
 export function checkDay(
   day: string,
   { house }: SettingsDoc,
   now: Date,
   pointer = "/day",
 ): void {
-  const today = dayIn(now, house.timeZone);
+  const today = toLocalDay(now, house.timeZone);
   if (day > today) throw new DayAheadError(today, pointer);
   checkPlausibleDay(pointer, day, now);
 }

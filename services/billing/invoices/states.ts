@@ -1,8 +1,9 @@
 import { stateMachine } from "#shared/states";
 
 /**
- * An issued invoice is immutable; its status follows from the amounts paid and credited, and from the date. `void`: a
- * discarded draft, or a fully credited invoice. A payment that is taken back reopens it.
+ * The allowed status changes of an invoice. The status of an issued invoice follows from the amounts paid and credited,
+ * and from its due date. `void` means a discarded draft or a fully credited invoice. A paid invoice becomes unpaid
+ * again if its payment is reversed.
  */
 export const invoiceStates = stateMachine(["draft"], {
   draft: ["issued", "void"],

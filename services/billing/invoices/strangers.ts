@@ -1,8 +1,11 @@
-/** Managers can charge only accounts that have to do with their building. Otherwise any id would reveal a name. */
+/**
+ * Managers may charge only users who have a connection to their building. Otherwise, a manager could learn any user's
+ * name by writing an invoice to their id.
+ */
 import type { Call } from "#backbone";
 
-/** Returns the first account that does not work in the building, and does not live there now, earlier or soon. */
-export async function strangerAmong(
+/** Returns the first of the users who neither works in the building nor is a past, present or future resident of it. */
+export async function findUnrelatedUser(
   call: Call,
   buildingId: string,
   userIds: string[],

@@ -1,21 +1,27 @@
-/** Tax of an invoice, as EN 16931 has it: per category and rate, on the sum of the lines, rounded once. Pure. */
-import { shareOf, split, taxWithin } from "../basics/money.ts";
+/**
+ * Computes the tax of an invoice as EN 16931 requires: the lines with the same category and rate are added up, and the
+ * tax on that sum is rounded once. Pure.
+ */
+import { computeIncludedTax, computeShare, splitByWeights } from "../basics/money.ts";
 
-/** UNCL 5305: standard, zero rated, exempt, reverse charge, outside of the scope of tax. */
+/**
+ * The tax category codes of UNCL 5305: standard (S), zero rated (Z), exempt (E), reverse charge (AE), and outside the
+ * scope of tax (O).
+ */
 export type TaxCategory = "S" | "Z" | "E" | "AE" | "O";
 
-export interface Priced {
-  /** Thousandths: 1500 is one and a half. */
+export interface LinePrice {
+  /** The quantity in thousandths: 1500 is one and a half. */
   quantity: number;
-  /** Minor units, tax included. */
+  /** The price for a quantity of one, in minor units, including tax. */
   unitPrice: number;
-  /** Basis points: 1900 is 19 %. */
+  /** The tax rate in basis points: 1900 is 19 %. */
   taxRate: number;
   taxCategory: TaxCategory;
 }
 
 export interface Amounts {
-  /** Minor units, tax included. */
+  /** The amount in minor units, including tax. */
   gross: number;
   net: number;
 }
@@ -27,32 +33,34 @@ export interface TaxSum extends Amounts {
 }
 
 /** A quantity of one, in thousandths. */
-export const WHOLE = 1_000;
+export const QUANTITY_ONE = 1_000;
 
-const grossOf = ({
+const computeGross = ({
   quantity,
   unitPrice,
-}: Pick<Priced, "quantity" | "unitPrice">): number => shareOf(unitPrice, quantity, WHOLE);
+}: Pick<LinePrice, "quantity" | "unitPrice">): number =>
+  computeShare(unitPrice, quantity, QUANTITY_ONE);
 
-const keyOf = ({ taxCategory, taxRate }: Priced): string => `${taxCategory}/${taxRate}`;
+const toTaxKey = ({ taxCategory, taxRate }: LinePrice): string =>
+  `${taxCategory}/${taxRate}`;
 
 /** Computes line amounts and tax totals. The net amounts of a rate's lines add up exactly to its net total. */
-export function priced<L extends Priced>(
+export function priceLines<L extends LinePrice>(
   lines: readonly L[],
 ): { lines: (L & Amounts)[]; taxes: TaxSum[] } {
   const groups = Map.groupBy(
-    lines.map((line, index) => ({ index, line, gross: grossOf(line) })),
-    ({ line }) => keyOf(line),
+    lines.map((line, index) => ({ index, line, gross: computeGross(line) })),
+    ({ line }) => toTaxKey(line),
   );
-  const nets = new Map<number, number>();
+  const netByLineIndex = new Map<number, number>();
   const taxes = [...groups.values()].map((group): TaxSum => {
     const [{ line }] = group as [(typeof group)[number]];
-    const gross = group.reduce((sum, one) => sum + one.gross, 0);
-    const tax = taxWithin(gross, line.taxRate);
-    const weights = group.map((one) => one.gross);
-    const parts = gross === 0 ? weights : split(gross - tax, weights);
-    group.forEach(({ index }, at) => {
-      nets.set(index, parts[at] ?? 0);
+    const gross = group.reduce((sum, entry) => sum + entry.gross, 0);
+    const tax = computeIncludedTax(gross, line.taxRate);
+    const weights = group.map((entry) => entry.gross);
+    const parts = gross === 0 ? weights : splitByWeights(gross - tax, weights);
+    group.forEach(({ index }, position) => {
+      netByLineIndex.set(index, parts[position] ?? 0);
     });
     return {
       category: line.taxCategory,
@@ -65,8 +73,8 @@ export function priced<L extends Priced>(
   return {
     lines: lines.map((line, index) => ({
       ...line,
-      gross: grossOf(line),
-      net: nets.get(index) ?? 0,
+      gross: computeGross(line),
+      net: netByLineIndex.get(index) ?? 0,
     })),
     taxes: taxes.toSorted(
       (a, b) => b.rate - a.rate || a.category.localeCompare(b.category),

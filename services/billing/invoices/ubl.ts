@@ -3,56 +3,59 @@ import { DateTime } from "luxon";
 import { toOneLine } from "#shared/documents/envelope";
 import { exponentOf } from "#shared/formats/currency";
 import { decimal } from "#shared/money";
-import { pointed } from "../basics/decimals.ts";
-import { xmlOf } from "../basics/xml.ts";
+import { formatFixedPoint } from "../basics/decimals.ts";
+import { buildXml } from "../basics/xml.ts";
 import {
+  computeOutstanding,
   type InvoiceDoc,
   isVatId,
   type Party,
   type PricedLine,
-  restOf,
 } from "./model.ts";
 import { invoiceWords } from "./pdf/words.ts";
 import type { TaxCategory, TaxSum } from "./tax.ts";
 
 /** An XML element's content. Undefined children are omitted. */
-type Node = { [name: string]: Node | Node[] | string | undefined };
+type XmlNode = { [name: string]: XmlNode | XmlNode[] | string | undefined };
 
-const UBL = "urn:oasis:names:specification:ubl:schema:xsd";
+const UBL_NAMESPACE = "urn:oasis:names:specification:ubl:schema:xsd";
 const VAT = { "cac:TaxScheme": { "cbc:ID": "VAT" } };
 /** The unit code for "one" in UN/ECE Recommendation 20. */
-const ONE = "C62";
+const UNIT_CODE_ONE = "C62";
 
-/** The standard allows at most two decimals, and requires both parties' countries and, where tax applies, a tax id. */
+/**
+ * Returns whether an invoice can be rendered as an electronic invoice. EN 16931 requires the countries of both parties,
+ * and a currency with at most two decimals. If tax applies, it also requires the seller's tax id.
+ */
 export const isElectronic = ({ seller, buyer, currency, taxes }: InvoiceDoc): boolean =>
   seller.country !== null &&
   buyer.country !== null &&
   exponentOf(currency) <= 2 &&
   (seller.taxId !== null || taxes.every(({ category }) => category === "O"));
 
-const percent = (rate: number): string => pointed(rate, 2);
-const thousandths = (quantity: number): string => pointed(quantity, 3);
+const formatPercent = (rate: number): string => formatFixedPoint(rate, 2);
+const formatQuantity = (quantity: number): string => formatFixedPoint(quantity, 3);
 
 export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
   const { kind, currency, taxes, lines, issuedAt, dueAt, period, corrects, note } =
     invoice;
   const isInvoice = kind === "invoice";
   const name = isInvoice ? "Invoice" : "CreditNote";
-  const amount = (value: number): Node => ({
+  const toAmountNode = (value: number): XmlNode => ({
     "@currencyID": currency,
     "#": decimal({ amount: value, currency }),
   });
-  const day = (at: Date | null): string | undefined =>
-    (at && DateTime.fromJSDate(at, { zone: timeZone }).toISODate()) ?? undefined;
-  const untaxed = taxes.some(({ category }) => category === "O");
-  const content: Node = {
-    "@xmlns": `${UBL}:${name}-2`,
-    "@xmlns:cac": `${UBL}:CommonAggregateComponents-2`,
-    "@xmlns:cbc": `${UBL}:CommonBasicComponents-2`,
+  const formatDay = (time: Date | null): string | undefined =>
+    (time && DateTime.fromJSDate(time, { zone: timeZone }).toISODate()) ?? undefined;
+  const isOutsideTaxScope = taxes.some(({ category }) => category === "O");
+  const content: XmlNode = {
+    "@xmlns": `${UBL_NAMESPACE}:${name}-2`,
+    "@xmlns:cac": `${UBL_NAMESPACE}:CommonAggregateComponents-2`,
+    "@xmlns:cbc": `${UBL_NAMESPACE}:CommonBasicComponents-2`,
     "cbc:CustomizationID": "urn:cen.eu:en16931:2017",
     "cbc:ID": invoice.number ?? "",
-    "cbc:IssueDate": day(issuedAt),
-    "cbc:DueDate": isInvoice ? day(dueAt) : undefined,
+    "cbc:IssueDate": formatDay(issuedAt),
+    "cbc:DueDate": isInvoice ? formatDay(dueAt) : undefined,
     [`cbc:${name}TypeCode`]: isInvoice ? "380" : "381",
     "cbc:Note": note ?? undefined,
     "cbc:DocumentCurrencyCode": currency,
@@ -63,38 +66,45 @@ export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
       ? { "cac:InvoiceDocumentReference": { "cbc:ID": corrects.number } }
       : undefined,
     "cac:AccountingSupplierParty": {
-      "cac:Party": partyOf(
+      "cac:Party": buildParty(
         invoice.seller,
-        untaxed,
+        isOutsideTaxScope,
         invoice.soldBy?.providerId ?? invoice.buildingId,
       ),
     },
-    "cac:AccountingCustomerParty": { "cac:Party": partyOf(invoice.buyer, untaxed) },
-    "cac:PaymentMeans": paymentMeans(invoice),
+    "cac:AccountingCustomerParty": {
+      "cac:Party": buildParty(invoice.buyer, isOutsideTaxScope),
+    },
+    "cac:PaymentMeans": buildPaymentMeans(invoice),
     "cac:TaxTotal": {
-      "cbc:TaxAmount": amount(invoice.tax),
-      "cac:TaxSubtotal": taxes.map((sum) => subtotal(invoice, sum, amount)),
+      "cbc:TaxAmount": toAmountNode(invoice.tax),
+      "cac:TaxSubtotal": taxes.map((taxSum) =>
+        buildTaxSubtotal(invoice, taxSum, toAmountNode),
+      ),
     },
     "cac:LegalMonetaryTotal": {
-      "cbc:LineExtensionAmount": amount(invoice.net),
-      "cbc:TaxExclusiveAmount": amount(invoice.net),
-      "cbc:TaxInclusiveAmount": amount(invoice.total),
-      "cbc:PrepaidAmount": invoice.paid > 0 ? amount(invoice.paid) : undefined,
-      "cbc:PayableAmount": amount(restOf(invoice)),
+      "cbc:LineExtensionAmount": toAmountNode(invoice.net),
+      "cbc:TaxExclusiveAmount": toAmountNode(invoice.net),
+      "cbc:TaxInclusiveAmount": toAmountNode(invoice.total),
+      "cbc:PrepaidAmount": invoice.paid > 0 ? toAmountNode(invoice.paid) : undefined,
+      "cbc:PayableAmount": toAmountNode(computeOutstanding(invoice)),
     },
     [`cac:${name}Line`]: lines.map((line, index) =>
-      lineOf(line, index, isInvoice, amount),
+      buildLine(line, index, isInvoice, toAmountNode),
     ),
   };
-  return xmlOf({ [name]: present(content) });
+  return buildXml({ [name]: omitUndefined(content) });
 }
 
-/** @param id identifies the seller to the buyer, even without a tax id */
-function partyOf(
+/**
+ * Builds the XML element for the seller or the buyer.
+ * @param id identifies the seller to the buyer, even if the seller has no tax id
+ */
+function buildParty(
   { name, address, country, taxId }: Party,
-  untaxed: boolean,
+  isOutsideTaxScope: boolean,
   id?: string,
-): Node {
+): XmlNode {
   const isVat = isVatId(taxId);
   const scheme = isVat ? VAT : { "cac:TaxScheme": { "cbc:ID": "FC" } };
   return {
@@ -104,15 +114,20 @@ function partyOf(
       "cac:Country": { "cbc:IdentificationCode": country ?? undefined },
     },
     "cac:PartyTaxScheme":
-      taxId && !(untaxed && isVat) ? { "cbc:CompanyID": taxId, ...scheme } : undefined,
+      taxId && !(isOutsideTaxScope && isVat)
+        ? { "cbc:CompanyID": taxId, ...scheme }
+        : undefined,
     "cac:PartyLegalEntity": { "cbc:RegistrationName": name },
   };
 }
 
-/** Bank transfer details, included only if an amount is outstanding. */
-function paymentMeans(invoice: InvoiceDoc): Node | undefined {
+/**
+ * Builds the XML element with the details for a bank transfer. Returns undefined if nothing is to be paid, or the
+ * seller has no IBAN.
+ */
+function buildPaymentMeans(invoice: InvoiceDoc): XmlNode | undefined {
   const { seller, reference, kind } = invoice;
-  if (seller.iban === null || kind === "credit_note" || restOf(invoice) <= 0)
+  if (seller.iban === null || kind === "credit_note" || computeOutstanding(invoice) <= 0)
     return undefined;
   return {
     "cbc:PaymentMeansCode": "30",
@@ -121,64 +136,77 @@ function paymentMeans(invoice: InvoiceDoc): Node | undefined {
   };
 }
 
-type AmountNode = (value: number) => Node;
+type AmountNodeBuilder = (value: number) => XmlNode;
 
-function subtotal(
+function buildTaxSubtotal(
   { language }: InvoiceDoc,
   { category, rate, net, tax }: TaxSum,
-  amount: AmountNode,
-): Node {
+  toAmountNode: AmountNodeBuilder,
+): XmlNode {
   const reason =
     category === "S" || category === "Z"
       ? undefined
       : invoiceWords(language).untaxed[category];
   return {
-    "cbc:TaxableAmount": amount(net),
-    "cbc:TaxAmount": amount(tax),
+    "cbc:TaxableAmount": toAmountNode(net),
+    "cbc:TaxAmount": toAmountNode(tax),
     "cac:TaxCategory": {
       "cbc:ID": category,
-      "cbc:Percent": percentOf(category, rate),
+      "cbc:Percent": formatTaxRate(category, rate),
       "cbc:TaxExemptionReason": reason,
       ...VAT,
     },
   };
 }
 
-/** What is outside of the scope of tax has no rate, not even 0. */
-const percentOf = (category: TaxCategory, rate: number): string | undefined =>
-  category === "O" ? undefined : percent(rate);
+/**
+ * Formats a tax rate. Returns undefined for category O (outside the scope of tax), which must have no rate, not even 0.
+ */
+const formatTaxRate = (category: TaxCategory, rate: number): string | undefined =>
+  category === "O" ? undefined : formatPercent(rate);
 
-/** UBL prices are net. The price is given for the whole quantity, because a unit price would need rounding. */
-function lineOf(
+/**
+ * Builds the XML element for an invoice line. UBL needs net prices. The price is given for the whole quantity, because
+ * a net price per unit would need rounding.
+ */
+function buildLine(
   line: PricedLine,
   index: number,
   isInvoice: boolean,
-  amount: AmountNode,
-): Node {
+  toAmountNode: AmountNodeBuilder,
+): XmlNode {
   const { text, quantity, net, taxCategory, taxRate } = line;
-  const count: Node = { "@unitCode": ONE, "#": thousandths(quantity) };
+  const quantityNode: XmlNode = {
+    "@unitCode": UNIT_CODE_ONE,
+    "#": formatQuantity(quantity),
+  };
   return {
     "cbc:ID": String(index + 1),
-    [isInvoice ? "cbc:InvoicedQuantity" : "cbc:CreditedQuantity"]: count,
-    "cbc:LineExtensionAmount": amount(net),
+    [isInvoice ? "cbc:InvoicedQuantity" : "cbc:CreditedQuantity"]: quantityNode,
+    "cbc:LineExtensionAmount": toAmountNode(net),
     "cac:Item": {
       "cbc:Name": text,
       "cac:ClassifiedTaxCategory": {
         "cbc:ID": taxCategory,
-        "cbc:Percent": percentOf(taxCategory, taxRate),
+        "cbc:Percent": formatTaxRate(taxCategory, taxRate),
         ...VAT,
       },
     },
-    "cac:Price": { "cbc:PriceAmount": amount(net), "cbc:BaseQuantity": count },
+    "cac:Price": {
+      "cbc:PriceAmount": toAmountNode(net),
+      "cbc:BaseQuantity": quantityNode,
+    },
   };
 }
 
 /** Removes undefined elements recursively. */
-function present(node: Node): Node {
-  const kept = Object.entries(node).flatMap(([name, value]): [string, Node[string]][] => {
-    if (value === undefined) return [];
-    if (Array.isArray(value)) return [[name, value.map(present)]];
-    return [[name, typeof value === "string" ? value : present(value)]];
-  });
-  return Object.fromEntries(kept);
+function omitUndefined(node: XmlNode): XmlNode {
+  const entries = Object.entries(node).flatMap(
+    ([name, value]): [string, XmlNode[string]][] => {
+      if (value === undefined) return [];
+      if (Array.isArray(value)) return [[name, value.map(omitUndefined)]];
+      return [[name, typeof value === "string" ? value : omitUndefined(value)]];
+    },
+  );
+  return Object.fromEntries(entries);
 }

@@ -5,20 +5,22 @@ import { type Line, receivable, revenue, tax } from "../ledger/accounts.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
 
 /**
- * Issuing an invoice posts a receivable; a credit note reverses it. A provider's sale posts nothing here, because it is
- * not the building's revenue: their earnings are posted when the job is completed.
+ * Returns the ledger entry for an invoice or a credit note. An invoice debits the payer's receivable and credits
+ * revenue and tax, and a credit note does the opposite. An invoice in a service provider's name gets no postings,
+ * because it is not the building's revenue. The provider's earnings are posted when the job is completed.
  */
-export function entryOf(invoice: InvoiceDoc): Entry {
+export function buildInvoiceEntry(invoice: InvoiceDoc): Entry {
   const { _id, kind, account, buildingId, total, taxes, subject, currency, soldBy } =
     invoice;
-  const [owed, earned] = kind === "invoice" ? [debit, credit] : [credit, debit];
+  const [postReceivable, postIncome] =
+    kind === "invoice" ? [debit, credit] : [credit, debit];
   const lines: Line[] = soldBy
     ? []
     : [
-        owed(receivable(account), total),
-        ...taxes.flatMap((one) => [
-          earned(revenue(buildingId), one.net),
-          earned(tax(buildingId, one.rate), one.tax),
+        postReceivable(receivable(account), total),
+        ...taxes.flatMap((taxSum) => [
+          postIncome(revenue(buildingId), taxSum.net),
+          postIncome(tax(buildingId, taxSum.rate), taxSum.tax),
         ]),
       ];
   const undoes = invoice.isMistake

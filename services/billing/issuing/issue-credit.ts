@@ -1,50 +1,56 @@
-/** Takes back all or part of issued invoices. */
+/** Issues credit notes, which cancel all or part of issued invoices. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { matchFees } from "../invoices/reminder-fee.ts";
+import { buildFeeFilter } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { closeBook } from "../payers/close.ts";
-import { openBook } from "../payers/open.ts";
+import { commitBook } from "../payers/close.ts";
+import { loadBook } from "../payers/open.ts";
 import { issueAll } from "./issue.ts";
 import { draftReversal, isRefund } from "./refunds.ts";
 
-interface Crediting {
+interface CreditOptions {
   reason: string;
-  /** Of each invoice. Default: all that is not credited yet. */
+  /** The amount to credit of each invoice. The default is everything that is not credited yet. */
   amount?: number;
-  /** It should never have been charged. Then an invoice that is cancelled takes its reminder fees with it. */
+  /**
+   * Whether the amount should never have been charged. If so, the reminder fees of a fully cancelled invoice are
+   * credited too.
+   */
   isMistake?: boolean;
 }
 
 /**
- * @param stored of one building and one series of numbers
- * @returns their credit notes, and an invoice for each refund among them @throws NotIssuedError, CreditAboveRestError
+ * Issues a credit note for each invoice. An imported refund is itself a credit note, so it is reversed with a new
+ * invoice instead.
+ * @param storedInvoices must belong to one building and one series of numbers
+ * @returns the new credit notes and invoices
+ * @throws NotIssuedError, CreditAboveRestError
  */
 export async function issueCredits(
   tx: Tx<"billing">,
-  stored: readonly InvoiceDoc[],
-  crediting: Crediting,
+  storedInvoices: readonly InvoiceDoc[],
+  options: CreditOptions,
 ): Promise<InvoiceDoc[]> {
-  const isReversible = (one: InvoiceDoc): boolean =>
-    isRefund(one) &&
-    one.status === "issued" &&
-    (crediting.amount ?? one.total) === one.total;
+  const isReversible = (invoice: InvoiceDoc): boolean =>
+    isRefund(invoice) &&
+    invoice.status === "issued" &&
+    (options.amount ?? invoice.total) === invoice.total;
   return [
     ...(await creditInvoices(
       tx,
-      stored.filter((one) => !isReversible(one)),
-      crediting,
+      storedInvoices.filter((invoice) => !isReversible(invoice)),
+      options,
     )),
-    ...(await reverseRefunds(tx, stored.filter(isReversible), crediting)),
+    ...(await reverseRefunds(tx, storedInvoices.filter(isReversible), options)),
   ];
 }
 
 async function reverseRefunds(
   tx: Tx<"billing">,
   refunds: readonly InvoiceDoc[],
-  crediting: Crediting,
+  options: CreditOptions,
 ): Promise<InvoiceDoc[]> {
   if (!refunds[0]) return [];
   const settings = await findSettings(tx, refunds[0].buildingId);
@@ -52,42 +58,47 @@ async function reverseRefunds(
     { _id: { $in: refunds.map(({ _id }) => _id) } },
     { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
   );
-  const drafts = refunds.map((one) => draftReversal(one, settings, crediting, tx.now));
+  const drafts = refunds.map((refund) =>
+    draftReversal(refund, settings, options, tx.now),
+  );
   return issueAll(tx, { settings, kind: "invoice", drafts });
 }
 
 async function creditInvoices(
   tx: Tx<"billing">,
-  stored: readonly InvoiceDoc[],
-  { reason, amount: part, isMistake }: Crediting,
+  storedInvoices: readonly InvoiceDoc[],
+  { reason, amount: requestedAmount, isMistake }: CreditOptions,
 ): Promise<InvoiceDoc[]> {
-  if (!stored[0]) return [];
-  const book = await openBook(tx, stored);
-  const drafts = stored.map(({ _id }) => {
+  if (!storedInvoices[0]) return [];
+  const book = await loadBook(tx, storedInvoices);
+  const drafts = storedInvoices.map(({ _id }) => {
     const invoice = book.invoices.get(_id);
-    const amount = part ?? Math.max(1, invoice.total - invoice.credited);
+    const amount = requestedAmount ?? Math.max(1, invoice.total - invoice.credited);
     book.credit(_id, amount);
     const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
     return { ...note, ...(isMistake && { isMistake }) };
   });
-  await closeBook(tx, book);
-  const settings = await findSettings(tx, stored[0].buildingId);
+  await commitBook(tx, book);
+  const settings = await findSettings(tx, storedInvoices[0].buildingId);
   const notes = await issueAll(tx, { settings, kind: "credit_note", drafts });
   if (isMistake) {
-    const cancelled = stored.filter(
+    const cancelledInvoices = storedInvoices.filter(
       ({ _id }) => book.invoices.get(_id).status === "void",
     );
-    await issueCredits(tx, await findReminderFees(tx, cancelled), { reason, isMistake });
+    await issueCredits(tx, await findReminderFees(tx, cancelledInvoices), {
+      reason,
+      isMistake,
+    });
   }
   return notes;
 }
 
 async function findReminderFees(
   tx: Tx<"billing">,
-  credited: readonly InvoiceDoc[],
+  creditedInvoices: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  const $or = credited.flatMap(({ _id, reminders }) =>
-    reminders > 0 ? matchFees(_id) : [],
+  const $or = creditedInvoices.flatMap(({ _id, reminders }) =>
+    reminders > 0 ? buildFeeFilter(_id) : [],
   );
   if ($or.length === 0) return [];
   return invoices(tx)

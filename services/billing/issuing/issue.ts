@@ -1,38 +1,38 @@
-/** The only place where an invoice or a credit note gets its number. */
+/** Issues invoices and credit notes. This is the only place where they get their numbers. */
 import { DateTime } from "luxon";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
 import { publishIssued } from "../invoices/events.ts";
-import { type NewFile, storedFile, storeFiles } from "../invoices/files.ts";
+import { type NewFile, storeFiles, toStoredFile } from "../invoices/files.ts";
 import { type InvoiceDoc, issue } from "../invoices/model.ts";
-import { type Kind, nextNumbers } from "../invoices/number.ts";
+import { allocateNumbers, type Kind } from "../invoices/number.ts";
 import type { renderPdf } from "../invoices/pdf/render.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { isElectronic, type ublOf } from "../invoices/ubl.ts";
 import { postEntries } from "../ledger/postings.ts";
 import { chargeAccounts } from "../payers/charge.ts";
-import { entryOf } from "./entries.ts";
-import { scheduleDue } from "./overdue.ts";
+import { buildInvoiceEntry } from "./entries.ts";
+import { scheduleOverdueChecks } from "./overdue.ts";
 import { creditAccounts, isRefund } from "./refunds.ts";
 import { withUniqueReferences } from "./unique-reference.ts";
 
-const pdfOf = inWorker<typeof renderPdf>(
+const renderPdfInWorker = inWorker<typeof renderPdf>(
   new URL("../invoices/pdf/render.ts", import.meta.url),
   "renderPdf",
 );
-const xmlOf = inWorker<typeof ublOf>(
+const renderXmlInWorker = inWorker<typeof ublOf>(
   new URL("../invoices/ubl.ts", import.meta.url),
   "ublOf",
 );
 
-export interface Issuing {
+export interface IssueRequest {
   settings: SettingsDoc;
   kind: Kind;
   /**
-   * Drafts of one building, in its own name or on behalf of providers. They are upserted, so they need not be stored
-   * yet.
+   * The drafts to issue. They must belong to one building, and be either all in its own name or all in the name of
+   * service providers. They are upserted, so they need not be stored yet.
    */
   drafts: readonly InvoiceDoc[];
   /** Applies a payment that was made in advance, as for a booking. */
@@ -40,67 +40,73 @@ export interface Issuing {
 }
 
 /**
- * Serializes a building's issuing transactions. They share one counter, and retrying after a write conflict is
- * expensive because the documents are rendered again.
+ * Returns transaction options that make a building's issuing transactions run one after the other. They all update one
+ * counter, and a retry after a write conflict is expensive because it renders the documents again.
  */
 export const issuingGroup = (buildingId: string) => ({
   group: `invoices of ${buildingId}`,
 });
 
 /**
- * Writes the numbers, accounts, documents, ledger entries and events of all drafts atomically. Documents show the number, so they
- * are rendered inside the transaction. Each takes about 10 ms, during which the building's other invoices wait.
+ * Issues the drafts in one transaction: it assigns numbers and payer accounts, and writes the documents, ledger entries
+ * and events. The documents show the number, so they must be rendered inside the transaction. Each takes about 10 ms,
+ * during which the building's other invoices wait.
  */
 export async function issueAll(
   tx: Tx<"billing">,
-  issuing: Issuing,
+  request: IssueRequest,
 ): Promise<InvoiceDoc[]> {
-  const { settings, kind, drafts, settle = (invoice) => invoice } = issuing;
+  const {
+    settings,
+    kind,
+    drafts,
+    settle: applyPrepayment = (invoice) => invoice,
+  } = request;
   const { timeZone } = settings.house;
   const { year } = DateTime.fromJSDate(tx.now, { zone: timeZone });
   const { _id: buildingId, prefix } = settings;
   const ofProviders = drafts[0]?.soldBy !== undefined;
   const series = { buildingId, kind, prefix, year, ofProviders };
-  const numbers = await nextNumbers(tx, series, drafts.length);
-  const numbered = drafts.map((draft, index) =>
-    settle(issue(draft, numbers[index] ?? "", tx.now, timeZone)),
+  const numbers = await allocateNumbers(tx, series, drafts.length);
+  const numberedInvoices = drafts.map((draft, index) =>
+    applyPrepayment(issue(draft, numbers[index] ?? "", tx.now, timeZone)),
   );
-  const unique = await withUniqueReferences(tx, settings, numbered);
+  const referencedInvoices = await withUniqueReferences(tx, settings, numberedInvoices);
   const files: NewFile[] = [];
-  const done: InvoiceDoc[] = [];
-  for (const invoice of await chargeAccounts(tx, unique, settings.house)) {
-    const documents = await documentsOf(invoice, settings.house);
+  const issuedInvoices: InvoiceDoc[] = [];
+  for (const invoice of await chargeAccounts(tx, referencedInvoices, settings.house)) {
+    const documents = await renderDocuments(invoice, settings.house);
     files.push(...documents.all);
-    done.push({ ...invoice, files: documents.files });
+    issuedInvoices.push({ ...invoice, files: documents.files });
   }
   await storeFiles(tx, files);
   await invoices(tx).bulkWrite(
-    done.map(({ _id, ...fields }) => ({
+    issuedInvoices.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields }, upsert: true },
     })),
   );
-  await postEntries(tx, done.map(entryOf));
-  await creditAccounts(tx, done.filter(isRefund), timeZone);
-  for (const invoice of done) publishIssued(tx, invoice);
-  await scheduleDue(tx, done);
-  return done;
+  await postEntries(tx, issuedInvoices.map(buildInvoiceEntry));
+  await creditAccounts(tx, issuedInvoices.filter(isRefund), timeZone);
+  for (const invoice of issuedInvoices) publishIssued(tx, invoice);
+  await scheduleOverdueChecks(tx, issuedInvoices);
+  return issuedInvoices;
 }
 
-async function documentsOf(
+async function renderDocuments(
   invoice: InvoiceDoc,
   { timeZone, address: houseAddress }: SettingsDoc["house"],
 ): Promise<{ all: NewFile[]; files: NonNullable<InvoiceDoc["files"]> }> {
-  const file = (ending: string, content: Buffer): NewFile => ({
+  const toFile = (extension: string, content: Buffer): NewFile => ({
     id: newId(),
-    name: `${invoice.number}.${ending}`,
+    name: `${invoice.number}.${extension}`,
     content,
   });
-  const pdf = file("pdf", await pdfOf({ invoice, timeZone, houseAddress }));
+  const pdf = toFile("pdf", await renderPdfInWorker({ invoice, timeZone, houseAddress }));
   const xml = isElectronic(invoice)
-    ? file("xml", Buffer.from(await xmlOf(invoice, timeZone)))
+    ? toFile("xml", Buffer.from(await renderXmlInWorker(invoice, timeZone)))
     : null;
   return {
     all: xml ? [pdf, xml] : [pdf],
-    files: { pdf: storedFile(pdf), xml: xml && storedFile(xml) },
+    files: { pdf: toStoredFile(pdf), xml: xml && toStoredFile(xml) },
   };
 }

@@ -1,25 +1,31 @@
-/** A refund in a list of charges is a credit note that corrects no invoice. Its amount is credit of the payer's. */
+/**
+ * Handles refunds, which are negative amounts in an imported list of charges. A refund is a credit note that corrects
+ * no invoice, and its amount becomes credit on the payer's account.
+ */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
-import { type SettingsDoc, sellerOf } from "../invoices/settings.ts";
-import { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
+import { type SettingsDoc, toSeller } from "../invoices/settings.ts";
+import { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
 import { newItem } from "../payers/item.ts";
 
 export const isRefund = ({ kind, corrects }: InvoiceDoc): boolean =>
   kind === "credit_note" && corrects === null;
 
-/** Each item has the id of its credit note, whose entry is in the ledger already. */
+/**
+ * Adds each refund to its payer's account as a credit item with the id of the credit note. It posts nothing to the
+ * ledger, because the credit note's entry is already there.
+ */
 export async function creditAccounts(
   tx: Tx<"billing">,
   refunds: readonly InvoiceDoc[],
   timeZone: string,
 ): Promise<void> {
   if (refunds.length === 0) return;
-  const book = new Book(tx.now);
-  const day = dayIn(tx.now, timeZone);
+  const book = new AccountBook(tx.now);
+  const day = toLocalDay(tx.now, timeZone);
   for (const { _id, buildingId, accountId = "", currency, total: amount } of refunds)
     book.add(
       newItem(
@@ -27,10 +33,10 @@ export async function creditAccounts(
         tx.now,
       ),
     );
-  await closeBook(tx, book);
+  await commitBook(tx, book);
 }
 
-/** An invoice that takes a refund back. */
+/** Drafts an invoice that reverses a refund. */
 export function draftReversal(
   refund: InvoiceDoc,
   settings: SettingsDoc,
@@ -65,7 +71,7 @@ export function draftReversal(
       source: `reversal/${_id}`,
       note: `${refund.number}: ${reason}`,
       paymentDays: settings.paymentDays,
-      seller: sellerOf(settings),
+      seller: toSeller(settings),
     },
     now,
   );

@@ -1,25 +1,28 @@
 /**
- * Keeps references unique in the installation. Buildings may have the same prefix, and so the same invoice numbers, and may
- * share a bank account.
+ * Keeps payment references unique across all buildings. Two buildings may use the same prefix, and so the same invoice
+ * numbers, while sharing one bank account.
  */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { referenceOfNumber } from "../invoices/number.ts";
+import { numberToReference } from "../invoices/number.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 
 const prefixes = declareCollection<PrefixDoc>("prefixes");
 
-/** `_id` is the prefix. */
+/** Lists the buildings that use one prefix for their invoice numbers. `_id` is the prefix. */
 interface PrefixDoc {
   _id: string;
-  /** In the order in which they have begun to use it. */
+  /** The buildings in the order in which they began to use the prefix. */
   buildingIds: string[];
 }
 
-/** @returns 1 for the first building that uses the prefix */
-async function placeOf(
+/**
+ * Returns the building's position among the buildings that use its prefix, starting at 1. Adds the building to the list
+ * if it is new.
+ */
+async function claimPrefixPosition(
   tx: Tx<"billing">,
   { _id: id, prefix }: SettingsDoc,
 ): Promise<number> {
@@ -34,27 +37,28 @@ async function placeOf(
 }
 
 /**
- * The first building's references consist of the number alone, unless an earlier release has given that one to another
- * building. All others begin with the building's place, which can't be mistaken for a part of the prefix.
+ * Returns the invoices with payment references that no other building uses. The first building with a prefix uses just
+ * the invoice number, unless an earlier release has given that reference to another building. In all other cases, the
+ * building's position is put first, as in `2LIME202617`. A prefix has only letters, so this is unambiguous.
  */
 export async function withUniqueReferences(
   tx: Tx<"billing">,
   settings: SettingsDoc,
-  issued: readonly InvoiceDoc[],
+  issuedInvoices: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  const plain = issued.flatMap(({ reference }) => reference ?? []);
-  if (plain.length === 0) return [...issued];
-  const place = await placeOf(tx, settings);
-  const taken =
-    place > 1
-      ? issued
+  const plainReferences = issuedInvoices.flatMap(({ reference }) => reference ?? []);
+  if (plainReferences.length === 0) return [...issuedInvoices];
+  const position = await claimPrefixPosition(tx, settings);
+  const conflictingInvoices =
+    position > 1
+      ? issuedInvoices
       : await invoices(tx)
-          .find({ reference: { $in: plain } }, { projection: { reference: 1 } })
+          .find({ reference: { $in: plainReferences } }, { projection: { reference: 1 } })
           .toArray();
-  const references = new Set(taken.map(({ reference }) => reference));
-  return issued.map((invoice) =>
-    invoice.reference !== null && references.has(invoice.reference)
-      ? { ...invoice, reference: referenceOfNumber(`${place}${invoice.number}`) }
+  const takenReferences = new Set(conflictingInvoices.map(({ reference }) => reference));
+  return issuedInvoices.map((invoice) =>
+    invoice.reference !== null && takenReferences.has(invoice.reference)
+      ? { ...invoice, reference: numberToReference(`${position}${invoice.number}`) }
       : invoice,
   );
 }

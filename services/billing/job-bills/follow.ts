@@ -1,6 +1,6 @@
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { settingsOf } from "../invoices/repository.ts";
+import { billingSettings } from "../invoices/repository.ts";
 import { toLocalDay } from "../ledger/calendar.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { pairJob } from "./debits.ts";
@@ -14,7 +14,7 @@ export async function followBill(
 ): Promise<void> {
   const { jobId, buildingId, version } = step;
   const before = await jobBills(tx).findOne({ _id: jobId });
-  const settings = await settingsOf(tx).findOne({ _id: buildingId });
+  const settings = await billingSettings(tx).findOne({ _id: buildingId });
   const today = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
   const bill = billAfter(before, step, tx.now, today);
   if (!bill) return;

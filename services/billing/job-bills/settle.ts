@@ -5,7 +5,7 @@ import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
 import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
-import { replacing } from "../payers/load.ts";
+import { toReplaceOperation } from "../payers/load.ts";
 import { accounts } from "../payouts/repository.ts";
 import { addsUpTo, PAIR, pairJob } from "./debits.ts";
 import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
@@ -110,7 +110,7 @@ async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
     version: version + 1,
     updatedAt: tx.now,
   };
-  await jobBills(tx).bulkWrite([replacing(after)]);
+  await jobBills(tx).bulkWrite([toReplaceOperation(after)]);
   const settled = await postings(tx).findOne(
     { "subject.id": quoteId, cause: /^job\.settled\// },
     { sort: { _id: -1 } },

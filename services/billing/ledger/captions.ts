@@ -9,7 +9,7 @@ import { excerpt } from "#backbone/basics";
 import { messages } from "#shared/messages";
 import { transfers } from "../bank-files/repository.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { invoices, settingsOf } from "../invoices/repository.ts";
+import { billingSettings, invoices } from "../invoices/repository.ts";
 import type { Line } from "./accounts.ts";
 import { parseCause } from "./cause.ts";
 import { findLabel } from "./labels.ts";
@@ -127,7 +127,7 @@ export async function loadCaptions(
     flatInvoices.size > 0 ||
     entriesWithoutFlat.length < entries.length ||
     entries.some(({ cause }) => findLabel(cause))
-      ? await settingsOf(db).findOne({ _id: buildingId }, options)
+      ? await billingSettings(db).findOne({ _id: buildingId }, options)
       : null;
 
   return (entry) => {

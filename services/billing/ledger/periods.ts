@@ -9,7 +9,7 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
-import { readSettings, settingsOf } from "../invoices/repository.ts";
+import { billingSettings, readSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { SLOT_COUNT } from "./balances.ts";
 import type { Calendar } from "./calendar.ts";
@@ -68,7 +68,7 @@ export async function lockCalendar(
     { $inc: { passes: 1 } },
     { upsert: true },
   );
-  const settings = await settingsOf(tx).findOne({ _id: buildingId });
+  const settings = await billingSettings(tx).findOne({ _id: buildingId });
   return buildCalendar(settings, lock);
 }
 

@@ -7,22 +7,27 @@ import { transfers } from "../bank-files/repository.ts";
 import { SAME_PAYMENT_DAYS } from "../bank-matching/recorded-payments.ts";
 import { TransferBooker } from "../bank-matching/transfer-booker.ts";
 import { publishCorrection } from "../basics/audit.ts";
-import { daysAround } from "../basics/days.ts";
+import { buildDayRangeFilter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { postEntry } from "../ledger/postings.ts";
-import { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
+import { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
 import {
   InStatementError,
   NotManualError,
   ReceiptReversedError,
   RecordedAlreadyError,
 } from "../payers/errors.ts";
-import { entryOfManual, type ItemDoc, netOf, signed } from "../payers/item.ts";
+import {
+  buildManualEntry,
+  getNetAmount,
+  type ItemDoc,
+  toSignedAmount,
+} from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "../payers/load.ts";
 import { reverseReceipts } from "../payers/receipts.ts";
 import { items } from "../payers/repository.ts";
-import { debtsOf } from "../payers/sales.ts";
+import { loadInvoiceDebts } from "../payers/sales.ts";
 
 /**
  * Checks that a transfer which a manager records is not already in an imported bank statement, either booked on this
@@ -31,12 +36,12 @@ import { debtsOf } from "../payers/sales.ts";
  */
 async function checkNotInStatement(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   item: ItemDoc,
 ): Promise<void> {
   const { buildingId, accountId, side, amount, currency, way } = item;
   if (way !== "transfer") return;
-  const day = daysAround(item.day, SAME_PAYMENT_DAYS);
+  const day = buildDayRangeFilter(item.day, SAME_PAYMENT_DAYS);
   const iban = { $in: book.accounts.get(accountId).ibans };
   const duplicate =
     (await items(tx).findOne({
@@ -51,7 +56,7 @@ async function checkNotInStatement(
     })) ??
     (await transfers(tx).findOne({
       buildingId,
-      amount: signed(item),
+      amount: toSignedAmount(item),
       currency,
       day,
       iban,
@@ -69,7 +74,7 @@ async function checkNotInStatement(
  */
 export async function checkNotDuplicate(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   item: ItemDoc,
   { separate, checkRecorded }: { separate?: boolean; checkRecorded?: boolean },
   isSeparatePayment: (similarItem: ItemDoc) => Promise<boolean> = async () => false,
@@ -87,7 +92,7 @@ export async function checkNotDuplicate(
       amount,
       currency,
       way,
-      day: daysAround(day, SAME_PAYMENT_DAYS),
+      day: buildDayRangeFilter(day, SAME_PAYMENT_DAYS),
       isManual: true,
       takenBack: 0,
     })
@@ -114,14 +119,17 @@ export const getEntrySubject = (
  */
 export async function bookManualItem(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   item: ItemDoc,
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
   const account = book.accounts.get(item.accountId);
-  book.add(item, invoice ? (await debtsOf(tx, book, invoice)).debtIds : []);
-  await closeBook(tx, book);
-  await postEntry(tx, entryOfManual(item, account, "booked", getEntrySubject(invoice)));
+  book.add(item, invoice ? (await loadInvoiceDebts(tx, book, invoice)).debtIds : []);
+  await commitBook(tx, book);
+  await postEntry(
+    tx,
+    buildManualEntry(item, account, "booked", getEntrySubject(invoice)),
+  );
   return book.items.get(item._id);
 }
 
@@ -138,10 +146,10 @@ export async function reverseManualItem(
 ): Promise<ItemDoc> {
   const { _id, accountId, transferId, currency, day } = storedItem;
   if (!storedItem.isManual) throw new NotManualError();
-  if (netOf(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
+  if (getNetAmount(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
     throw new ReceiptReversedError();
   if (transferId) await TransferBooker.release(tx, transferId);
-  const book = new Book(tx.now);
+  const book = new AccountBook(tx.now);
   await loadItems(tx, book, { _id });
   await loadAccounts(tx, book, [accountId]);
   await loadAllocations(tx, book, [_id]);
@@ -150,12 +158,12 @@ export async function reverseManualItem(
   // write-off must never be restored in that way.
   const { recovered: _, suspended: __, ...cancelledItem } = book.items.get(_id);
   const item = book.items.put({ ...cancelledItem, note });
-  await closeBook(tx, book);
+  await commitBook(tx, book);
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);
   await postEntry(
     tx,
-    entryOfManual({ ...item, amount }, account, "reversed", getEntrySubject(invoice)),
+    buildManualEntry({ ...item, amount }, account, "reversed", getEntrySubject(invoice)),
   );
   publishCorrection(tx, "item_reversed", item, { amount, currency, day });
   return item;

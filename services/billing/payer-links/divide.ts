@@ -8,9 +8,9 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
-import { type AccountDoc, markOf } from "../payers/account.ts";
+import { type AccountDoc, buildMark } from "../payers/account.ts";
 import { NotMovableError } from "../payers/errors.ts";
-import { type AllocationDoc, type ItemDoc, signed } from "../payers/item.ts";
+import { type AllocationDoc, type ItemDoc, toSignedAmount } from "../payers/item.ts";
 import type { MovableSchema } from "./contract.ts";
 
 /** All records of a payer account that is linked to the user `userId`. */
@@ -64,7 +64,7 @@ export function listMovable(contents: AccountContents): MovableLine[] {
     } = invoice;
     const posting = postingsByCauseId.get(id);
     if (kind !== "invoice" || !posting) return [];
-    const guess = account.marks.includes(markOf(buyer.name, buyer.address))
+    const guess = account.marks.includes(buildMark(buyer.name, buyer.address))
       ? "if_named"
       : "by_default";
     const moves = subject.type === "invoice" ? guess : "always";
@@ -126,7 +126,7 @@ export function selectUserRecords(
   // so the parts can only move together.
   const amounts = [
     ...itemPostings.map(({ amount }) => amount),
-    ...nonCardItems.map(signed),
+    ...nonCardItems.map(toSignedAmount),
   ];
   if (amounts.reduce((sum, amount) => sum + amount, 0) !== 0) throw new NotMovableError();
 

@@ -12,11 +12,11 @@ import {
 import { nameKey } from "#shared/text/name-key";
 import { FEE_UNITS } from "../house-fees/repository.ts";
 import { invoices } from "../invoices/repository.ts";
-import { markOf } from "../payers/account.ts";
-import { Book } from "../payers/book.ts";
-import { accountIdsOf } from "../payers/find.ts";
+import { buildMark } from "../payers/account.ts";
+import { AccountBook } from "../payers/book.ts";
+import { resolveAccountIds } from "../payers/find.ts";
 import { saveBook } from "../payers/load.ts";
-import { link } from "../payers/merge.ts";
+import { linkToUser } from "../payers/merge.ts";
 import { accounts } from "../payers/repository.ts";
 
 const JOB_KIND = "join-account";
@@ -59,7 +59,7 @@ async function createAccountsForDrafts(
   tx: Tx<"billing">,
   listedPayers: readonly ListedPayer[],
 ): Promise<void> {
-  const marks = new Set(listedPayers.map(({ name, unitId }) => markOf(name, unitId)));
+  const marks = new Set(listedPayers.map(({ name, unitId }) => buildMark(name, unitId)));
   const drafts = await invoices(tx)
     .find({
       unitId: { $in: listedPayers.map(({ unitId }) => unitId) },
@@ -67,11 +67,11 @@ async function createAccountsForDrafts(
       payerId: null,
     })
     .toArray();
-  const book = new Book(tx.now);
-  await accountIdsOf(
+  const book = new AccountBook(tx.now);
+  await resolveAccountIds(
     tx,
     book,
-    drafts.filter(({ buyer, unitId = "" }) => marks.has(markOf(buyer.name, unitId))),
+    drafts.filter(({ buyer, unitId = "" }) => marks.has(buildMark(buyer.name, unitId))),
   );
   await saveBook(tx, book);
 }
@@ -99,7 +99,7 @@ export const joinAccount: JobKind<"billing", LinkJobData> = {
       if (listedPayers.length > 0) await createAccountsForDrafts(tx, listedPayers);
       const byNameAndUnit = {
         names: { $in: listedPayers.map(({ name }) => nameKey(name)) },
-        marks: { $in: listedPayers.map(({ name, unitId }) => markOf(name, unitId)) },
+        marks: { $in: listedPayers.map(({ name, unitId }) => buildMark(name, unitId)) },
       };
       const matchingAccounts = await accounts(tx)
         .find({
@@ -114,7 +114,8 @@ export const joinAccount: JobKind<"billing", LinkJobData> = {
           ],
         })
         .toArray();
-      for (const account of matchingAccounts) await link(tx, account, userId, "address");
+      for (const account of matchingAccounts)
+        await linkToUser(tx, account, userId, "address");
     };
   },
   ...untilDone,

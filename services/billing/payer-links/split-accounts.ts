@@ -5,7 +5,7 @@
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { nameKey } from "#shared/text/name-key";
-import { within } from "../house-fees/holders.ts";
+import { listHolderDays } from "../house-fees/holders.ts";
 import { hasNoLogin, listNames } from "../house-fees/identity.ts";
 import { plans, runs } from "../house-fees/repository.ts";
 import { RELATIONS } from "../house-fees/unit-payers.ts";
@@ -48,7 +48,7 @@ async function findFirstPayer(
   // not a duplicate.
   if (unit.joint?.some(({ recordId = "" }) => recordIds.includes(recordId)))
     return undefined;
-  const [stay] = within(unit.holders, { from: day, to: day });
+  const [stay] = listHolderDays(unit.holders, { from: day, to: day });
   return stay && { unit, holder: stay.holder };
 }
 

@@ -5,7 +5,7 @@
 import type { Static } from "typebox";
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
-import { type AccountDoc, isUnconfirmed, markOf } from "../payers/account.ts";
+import { type AccountDoc, buildMark, isUnconfirmed } from "../payers/account.ts";
 import type { LinkSchema } from "./contract.ts";
 
 type Login = ResultOf<"residency.listLogins">["logins"][number];
@@ -17,7 +17,7 @@ type Login = ResultOf<"residency.listLogins">["logins"][number];
 function isLinkProven({ names, marks, email }: AccountDoc, login: Login): boolean {
   if (names.length <= 1 && email !== null && email === login.email) return true;
   const matchingEntries = login.entries.filter(({ name, unitId }) =>
-    marks.includes(markOf(name, unitId)),
+    marks.includes(buildMark(name, unitId)),
   );
   return names.every((key) => matchingEntries.some(({ name }) => nameKey(name) === key));
 }
@@ -29,7 +29,7 @@ export function findUndecidedLinks(
   const byUser = Map.groupBy(logins, ({ userId }) => userId);
   const byMark = Map.groupBy(
     logins.filter(({ isCurrent }) => isCurrent),
-    ({ displayName, unitId }) => markOf(displayName, unitId),
+    ({ displayName, unitId }) => buildMark(displayName, unitId),
   );
   const findLogins = (account: AccountDoc): Login[] => {
     const { payerId, marks, rejectedIds = [] } = account;

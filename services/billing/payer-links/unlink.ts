@@ -11,19 +11,19 @@ import { receivable } from "../ledger/accounts.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import {
   type AccountDoc,
-  changed,
   isLinked,
   newAccount,
   union,
+  withAccountChanges,
 } from "../payers/account.ts";
-import { Book } from "../payers/book.ts";
-import { closeBook } from "../payers/close.ts";
-import { offsetEarlierMoney } from "../payers/earlier-money.ts";
+import { AccountBook } from "../payers/book.ts";
+import { commitBook } from "../payers/close.ts";
+import { updateOpeningOffsets } from "../payers/earlier-money.ts";
 import { NotLinkedError } from "../payers/errors.ts";
 import { loadAllocations } from "../payers/load.ts";
 import { moveDocuments, saveWithInvoices } from "../payers/merge.ts";
 import { allocations, items, type Writer } from "../payers/repository.ts";
-import { postingsOf } from "../payers/standing.ts";
+import { buildPostingsFilter } from "../payers/standing.ts";
 import { type AccountContents, type MovedRecords, selectUserRecords } from "./divide.ts";
 
 export interface UnlinkedUser {
@@ -49,7 +49,7 @@ export async function loadAccountContents(
       .toArray(),
     items: await items(tx).find(byAccount).toArray(),
     allocations: await allocations(tx).find(byAccount).toArray(),
-    postings: await postings(tx).find(postingsOf(account)).toArray(),
+    postings: await postings(tx).find(buildPostingsFilter(account)).toArray(),
   };
 }
 
@@ -120,7 +120,10 @@ function splitAccount(
     addedPostings: userPostingIds,
     removedPostings: union(removedPostings, payerPostingIds),
   };
-  return [changed(account, payerChanges, now), changed(emptyAccount, userChanges, now)];
+  return [
+    withAccountChanges(account, payerChanges, now),
+    withAccountChanges(emptyAccount, userChanges, now),
+  ];
 }
 
 /**
@@ -132,7 +135,7 @@ async function separateMoney(
   accountIds: readonly string[],
   movedIds: readonly string[],
 ): Promise<void> {
-  const book = new Book(tx.now);
+  const book = new AccountBook(tx.now);
   await loadAllocations(tx, book, movedIds);
   for (const { _id, itemId, target } of book.allocations.all) {
     if (movedIds.includes(itemId) === movedIds.includes(target.id)) continue;
@@ -140,8 +143,8 @@ async function separateMoney(
     book.offer(itemId);
     book.offer(target.id);
   }
-  await offsetEarlierMoney(tx, book, accountIds);
-  await closeBook(tx, book);
+  await updateOpeningOffsets(tx, book, accountIds);
+  await commitBook(tx, book);
 }
 
 /**
@@ -161,7 +164,7 @@ export async function unlink(
     accountId: storedAccount._id,
     userId,
   };
-  const account = changed(
+  const account = withAccountChanges(
     storedAccount,
     { rejectedIds: union(storedAccount.rejectedIds ?? [], [userId]) },
     tx.now,

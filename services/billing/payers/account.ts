@@ -1,4 +1,4 @@
-/** A payer account: one for each building and person or firm, with or without a login. Pure. */
+/** A payer account records what one person or firm owes a building. The payer doesn't need a user account. Pure. */
 import type { ResourceDoc } from "#shared/fields";
 import { fold } from "#shared/text/fold";
 import { nameKey } from "#shared/text/name-key";
@@ -6,56 +6,92 @@ import { type Account, receivable } from "../ledger/accounts.ts";
 
 export interface AccountDoc extends ResourceDoc {
   buildingId: string;
-  /** null: the payer has no login, or has deleted it. */
+  /** The payer's user id, or null if the payer has no user account or has deleted it. */
   payerId: string | null;
   name: string;
   address: string;
   email: string | null;
   ibans: string[];
   unitIds: string[];
-  /** The records of owners and tenants that it belongs to. Absent until one is charged or renamed. */
+  /**
+   * The ids of the payer's contact entries as an owner or tenant. It is absent until such an entry is charged or
+   * renamed.
+   */
   recordIds?: string[];
-  /** A manager has said that it is not the account of whoever pays for its flat. */
+  /**
+   * Set if a manager has confirmed that this account belongs to another person than the unit's current payer, so no
+   * merge is suggested.
+   */
   isSeparate?: boolean;
-  /** The keys of the names under which it was charged without a login. Users choose their own names, so those are none. */
+  /**
+   * The normalized names under which the payer was charged without a user account. Users' display names are not
+   * included, because users can choose any name.
+   */
   names: string[];
-  /** Each of `names` with a flat, an address or an e-mail address. */
+  /**
+   * Keys for finding the account. Each "mark" combines one of `names` with a unit id, a postal address or an e-mail
+   * address.
+   */
   marks: string[];
   /**
-   * Its `receivable` accounts in the ledger. Postings never change, so joining and merging add to the list. A user's id
-   * stays after the user is deleted, but no longer identifies anyone.
+   * The ids of the payer's `receivable:{id}` accounts in the ledger. Postings never change, so linking a user or
+   * merging accounts adds ids to this list. A user's id stays after the user is deleted, but then identifies nobody.
    */
   ledgers: string[];
-  /** Invoices that earlier releases posted to the account of a flat, which seller and buyer shared. */
+  /**
+   * The subject ids of invoices that earlier releases posted to another ledger account, such as one that a unit's
+   * seller and buyer shared. The postings for these invoices also count for this payer.
+   */
   earlier: string[];
-  /** The ledgers of logins that were unlinked. What they pay or get back for `earlier` invoices is theirs. */
+  /**
+   * The ledger ids of users who were unlinked from this account. Their payments and refunds for the invoices in
+   * `earlier` don't count for this payer.
+   */
   formerLedgers?: string[];
-  /** After a link was undone: postings that are this payer's although `ledgers` does not say so. */
+  /**
+   * The ids of postings that count for this payer although they are on none of the accounts in `ledgers`. It is set
+   * when a link to a user is undone.
+   */
   addedPostings?: string[];
-  /** And those that are somebody else's, unless they are among the added ones. */
+  /**
+   * The ids of postings that belong to somebody else since a link to a user was undone. An id that is also in
+   * `addedPostings` still counts for this payer.
+   */
   removedPostings?: string[];
-  /** Its login has it by a verified address or a manager's decision. Release 1.0.0 also linked by name, and did not say how. */
+  /**
+   * Whether the link to the user rests on a verified e-mail address or a manager's decision. Release 1.0.0 also linked
+   * users by name, and did not record how a link was made.
+   */
   isConfirmed?: boolean;
-  /** The logins of which a manager has said that it is not theirs. */
+  /** The ids of the users whom a manager has refused to link to this account. */
   rejectedIds?: string[];
-  /** A manager has set name or address, so they no longer follow the newest invoice. */
+  /** Whether a manager has set the name or address. If so, they are not updated from new invoices. */
   isEdited: boolean;
-  /** A manager has set the address, so fees go there and not to the flat. */
+  /** Whether a manager has set the address. If so, fee invoices are sent there instead of to the unit. */
   hasPostalAddress?: boolean;
-  /** When a manager has last printed a reminder. */
+  /** When a manager last recorded a reminder by letter. */
   letterAt?: Date;
-  /** What a search looks at. */
+  /** The normalized name, addresses and IBANs, which the account search matches against. */
   search: string;
-  /** Written with every change of its money, so that two transactions can't use the same credit. */
+  /**
+   * A new id is written here whenever the account's money changes. Concurrent transactions then conflict, so they can't
+   * use the same credit twice.
+   */
   turn: string;
 }
 
-/** Who is charged, as far as it is known. */
+/** What is known about the person or firm that is being charged. It is used to find or open their payer account. */
 export interface Payer {
   payerId: string | null;
-  /** The ledger's name for somebody who has or had a login. null: they are known by name only. */
+  /**
+   * The id under which the ledger knows a payer who has or had a user account. It is null for a payer who is known only
+   * by name.
+   */
   ledger: string | null;
-  /** Of an owner or tenant without a login: their record, and the account that it is known to have. */
+  /**
+   * For an owner or tenant without a user account: the id of their contact entry, and the id of their payer account if
+   * it is known.
+   */
   recordId?: string | undefined;
   accountId?: string | undefined;
   name: string;
@@ -64,46 +100,49 @@ export interface Payer {
   unitId: string | null;
 }
 
-export const markOf = (name: string, place: string): string =>
+/** Builds a "mark": a key that combines a payer's name with a unit id, a postal address or an e-mail address. */
+export const buildMark = (name: string, place: string): string =>
   `${nameKey(name)}\n${nameKey(place)}`;
 
-const marksOf = ({ name, unitId, address, email }: Payer): string[] =>
-  [unitId, address, email].flatMap((place) => (place ? markOf(name, place) : []));
+const listMarks = ({ name, unitId, address, email }: Payer): string[] =>
+  [unitId, address, email].flatMap((place) => (place ? buildMark(name, place) : []));
 
 export const union = (...lists: readonly (readonly string[])[]): string[] => [
   ...new Set(lists.flat()),
 ];
 
 /**
- * Namesakes in two flats are two payers unless they share an address: two accounts can be merged, whereas in one account
- * a neighbour's money would pay the wrong fees.
+ * Returns the payer's account, matching by ids first and then by name. Two people with the same name in different units
+ * get separate accounts, unless they share an address. This is the safer error: two accounts can be merged later, but
+ * in a shared account one person's money would pay the other's fees.
  */
-export function accountAmong(
+export function matchAccount(
   accounts: readonly AccountDoc[],
   payer: Payer,
 ): AccountDoc | undefined {
   const { ledger, recordId, accountId, email, unitId } = payer;
-  const known =
+  const matchById =
     accounts.find(({ _id }) => _id === accountId) ??
     (recordId && accounts.find(({ recordIds }) => recordIds?.includes(recordId)));
-  if (known) return known;
+  if (matchById) return matchById;
   if (ledger !== null) return accounts.find(({ ledgers }) => ledgers.includes(ledger));
-  const key = nameKey(payer.name);
-  const isOfOtherRecord = ({ recordIds, unitIds }: AccountDoc): boolean =>
+  const nameToMatch = nameKey(payer.name);
+  const belongsToOtherPerson = ({ recordIds, unitIds }: AccountDoc): boolean =>
     Boolean(recordId && recordIds?.length) && unitIds.includes(unitId ?? "");
-  const namesakes = accounts.filter(
-    (one) => one.names.includes(key) && !isOfOtherRecord(one),
+  const sameNameAccounts = accounts.filter(
+    (account) => account.names.includes(nameToMatch) && !belongsToOtherPerson(account),
   );
-  for (const mark of marksOf(payer)) {
-    const marked = namesakes.find(({ marks }) => marks.includes(mark));
-    if (marked) return marked;
+  for (const mark of listMarks(payer)) {
+    const matchByMark = sameNameAccounts.find(({ marks }) => marks.includes(mark));
+    if (matchByMark) return matchByMark;
   }
-  const [only, ...others] = namesakes;
-  if (!only || others.length > 0 || only.payerId !== null) return undefined;
-  const isOther =
-    (unitId !== null && only.unitIds.length > 0) ||
-    (email !== null && only.email !== null);
-  return isOther ? undefined : only;
+  const [candidate, ...otherCandidates] = sameNameAccounts;
+  if (!candidate || otherCandidates.length > 0 || candidate.payerId !== null)
+    return undefined;
+  const isOtherPerson =
+    (unitId !== null && candidate.unitIds.length > 0) ||
+    (email !== null && candidate.email !== null);
+  return isOtherPerson ? undefined : candidate;
 }
 
 export const newAccount = (
@@ -132,67 +171,82 @@ export const newAccount = (
   updatedAt: now,
 });
 
-/** @returns the same object if nothing changes */
-export function changed(
+/**
+ * Returns the account with the changes applied and its version incremented. Returns the same object if nothing changes.
+ */
+export function withAccountChanges(
   account: AccountDoc,
   changes: Partial<AccountDoc>,
   now: Date,
 ): AccountDoc {
-  const after = { ...account, ...changes };
-  const { name, address, email, ibans, version } = after;
-  after.search = fold([name, address, email ?? "", ...ibans].join("\n"));
-  return JSON.stringify(after) === JSON.stringify(account)
+  const updatedAccount = { ...account, ...changes };
+  const { name, address, email, ibans, version } = updatedAccount;
+  updatedAccount.search = fold([name, address, email ?? "", ...ibans].join("\n"));
+  return JSON.stringify(updatedAccount) === JSON.stringify(account)
     ? account
-    : { ...after, version: version + 1, updatedAt: now };
+    : { ...updatedAccount, version: version + 1, updatedAt: now };
 }
 
-/** What an account learns from being charged as `payer`. */
-export const learned = (account: AccountDoc, payer: Payer): Partial<AccountDoc> => ({
+/**
+ * Returns the account's fields extended by the payer's e-mail address, unit, contact entry and name, so that later
+ * invoices find the account.
+ */
+export const collectPayerDetails = (
+  account: AccountDoc,
+  payer: Payer,
+): Partial<AccountDoc> => ({
   email: account.email ?? payer.email,
   unitIds: union(account.unitIds, payer.unitId === null ? [] : [payer.unitId]),
   ...(payer.recordId && { recordIds: union(account.recordIds ?? [], [payer.recordId]) }),
   ...(payer.ledger === null && {
     names: union(account.names, [nameKey(payer.name)]),
-    marks: union(account.marks, marksOf(payer)),
+    marks: union(account.marks, listMarks(payer)),
   }),
 });
 
-/** It was given to its login, not opened for it. */
+/** Returns whether an existing account was linked to a user, as opposed to being opened for that user. */
 export const isLinked = ({ payerId, ledgers }: AccountDoc): boolean =>
   payerId !== null && ledgers.length > 1;
 
 export const isUnconfirmed = (account: AccountDoc): boolean =>
   isLinked(account) && !account.isConfirmed;
 
-/** What `account` has after `other` was merged into it. */
-export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountDoc> => ({
-  payerId: account.payerId ?? other.payerId,
-  email: account.email ?? other.email,
-  ibans: union(account.ibans, other.ibans),
-  unitIds: union(account.unitIds, other.unitIds),
-  recordIds: union(account.recordIds ?? [], other.recordIds ?? []),
-  names: union(account.names, other.names),
-  marks: union(account.marks, other.marks),
-  ledgers: union(account.ledgers, other.ledgers),
-  earlier: union(account.earlier, other.earlier),
-  formerLedgers: union(account.formerLedgers ?? [], other.formerLedgers ?? []),
-  // A link to a login can be undone, so the login's address must not replace the payer's.
-  ...(other.hasPostalAddress &&
-    other.payerId === null &&
+/** Returns the fields that `account` has after `mergedAccount` is merged into it. */
+export const mergeAccountFields = (
+  account: AccountDoc,
+  mergedAccount: AccountDoc,
+): Partial<AccountDoc> => ({
+  payerId: account.payerId ?? mergedAccount.payerId,
+  email: account.email ?? mergedAccount.email,
+  ibans: union(account.ibans, mergedAccount.ibans),
+  unitIds: union(account.unitIds, mergedAccount.unitIds),
+  recordIds: union(account.recordIds ?? [], mergedAccount.recordIds ?? []),
+  names: union(account.names, mergedAccount.names),
+  marks: union(account.marks, mergedAccount.marks),
+  ledgers: union(account.ledgers, mergedAccount.ledgers),
+  earlier: union(account.earlier, mergedAccount.earlier),
+  formerLedgers: union(account.formerLedgers ?? [], mergedAccount.formerLedgers ?? []),
+  // The postal address is copied only from an account without a user. A link to a user can be undone, so a user's
+  // address must not replace the payer's.
+  ...(mergedAccount.hasPostalAddress &&
+    mergedAccount.payerId === null &&
     !account.hasPostalAddress && {
-      address: other.address,
+      address: mergedAccount.address,
       hasPostalAddress: true,
       isEdited: true,
     }),
-  addedPostings: union(account.addedPostings ?? [], other.addedPostings ?? []),
-  removedPostings: union(account.removedPostings ?? [], other.removedPostings ?? []),
-  rejectedIds: union(account.rejectedIds ?? [], other.rejectedIds ?? []),
-  isConfirmed: !isUnconfirmed(account) && !isUnconfirmed(other),
+  addedPostings: union(account.addedPostings ?? [], mergedAccount.addedPostings ?? []),
+  removedPostings: union(
+    account.removedPostings ?? [],
+    mergedAccount.removedPostings ?? [],
+  ),
+  rejectedIds: union(account.rejectedIds ?? [], mergedAccount.rejectedIds ?? []),
+  isConfirmed: !isUnconfirmed(account) && !isUnconfirmed(mergedAccount),
 });
 
-/** The name under which new entries are posted. */
-export const ledgerOf = ({ _id, payerId, ledgers }: AccountDoc): string =>
+/** Returns the id under which new ledger entries for the account are posted. */
+export const getLedgerId = ({ _id, payerId, ledgers }: AccountDoc): string =>
   payerId ?? ledgers[0] ?? _id;
 
-export const receivableOf = (account: AccountDoc): Account =>
-  receivable(ledgerOf(account));
+export const getReceivableAccount = (account: AccountDoc): Account =>
+  receivable(getLedgerId(account));

@@ -1,29 +1,43 @@
 /**
- * Gives what earlier releases have stored its accounts, receipts and allocations. It posts nothing: the ledger has all of
- * that money already.
+ * Migrates the invoices of earlier releases by creating their payer accounts, receipts and allocations. It posts
+ * nothing to the ledger, because the ledger already has all of that money.
  */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import { transfers } from "../bank-files/repository.ts";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { payments } from "../card-payments/repository.ts";
-import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoices/model.ts";
-import { invoices, settingsOf } from "../invoices/repository.ts";
+import {
+  applyPayment,
+  computeOutstanding,
+  getSourcePaymentId,
+  type InvoiceDoc,
+} from "../invoices/model.ts";
+import { billingSettings, invoices } from "../invoices/repository.ts";
 import { inTransaction } from "../ledger/migration-transaction.ts";
-import { changed, union } from "./account.ts";
-import { Book } from "./book.ts";
-import { accountIdsOf, isByName } from "./find.ts";
+import { union, withAccountChanges } from "./account.ts";
+import { AccountBook } from "./book.ts";
+import { isChargedByName, resolveAccountIds } from "./find.ts";
 import { type AllocationDoc, type ItemDoc, type NewItem, newItem } from "./item.ts";
-import { loadAccounts, loadAllocations, loadInto, replacing, saveBook } from "./load.ts";
+import {
+  loadAccounts,
+  loadAllocations,
+  loadInto,
+  saveBook,
+  toReplaceOperation,
+} from "./load.ts";
 import { receipts } from "./receipts.ts";
 import { items, type Writer } from "./repository.ts";
 
-/** Issued by an earlier release, or paid or credited by one of its nodes during an upgrade. */
+/**
+ * Returns whether an invoice needs migrating. That is the case if an earlier release has issued it, or if a node of
+ * that release has paid or credited it during an upgrade.
+ */
 const isOutdated = (invoice: InvoiceDoc): boolean =>
   invoice.number !== null &&
   !invoice.soldBy &&
-  (invoice.paid !== invoice.allocated || restOf(invoice) < 0);
+  (invoice.paid !== invoice.allocated || computeOutstanding(invoice) < 0);
 
-const OUTDATED = {
+const OUTDATED_FILTER = {
   number: { $type: "string" as const },
   soldBy: { $exists: false },
   $expr: {
@@ -34,43 +48,58 @@ const OUTDATED = {
   },
 };
 
-/** The invoice that a credit note corrects, or that a reminder's fee is about. */
-const parentOf = ({ corrects, source }: InvoiceDoc): string | undefined =>
+/** Returns the id of the invoice that a credit note corrects, or for which a reminder fee is charged. */
+const getParentInvoiceId = ({ corrects, source }: InvoiceDoc): string | undefined =>
   corrects?.id ?? (source?.startsWith("reminder/") ? source.split("/")[1] : undefined);
 
-/** @param old the oldest first, each after its parent */
-async function place(tx: Writer, book: Book, old: readonly InvoiceDoc[]): Promise<void> {
-  const accountIds = await accountIdsOf(
+/**
+ * Assigns a payer account to each invoice. A credit note or a reminder fee gets the account of the invoice that it
+ * refers to.
+ * @param outdatedInvoices sorted oldest first, so that each comes after the invoice that it refers to
+ */
+async function assignAccounts(
+  tx: Writer,
+  book: AccountBook,
+  outdatedInvoices: readonly InvoiceDoc[],
+): Promise<void> {
+  const accountIds = await resolveAccountIds(
     tx,
     book,
-    old.filter((invoice) => !parentOf(invoice)),
+    outdatedInvoices.filter((invoice) => !getParentInvoiceId(invoice)),
   );
-  const all = book.invoices.all.flatMap(({ accountId }) => accountId ?? []);
-  await loadAccounts(tx, book, all);
-  for (const invoice of old) {
-    const parent = book.invoices.find(parentOf(invoice) ?? "");
+  const knownAccountIds = book.invoices.all.flatMap(({ accountId }) => accountId ?? []);
+  await loadAccounts(tx, book, knownAccountIds);
+  for (const invoice of outdatedInvoices) {
+    const parent = book.invoices.find(getParentInvoiceId(invoice) ?? "");
     const account = book.accounts.get(
       invoice.accountId ?? accountIds.get(invoice._id) ?? parent?.accountId ?? "",
     );
     const payerId = invoice.payerId ?? account.payerId;
     book.invoices.put({ ...invoice, accountId: account._id, payerId });
-    if (!isByName(invoice) && account.ledgers.includes(invoice.account)) continue;
-    const earlier = union(account.earlier, [invoice.subject.id]);
-    book.accounts.put(changed(account, { earlier }, book.now));
+    if (!isChargedByName(invoice) && account.ledgers.includes(invoice.account)) continue;
+    const earlierSubjectIds = union(account.earlier, [invoice.subject.id]);
+    book.accounts.put(
+      withAccountChanges(account, { earlier: earlierSubjectIds }, book.now),
+    );
   }
 }
 
-type Source = Omit<NewItem, "buildingId" | "accountId" | "currency">;
+type PaymentSource = Omit<NewItem, "buildingId" | "accountId" | "currency">;
 
-/** The money that was booked on each invoice and has no item yet, by the invoice's id. */
-async function sourcesOf(
+/**
+ * Loads the receipts, bank transfers and card payments for the invoices, grouped by invoice id. Those that already have
+ * an item on a payer account are left out.
+ */
+async function loadPaymentSources(
   tx: Writer,
-  old: readonly InvoiceDoc[],
+  outdatedInvoices: readonly InvoiceDoc[],
   timeZone: string,
-): Promise<Map<string | null, (Source & { invoiceId: string | null })[]>> {
-  const invoiceId = { $in: old.map(({ _id }) => _id) };
-  const bySource = new Map(old.map(({ _id, source }) => [source, _id]));
-  const ahead = old.flatMap((invoice) => paymentIdOf(invoice) ?? []);
+): Promise<Map<string | null, (PaymentSource & { invoiceId: string | null })[]>> {
+  const invoiceId = { $in: outdatedInvoices.map(({ _id }) => _id) };
+  const bySource = new Map(outdatedInvoices.map(({ _id, source }) => [source, _id]));
+  const prepaymentIds = outdatedInvoices.flatMap(
+    (invoice) => getSourcePaymentId(invoice) ?? [],
+  );
   const foundReceipts = await receipts(tx)
     .find({ invoiceId, status: "booked" })
     .toArray();
@@ -79,11 +108,11 @@ async function sourcesOf(
     .toArray();
   const foundPayments = await payments(tx)
     .find({
-      $or: [{ "subject.id": invoiceId }, { _id: { $in: ahead } }],
+      $or: [{ "subject.id": invoiceId }, { _id: { $in: prepaymentIds } }],
       status: "succeeded",
     })
     .toArray();
-  const all = [
+  const sources = [
     ...foundReceipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
       _id,
       invoiceId,
@@ -102,38 +131,45 @@ async function sourcesOf(
       way: "transfer" as const,
       transferId: _id,
     })),
-    // The ones with refunds last: they get what the others leave of `paid`.
+    // Payments with refunds are sorted last, so that they get only the part of the invoice's `paid` that the other
+    // payments leave.
     ...foundPayments
       .sort((a, b) => a.refundedAmount - b.refundedAmount)
       .map(({ _id, subject, amount, paidAt, createdAt }) => ({
         _id,
         invoiceId: bySource.get(`payment/${_id}`) ?? subject.id,
         amount,
-        day: dayIn(paidAt ?? createdAt, timeZone),
+        day: toLocalDay(paidAt ?? createdAt, timeZone),
         way: "card" as const,
         paymentId: _id,
       })),
   ];
-  const known = await items(tx).idsAmong(all.map(({ _id }) => _id));
+  const existingItemIds = await items(tx).idsAmong(sources.map(({ _id }) => _id));
   return Map.groupBy(
-    all.filter(({ _id }) => !known.has(_id)),
+    sources.filter(({ _id }) => !existingItemIds.has(_id)),
     (source) => source.invoiceId,
   );
 }
 
-/** The ids of the items in the book whose receipt an old node has reversed, or whose transfer it has released. */
-async function goneAmong(tx: Writer, items: readonly ItemDoc[]): Promise<Set<string>> {
+/**
+ * Returns the ids of the items that a node of an earlier release has undone, by reversing their receipt or unmatching
+ * their bank transfer.
+ */
+async function findReversedItemIds(
+  tx: Writer,
+  items: readonly ItemDoc[],
+): Promise<Set<string>> {
   if (items.length === 0) return new Set();
-  const reversed = await receipts(tx)
+  const reversedReceipts = await receipts(tx)
     .find({ _id: { $in: items.map(({ _id }) => _id) }, status: "reversed" })
     .toArray();
-  const released = await transfers(tx)
+  const releasedTransfers = await transfers(tx)
     .find({
       _id: { $in: items.flatMap(({ transferId }) => transferId ?? []) },
       status: { $ne: "matched" },
     })
     .toArray();
-  const ids = new Set([...reversed, ...released].map(({ _id }) => _id));
+  const ids = new Set([...reversedReceipts, ...releasedTransfers].map(({ _id }) => _id));
   return new Set(
     items.flatMap(({ _id, transferId }) =>
       ids.has(_id) || ids.has(transferId ?? "") ? _id : [],
@@ -141,110 +177,139 @@ async function goneAmong(tx: Writer, items: readonly ItemDoc[]): Promise<Set<str
   );
 }
 
-/** Takes back what an old node has taken off an invoice: what is gone, and else a refund of a card payment. Pure. */
-function shrink(
-  book: Book,
+/**
+ * Takes back `amount` from an invoice's allocations, because a node of an earlier release has reduced the invoice's
+ * `paid`. Reversed items go first, and then card payments, which may have been refunded. Pure.
+ */
+function reduceAllocations(
+  book: AccountBook,
   invoiceId: string,
   amount: number,
-  gone: ReadonlySet<string>,
+  reversedItemIds: ReadonlySet<string>,
 ): void {
   const rank = ({ itemId }: AllocationDoc): number =>
-    gone.has(itemId) ? 0 : book.items.get(itemId).way === "card" ? 1 : 2;
-  let left = amount;
+    reversedItemIds.has(itemId) ? 0 : book.items.get(itemId).way === "card" ? 1 : 2;
+  let remaining = amount;
   for (const { _id, itemId } of book
     .allocationsOf(invoiceId)
     .sort((a, b) => rank(a) - rank(b)))
-    left -= book.takeBack(itemId, book.undo(_id, left));
+    remaining -= book.takeBack(itemId, book.undo(_id, remaining));
 }
 
-/** Makes the allocations of an invoice add up to what it says was paid. What was paid too much becomes credit. Pure. */
-function fill(
-  book: Book,
+/** Makes the allocations of an invoice add up to its field `paid`. An overpayment becomes credit. Pure. */
+function syncAllocations(
+  book: AccountBook,
   invoice: InvoiceDoc,
-  sources: readonly Source[],
-  gone: ReadonlySet<string>,
+  sources: readonly PaymentSource[],
+  reversedItemIds: ReadonlySet<string>,
 ): void {
   const { _id, buildingId, currency, accountId = "", paid, allocated = 0 } = invoice;
   book.invoices.put({ ...invoice, paid: allocated, allocated });
-  if (paid < allocated) shrink(book, _id, allocated - paid, gone);
-  let missing = Math.max(0, paid - allocated);
-  for (const { _id: id, amount, day, way = null, ...more } of sources) {
-    const { note = null, iban = null, isManual = false } = more;
-    const { paymentId = null, transferId = null } = more;
-    const about = { buildingId, accountId, currency, amount, day, way, note, iban };
+  if (paid < allocated) reduceAllocations(book, _id, allocated - paid, reversedItemIds);
+  let unallocatedAmount = Math.max(0, paid - allocated);
+  for (const { _id: id, amount, day, way = null, ...details } of sources) {
+    const { note = null, iban = null, isManual = false } = details;
+    const { paymentId = null, transferId = null } = details;
+    const fields = { buildingId, accountId, currency, amount, day, way, note, iban };
     const item = newItem(
-      { _id: id, ...about, isManual, paymentId, transferId },
+      { _id: id, ...fields, isManual, paymentId, transferId },
       book.now,
     );
-    // A refund whose credit note is still to come is in `paid`.
-    const open = Math.min(amount, missing);
+    // The part of the payment that `paid` doesn't include counts as taken back. A refund stays included in `paid` until
+    // its credit note is issued.
+    const open = Math.min(amount, unallocatedAmount);
     book.add({ ...item, open, takenBack: amount - open }, [_id]);
-    missing -= open;
+    unallocatedAmount -= open;
     const account = book.accounts.get(accountId);
     if (iban)
       book.accounts.put(
-        changed(account, { ibans: union(account.ibans, [iban]) }, book.now),
+        withAccountChanges(account, { ibans: union(account.ibans, [iban]) }, book.now),
       );
   }
   book.trim(_id);
-  // The invoice itself changes only if money has become credit.
-  const kept = book.invoices.get(_id).paid;
-  const after = kept === paid ? invoice : receive(invoice, kept - paid, book.now);
-  book.invoices.put({ ...after, allocated: kept });
+  // The invoice's amounts and status change only if its allocations now differ from `paid`, as when an overpayment has
+  // become credit.
+  const allocatedAmount = book.invoices.get(_id).paid;
+  const updatedInvoice =
+    allocatedAmount === paid
+      ? invoice
+      : applyPayment(invoice, allocatedAmount - paid, book.now);
+  book.invoices.put({ ...updatedInvoice, allocated: allocatedAmount });
 }
 
-/** @param ids of invoices of one building */
-async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
-  const book = new Book(tx.now);
-  for (let wanted = [...ids]; wanted.length > 0; ) {
-    const found = await loadInto(tx, invoices, book.invoices, { _id: { $in: wanted } });
-    wanted = found.flatMap((one) => (one.accountId ? [] : (parentOf(one) ?? [])));
+/** Migrates the given invoices, which must belong to one building. */
+async function migrateInvoices(tx: Writer, ids: readonly string[]): Promise<void> {
+  const book = new AccountBook(tx.now);
+  for (let idsToLoad = [...ids]; idsToLoad.length > 0; ) {
+    const loadedInvoices = await loadInto(tx, invoices, book.invoices, {
+      _id: { $in: idsToLoad },
+    });
+    idsToLoad = loadedInvoices.flatMap((invoice) =>
+      invoice.accountId ? [] : (getParentInvoiceId(invoice) ?? []),
+    );
   }
-  const old = book.invoices.all
+  const outdatedInvoices = book.invoices.all
     .filter(isOutdated)
     .sort((a, b) => (a._id < b._id ? -1 : 1));
-  const [first] = old;
-  if (!first) return;
-  const settings = await settingsOf(tx).findOne({ _id: first.buildingId });
-  await place(tx, book, old);
-  const sources = await sourcesOf(tx, old, settings?.house.timeZone ?? "UTC");
-  const allocated = old.flatMap((one) => (one.allocated ? one._id : []));
-  await loadAllocations(tx, book, allocated);
-  const gone = await goneAmong(tx, book.items.all);
-  for (const { _id } of old)
-    fill(book, book.invoices.get(_id), sources.get(_id) ?? [], gone);
+  const [firstInvoice] = outdatedInvoices;
+  if (!firstInvoice) return;
+  const settings = await billingSettings(tx).findOne({ _id: firstInvoice.buildingId });
+  await assignAccounts(tx, book, outdatedInvoices);
+  const sources = await loadPaymentSources(
+    tx,
+    outdatedInvoices,
+    settings?.house.timeZone ?? "UTC",
+  );
+  const allocatedInvoiceIds = outdatedInvoices.flatMap((invoice) =>
+    invoice.allocated ? invoice._id : [],
+  );
+  await loadAllocations(tx, book, allocatedInvoiceIds);
+  const reversedItemIds = await findReversedItemIds(tx, book.items.all);
+  for (const { _id } of outdatedInvoices)
+    syncAllocations(
+      book,
+      book.invoices.get(_id),
+      sources.get(_id) ?? [],
+      reversedItemIds,
+    );
   await saveBook(tx, book);
-  await invoices(tx).bulkWrite(book.invoices.changed.map(replacing));
+  await invoices(tx).bulkWrite(book.invoices.changed.map(toReplaceOperation));
 }
 
-/** For code that may meet an invoice of an old node before the migration has. @returns the invoices, up to date */
-export async function upToDate(
+/**
+ * Returns the invoices, after migrating those that need it. Call it before changing their payments, because the
+ * background migration may not have reached them yet.
+ */
+export async function ensureMigrated(
   tx: Writer,
-  some: readonly InvoiceDoc[],
+  storedInvoices: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  const old = some.filter(isOutdated);
-  if (old.length === 0) return [...some];
-  await adopt(
+  const outdatedInvoices = storedInvoices.filter(isOutdated);
+  if (outdatedInvoices.length === 0) return [...storedInvoices];
+  await migrateInvoices(
     tx,
-    old.map(({ _id }) => _id),
+    outdatedInvoices.map(({ _id }) => _id),
   );
-  const _id = { $in: some.map((one) => one._id) };
+  const _id = { $in: storedInvoices.map((invoice) => invoice._id) };
   return invoices(tx).find({ _id }).toArray();
 }
 
 export const openAccounts: Migration = (db, logger) =>
   upgradeDocuments(
-    invoices(db).find(OUTDATED, {
+    invoices(db).find(OUTDATED_FILTER, {
       projection: { buildingId: 1 },
       sort: { _id: 1 },
       ...WITHOUT_DEADLINE,
     }),
     async (batch) => {
-      for (const some of Map.groupBy(batch, ({ buildingId }) => buildingId).values())
+      for (const buildingInvoices of Map.groupBy(
+        batch,
+        ({ buildingId }) => buildingId,
+      ).values())
         await inTransaction(db, (tx) =>
-          adopt(
+          migrateInvoices(
             tx,
-            some.map(({ _id }) => _id),
+            buildingInvoices.map(({ _id }) => _id),
           ),
         );
     },

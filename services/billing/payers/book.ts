@@ -1,94 +1,107 @@
 /**
- * The invoices, items and allocations of some accounts in memory, and the only code that moves money between them. It
- * knows only what was loaded into it (load.ts), and remembers what has changed, so that any number of payments cost the
- * same few commands. Pure.
+ * The "book" is an in-memory unit of work for some payer accounts: their invoices, their other items such as receipts,
+ * and the allocations that say which money pays which debt. Only this code moves money between them. The book knows
+ * only what was loaded into it, and tracks its changes, so that any number of payments can be saved with a few database
+ * commands. Pure.
  */
 import { newId } from "#backbone/basics";
 import { revise } from "#shared/revise";
 import {
-  credit,
+  applyCredit,
+  applyPayment,
+  computeOutstanding,
   findOwedSince,
   type InvoiceDoc,
-  receive,
-  restOf,
 } from "../invoices/model.ts";
 import type { AccountDoc } from "./account.ts";
-import { type AllocationDoc, type ItemDoc, netOf } from "./item.ts";
+import { type AllocationDoc, getNetAmount, type ItemDoc } from "./item.ts";
 
-/** Documents by id. What was changed is never replaced by what is loaded. */
-export class Shelf<D extends { _id: string }> {
-  readonly #all = new Map<string, D>();
-  readonly #changed = new Set<string>();
+/**
+ * Holds documents by id, and tracks which of them have changed. Loading never overwrites a document that is already
+ * present.
+ */
+export class DocumentCache<D extends { _id: string }> {
+  readonly #docs = new Map<string, D>();
+  readonly #changedIds = new Set<string>();
 
   load(docs: readonly D[]): void {
-    for (const doc of docs) if (!this.#all.has(doc._id)) this.#all.set(doc._id, doc);
+    for (const doc of docs) if (!this.#docs.has(doc._id)) this.#docs.set(doc._id, doc);
   }
   put(doc: D): D {
-    this.#all.set(doc._id, doc);
-    this.#changed.add(doc._id);
+    this.#docs.set(doc._id, doc);
+    this.#changedIds.add(doc._id);
     return doc;
   }
   find(id: string): D | undefined {
-    return this.#all.get(id);
+    return this.#docs.get(id);
   }
-  /** @throws Error if it was not loaded, which is a programming error */
+  /**
+   * Returns a loaded document.
+   * @throws Error if the document was not loaded, which is a programming error
+   */
   get(id: string): D {
-    const doc = this.#all.get(id);
+    const doc = this.#docs.get(id);
     if (!doc) throw new Error(`${id} was not loaded.`);
     return doc;
   }
   get all(): D[] {
-    return [...this.#all.values()];
+    return [...this.#docs.values()];
   }
   get changed(): D[] {
-    return [...this.#changed].map((id) => this.get(id));
+    return [...this.#changedIds].map((id) => this.get(id));
   }
 }
 
-/** An invoice, or an item that is a debt. */
+/** Something that a payer owes: an invoice, or an account item such as an opening balance. */
 export interface Debt {
   target: AllocationDoc["target"];
   accountId: string | undefined;
   currency: string;
   open: number;
-  /** Sorts the oldest first. */
+  /** A key that sorts older debts first. */
   age: string;
 }
 
-const debtOfInvoice = (invoice: InvoiceDoc): Debt => ({
+const invoiceToDebt = (invoice: InvoiceDoc): Debt => ({
   target: { type: "invoice", id: invoice._id },
   accountId: invoice.accountId,
   currency: invoice.currency,
-  open: invoice.kind === "invoice" && invoice.number !== null ? restOf(invoice) : 0,
+  open:
+    invoice.kind === "invoice" && invoice.number !== null
+      ? computeOutstanding(invoice)
+      : 0,
   age: `${findOwedSince(invoice)?.toISOString()} ${invoice._id}`,
 });
 
-const ageOf = ({ day, _id }: ItemDoc): string => `${day} ${_id}`;
-const byAge = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const toAgeKey = ({ day, _id }: ItemDoc): string => `${day} ${_id}`;
+const compareKeys = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-const debtOfItem = (item: ItemDoc): Debt => ({
+const itemToDebt = (item: ItemDoc): Debt => ({
   target: { type: "item", id: item._id },
   accountId: item.accountId,
   currency: item.currency,
   open: item.side === "debt" ? item.open : 0,
-  age: ageOf(item),
+  age: toAgeKey(item),
 });
 
 const AUTOMATIC = { isAutomatic: true };
 
-export class Book {
-  readonly accounts = new Shelf<AccountDoc>();
-  readonly invoices = new Shelf<InvoiceDoc>();
-  readonly items = new Shelf<ItemDoc>();
-  /** One with the amount 0 is deleted when the book is saved. */
-  readonly allocations = new Shelf<AllocationDoc>();
+export class AccountBook {
+  readonly accounts = new DocumentCache<AccountDoc>();
+  readonly invoices = new DocumentCache<InvoiceDoc>();
+  readonly items = new DocumentCache<ItemDoc>();
+  /** The allocations of money to debts. An allocation whose amount is 0 is deleted when the book is saved. */
+  readonly allocations = new DocumentCache<AllocationDoc>();
   readonly now: Date;
   /** The ids of the items that were added, taken back or restored. */
   readonly moved = new Set<string>();
-  /** The ids of the debts that cancelled receipts had paid. */
+  /** The ids of the debts that had been paid by items that are now cancelled. */
   readonly reopened = new Set<string>();
-  /** Items, invoices and debts that have become open, and that `settle` offers to each other. */
-  readonly #fresh = new Set<string>();
+  /**
+   * The ids of the credit items and debts that have newly become open. `settle` allocates only where one side is in
+   * this set.
+   */
+  readonly #unsettledIds = new Set<string>();
 
   constructor(now: Date) {
     this.now = now;
@@ -96,24 +109,27 @@ export class Book {
 
   debt(id: string): Debt {
     const invoice = this.invoices.find(id);
-    return invoice ? debtOfInvoice(invoice) : debtOfItem(this.items.get(id));
+    return invoice ? invoiceToDebt(invoice) : itemToDebt(this.items.get(id));
   }
 
-  /** The open ones, oldest first. */
+  /** Returns the loaded debts that are not fully paid, oldest first. */
   debts(): Debt[] {
-    return [...this.invoices.all.map(debtOfInvoice), ...this.items.all.map(debtOfItem)]
+    return [...this.invoices.all.map(invoiceToDebt), ...this.items.all.map(itemToDebt)]
       .filter(({ open }) => open > 0)
-      .sort((a, b) => byAge(a.age, b.age));
+      .sort((a, b) => compareKeys(a.age, b.age));
   }
 
-  /** The items with credit left, oldest first. */
+  /** Returns the loaded items that have credit left, oldest first. */
   credits(): ItemDoc[] {
     return this.items.all
       .filter(({ side, open }) => side === "credit" && open > 0)
-      .sort((a, b) => byAge(ageOf(a), ageOf(b)));
+      .sort((a, b) => compareKeys(toAgeKey(a), toAgeKey(b)));
   }
 
-  /** Adds a receipt or a debt. @param invoiceIds what a receipt pays before anything else */
+  /**
+   * Adds a receipt or a debt.
+   * @param invoiceIds the invoices that a receipt pays before any other debt
+   */
   add(item: ItemDoc, invoiceIds: readonly string[] = []): void {
     this.items.put(item);
     this.moved.add(item._id);
@@ -121,144 +137,182 @@ export class Book {
     for (const id of invoiceIds) this.allocate(item._id, id);
   }
 
-  /** Lets `settle` use an item's credit, or pay an invoice or debt. */
+  /** Marks a credit item or a debt as newly open, so that the next call of `settle` tries to allocate it. */
   offer(id: string): void {
-    this.#fresh.add(id);
+    this.#unsettledIds.add(id);
   }
 
-  /** Applies as much as both have open, within one account and currency. @returns the amount */
+  /**
+   * Pays as much of a debt as possible from an item's credit, up to `maxAmount`. Both must have the same account and
+   * currency.
+   * @returns the allocated amount
+   */
   allocate(
     itemId: string,
     debtId: string,
-    most = Number.POSITIVE_INFINITY,
-    how: Pick<AllocationDoc, "isAutomatic"> = {},
+    maxAmount = Number.POSITIVE_INFINITY,
+    options: Pick<AllocationDoc, "isAutomatic"> = {},
   ): number {
     const { side, open, accountId, currency } = this.items.get(itemId);
     const debt = this.debt(debtId);
-    const amount = Math.min(most, open, debt.open);
-    const fits = debt.accountId === accountId && debt.currency === currency;
-    if (side !== "credit" || !fits || amount <= 0) return 0;
-    const stamp = { version: 1, createdAt: this.now, updatedAt: this.now };
-    const about = { accountId, itemId, target: debt.target, amount, currency };
-    this.#move(
-      this.allocations.put({ _id: newId(), ...about, ...how, ...stamp }),
+    const amount = Math.min(maxAmount, open, debt.open);
+    const isSameAccount = debt.accountId === accountId && debt.currency === currency;
+    if (side !== "credit" || !isSameAccount || amount <= 0) return 0;
+    const metadata = { version: 1, createdAt: this.now, updatedAt: this.now };
+    const fields = { accountId, itemId, target: debt.target, amount, currency };
+    this.#applyAllocation(
+      this.allocations.put({ _id: newId(), ...fields, ...options, ...metadata }),
       amount,
     );
     return amount;
   }
 
-  /** Opens both sides again, and offers neither: somebody who undoes an allocation does not want it back at once. */
-  undo(allocationId: string, most = Number.POSITIVE_INFINITY): number {
-    const before = this.allocations.get(allocationId);
-    const amount = Math.min(most, before.amount);
+  /**
+   * Undoes an allocation, or a part of it, and returns the amount. The credit and the debt are not marked for
+   * settlement, because `settle` would then allocate them to each other again.
+   */
+  undo(allocationId: string, maxAmount = Number.POSITIVE_INFINITY): number {
+    const allocation = this.allocations.get(allocationId);
+    const amount = Math.min(maxAmount, allocation.amount);
     if (amount <= 0) return 0;
-    this.allocations.put({ ...this.#next(before), amount: before.amount - amount });
-    this.#move(before, -amount);
+    this.allocations.put({
+      ...this.#withNextVersion(allocation),
+      amount: allocation.amount - amount,
+    });
+    this.#applyAllocation(allocation, -amount);
     return amount;
   }
 
   /**
-   * Takes back an item, or a part: first what is open of it, then its allocations, the newest first. Needs those loaded.
-   * @param lastId the invoice that is reopened last
-   * @returns how much was taken, which is never more than is left of the item
+   * Takes back an item or a part of it, as for a refund. The unallocated part goes first, and then the item's
+   * allocations, newest first. These allocations must be loaded.
+   * @param lastInvoiceId an invoice whose allocation is undone only after all others
+   * @returns the amount that was taken back, which is at most what is left of the item
    */
-  takeBack(itemId: string, most = Number.POSITIVE_INFINITY, lastId?: string): number {
-    const amount = Math.min(most, netOf(this.items.get(itemId)));
+  takeBack(
+    itemId: string,
+    maxAmount = Number.POSITIVE_INFINITY,
+    lastInvoiceId?: string,
+  ): number {
+    const amount = Math.min(maxAmount, getNetAmount(this.items.get(itemId)));
     if (amount <= 0) return 0;
-    const isLast = ({ target }: AllocationDoc): number => Number(target.id === lastId);
-    for (const one of this.#sortForUndo(itemId).sort((a, b) => isLast(a) - isLast(b)))
-      if (this.undo(one._id, amount - this.items.get(itemId).open) > 0)
-        this.offer(one.itemId === itemId ? one.target.id : one.itemId);
-    this.#shrink(itemId, amount);
+    const isLast = ({ target }: AllocationDoc): number =>
+      Number(target.id === lastInvoiceId);
+    for (const allocation of this.#sortForUndo(itemId).sort(
+      (a, b) => isLast(a) - isLast(b),
+    ))
+      if (this.undo(allocation._id, amount - this.items.get(itemId).open) > 0)
+        this.offer(
+          allocation.itemId === itemId ? allocation.target.id : allocation.itemId,
+        );
+    this.#addTakenBack(itemId, amount);
     return amount;
   }
 
-  /** Takes back an item that was a mistake, or a part. @returns the amount */
-  cancel(itemId: string, most?: number): number {
+  /**
+   * Takes back an item that was a mistake, or a part of it, and records which debts the item had paid.
+   * @returns the amount that was taken back
+   */
+  cancel(itemId: string, maxAmount?: number): number {
     for (const { target } of this.allocationsOf(itemId)) this.reopened.add(target.id);
-    return this.takeBack(itemId, most);
+    return this.takeBack(itemId, maxAmount);
   }
 
-  /** Moves as much of an automatic allocation as another debt has open. */
+  /** Moves an automatic allocation to another debt, up to that debt's open amount. */
   redirect(allocationId: string, debtId: string): void {
     const amount = this.undo(allocationId, this.debt(debtId).open);
     this.allocate(this.allocations.get(allocationId).itemId, debtId, amount, AUTOMATIC);
   }
 
-  /** The opposite of `takeBack`. @returns how much was given back */
-  restore(itemId: string, most: number): number {
-    const amount = Math.min(most, this.items.get(itemId).takenBack);
+  /**
+   * Restores up to `maxAmount` of what `takeBack` has taken from an item.
+   * @returns the restored amount
+   */
+  restore(itemId: string, maxAmount: number): number {
+    const amount = Math.min(maxAmount, this.items.get(itemId).takenBack);
     if (amount <= 0) return 0;
-    this.#shrink(itemId, -amount);
+    this.#addTakenBack(itemId, -amount);
     this.offer(itemId);
     return amount;
   }
 
-  /** Applies a credit note. Needs the invoice's allocations loaded. @throws NotIssuedError, CreditAboveRestError */
+  /**
+   * Applies a credit note's amount to an invoice. The invoice's allocations must be loaded.
+   * @throws NotIssuedError, CreditAboveRestError
+   */
   credit(invoiceId: string, amount: number): void {
-    this.invoices.put(credit(this.invoices.get(invoiceId), amount, this.now));
+    this.invoices.put(applyCredit(this.invoices.get(invoiceId), amount, this.now));
     this.trim(invoiceId);
   }
 
-  /** Turns what an invoice was paid too much into credit, after giving up what was written off. */
+  /**
+   * Undoes allocations until the invoice is no longer overpaid. Write-offs are undone first, and any money that is
+   * freed becomes credit.
+   */
   trim(invoiceId: string): void {
-    if (restOf(this.invoices.get(invoiceId)) >= 0) return;
+    if (computeOutstanding(this.invoices.get(invoiceId)) >= 0) return;
     for (const { _id, itemId } of this.#sortForUndo(invoiceId))
-      if (this.undo(_id, -restOf(this.invoices.get(invoiceId))) > 0) this.offer(itemId);
+      if (this.undo(_id, -computeOutstanding(this.invoices.get(invoiceId))) > 0)
+        this.offer(itemId);
   }
 
-  /** Those from or to an item or invoice, the newest first. */
+  /** Returns the allocations from or to an item or invoice, newest first. */
   allocationsOf(id: string): AllocationDoc[] {
     return this.allocations.all
       .filter(
         ({ itemId, target, amount }) => amount > 0 && [itemId, target.id].includes(id),
       )
-      .sort((a, b) => byAge(b._id, a._id));
+      .sort((a, b) => compareKeys(b._id, a._id));
   }
 
-  /** The accounts whose open debts, and those whose credit, `settle` needs loaded. */
+  /** Returns the accounts whose open debts, and the accounts whose credit, must be loaded before `settle` is called. */
   needs(): { debts: string[]; credits: string[] } {
-    const accountsOf = (some: readonly { accountId: string | undefined }[]) => [
-      ...new Set(some.flatMap(({ accountId }) => accountId ?? [])),
+    const listAccountIds = (entries: readonly { accountId: string | undefined }[]) => [
+      ...new Set(entries.flatMap(({ accountId }) => accountId ?? [])),
     ];
     return {
-      debts: accountsOf(this.credits().filter(({ _id }) => this.#fresh.has(_id))),
-      credits: accountsOf(
-        this.debts().filter(({ target }) => this.#fresh.has(target.id)),
+      debts: listAccountIds(
+        this.credits().filter(({ _id }) => this.#unsettledIds.has(_id)),
+      ),
+      credits: listAccountIds(
+        this.debts().filter(({ target }) => this.#unsettledIds.has(target.id)),
       ),
     };
   }
 
-  /** New credit pays the oldest debts, and new debts take the oldest credit. */
+  /** Allocates credit automatically: new credit pays the oldest debts, and new debts are paid from the oldest credit. */
   settle(): void {
     const debts = Map.groupBy(this.debts(), ({ accountId }) => accountId);
     for (const { _id, accountId } of this.credits())
       for (const { target } of debts.get(accountId) ?? []) {
         if (this.items.get(_id).open === 0) break;
-        if (this.#fresh.has(_id) || this.#fresh.has(target.id))
+        if (this.#unsettledIds.has(_id) || this.#unsettledIds.has(target.id))
           this.allocate(_id, target.id, Number.POSITIVE_INFINITY, AUTOMATIC);
       }
-    this.#fresh.clear();
+    this.#unsettledIds.clear();
   }
 
   #isWriteOff(itemId: string): boolean {
     return this.items.get(itemId).kind === "write_off";
   }
 
-  /** When a debt shrinks, its write-offs go before any money is freed. */
+  /**
+   * Returns the allocations in the order in which they are undone. Write-offs come first, so that a smaller debt
+   * reduces its write-off before it frees any money.
+   */
   #sortForUndo(id: string): AllocationDoc[] {
     const rank = ({ itemId }: AllocationDoc): number =>
       this.#isWriteOff(itemId) ? 0 : 1;
     return this.allocationsOf(id).sort((a, b) => rank(a) - rank(b));
   }
 
-  #next<D extends { version: number; updatedAt: Date }>(doc: D): D {
+  #withNextVersion<D extends { version: number; updatedAt: Date }>(doc: D): D {
     return revise(doc, this.now);
   }
 
-  #shrink(itemId: string, amount: number): void {
+  #addTakenBack(itemId: string, amount: number): void {
     this.moved.add(itemId);
-    const item = this.#next(this.items.get(itemId));
+    const item = this.#withNextVersion(this.items.get(itemId));
     this.items.put({
       ...item,
       open: item.open - amount,
@@ -266,13 +320,13 @@ export class Book {
     });
   }
 
-  #move({ itemId, target }: AllocationDoc, amount: number): void {
+  #applyAllocation({ itemId, target }: AllocationDoc, amount: number): void {
     for (const id of target.type === "item" ? [itemId, target.id] : [itemId]) {
-      const item = this.#next(this.items.get(id));
+      const item = this.#withNextVersion(this.items.get(id));
       this.items.put({ ...item, open: item.open - amount });
     }
     if (target.type === "item") return;
-    const invoice = receive(this.invoices.get(target.id), amount, this.now);
+    const invoice = applyPayment(this.invoices.get(target.id), amount, this.now);
     this.invoices.put({
       ...invoice,
       allocated: (invoice.allocated ?? 0) + amount,

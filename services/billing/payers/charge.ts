@@ -1,82 +1,98 @@
-/** Puts invoices that are being issued on their payers' accounts. */
+/** Adds invoices to their payers' accounts while the invoices are being issued. */
 
 import type { Tx } from "#backbone";
-import { dayIn } from "../basics/days.ts";
-import { type InvoiceDoc, paymentIdOf } from "../invoices/model.ts";
+import { toLocalDay } from "../basics/days.ts";
+import { getSourcePaymentId, type InvoiceDoc } from "../invoices/model.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { ledgerOf } from "./account.ts";
-import { Book } from "./book.ts";
-import { accountIdsOf } from "./find.ts";
+import { getLedgerId } from "./account.ts";
+import { AccountBook } from "./book.ts";
+import { resolveAccountIds } from "./find.ts";
 import { type NewItem, newItem } from "./item.ts";
 import { loadCredits, saveBook } from "./load.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
-import { standingsOf } from "./standing.ts";
+import { loadAccountTotals } from "./standing.ts";
 
-/** A booking's payment becomes a receipt with its invoice. Until then it is prepaid, and pays nothing else. */
-function addPaid(
-  book: Book,
+/**
+ * Adds the payment for a booking to the payer's account as a receipt that pays the booking's invoice. Before the
+ * invoice exists, the money counts as prepaid and can't pay other debts.
+ */
+function addPrepayment(
+  book: AccountBook,
   invoice: InvoiceDoc,
   item: Pick<NewItem, "_id" | "accountId" | "day">,
 ): void {
   const { _id, buildingId, currency, total: amount } = invoice;
-  const about = { buildingId, currency, amount, paymentId: item._id, ...item };
+  const fields = { buildingId, currency, amount, paymentId: item._id, ...item };
   book.invoices.put({ ...invoice, paid: 0, status: "issued" });
-  book.add(newItem({ way: "card", ...about }, book.now), [_id]);
+  book.add(newItem({ way: "card", ...fields }, book.now), [_id]);
 }
 
 /**
- * Saves the accounts and what their credit pays; the caller saves the invoices.
- * @returns the invoices with their accounts and previous balances, in the same order
+ * Assigns each invoice to its payer account, and pays it from any credit on that account. Saves the accounts and
+ * allocations, but the caller must save the invoices.
+ * @returns the invoices in the same order, with their accounts and previous balances
  */
 export async function chargeAccounts(
   tx: Tx<"billing">,
-  issued: readonly InvoiceDoc[],
+  issuedInvoices: readonly InvoiceDoc[],
   { address, timeZone }: SettingsDoc["house"],
 ): Promise<InvoiceDoc[]> {
-  const book = new Book(tx.now);
-  const own = issued.filter(({ soldBy }) => !soldBy);
-  const accountIds = await accountIdsOf(tx, book, own);
+  const book = new AccountBook(tx.now);
+  const buildingInvoices = issuedInvoices.filter(({ soldBy }) => !soldBy);
+  const accountIds = await resolveAccountIds(tx, book, buildingInvoices);
   const isOwed = (invoice: InvoiceDoc): boolean =>
-    invoice.kind === "invoice" && !paymentIdOf(invoice);
-  const $in = own.filter(isOwed).flatMap(({ _id }) => accountIds.get(_id) ?? []);
-  const standings = $in.length > 0 ? await standingsOf(tx, { accountId: { $in } }) : [];
+    invoice.kind === "invoice" && !getSourcePaymentId(invoice);
+  const $in = buildingInvoices
+    .filter(isOwed)
+    .flatMap(({ _id }) => accountIds.get(_id) ?? []);
+  const accountTotals =
+    $in.length > 0 ? await loadAccountTotals(tx, { accountId: { $in } }) : [];
   const balances = new Map(
-    standings.map((one) => [one.accountId + one.currency, one.open - one.credit]),
+    accountTotals.map((totals) => [
+      totals.accountId + totals.currency,
+      totals.open - totals.credit,
+    ]),
   );
-  const isToFlat = ({ unitId, buyer }: InvoiceDoc): boolean =>
+  const isAddressedToUnit = ({ unitId, buyer }: InvoiceDoc): boolean =>
     unitId !== undefined && buyer.address.startsWith(address);
-  for (const before of own) {
-    const account = book.accounts.get(accountIds.get(before._id) ?? "");
+  for (const original of buildingInvoices) {
+    const account = book.accounts.get(accountIds.get(original._id) ?? "");
     const { _id: accountId, payerId } = account;
     const invoice = book.invoices.put({
-      ...before,
+      ...original,
       accountId,
-      // The draft may be older than the login, or than its deletion.
+      // Uses the account's user id, because the payer may have registered or deleted their user account since the draft
+      // was created.
       payerId,
-      account: ledgerOf(account),
+      account: getLedgerId(account),
       allocated: 0,
       ...(account.hasPostalAddress &&
-        isToFlat(before) && { buyer: { ...before.buyer, address: account.address } }),
+        isAddressedToUnit(original) && {
+          buyer: { ...original.buyer, address: account.address },
+        }),
     });
-    const _id = paymentIdOf(invoice);
-    if (_id) addPaid(book, invoice, { _id, accountId, day: dayIn(tx.now, timeZone) });
+    const _id = getSourcePaymentId(invoice);
+    if (_id)
+      addPrepayment(book, invoice, { _id, accountId, day: toLocalDay(tx.now, timeZone) });
     if (!isOwed(invoice)) continue;
     const previousBalance = balances.get(accountId + invoice.currency) ?? 0;
     balances.set(accountId + invoice.currency, previousBalance + invoice.total);
     book.invoices.put({ ...invoice, previousBalance });
     book.offer(invoice._id);
   }
-  const withCredit = standings.flatMap((one) => (one.credit > 0 ? one.accountId : []));
-  await loadCredits(tx, book, withCredit);
+  const accountIdsWithCredit = accountTotals.flatMap((totals) =>
+    totals.credit > 0 ? totals.accountId : [],
+  );
+  await loadCredits(tx, book, accountIdsWithCredit);
   book.settle();
   await saveBook(tx, book);
-  const day = dayIn(tx.now, timeZone);
+  const day = toLocalDay(tx.now, timeZone);
   await scheduleRevisions(
     tx,
     [...accountIds.values()].map((accountId) => ({ accountId, day })),
   );
-  return issued.map((one) => ({
-    ...(book.invoices.find(one._id) ?? one),
-    version: one.version,
+  return issuedInvoices.map((invoice) => ({
+    ...(book.invoices.find(invoice._id) ?? invoice),
+    version: invoice.version,
   }));
 }

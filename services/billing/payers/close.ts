@@ -1,33 +1,38 @@
-/** Ends the work on a book. */
+/** Completes and saves the changes in an `AccountBook`, the in-memory copy of some payer accounts. */
 
 import type { Tx } from "#backbone";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
-import type { Book } from "./book.ts";
-import { offsetEarlierMoney } from "./earlier-money.ts";
+import type { AccountBook } from "./book.ts";
+import { updateOpeningOffsets } from "./earlier-money.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
 import { reallocate } from "./reallocate.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
-import { followSales } from "./sales.ts";
+import { syncProviderInvoices } from "./sales.ts";
 import { saveSettled } from "./save-settled.ts";
-import { trimWriteOffs } from "./write-off.ts";
+import { reverseUnusedWriteOffs } from "./write-off.ts";
 
-/** Lets new credit and new debts find each other, and saves everything. */
-export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
-  await offsetEarlierMoney(tx, book);
-  await trimWriteOffs(tx, book);
-  const { debts, credits } = book.needs();
-  await loadDebts(tx, book, debts);
-  await loadCredits(tx, book, credits);
+/**
+ * Allocates new credit to open debts and existing credit to new debts, saves all changes, and schedules the follow-up
+ * jobs.
+ */
+export async function commitBook(tx: Tx<"billing">, book: AccountBook): Promise<void> {
+  await updateOpeningOffsets(tx, book);
+  await reverseUnusedWriteOffs(tx, book);
+  const { debts: debtAccountIds, credits: creditAccountIds } = book.needs();
+  await loadDebts(tx, book, debtAccountIds);
+  await loadCredits(tx, book, creditAccountIds);
   book.settle();
   await reallocate(tx, book);
-  await followSales(tx, book);
+  await syncProviderInvoices(tx, book);
   await saveBook(tx, book);
   await saveSettled(tx, ...book.invoices.changed);
-  const moved = [...book.moved].map((id) => book.items.get(id));
+  const movedItems = [...book.moved].map((id) => book.items.get(id));
   await scheduleRevisions(
     tx,
-    moved.filter(({ kind }) => kind !== "write_off"),
+    movedItems.filter(({ kind }) => kind !== "write_off"),
   );
-  const owed = book.items.changed.find(({ side, open }) => side === "debt" && open > 0);
-  if (owed) await scheduleReminders(tx, owed.buildingId);
+  const openDebt = book.items.changed.find(
+    ({ side, open }) => side === "debt" && open > 0,
+  );
+  if (openDebt) await scheduleReminders(tx, openDebt.buildingId);
 }

@@ -14,8 +14,8 @@ import {
   accountFields,
   CheckRecorded,
   ItemSchema,
+  PositiveAmount,
   Separate,
-  Sum,
   WaySchema,
 } from "./schemas.ts";
 
@@ -27,15 +27,20 @@ export const payerSchemas = {
 };
 export const payerConsumes = ["resident.verified"] as const;
 
-const ACCOUNT = "/payer-accounts/{id}";
+const ACCOUNT_PATH = "/payer-accounts/{id}";
 const optionalFields = Type.Partial(Type.Object(accountFields)).properties;
 const note = Type.Optional(Reason);
 const currency = Type.Optional(
   Type.String({ format: "currency", description: "Default: the building's." }),
 );
-const span = { id: Id, from: Type.Optional(Day), to: Type.Optional(Day), currency };
-const adding = (name: string) =>
-  ({ method: "POST", path: `${ACCOUNT}/${name}`, status: 201 }) as const;
+const statementParams = {
+  id: Id,
+  from: Type.Optional(Day),
+  to: Type.Optional(Day),
+  currency,
+};
+const buildCreateRoute = (name: string) =>
+  ({ method: "POST", path: `${ACCOUNT_PATH}/${name}`, status: 201 }) as const;
 
 export const payerActions = {
   listPayerAccounts: action({
@@ -72,14 +77,14 @@ export const payerActions = {
       ...optionalFields,
     },
     result: AccountSchema,
-    rest: creation("/buildings/{id}/payer-accounts", ACCOUNT),
+    rest: creation("/buildings/{id}/payer-accounts", ACCOUNT_PATH),
   }),
   getPayerAccount: action({
     summary: "One payer account with its balance",
     access: "user",
     params: byId,
     result: AccountSchema,
-    rest: { method: "GET", path: ACCOUNT },
+    rest: { method: "GET", path: ACCOUNT_PATH },
   }),
   updatePayerAccount: action({
     summary: "Change a payer's name, addresses or IBANs, or give the account to a login",
@@ -95,35 +100,35 @@ export const payerActions = {
       ),
     },
     result: AccountSchema,
-    rest: { method: "PATCH", path: ACCOUNT },
+    rest: { method: "PATCH", path: ACCOUNT_PATH },
   }),
   mergePayerAccounts: action({
     summary: "Move everything from a second account of the same payer into this one",
     access: "manager",
     params: { id: Id, accountId: described(Id, "The account that ends.") },
     result: AccountSchema,
-    rest: command(`${ACCOUNT}/merge`),
+    rest: command(`${ACCOUNT_PATH}/merge`),
   }),
   getAccountStatement: action({
     summary: "A statement of account between two days, both included",
     access: "user",
-    params: span,
+    params: statementParams,
     result: AccountStatementSchema,
-    rest: { method: "GET", path: `${ACCOUNT}/statement` },
+    rest: { method: "GET", path: `${ACCOUNT_PATH}/statement` },
   }),
   printAccountStatement: action({
     summary: "A statement of account as a PDF",
     access: "user",
-    params: { ...span, language: Type.Optional(LanguageSchema) },
+    params: { ...statementParams, language: Type.Optional(LanguageSchema) },
     result: Type.Unknown(),
-    rest: { method: "GET", path: `${ACCOUNT}/statement.pdf`, download: true },
+    rest: { method: "GET", path: `${ACCOUNT_PATH}/statement.pdf`, download: true },
   }),
   listAccountItems: action({
     summary: "An account's receipts, opening balance, repayments, returns and write-offs",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(ItemSchema),
-    rest: { method: "GET", path: `${ACCOUNT}/items` },
+    rest: { method: "GET", path: `${ACCOUNT_PATH}/items` },
   }),
   createAccountReceipt: action({
     summary:
@@ -133,14 +138,14 @@ export const payerActions = {
       id: Id,
       way: WaySchema,
       day: Day,
-      amount: Sum,
+      amount: PositiveAmount,
       currency,
       note,
       separate: Separate,
       checkRecorded: CheckRecorded,
     },
     result: ItemSchema,
-    rest: adding("receipts"),
+    rest: buildCreateRoute("receipts"),
   }),
   createRepayment: action({
     summary: "Record that credit was paid back. This sends no money",
@@ -149,14 +154,16 @@ export const payerActions = {
       id: Id,
       way: WaySchema,
       day: Day,
-      amount: Type.Optional(described(Sum, "Minor units. Default: all credit.")),
+      amount: Type.Optional(
+        described(PositiveAmount, "Minor units. Default: all credit."),
+      ),
       currency,
       note,
       separate: Separate,
       checkRecorded: CheckRecorded,
     },
     result: ItemSchema,
-    rest: adding("repayments"),
+    rest: buildCreateRoute("repayments"),
   }),
   createOpeningBalance: action({
     summary: "Record a payer's debt or credit from the earlier system. It is not revenue",
@@ -172,7 +179,7 @@ export const payerActions = {
       note,
     },
     result: ItemSchema,
-    rest: adding("opening-balance"),
+    rest: buildCreateRoute("opening-balance"),
   }),
   createWriteOff: action({
     summary:
@@ -184,7 +191,7 @@ export const payerActions = {
       day: Day,
       amount: Type.Optional(
         described(
-          Sum,
+          PositiveAmount,
           "Minor units. Default: all that is open and was charged until that day.",
         ),
       ),
@@ -192,7 +199,7 @@ export const payerActions = {
       reason: Reason,
     },
     result: ItemSchema,
-    rest: adding("write-offs"),
+    rest: buildCreateRoute("write-offs"),
   }),
   reverseAccountItem: action({
     summary:
@@ -212,7 +219,7 @@ export const payerActions = {
       ...pagingParams,
     },
     result: pageOf(AllocationSchema),
-    rest: { method: "GET", path: `${ACCOUNT}/allocations` },
+    rest: { method: "GET", path: `${ACCOUNT_PATH}/allocations` },
   }),
   allocateCredit: action({
     summary: "Apply an account's credit to one invoice, or to its oldest debts",
@@ -221,10 +228,12 @@ export const payerActions = {
       id: Id,
       invoiceId: Type.Optional(Id),
       itemId: Type.Optional(described(Id, "The receipt to use. Default: the oldest.")),
-      amount: Type.Optional(described(Sum, "Minor units. Default: as much as fits.")),
+      amount: Type.Optional(
+        described(PositiveAmount, "Minor units. Default: as much as fits."),
+      ),
     },
     result: Type.Object({ items: Type.Array(AllocationSchema) }),
-    rest: adding("allocations"),
+    rest: buildCreateRoute("allocations"),
   }),
   undoAllocation: action({
     summary: "Undo an allocation: the invoice is open again, and the money is credit",

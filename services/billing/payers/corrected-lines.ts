@@ -1,4 +1,4 @@
-/** Says what the corrections in a statement of account take back, and why. */
+/** Describes the correction lines of a statement of account: which kind of item each line reverses, and why. */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { statements } from "../bank-files/repository.ts";
@@ -17,23 +17,28 @@ export function findCorrectedKind({
     : undefined;
 }
 
-/** @returns the managers' reasons, by the id of the reversed item or the withdrawn transfer */
+/**
+ * Loads the reasons that managers gave for corrections, keyed by the id of the reversed item or of the withdrawn bank
+ * transfer.
+ */
 export async function loadReasons(
   db: Db,
   accountId: string,
 ): Promise<Map<string, string>> {
-  const undone = await items(db)
+  const reversedItems = await items(db)
     .find({ accountId, takenBack: { $gt: 0 } })
     .toArray();
-  const $in = undone.flatMap(({ withdrawn }) => withdrawn?.statementId ?? []);
-  const files = await statements(db)
+  const $in = reversedItems.flatMap(({ withdrawn }) => withdrawn?.statementId ?? []);
+  const bankStatements = await statements(db)
     .find({ _id: { $in } }, { projection: { withdrawal: 1 } })
     .toArray();
-  const byFile = new Map(files.map(({ _id, withdrawal }) => [_id, withdrawal?.reason]));
+  const reasonByStatement = new Map(
+    bankStatements.map(({ _id, withdrawal }) => [_id, withdrawal?.reason]),
+  );
   return new Map(
-    undone.map(({ _id, note, withdrawn }) =>
+    reversedItems.map(({ _id, note, withdrawn }) =>
       withdrawn
-        ? [withdrawn.transferId, byFile.get(withdrawn.statementId) ?? ""]
+        ? [withdrawn.transferId, reasonByStatement.get(withdrawn.statementId) ?? ""]
         : [_id, note ?? ""],
     ),
   );

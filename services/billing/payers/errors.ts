@@ -45,8 +45,8 @@ export const NameMissingError = invalid(
 );
 export const AccountStatementTooLongError = invalid(
   "ACCOUNT_STATEMENT_TOO_LONG",
-  (most: number) =>
-    `There are more than ${most} lines between these days. Ask for a shorter time.`,
+  (maxLines: number) =>
+    `There are more than ${maxLines} lines between these days. Ask for a shorter time.`,
   () => at("/to", "is too long after from"),
 );
 export const NotLinkedError = conflict(

@@ -4,23 +4,26 @@ import { nameKey } from "#shared/text/name-key";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import {
   type AccountDoc,
-  accountAmong,
-  changed,
-  learned,
+  collectPayerDetails,
+  matchAccount,
   newAccount,
   type Payer,
+  withAccountChanges,
 } from "./account.ts";
-import type { Book } from "./book.ts";
+import type { AccountBook } from "./book.ts";
 import { loadAccounts, loadInto } from "./load.ts";
 import { accounts, type Writer } from "./repository.ts";
 
-/** A draft for somebody without a login has the flat, or itself, in place of a ledger account. */
-export const isByName = ({ _id, payerId, account, unitId }: InvoiceDoc): boolean =>
+/**
+ * Returns whether a draft's payer is known only by name. Such a draft has the unit's id or its own id in `account`,
+ * instead of a user's id.
+ */
+export const isChargedByName = ({ _id, payerId, account, unitId }: InvoiceDoc): boolean =>
   payerId === null && (account === unitId || account === _id);
 
-const payerOf = (invoice: InvoiceDoc): Payer => ({
+const toPayer = (invoice: InvoiceDoc): Payer => ({
   payerId: invoice.payerId,
-  ledger: isByName(invoice) ? null : (invoice.payerId ?? invoice.account),
+  ledger: isChargedByName(invoice) ? null : (invoice.payerId ?? invoice.account),
   recordId: invoice.recordId,
   accountId: invoice.accountId,
   name: invoice.buyer.name,
@@ -31,7 +34,7 @@ const payerOf = (invoice: InvoiceDoc): Payer => ({
 
 export async function loadPayers(
   tx: Writer,
-  book: Book,
+  book: AccountBook,
   buildingId: string,
   payers: readonly Payer[],
 ): Promise<void> {
@@ -51,41 +54,68 @@ export async function loadPayers(
   });
 }
 
-/** Needs `loadPayers`. Pure. @param isNewest whether the account takes over the payer's name and address */
-export function accountOf(
-  book: Book,
+/**
+ * Returns the payer's account from the in-memory book, and opens one if there is none. Call `loadPayers` first. Pure.
+ * @param isNewest whether the account takes over the payer's name and address
+ */
+export function findOrOpenAccount(
+  book: AccountBook,
   buildingId: string,
   payer: Payer,
   isNewest = false,
 ): AccountDoc {
-  const known = book.accounts.all.filter((one) => one.buildingId === buildingId);
-  const before =
-    accountAmong(known, payer) ?? newAccount(newId(), buildingId, payer, book.now);
-  const { name, address } = isNewest && !before.isEdited ? payer : before;
-  const after = changed(before, { ...learned(before, payer), name, address }, book.now);
-  return after === before ? before : book.accounts.put(after);
+  const buildingAccounts = book.accounts.all.filter(
+    (account) => account.buildingId === buildingId,
+  );
+  const account =
+    matchAccount(buildingAccounts, payer) ??
+    newAccount(newId(), buildingId, payer, book.now);
+  const { name, address } = isNewest && !account.isEdited ? payer : account;
+  const updatedAccount = withAccountChanges(
+    account,
+    { ...collectPayerDetails(account, payer), name, address },
+    book.now,
+  );
+  return updatedAccount === account ? account : book.accounts.put(updatedAccount);
 }
 
-/** @param invoices of one building @returns the id of the account of each, by the invoice's id */
-export async function accountIdsOf(
+/**
+ * Finds or opens the payer account for each invoice.
+ * @param invoices must belong to one building
+ * @returns the account ids by invoice id
+ */
+export async function resolveAccountIds(
   tx: Writer,
-  book: Book,
+  book: AccountBook,
   invoices: readonly InvoiceDoc[],
 ): Promise<Map<string, string>> {
-  // An account learns the record and the name under which it is charged.
-  const findNamed = ({ accountId, recordId }: InvoiceDoc) =>
+  // An invoice with a `recordId` goes through the full lookup even if it names its account, so that the account stores
+  // that id and the payer's name.
+  const getFixedAccountId = ({ accountId, recordId }: InvoiceDoc) =>
     recordId ? undefined : accountId;
-  const unknown = invoices.filter((one) => findNamed(one) === undefined);
+  const unassignedInvoices = invoices.filter(
+    (invoice) => getFixedAccountId(invoice) === undefined,
+  );
   await loadAccounts(
     tx,
     book,
-    invoices.flatMap((one) => findNamed(one) ?? []),
+    invoices.flatMap((invoice) => getFixedAccountId(invoice) ?? []),
   );
-  await loadPayers(tx, book, unknown[0]?.buildingId ?? "", unknown.map(payerOf));
-  const idOf = (invoice: InvoiceDoc): string =>
-    findNamed(invoice) ??
-    // The invoice of a booking does not name the flat.
-    accountOf(book, invoice.buildingId, payerOf(invoice), invoice.paymentDays !== null)
-      ._id;
-  return new Map(invoices.map((invoice) => [invoice._id, idOf(invoice)]));
+  await loadPayers(
+    tx,
+    book,
+    unassignedInvoices[0]?.buildingId ?? "",
+    unassignedInvoices.map(toPayer),
+  );
+  const resolveAccountId = (invoice: InvoiceDoc): string =>
+    getFixedAccountId(invoice) ??
+    // An invoice without a payment term, as for a booking, has no unit in its address. So it must not overwrite the
+    // account's name and address.
+    findOrOpenAccount(
+      book,
+      invoice.buildingId,
+      toPayer(invoice),
+      invoice.paymentDays !== null,
+    )._id;
+  return new Map(invoices.map((invoice) => [invoice._id, resolveAccountId(invoice)]));
 }

@@ -1,4 +1,7 @@
-/** What an account holds beside invoices: receipts and other credit, debts that are no invoice, and allocations. Pure. */
+/**
+ * The items of a payer account, which are its lines other than invoices, such as receipts and opening balances. Also
+ * defines allocations, which record which credit pays which debt. Pure.
+ */
 
 import type { Static } from "typebox";
 import { type Actor, isManagerOf } from "#shared/actor";
@@ -6,29 +9,41 @@ import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import { type Account, bank, cash, opening, writtenOff } from "../ledger/accounts.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
-import { type AccountDoc, receivableOf } from "./account.ts";
+import { type AccountDoc, getReceivableAccount } from "./account.ts";
 import { AllocationSchema, ItemSchema } from "./schemas.ts";
 
 type Stored<View> = ResourceDoc & Omit<View, "id" | keyof ResourceDoc>;
 
-/** The item of a card payment, or of a receipt on an invoice, has the id of that. */
+/**
+ * A line on a payer account other than an invoice. An item for a card payment, or for a receipt on an invoice, has the
+ * same id as that payment or receipt.
+ */
 export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
-  /** The payer's bank account, from a statement. */
+  /** The IBAN from which the payer has paid, according to the bank statement. */
   iban: string | null;
-  /** Whether the account has learnt the IBAN from it, knew it already, or the match was not sure. Absent: `first`. */
+  /**
+   * What this transfer says about the payer's IBAN: `first` if it added the IBAN to the account, `further` if it
+   * confirmed a known IBAN, and `none` if the match was uncertain. The default is `first`.
+   */
   ibanProof?: "first" | "further" | "none";
-  /** The day on which the bank has taken it back. */
+  /** The day on which the bank returned the payment. */
   returnedOn?: string;
-  /** The receipt or repayment that it offsets, because that is in the opening balance. */
+  /**
+   * The id of the receipt or repayment that this item cancels out, because the opening balance already includes that
+   * money.
+   */
   offsets?: string;
-  /** The part of a write-off's `takenBack` for which money has turned up. */
+  /** For a write-off: the part of `takenBack` that was reversed because the payer has paid after all. */
   recovered?: number;
-  /** The parts of a write-off's `takenBack` that wait for the replacements of corrected fees, by `toFeeKey`. */
+  /**
+   * For a write-off: the parts of `takenBack` that were reversed because a correction cancelled a fee. They are applied
+   * again to the fee's replacements. The keys come from `toFeeKey`.
+   */
   suspended?: Record<string, number>;
-  /** Of a debt: the number of planned reminders, and when the last reminder was sent. */
+  /** For a debt: the number of scheduled reminders that were sent, and when the last reminder was sent. */
   reminders?: number;
   remindedAt?: Date;
-  /** It came with this transfer, whose statement was withdrawn. */
+  /** Set if the item came from a bank statement that was later withdrawn. It names the transfer and the statement. */
   withdrawn?: { transferId: string; statementId: string };
 }
 export type AllocationDoc = Stored<Static<typeof AllocationSchema>>;
@@ -39,7 +54,7 @@ export type NewItem = Pick<
 > &
   Partial<Omit<ItemDoc, "takenBack" | "open">>;
 
-/** A receipt, unless `kind` and `side` say otherwise. */
+/** Creates an item. It is a receipt, unless `kind` and `side` are given. */
 export const newItem = (item: NewItem, now: Date): ItemDoc => ({
   kind: "receipt",
   side: "credit",
@@ -57,11 +72,12 @@ export const newItem = (item: NewItem, now: Date): ItemDoc => ({
   updatedAt: now,
 });
 
-/** What was not taken back. */
-export const netOf = ({ amount, takenBack }: ItemDoc): number => amount - takenBack;
+/** Returns the item's amount without the part that was refunded, returned or reversed. */
+export const getNetAmount = ({ amount, takenBack }: ItemDoc): number =>
+  amount - takenBack;
 
-/** The amount as a bank statement shows it: above 0 if money came. */
-export const signed = (item: ItemDoc): number =>
+/** Returns the amount with the sign that it has on a bank statement: positive if the building received money. */
+export const toSignedAmount = (item: ItemDoc): number =>
   item.side === "credit" ? item.amount : -item.amount;
 
 function chooseContraAccount({ kind, way, buildingId }: ItemDoc): Account {
@@ -70,20 +86,20 @@ function chooseContraAccount({ kind, way, buildingId }: ItemDoc): Account {
   return (way === "cash" ? cash : bank)(buildingId);
 }
 
-/** The ledger entry of an item that a manager has recorded, or of its reversal. */
-export function entryOfManual(
+/** Returns the ledger entry for an item that a manager has recorded, or for its reversal. */
+export function buildManualEntry(
   item: ItemDoc,
   account: AccountDoc,
   step: "booked" | "reversed",
   subject: Entry["subject"] = { type: "account", id: account._id },
 ): Entry {
   const { _id, kind, buildingId, currency, day } = item;
-  const amount = step === "booked" ? signed(item) : -signed(item);
+  const amount = step === "booked" ? toSignedAmount(item) : -toSignedAmount(item);
   return {
     cause: `${kind}.${step}/${_id}`,
     lines: [
       debit(chooseContraAccount(item), amount),
-      credit(receivableOf(account), amount),
+      credit(getReceivableAccount(account), amount),
     ],
     subject,
     currency,
@@ -94,7 +110,7 @@ export function entryOfManual(
   };
 }
 
-/** A note is for the building's managers, and not for the payer. */
+/** Removes the note unless the actor manages the building, because payers must not see managers' notes. */
 export const hideNote = <D extends Pick<ItemDoc, "buildingId" | "note">>(
   doc: D,
   actor: Actor,

@@ -1,76 +1,97 @@
-/** Fills a book from the database, and writes back what has changed. */
+/** Loads documents into an `AccountBook`, the in-memory copy of some payer accounts, and saves its changes. */
 import type { AnyBulkWriteOperation, Filter } from "mongodb";
 import { newId } from "#backbone/basics";
 import type { DeclaredCollection } from "#shared/mongo/collection";
 import { invoices } from "../invoices/repository.ts";
-import type { Book, Shelf } from "./book.ts";
+import type { AccountBook, DocumentCache } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import {
   accounts,
   allocations,
-  IS_OPEN,
   items,
-  OWED,
+  OPEN_ITEM_FILTER,
+  UNPAID_FILTER,
   type Writer,
 } from "./repository.ts";
 
-/** @returns the matching documents as the book has them */
+/**
+ * Loads the matching documents into the cache, and returns them. A document that is already cached is returned in its
+ * cached version.
+ */
 export async function loadInto<D extends { _id: string }>(
   tx: Writer,
   collection: DeclaredCollection<D>,
-  shelf: Shelf<D>,
+  cache: DocumentCache<D>,
   filter: Filter<D>,
 ): Promise<D[]> {
-  const found = (await collection(tx).find(filter).toArray()) as D[];
-  shelf.load(found);
-  return found.map(({ _id }) => shelf.get(_id));
+  const docs = (await collection(tx).find(filter).toArray()) as D[];
+  cache.load(docs);
+  return docs.map(({ _id }) => cache.get(_id));
 }
 
 async function loadMissing<D extends { _id: string }>(
   tx: Writer,
   collection: DeclaredCollection<D>,
-  shelf: Shelf<D>,
+  cache: DocumentCache<D>,
   ids: readonly string[],
 ): Promise<void> {
-  const missing = [...new Set(ids)].filter((id) => !shelf.find(id));
-  if (missing.length > 0)
-    await loadInto(tx, collection, shelf, { _id: { $in: missing } } as Filter<D>);
+  const missingIds = [...new Set(ids)].filter((id) => !cache.find(id));
+  if (missingIds.length > 0)
+    await loadInto(tx, collection, cache, { _id: { $in: missingIds } } as Filter<D>);
 }
 
-export const loadAccounts = (tx: Writer, book: Book, ids: readonly string[]) =>
+export const loadAccounts = (tx: Writer, book: AccountBook, ids: readonly string[]) =>
   loadMissing(tx, accounts, book.accounts, ids);
 
-export const loadItems = (tx: Writer, book: Book, filter: Filter<ItemDoc>) =>
+export const loadItems = (tx: Writer, book: AccountBook, filter: Filter<ItemDoc>) =>
   loadInto(tx, items, book.items, filter);
 
-export async function loadDebts(tx: Writer, book: Book, accountIds: readonly string[]) {
+export async function loadDebts(
+  tx: Writer,
+  book: AccountBook,
+  accountIds: readonly string[],
+) {
   if (accountIds.length === 0) return;
   const accountId = { $in: [...accountIds] };
-  await loadInto(tx, invoices, book.invoices, { accountId, ...OWED });
-  await loadItems(tx, book, { accountId, side: "debt", ...IS_OPEN });
+  await loadInto(tx, invoices, book.invoices, { accountId, ...UNPAID_FILTER });
+  await loadItems(tx, book, { accountId, side: "debt", ...OPEN_ITEM_FILTER });
 }
 
-export async function loadCredits(tx: Writer, book: Book, accountIds: readonly string[]) {
+export async function loadCredits(
+  tx: Writer,
+  book: AccountBook,
+  accountIds: readonly string[],
+) {
   if (accountIds.length === 0) return;
   const accountId = { $in: [...accountIds] };
-  await loadItems(tx, book, { accountId, side: "credit", ...IS_OPEN });
+  await loadItems(tx, book, { accountId, side: "credit", ...OPEN_ITEM_FILTER });
 }
 
-/** Loads the allocations from or to these items and invoices, with both of their sides. */
-export async function loadAllocations(tx: Writer, book: Book, ids: readonly string[]) {
+/**
+ * Loads the allocations from or to the given items and invoices, together with the credit item and the debt of each
+ * allocation.
+ */
+export async function loadAllocations(
+  tx: Writer,
+  book: AccountBook,
+  ids: readonly string[],
+) {
   if (ids.length === 0) return;
   const $in = [...ids];
-  const found = await loadInto(tx, allocations, book.allocations, {
+  const loadedAllocations = await loadInto(tx, allocations, book.allocations, {
     $or: [{ itemId: { $in } }, { "target.id": { $in } }],
   });
-  const targets = (type: string): string[] =>
-    found.flatMap(({ target }) => (target.type === type ? target.id : []));
-  const payers = found.map(({ itemId }) => itemId);
-  await loadMissing(tx, items, book.items, [...payers, ...targets("item")]);
-  await loadMissing(tx, invoices, book.invoices, targets("invoice"));
+  const listTargetIds = (type: string): string[] =>
+    loadedAllocations.flatMap(({ target }) => (target.type === type ? target.id : []));
+  const creditItemIds = loadedAllocations.map(({ itemId }) => itemId);
+  await loadMissing(tx, items, book.items, [...creditItemIds, ...listTargetIds("item")]);
+  await loadMissing(tx, invoices, book.invoices, listTargetIds("invoice"));
 }
 
-export const replacing = <D extends { _id: string }>({ _id, ...replacement }: D) =>
+export const toReplaceOperation = <D extends { _id: string }>({
+  _id,
+  ...replacement
+}: D) =>
   ({
     replaceOne: { filter: { _id }, replacement, upsert: true },
   }) as unknown as AnyBulkWriteOperation<D>;
@@ -83,33 +104,42 @@ async function write<D extends { _id: string }>(
   if (operations.length > 0) await collection(tx).bulkWrite(operations);
 }
 
-/** Saves all but the invoices, and takes the turn of every account whose money has changed. */
-export async function saveBook(tx: Writer, book: Book): Promise<void> {
-  // No index can keep a payer without a login to one account, because a record, a name or an address may find it.
-  const opened = book.accounts.changed.find(
+/**
+ * Saves the book's accounts, items and allocations, but not its invoices. It also writes a new `turn` to every account
+ * whose money has changed, so that concurrent transactions on that account conflict.
+ */
+export async function saveBook(tx: Writer, book: AccountBook): Promise<void> {
+  // Takes a lock when an account is opened for a payer without a user account, so that two transactions can't both open
+  // one. A unique index can't prevent this, because such a payer is matched by contact entry, name or address.
+  const openedAccount = book.accounts.changed.find(
     ({ _id, ledgers, createdAt }) => createdAt === book.now && ledgers.includes(_id),
   );
-  if (opened) await tx.lock?.(`payer accounts of ${opened.buildingId}`);
+  if (openedAccount) await tx.lock?.(`payer accounts of ${openedAccount.buildingId}`);
   const turn = newId();
-  const touched = [...book.items.changed, ...book.invoices.changed].flatMap(
+  const changedAccountIds = [...book.items.changed, ...book.invoices.changed].flatMap(
     ({ accountId }) => accountId ?? [],
   );
   await write(tx, accounts, [
-    ...book.accounts.changed.map(replacing),
-    ...(touched.length > 0
+    ...book.accounts.changed.map(toReplaceOperation),
+    ...(changedAccountIds.length > 0
       ? [
           {
-            updateMany: { filter: { _id: { $in: touched } }, update: { $set: { turn } } },
+            updateMany: {
+              filter: { _id: { $in: changedAccountIds } },
+              update: { $set: { turn } },
+            },
           },
         ]
       : []),
   ]);
-  await write(tx, items, book.items.changed.map(replacing));
+  await write(tx, items, book.items.changed.map(toReplaceOperation));
   await write(
     tx,
     allocations,
-    book.allocations.changed.map((one) =>
-      one.amount > 0 ? replacing(one) : { deleteOne: { filter: { _id: one._id } } },
+    book.allocations.changed.map((allocation) =>
+      allocation.amount > 0
+        ? toReplaceOperation(allocation)
+        : { deleteOne: { filter: { _id: allocation._id } } },
     ),
   );
 }

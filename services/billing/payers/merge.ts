@@ -1,24 +1,33 @@
-/** Joins accounts with each other and with logins. No posting moves: an account lists its names in the ledger. */
+/**
+ * Merges payer accounts, and links them to users. No ledger posting is changed, because each payer account lists the
+ * ledger ids that belong to it.
+ */
 
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
 import { invoices } from "../invoices/repository.ts";
-import { type AccountDoc, changed, isUnconfirmed, joined, union } from "./account.ts";
-import { Book } from "./book.ts";
-import { closeBook } from "./close.ts";
-import { offsetEarlierMoney } from "./earlier-money.ts";
+import {
+  type AccountDoc,
+  isUnconfirmed,
+  mergeAccountFields,
+  union,
+  withAccountChanges,
+} from "./account.ts";
+import { AccountBook } from "./book.ts";
+import { commitBook } from "./close.ts";
+import { updateOpeningOffsets } from "./earlier-money.ts";
 import { OtherLoginError } from "./errors.ts";
-import { loadCredits, replacing } from "./load.ts";
+import { loadCredits, toReplaceOperation } from "./load.ts";
 import { accounts, allocations, items } from "./repository.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
 
-/** Saves the account, and shows its invoices to its login. */
+/** Saves the account, and copies its `payerId` to its invoices, so that the linked user sees them. */
 export async function saveWithInvoices(
   tx: Tx<"billing">,
   account: AccountDoc,
 ): Promise<AccountDoc> {
   const { _id: accountId, payerId } = account;
-  await accounts(tx).bulkWrite([replacing(account)]);
+  await accounts(tx).bulkWrite([toReplaceOperation(account)]);
   await invoices(tx).updateMany(
     { accountId, payerId: { $ne: payerId } },
     { $set: { payerId, updatedAt: tx.now }, $inc: { version: 1 } },
@@ -26,25 +35,28 @@ export async function saveWithInvoices(
   return account;
 }
 
-/** Moves invoices and items to another account. Allocations and transfers follow their items. @param ids default: all */
+/**
+ * Moves invoices and items to another account. The allocations and bank transfers of the items are updated too.
+ * @param ids the invoices and items to move. By default, all are moved.
+ */
 export async function moveDocuments(
   tx: Tx<"billing">,
   fromId: string,
   toId: string,
   ids?: string[],
 ): Promise<void> {
-  const from = { accountId: fromId, ...(ids && { _id: { $in: ids } }) };
-  const moved = { $set: { accountId: toId, updatedAt: tx.now }, $inc: { version: 1 } };
-  const shown = await items(tx).find(from).toArray();
-  await invoices(tx).updateMany(from, moved);
-  await items(tx).updateMany(from, moved);
+  const sourceFilter = { accountId: fromId, ...(ids && { _id: { $in: ids } }) };
+  const update = { $set: { accountId: toId, updatedAt: tx.now }, $inc: { version: 1 } };
+  const movedItems = await items(tx).find(sourceFilter).toArray();
+  await invoices(tx).updateMany(sourceFilter, update);
+  await items(tx).updateMany(sourceFilter, update);
   await allocations(tx).updateMany(
     { accountId: fromId, ...(ids && { itemId: { $in: ids } }) },
-    moved,
+    update,
   );
   await transfers(tx).updateMany(
     {
-      _id: { $in: shown.flatMap(({ transferId }) => transferId ?? []) },
+      _id: { $in: movedItems.flatMap(({ transferId }) => transferId ?? []) },
       "parts.accountId": fromId,
     },
     { $set: { "parts.$[part].accountId": toId } },
@@ -52,30 +64,39 @@ export async function moveDocuments(
   );
 }
 
-/** @returns `account` with everything of `other`, which no longer exists @throws OtherLoginError */
-export async function merge(
+/**
+ * Moves everything from `mergedAccount` to `account`, and deletes `mergedAccount`.
+ * @returns the updated `account`
+ * @throws OtherLoginError if both accounts belong to users
+ */
+export async function mergeAccounts(
   tx: Tx<"billing">,
   account: AccountDoc,
-  other: AccountDoc,
+  mergedAccount: AccountDoc,
 ): Promise<AccountDoc> {
-  if (account.payerId !== null && other.payerId !== null) throw new OtherLoginError();
-  await accounts(tx).deleteOne({ _id: other._id });
-  await moveDocuments(tx, other._id, account._id);
-  const after = await saveWithInvoices(
+  if (account.payerId !== null && mergedAccount.payerId !== null)
+    throw new OtherLoginError();
+  await accounts(tx).deleteOne({ _id: mergedAccount._id });
+  await moveDocuments(tx, mergedAccount._id, account._id);
+  const updatedAccount = await saveWithInvoices(
     tx,
-    changed(account, joined(account, other), tx.now),
+    withAccountChanges(account, mergeAccountFields(account, mergedAccount), tx.now),
   );
-  const book = new Book(tx.now);
+  const book = new AccountBook(tx.now);
   await loadCredits(tx, book, [account._id]);
   for (const { _id } of book.credits()) book.offer(_id);
-  await offsetEarlierMoney(tx, book, [account._id]);
-  await closeBook(tx, book);
+  await updateOpeningOffsets(tx, book, [account._id]);
+  await commitBook(tx, book);
   await scheduleRevisions(tx, [{ accountId: account._id, day: "1900-01-01" }]);
-  return after;
+  return updatedAccount;
 }
 
-/** Gives an account to a login. If that has one in the building, it is merged into this one. @throws OtherLoginError */
-export async function link(
+/**
+ * Links a payer account to a user. If the user already has another account in the building, that account is merged into
+ * this one.
+ * @throws OtherLoginError if the account belongs to another user
+ */
+export async function linkToUser(
   tx: Tx<"billing">,
   account: AccountDoc,
   userId: string,
@@ -85,11 +106,12 @@ export async function link(
   if (account.payerId !== null && account.payerId !== userId) throw new OtherLoginError();
   const { _id: accountId, buildingId } = account;
   tx.publish("payer_account.linked", { buildingId, accountId, userId, by });
-  const own = await accounts(tx).findOne({ buildingId, ledgers: userId });
-  if (own && own._id !== account._id) return merge(tx, account, own);
+  const userAccount = await accounts(tx).findOne({ buildingId, ledgers: userId });
+  if (userAccount && userAccount._id !== account._id)
+    return mergeAccounts(tx, account, userAccount);
   const ledgers = union(account.ledgers, [userId]);
   return saveWithInvoices(
     tx,
-    changed(account, { payerId: userId, ledgers, isConfirmed: true }, tx.now),
+    withAccountChanges(account, { payerId: userId, ledgers, isConfirmed: true }, tx.now),
   );
 }

@@ -1,14 +1,17 @@
-/** Begins the work on a book. */
+/** Creates an `AccountBook`, the in-memory copy of some payer accounts, for changing the payments of invoices. */
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { upToDate } from "./adopt.ts";
-import { Book } from "./book.ts";
+import { ensureMigrated } from "./adopt.ts";
+import { AccountBook } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";
 import type { Writer } from "./repository.ts";
 
-/** A book with these invoices, their accounts and their allocations. */
-export async function openBook(tx: Writer, stored: readonly InvoiceDoc[]): Promise<Book> {
-  const book = new Book(tx.now);
-  const invoices = await upToDate(tx, stored);
+/** Returns a book that contains the invoices, their payer accounts and their allocations. */
+export async function loadBook(
+  tx: Writer,
+  storedInvoices: readonly InvoiceDoc[],
+): Promise<AccountBook> {
+  const book = new AccountBook(tx.now);
+  const invoices = await ensureMigrated(tx, storedInvoices);
   book.invoices.load(invoices);
   await loadAccounts(
     tx,
@@ -23,10 +26,10 @@ export async function openBook(tx: Writer, stored: readonly InvoiceDoc[]): Promi
   return book;
 }
 
-export async function bookOf(
+export async function loadBookWithInvoice(
   tx: Writer,
-  stored: InvoiceDoc,
-): Promise<{ book: Book; invoice: InvoiceDoc }> {
-  const book = await openBook(tx, [stored]);
-  return { book, invoice: book.invoices.get(stored._id) };
+  storedInvoice: InvoiceDoc,
+): Promise<{ book: AccountBook; invoice: InvoiceDoc }> {
+  const book = await loadBook(tx, [storedInvoice]);
+  return { book, invoice: book.invoices.get(storedInvoice._id) };
 }

@@ -1,15 +1,16 @@
 /**
- * While a mistaken receipt pays a debt, other money goes to later invoices. When the mistake is undone, that money moves
- * to the older debt, unless a payer or a manager has chosen its invoice.
+ * Moves payments back to older debts after a wrong receipt is reversed. For example, a wrong receipt paid January's
+ * invoice, so Ann's real payment went to February's. When the wrong receipt is reversed, her payment moves to January.
+ * An allocation that a payer or a manager has chosen is never moved.
  */
-import type { Book } from "./book.ts";
+import type { AccountBook } from "./book.ts";
 import { loadAllocations, loadInto } from "./load.ts";
 import { allocations, type Writer } from "./repository.ts";
 
-export async function reallocate(tx: Writer, book: Book): Promise<void> {
+export async function reallocate(tx: Writer, book: AccountBook): Promise<void> {
   if (book.reopened.size === 0) return;
   const debts = book.debts().filter(({ target }) => book.reopened.has(target.id));
-  const automatic = await loadInto(tx, allocations, book.allocations, {
+  const automaticAllocations = await loadInto(tx, allocations, book.allocations, {
     accountId: { $in: debts.flatMap(({ accountId }) => accountId ?? []) },
     isAutomatic: true,
     "target.type": "invoice",
@@ -17,13 +18,17 @@ export async function reallocate(tx: Writer, book: Book): Promise<void> {
   await loadAllocations(
     tx,
     book,
-    automatic.map(({ itemId }) => itemId),
+    automaticAllocations.map(({ itemId }) => itemId),
   );
-  const newestFirst = automatic
-    .map((one) => ({ ...one, age: book.debt(one.target.id).age }))
+  const newestFirst = automaticAllocations
+    .map((allocation) => ({ ...allocation, age: book.debt(allocation.target.id).age }))
     .sort((a, b) => (a.age < b.age ? 1 : -1));
-  for (const { accountId, currency, age, target } of debts)
-    for (const one of newestFirst)
-      if (one.accountId === accountId && one.currency === currency && one.age > age)
-        book.redirect(one._id, target.id);
+  for (const { accountId, currency, age: ageKey, target } of debts)
+    for (const allocation of newestFirst)
+      if (
+        allocation.accountId === accountId &&
+        allocation.currency === currency &&
+        allocation.age > ageKey
+      )
+        book.redirect(allocation._id, target.id);
 }

@@ -1,9 +1,12 @@
-/** A payment that a manager has recorded for one invoice. Its money is the account's item with the same id. Pure. */
+/**
+ * A receipt is a payment that a manager has recorded for one invoice. The payer account holds the money as an item with
+ * the same id. Pure.
+ */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
-import { type InvoiceDoc, payableOf } from "../invoices/model.ts";
+import { getPayableAmount, type InvoiceDoc } from "../invoices/model.ts";
 import { ReceiptAboveRestError } from "./errors.ts";
 import { ReceiptSchema, type WaySchema } from "./schemas.ts";
 import type { receiptStates } from "./states.ts";
@@ -11,35 +14,38 @@ import type { receiptStates } from "./states.ts";
 export interface ReceiptDoc extends ResourceDoc {
   invoiceId: string;
   buildingId: string;
-  /** The payer's account in the ledger. */
+  /** The id under which the ledger records the payer's debts. */
   account: string;
   status: StateOf<typeof receiptStates>;
   amount: number;
   currency: string;
   way: Static<typeof WaySchema>;
-  /** A date in the building's time zone. */
+  /** The day of the payment, in the building's time zone. */
   day: string;
   note: string | null;
   recordedBy: string | null;
 }
 
-export type Received = Pick<ReceiptDoc, "way" | "day" | "note"> & {
+export type ReceiptInput = Pick<ReceiptDoc, "way" | "day" | "note"> & {
   /** Defaults to the outstanding amount. */
   amount: number | undefined;
   recordedBy: string;
 };
 
-/** @throws NotIssuedError, NothingToPayError, ReceiptAboveRestError */
+/**
+ * Builds a receipt for an invoice, after checking that it doesn't exceed the outstanding amount.
+ * @throws NotIssuedError, NothingToPayError, ReceiptAboveRestError
+ */
 export function newReceipt(
   id: string,
   invoice: InvoiceDoc,
-  { amount, ...received }: Received,
+  { amount, ...input }: ReceiptInput,
   now: Date,
 ): ReceiptDoc {
   const { _id: invoiceId, buildingId, account, currency } = invoice;
-  const rest = payableOf(invoice);
-  if (amount !== undefined && amount > rest)
-    throw new ReceiptAboveRestError({ amount: rest, currency });
+  const outstanding = getPayableAmount(invoice);
+  if (amount !== undefined && amount > outstanding)
+    throw new ReceiptAboveRestError({ amount: outstanding, currency });
   return {
     _id: id,
     invoiceId,
@@ -47,8 +53,8 @@ export function newReceipt(
     account,
     currency,
     status: "booked",
-    amount: amount ?? rest,
-    ...received,
+    amount: amount ?? outstanding,
+    ...input,
     version: 1,
     createdAt: now,
     updatedAt: now,

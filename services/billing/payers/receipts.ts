@@ -5,14 +5,18 @@ import type { ReceiptDoc } from "./receipt.ts";
 
 export const receipts = declareCollection<ReceiptDoc>("receipts");
 
-export const ensureBookIndexes = async (db: Db): Promise<void> => {
+export const ensureReceiptIndexes = async (db: Db): Promise<void> => {
   await receipts(db).createIndexes([
     { key: { invoiceId: 1, _id: -1 } },
     { key: { recordedBy: 1 }, sparse: true },
   ]);
 };
 
-/** @param ids of items; those that were not recorded for an invoice have no receipt */
+/**
+ * Marks receipts as reversed.
+ * @param ids the ids of account items. An item that was not recorded for one invoice has no receipt, so its id matches
+ * nothing.
+ */
 export const reverseReceipts = (
   tx: Tx<"billing">,
   ids: readonly string[],
@@ -26,7 +30,7 @@ export const reverseReceipts = (
     },
   );
 
-/** For receipts whose return by the bank was a mistake. */
+/** Marks reversed receipts as booked again. It is used when the bank's return of a payment was recorded by mistake. */
 export const restoreReceipts = (tx: Tx<"billing">, ids: readonly string[]) =>
   receipts(tx).updateMany(
     { _id: { $in: [...ids] } },

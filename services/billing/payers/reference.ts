@@ -1,14 +1,18 @@
 /**
- * A creditor reference for a payer's whole account, for debts that have no invoice. It is derived from the end of the
- * account's id. No invoice's reference begins with 0. Pure.
+ * Payment references for a whole payer account, which are used for debts that have no invoice. A reference contains a 0
+ * and the last seven characters of the account's id. It can't be mistaken for an invoice's reference, because those
+ * never have a 0 in that place. Pure.
  */
-import { referenceOf } from "../basics/reference.ts";
+import { buildReference } from "../basics/reference.ts";
 
 export const toAccountReference = (accountId: string): string =>
-  referenceOf(`0${accountId.slice(-7).toUpperCase()}`);
+  buildReference(`0${accountId.slice(-7).toUpperCase()}`);
 
-/** @returns the ends of the ids that some of these references name */
+/**
+ * Returns the last seven characters of the account id for each reference that names a payer account. Other references
+ * are skipped.
+ */
 export const parseAccountReferences = (references: readonly string[]): string[] =>
   references.flatMap(
-    (one) => /^RF\d\d0([\dA-F]{7})$/.exec(one)?.[1]?.toLowerCase() ?? [],
+    (reference) => /^RF\d\d0([\dA-F]{7})$/.exec(reference)?.[1]?.toLowerCase() ?? [],
   );

@@ -14,18 +14,21 @@ export const accounts = declareCollection<AccountDoc>(ACCOUNTS);
 export const items = declareCollection<ItemDoc>(ITEMS);
 export const allocations = declareCollection<AllocationDoc>("allocations");
 
-/** As much of a transaction as a migration has. */
+/**
+ * The part of a transaction that is needed to change payer accounts. Migrations can provide it too, although they have
+ * no full transaction object.
+ */
 export type Writer = Pick<Tx<"billing">, "collection" | "now"> &
   Partial<Pick<Tx<"billing">, "lock">>;
 
 /** Matches invoices with something left to pay. */
-export const OWED = {
+export const UNPAID_FILTER = {
   kind: "invoice",
   status: { $in: ["issued", "partly_paid", "overdue"] },
 } satisfies Filter<InvoiceDoc>;
-export const IS_OPEN = { open: { $gt: 0 } };
+export const OPEN_ITEM_FILTER = { open: { $gt: 0 } };
 
-const whereSet = (field: string) => ({
+const buildPartialIndex = (field: string) => ({
   key: { [field]: 1 },
   partialFilterExpression: { [field]: { $gt: "" } },
 });
@@ -40,16 +43,16 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, _id: -1 } },
       { key: { payerId: 1, _id: -1 } },
       { key: { unitIds: 1 } },
-      whereSet("rejectedIds"),
+      buildPartialIndex("rejectedIds"),
     ]),
     items(db).createIndexes([
       { key: { accountId: 1, _id: -1 } },
       { key: { accountId: 1, kind: 1 } },
-      { key: { accountId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
-      { key: { buildingId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
+      { key: { accountId: 1, side: 1 }, partialFilterExpression: OPEN_ITEM_FILTER },
+      { key: { buildingId: 1, side: 1 }, partialFilterExpression: OPEN_ITEM_FILTER },
       { key: { buildingId: 1, day: 1 }, partialFilterExpression: { isManual: true } },
-      whereSet("transferId"),
-      whereSet("paymentId"),
+      buildPartialIndex("transferId"),
+      buildPartialIndex("paymentId"),
     ]),
     allocations(db).createIndexes([
       { key: { accountId: 1, _id: -1 } },
@@ -59,7 +62,10 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** For the payer and the building's managers. @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads a payer account for its payer or for a manager of its building.
+ * @throws NotFoundError if the account doesn't exist, or the actor may not see it
+ */
 export async function findAccount(db: Db, id: string, actor: Actor): Promise<AccountDoc> {
   const account = await accounts(db).findOne({ _id: id });
   if (
@@ -70,7 +76,11 @@ export async function findAccount(db: Db, id: string, actor: Actor): Promise<Acc
   throw new NotFoundError("The account");
 }
 
-/** @throws NotFoundError unless the actor manages its building, VersionMismatchError */
+/**
+ * Loads a payer account that a manager wants to change, and checks its version against `ifMatch`.
+ * @throws NotFoundError unless the actor manages the account's building
+ * @throws VersionMismatchError
+ */
 export async function findManagedAccount(
   tx: Writer,
   { id, actor, ifMatch }: Omit<ManagedChange, "ifMatch"> & Partial<ManagedChange>,

@@ -1,45 +1,57 @@
-/** Has the reminder fees and write-offs of an account looked at again, after its money has changed. */
+/** Schedules the job that checks an account's reminder fees and write-offs again after its balance has changed. */
 import type { Tx } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
-import { ARE_FEES } from "../invoices/reminder-fee.ts";
+import { REMINDER_FEE_FILTER } from "../invoices/reminder-fee.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { ItemDoc } from "./item.ts";
 import { items } from "./repository.ts";
 
-export const REVISE = "revise-account";
+export const REVISE_KIND = "revise-account";
 
-/** Earlier releases revised no fee, so each of theirs is looked at once. */
-const UNREVISED = { feeOf: { $exists: false }, status: { $ne: "void" } } as const;
+/**
+ * Matches the reminder fees of earlier releases, which have no `feeOf`. Those releases never checked a fee again, so
+ * each such fee is checked once, however old it is.
+ */
+const UNREVISED_FEE_FILTER = {
+  feeOf: { $exists: false },
+  status: { $ne: "void" },
+} as const;
 
-export interface Revising {
+export interface RevisionJobData {
   buildingId: string;
   accountId: string;
 }
 
-/** @param moved the accounts whose balance has changed, and from which day on */
+/**
+ * Schedules a check for each changed account that has write-offs, or reminder fees that the change may affect.
+ * @param changes the accounts whose balance has changed, each with the day from which it has changed
+ */
 export async function scheduleRevisions(
   tx: Tx<"billing">,
-  moved: readonly Pick<ItemDoc, "accountId" | "day">[],
+  changes: readonly Pick<ItemDoc, "accountId" | "day">[],
 ): Promise<void> {
-  const [firstDay] = moved.map(({ day }) => day).sort();
+  const [firstDay] = changes.map(({ day }) => day).sort();
   if (!firstDay) return;
-  const accountId = { $in: [...new Set(moved.map((one) => one.accountId))] };
+  const accountId = { $in: [...new Set(changes.map((change) => change.accountId))] };
   const options = { projection: { buildingId: 1, accountId: 1 } };
-  // A day earlier, for any time zone.
+  // Starts one day earlier, because `firstDay` is a local date and may begin before midnight UTC.
   const issuedAt = { $gte: new Date(Date.parse(firstDay) - DAY_MS) };
   const fees = await invoices(tx)
-    .find({ accountId, ...ARE_FEES, $or: [{ issuedAt }, UNREVISED] }, options)
+    .find(
+      { accountId, ...REMINDER_FEE_FILTER, $or: [{ issuedAt }, UNREVISED_FEE_FILTER] },
+      options,
+    )
     .toArray();
   const writeOffs = await items(tx)
     .find({ accountId, kind: "write_off" }, options)
     .toArray();
-  const found = new Map(
-    [...fees, ...writeOffs].map((one) => [one.accountId ?? "", one.buildingId]),
+  const buildingIdByAccount = new Map(
+    [...fees, ...writeOffs].map((doc) => [doc.accountId ?? "", doc.buildingId]),
   );
-  for (const [key, buildingId] of found)
+  for (const [key, buildingId] of buildingIdByAccount)
     await tx.reschedule({
-      kind: REVISE,
+      kind: REVISE_KIND,
       key,
-      data: { buildingId, accountId: key } satisfies Revising,
+      data: { buildingId, accountId: key } satisfies RevisionJobData,
     });
 }

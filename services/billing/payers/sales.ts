@@ -1,38 +1,55 @@
 /**
- * The invoice of a provider's sale is on no account. If its payment is returned, the debt is an item of the payer's
- * account, and the invoice is open by as much as that item, so that the payer can pay it again.
+ * Handles returned payments for invoices in a service provider's name, which belong to no payer account. If the bank
+ * returns such a payment, the debt becomes an item on the payer's account. The invoice then shows that item's open
+ * amount as unpaid, so that the payer can pay it again.
  */
-import { type InvoiceDoc, paymentIdOf, receive } from "../invoices/model.ts";
+import { applyPayment, getSourcePaymentId, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
-import type { Book } from "./book.ts";
+import type { AccountBook } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import { loadAccounts, loadInto, loadItems } from "./load.ts";
 import { items, type Writer } from "./repository.ts";
 
-const returnsOf = (paymentId: string) => ({ paymentId, kind: "return" as const });
-const openOf = (items: readonly ItemDoc[]): number =>
+const buildReturnsFilter = (paymentId: string) => ({
+  paymentId,
+  kind: "return" as const,
+});
+const sumOpen = (items: readonly ItemDoc[]): number =>
   items.reduce((sum, { open }) => sum + open, 0);
 
-/** What the payer still owes of a payment's returns, apart from reopened invoices of the building. */
-export const stillOwed = async (tx: Writer, paymentId: string): Promise<number> =>
-  openOf(await items(tx).find(returnsOf(paymentId)).toArray());
-
-/** @returns the account that takes money for the invoice, and the debts that it pays; the book has them */
-export async function debtsOf(
+/**
+ * Returns what the payer still owes because a payment was returned. Only items of the kind `return` count, and not the
+ * building's invoices that became unpaid again.
+ */
+export const loadUnpaidReturnAmount = async (
   tx: Writer,
-  book: Book,
+  paymentId: string,
+): Promise<number> =>
+  sumOpen(await items(tx).find(buildReturnsFilter(paymentId)).toArray());
+
+/**
+ * Returns the payer account that receives a payment for the invoice, and the debts that the payment settles. For an
+ * invoice in a service provider's name, these debts are the items for its returned payment, which are loaded into the
+ * book.
+ */
+export async function loadInvoiceDebts(
+  tx: Writer,
+  book: AccountBook,
   invoice: InvoiceDoc,
 ): Promise<{ accountId: string | undefined; debtIds: string[] }> {
-  const paymentId = invoice.soldBy && paymentIdOf(invoice);
+  const paymentId = invoice.soldBy && getSourcePaymentId(invoice);
   if (!paymentId) return { accountId: invoice.accountId, debtIds: [invoice._id] };
-  const returns = await loadItems(tx, book, returnsOf(paymentId));
+  const returns = await loadItems(tx, book, buildReturnsFilter(paymentId));
   const accountIds = returns.map(({ accountId }) => accountId);
   await loadAccounts(tx, book, accountIds);
   return { accountId: accountIds[0], debtIds: returns.map(({ _id }) => _id) };
 }
 
-/** Brings the invoices of sales in line with the returns that have changed in the book. */
-export async function followSales(tx: Writer, book: Book): Promise<void> {
+/**
+ * Updates the paid amount of invoices in a service provider's name after the items for their returned payments have
+ * changed.
+ */
+export async function syncProviderInvoices(tx: Writer, book: AccountBook): Promise<void> {
   const paymentIds = book.items.changed.flatMap(({ kind, paymentId }) =>
     kind === "return" && paymentId ? paymentId : [],
   );
@@ -41,9 +58,10 @@ export async function followSales(tx: Writer, book: Book): Promise<void> {
       source: `payment/${paymentId}`,
     });
     if (!sale?.soldBy) continue;
-    await loadItems(tx, book, returnsOf(paymentId));
-    const open = openOf(book.items.all.filter((one) => one.paymentId === paymentId));
+    await loadItems(tx, book, buildReturnsFilter(paymentId));
+    const open = sumOpen(book.items.all.filter((item) => item.paymentId === paymentId));
     const paid = Math.max(0, sale.total - sale.credited - open);
-    if (paid !== sale.paid) book.invoices.put(receive(sale, paid - sale.paid, book.now));
+    if (paid !== sale.paid)
+      book.invoices.put(applyPayment(sale, paid - sale.paid, book.now));
   }
 }

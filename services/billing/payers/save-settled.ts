@@ -1,46 +1,48 @@
-/** Saves invoices after a payment or credit note, and withdraws card payments that are now outdated. */
+/** Saves invoices after a payment or a credit note, and cancels pending card payments whose amount is now wrong. */
 import type { Tx } from "#backbone";
 import { holdOf } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
 import { withdraw } from "../card-payments/withdraw.ts";
-import { type InvoiceDoc, restOf } from "../invoices/model.ts";
+import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
 import { invoices } from "../invoices/repository.ts";
 
 export async function saveSettled(
   tx: Tx<"billing">,
-  ...settled: readonly InvoiceDoc[]
+  ...changedInvoices: readonly InvoiceDoc[]
 ): Promise<void> {
-  if (settled.length === 0) return;
+  if (changedInvoices.length === 0) return;
   await invoices(tx).bulkWrite(
-    settled.map(({ _id, ...fields }) => ({
+    changedInvoices.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields } },
     })),
   );
-  await withdrawOutdated(tx, settled);
-  // A reopened invoice is overdue without a timer having made it so.
-  const overdue = settled.filter(({ status }) => status === "overdue");
-  for (const id of new Set(overdue.map(({ buildingId }) => buildingId)))
+  await cancelOutdatedPayments(tx, changedInvoices);
+  // An invoice whose payment was reversed can become overdue here, without the job that normally schedules its
+  // reminders. So they are scheduled now.
+  const overdueInvoices = changedInvoices.filter(({ status }) => status === "overdue");
+  for (const id of new Set(overdueInvoices.map(({ buildingId }) => buildingId)))
     await scheduleReminders(tx, id);
 }
 
 /**
- * Withdraws card payments that no longer match the outstanding amount, so that nothing is paid twice. The payer starts
- * a new payment for the rest.
+ * Cancels pending card payments that differ from their invoice's outstanding amount, so that nothing is paid twice. The
+ * payer can then start a new payment for the rest.
  */
-async function withdrawOutdated(
+async function cancelOutdatedPayments(
   tx: Tx<"billing">,
   invoices: readonly InvoiceDoc[],
 ): Promise<void> {
-  const rests = new Map(
+  const outstandingByKey = new Map(
     invoices.map((invoice) => [
       holdOf({ type: "invoice", id: invoice._id }),
-      restOf(invoice),
+      computeOutstanding(invoice),
     ]),
   );
-  const begun = await payments(tx)
-    .find({ holds: { $in: [...rests.keys()] } })
+  const pendingPayments = await payments(tx)
+    .find({ holds: { $in: [...outstandingByKey.keys()] } })
     .toArray();
-  for (const payment of begun)
-    if (rests.get(payment.holds ?? "") !== payment.amount) await withdraw(tx, payment);
+  for (const payment of pendingPayments)
+    if (outstandingByKey.get(payment.holds ?? "") !== payment.amount)
+      await withdraw(tx, payment);
 }

@@ -13,7 +13,7 @@ import {
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { Amount, Currency, Day } from "../basics/schemas.ts";
 
-export const Sum = Type.Integer({
+export const PositiveAmount = Type.Integer({
   minimum: 1,
   maximum: MAX_AMOUNT,
   description: "Minor units.",

@@ -1,4 +1,4 @@
-/** Sums what accounts owe and have as credit. */
+/** Computes the debts, credit and balances of payer accounts. */
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
 import { CHUNK_SIZE } from "#backbone/basics";
@@ -8,16 +8,16 @@ import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { type AccountDoc, isLinked } from "./account.ts";
-import { IS_OPEN, items, OWED } from "./repository.ts";
+import { items, OPEN_ITEM_FILTER, UNPAID_FILTER } from "./repository.ts";
 import { AccountSchema, type BalanceSchema } from "./schemas.ts";
 
-export interface Reading {
+export interface ReadContext {
   db: Db;
   session?: ClientSession;
 }
 
-/** One account in one currency. */
-export interface Standing {
+/** The open debts and the credit of one payer account in one currency. */
+export interface AccountTotals {
   accountId: string;
   currency: string;
   open: number;
@@ -25,98 +25,123 @@ export interface Standing {
   credit: number;
   invoices: number;
   oldestDueAt: Date | null;
-  /** The day of the oldest open debt that is no invoice, where `oldestDueAt` does not include it. */
+  /**
+   * The day of the oldest open debt that is not an invoice, such as an opening balance. `oldestDueAt` doesn't include
+   * such debts yet.
+   */
   oldestDebtOn?: string | null;
   reminders: number;
 }
 
-export const worstFirst = (a: Standing, b: Standing): number =>
+export const compareByOverdue = (a: AccountTotals, b: AccountTotals): number =>
   b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
 
-/** A debt that is no invoice is due on its own day, as in a reminder. */
-export function viewStanding(
-  { oldestDueAt, oldestDebtOn, ...standing }: Standing,
+/**
+ * Returns the totals in the form that the API returns. A debt that is not an invoice counts as due on its own day, so
+ * it can determine `oldestDueAt`.
+ */
+export function viewAccountTotals(
+  { oldestDueAt, oldestDebtOn, ...totals }: AccountTotals,
   timeZone: string,
-): Omit<Standing, "oldestDueAt" | "oldestDebtOn"> & { oldestDueAt: string | null } {
-  const other = oldestDebtOn ? endOfDay(oldestDebtOn, timeZone) : null;
-  const oldest = other && (!oldestDueAt || other < oldestDueAt) ? other : oldestDueAt;
-  return { ...standing, oldestDueAt: oldest?.toISOString() ?? null };
+): Omit<AccountTotals, "oldestDueAt" | "oldestDebtOn"> & { oldestDueAt: string | null } {
+  const itemDueAt = oldestDebtOn ? endOfDay(oldestDebtOn, timeZone) : null;
+  const earliestDueAt =
+    itemDueAt && (!oldestDueAt || itemDueAt < oldestDueAt) ? itemDueAt : oldestDueAt;
+  return { ...totals, oldestDueAt: earliestDueAt?.toISOString() ?? null };
 }
 
-export const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
-const KEY = { accountId: "$accountId", currency: "$currency" };
-const FLAT = { $set: { accountId: "$_id.accountId", currency: "$_id.currency" } };
-const openOn = (side: string) => ({
+export const OUTSTANDING_EXPRESSION = {
+  $subtract: ["$total", { $add: ["$paid", "$credited"] }],
+};
+const GROUP_KEY = { accountId: "$accountId", currency: "$currency" };
+const UNPACK_GROUP_KEY = {
+  $set: { accountId: "$_id.accountId", currency: "$_id.currency" },
+};
+const sumOpenAmounts = (side: string) => ({
   $sum: { $cond: [{ $eq: ["$side", side] }, "$open", 0] },
 });
 
-const OF_INVOICES = {
-  _id: KEY,
-  open: { $sum: REST },
-  overdue: { $sum: { $cond: [{ $eq: ["$status", "overdue"] }, REST, 0] } },
+const INVOICE_TOTALS = {
+  _id: GROUP_KEY,
+  open: { $sum: OUTSTANDING_EXPRESSION },
+  overdue: {
+    $sum: { $cond: [{ $eq: ["$status", "overdue"] }, OUTSTANDING_EXPRESSION, 0] },
+  },
   invoices: { $sum: 1 },
   oldestDueAt: { $min: "$dueAt" },
   reminders: { $max: "$reminders" },
 };
 
-/** Only accounts with something open have one. A debt that is no invoice has no term, so it is overdue at once. */
-export async function standingsOf(
-  { db, session }: Reading,
-  of: { buildingId?: string | { $in: string[] } } | { accountId: { $in: string[] } },
-): Promise<Standing[]> {
+/**
+ * Loads the totals of the matching accounts that have an open debt or credit. A debt that is not an invoice has no
+ * payment term, so it always counts as overdue.
+ */
+export async function loadAccountTotals(
+  { db, session }: ReadContext,
+  filter: { buildingId?: string | { $in: string[] } } | { accountId: { $in: string[] } },
+): Promise<AccountTotals[]> {
   const options = session ? { session } : {};
-  const charged = await invoices(db)
-    .aggregate<Omit<Standing, "credit">>(
+  const invoiceTotals = await invoices(db)
+    .aggregate<Omit<AccountTotals, "credit">>(
       [
-        { $match: { accountId: { $exists: true }, ...of, ...OWED } },
-        { $group: OF_INVOICES },
-        FLAT,
+        { $match: { accountId: { $exists: true }, ...filter, ...UNPAID_FILTER } },
+        { $group: INVOICE_TOTALS },
+        UNPACK_GROUP_KEY,
       ],
       options,
     )
     .toArray();
-  const others = await items(db)
+  const itemTotals = await items(db)
     .aggregate<
-      Pick<Standing, "accountId" | "currency" | "open" | "credit"> & {
+      Pick<AccountTotals, "accountId" | "currency" | "open" | "credit"> & {
         day: string | null;
       }
     >(
       [
-        { $match: { ...of, ...IS_OPEN } },
+        { $match: { ...filter, ...OPEN_ITEM_FILTER } },
         {
           $group: {
-            _id: KEY,
-            open: openOn("debt"),
-            credit: openOn("credit"),
+            _id: GROUP_KEY,
+            open: sumOpenAmounts("debt"),
+            credit: sumOpenAmounts("credit"),
             day: { $min: { $cond: [{ $eq: ["$side", "debt"] }, "$day", null] } },
           },
         },
-        FLAT,
+        UNPACK_GROUP_KEY,
       ],
       options,
     )
     .toArray();
-  const all = new Map<string, Standing>(
-    charged.map((one) => [one.accountId + one.currency, { ...one, credit: 0 }]),
+  const totalsByKey = new Map<string, AccountTotals>(
+    invoiceTotals.map((totals) => [
+      totals.accountId + totals.currency,
+      { ...totals, credit: 0 },
+    ]),
   );
-  for (const { accountId, currency, open, credit, day } of others) {
-    const known = all.get(accountId + currency);
-    all.set(accountId + currency, {
-      ...(known ?? { accountId, currency, invoices: 0, oldestDueAt: null, reminders: 0 }),
-      open: (known?.open ?? 0) + open,
-      overdue: (known?.overdue ?? 0) + open,
+  for (const { accountId, currency, open, credit, day } of itemTotals) {
+    const existingTotals = totalsByKey.get(accountId + currency);
+    totalsByKey.set(accountId + currency, {
+      ...(existingTotals ?? {
+        accountId,
+        currency,
+        invoices: 0,
+        oldestDueAt: null,
+        reminders: 0,
+      }),
+      open: (existingTotals?.open ?? 0) + open,
+      overdue: (existingTotals?.overdue ?? 0) + open,
       credit,
       oldestDebtOn: day,
     });
   }
-  return [...all.values()];
+  return [...totalsByKey.values()];
 }
 
-/** Matches the postings on a payer's `receivable`. */
-export const postingsOf = ({
+/** Returns a filter for the ledger postings that make up a payer account's balance. */
+export const buildPostingsFilter = ({
   buildingId,
   ledgers,
-  earlier,
+  earlier: earlierSubjectIds,
   formerLedgers = [],
   addedPostings = [],
   removedPostings = [],
@@ -124,7 +149,7 @@ export const postingsOf = ({
   $or: [
     { account: { $in: ledgers.map(receivable) }, buildingId },
     {
-      "subject.id": { $in: earlier },
+      "subject.id": { $in: earlierSubjectIds },
       account: { $regex: "^receivable:", $nin: formerLedgers.map(receivable) },
     },
     ...(addedPostings.length > 0 ? [{ _id: { $in: addedPostings } }] : []),
@@ -134,56 +159,66 @@ export const postingsOf = ({
   }),
 });
 
-/** After an upgrade or an undone link, the names in the ledger don't say which postings are an account's. */
-export const hasExceptions = ({
-  earlier,
+/**
+ * Returns whether `ledgers` alone doesn't determine which postings belong to the account. This happens if the account
+ * has invoices from earlier releases, or if a link to a user was undone.
+ */
+export const hasPostingExceptions = ({
+  earlier: earlierSubjectIds,
   addedPostings = [],
   removedPostings = [],
 }: AccountDoc): boolean =>
-  earlier.length + addedPostings.length + removedPostings.length > 0;
+  earlierSubjectIds.length + addedPostings.length + removedPostings.length > 0;
 
-type Posted = Pick<PostingDoc, "_id" | "account" | "currency" | "amount" | "subject"> & {
+type PostingSummary = Pick<
+  PostingDoc,
+  "_id" | "account" | "currency" | "amount" | "subject"
+> & {
   buildingId: string | null;
 };
 
-/** `postingsOf`, for a posting that has been read. */
-function isPostingOf(account: AccountDoc, posting: Posted): boolean {
+/** Returns whether a posting belongs to the account. This is the in-memory equivalent of `buildPostingsFilter`. */
+function belongsToAccount(account: AccountDoc, posting: PostingSummary): boolean {
   const {
     buildingId,
     ledgers,
-    earlier,
+    earlier: earlierSubjectIds,
     formerLedgers = [],
     addedPostings = [],
     removedPostings = [],
   } = account;
-  const isOn = (names: readonly string[]): boolean =>
-    names.map(receivable).includes(posting.account);
+  const isOnLedger = (ledgerIds: readonly string[]): boolean =>
+    ledgerIds.map(receivable).includes(posting.account);
   if (addedPostings.includes(posting._id)) return true;
   if (removedPostings.includes(posting._id)) return false;
   return (
-    (isOn(ledgers) && posting.buildingId === buildingId) ||
-    (earlier.includes(posting.subject.id) &&
+    (isOnLedger(ledgers) && posting.buildingId === buildingId) ||
+    (earlierSubjectIds.includes(posting.subject.id) &&
       posting.account.startsWith("receivable:") &&
-      !isOn(formerLedgers))
+      !isOnLedger(formerLedgers))
   );
 }
 
-/** @returns for each account its postings, or sums of them. It takes at most two queries. */
-async function loadPosted(
-  { db, session }: Reading,
+/**
+ * Loads the amounts that the ledger has posted to the accounts, with at most two queries.
+ * @returns a function that gives an account's postings, or sums of them
+ */
+async function loadPostedAmounts(
+  { db, session }: ReadContext,
   accounts: readonly AccountDoc[],
-): Promise<(account: AccountDoc) => Pick<Posted, "currency" | "amount">[]> {
+): Promise<(account: AccountDoc) => Pick<PostingSummary, "currency" | "amount">[]> {
   const options = session ? { session } : {};
-  const { plain = [], others = [] } = Object.groupBy(accounts, (one) =>
-    hasExceptions(one) ? "others" : "plain",
+  const { plain: simpleAccounts = [], others: complexAccounts = [] } = Object.groupBy(
+    accounts,
+    (account) => (hasPostingExceptions(account) ? "others" : "plain"),
   );
   const $match = {
-    account: { $in: plain.flatMap(({ ledgers }) => ledgers.map(receivable)) },
-    buildingId: { $in: [...new Set(plain.map(({ buildingId }) => buildingId))] },
+    account: { $in: simpleAccounts.flatMap(({ ledgers }) => ledgers.map(receivable)) },
+    buildingId: { $in: [...new Set(simpleAccounts.map(({ buildingId }) => buildingId))] },
   };
   const _id = { account: "$account", buildingId: "$buildingId", currency: "$currency" };
   const sums =
-    plain.length === 0
+    simpleAccounts.length === 0
       ? []
       : await postings(db)
           .aggregate<{ _id: Record<keyof typeof _id, string>; amount: number }>(
@@ -193,18 +228,18 @@ async function loadPosted(
           .toArray();
   const byLedger = Map.groupBy(sums, ({ _id }) => `${_id.buildingId} ${_id.account}`);
   const projection = { account: 1, buildingId: 1, currency: 1, amount: 1, subject: 1 };
-  const single =
-    others.length === 0
+  const individualPostings =
+    complexAccounts.length === 0
       ? []
       : await postings(db)
-          .find<Posted>(
-            { $or: others.map(postingsOf) },
+          .find<PostingSummary>(
+            { $or: complexAccounts.map(buildPostingsFilter) },
             { ...options, projection, batchSize: CHUNK_SIZE },
           )
           .toArray();
   return (account) =>
-    hasExceptions(account)
-      ? single.filter((posting) => isPostingOf(account, posting))
+    hasPostingExceptions(account)
+      ? individualPostings.filter((posting) => belongsToAccount(account, posting))
       : account.ledgers
           .flatMap(
             (ledger) => byLedger.get(`${account.buildingId} ${receivable(ledger)}`) ?? [],
@@ -213,18 +248,18 @@ async function loadPosted(
 }
 
 function listBalances(
-  posted: readonly Pick<Posted, "currency" | "amount">[],
-  standings: readonly Standing[] = [],
+  postedAmounts: readonly Pick<PostingSummary, "currency" | "amount">[],
+  accountTotals: readonly AccountTotals[] = [],
 ): Static<typeof BalanceSchema>[] {
-  return [...Map.groupBy(posted, ({ currency }) => currency)]
+  return [...Map.groupBy(postedAmounts, ({ currency }) => currency)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([currency, own]) => {
-      const balance = own.reduce((sum, { amount }) => sum + amount, 0);
+    .map(([currency, currencyAmounts]) => {
+      const balance = currencyAmounts.reduce((sum, { amount }) => sum + amount, 0);
       const {
         open = 0,
         overdue = 0,
         credit = 0,
-      } = standings.find((one) => one.currency === currency) ?? {};
+      } = accountTotals.find((totals) => totals.currency === currency) ?? {};
       return {
         currency,
         balance,
@@ -245,19 +280,22 @@ const view = viewOf(
 );
 
 export async function viewAccounts(
-  reading: Reading,
+  context: ReadContext,
   accounts: readonly AccountDoc[],
 ): Promise<Static<typeof AccountSchema>[]> {
   const accountId = { $in: accounts.map(({ _id }) => _id) };
-  const standings = Map.groupBy(
-    await standingsOf(reading, { accountId }),
-    (one) => one.accountId,
+  const accountTotals = Map.groupBy(
+    await loadAccountTotals(context, { accountId }),
+    (totals) => totals.accountId,
   );
-  const findPosted = await loadPosted(reading, accounts);
+  const getPostedAmounts = await loadPostedAmounts(context, accounts);
   return accounts.map((account) =>
-    view(account, listBalances(findPosted(account), standings.get(account._id))),
+    view(
+      account,
+      listBalances(getPostedAmounts(account), accountTotals.get(account._id)),
+    ),
   );
 }
 
-export const viewAccount = async (reading: Reading, account: AccountDoc) =>
-  (await viewAccounts(reading, [account]))[0] as Static<typeof AccountSchema>;
+export const viewAccount = async (context: ReadContext, account: AccountDoc) =>
+  (await viewAccounts(context, [account]))[0] as Static<typeof AccountSchema>;

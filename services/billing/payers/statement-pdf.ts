@@ -7,70 +7,74 @@ import type { Language, Seller } from "../invoices/model.ts";
 import type { AccountStatement } from "./statement.ts";
 import { statementWords } from "./statement-words.ts";
 
-export interface Printed {
+export interface StatementPdfInput {
   statement: AccountStatement;
   seller: Seller;
-  /** The building's. */
+  /** The building's address. It is used to separate the unit's name from the rest of the payer's address. */
   houseAddress?: string;
   language: Language;
   today: string;
 }
 
-const WIDTHS = [72, "*", 88, 88];
-const RULE = "#bbbbbb";
+const COLUMN_WIDTHS = [72, "*", 88, 88];
+const LINE_COLOR = "#bbbbbb";
 
-export function renderAccount(printed: Printed): Promise<Buffer> {
-  const { statement, seller, language, today } = printed;
+export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
+  const { statement, seller, language, today } = input;
   const { name, address, currency, from, to, opening, lines, closing } = statement;
   const words = statementWords(language);
-  const day = (text: string): string =>
+  const formatDay = (text: string): string =>
     DateTime.fromISO(text).setLocale(words.locale).toLocaleString(DateTime.DATE_MED);
-  const sum = (amount: number): string =>
+  const formatAmount = (amount: number): string =>
     currency === "" ? "" : sumText(words.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>
     texts.map((text) => ({ text, font: { src: "bold", size: 8 } }));
-  const result = closing > 0 ? words.owed : closing < 0 ? words.credit : words.settled;
+  const balanceLabel =
+    closing > 0 ? words.owed : closing < 0 ? words.credit : words.settled;
   return drawPdf({ title: words.title, language }, (pdf) => {
     pdf.addPage().font("regular").fontSize(9.5);
     pdf.text([seller.name, seller.address, seller.iban].filter(Boolean).join(" · "));
     drawWindow(pdf, seller, [
       name,
-      ...splitAddress(address, printed.houseAddress, language),
+      ...splitAddress(address, input.houseAddress, language),
     ]);
     pdf.font("bold").fontSize(15).text(words.title);
     pdf.font("regular").fontSize(9.5);
-    const end = { to: day(to ?? today) };
+    const end = { to: formatDay(to ?? today) };
     pdf
-      .text(from ? words.span({ from: day(from), ...end }) : words.until(end))
+      .text(from ? words.span({ from: formatDay(from), ...end }) : words.until(end))
       .moveDown(1);
     pdf.fontSize(8).table({
-      columnStyles: WIDTHS.map((width, column) => ({
+      columnStyles: COLUMN_WIDTHS.map((width, column) => ({
         width,
         ...(column > 1 && { align: { x: "right" as const } }),
       })),
       defaultStyle: {
         border: { top: 0, left: 0, right: 0, bottom: 0.5 },
-        borderColor: RULE,
+        borderColor: LINE_COLOR,
         padding: 4,
       },
       data: [
         bold([words.day, words.text, words.amount, words.balance]),
-        ...(from === null ? [] : [[day(from), words.broughtForward, "", sum(opening)]]),
+        ...(from === null
+          ? []
+          : [[formatDay(from), words.broughtForward, "", formatAmount(opening)]]),
         ...lines.map((line) => [
-          day(line.day),
+          formatDay(line.day),
           [
             words.kinds[line.kind],
-            line.movedOn && day(line.movedOn),
+            line.movedOn && formatDay(line.movedOn),
             line.number,
             line.text,
-            line.period && `${day(line.period.from)} – ${day(line.period.to)}`,
+            line.period &&
+              `${formatDay(line.period.from)} – ${formatDay(line.period.to)}`,
           ]
             .filter(Boolean)
             .join(" · "),
-          sum(line.amount),
-          sum(line.balance),
+          formatAmount(line.amount),
+          formatAmount(line.balance),
         ]),
-        bold(["", result, "", sum(Math.abs(closing))]),
+        bold(["", balanceLabel, "", formatAmount(Math.abs(closing))]),
       ],
     });
   });

@@ -1,9 +1,9 @@
-/** A statement of account: the postings on a payer's `receivable`, by their day in the journal. */
+/** Builds a statement of account, which lists the ledger postings of one payer by day, with a running balance. */
 
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { CHUNK_SIZE } from "#backbone/basics";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
@@ -13,15 +13,15 @@ import type { AccountDoc } from "./account.ts";
 import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
 import { AccountStatementTooLongError } from "./errors.ts";
 import type { AccountStatementSchema, LineKindSchema } from "./schemas.ts";
-import { postingsOf } from "./standing.ts";
+import { buildPostingsFilter } from "./standing.ts";
 
 export type AccountStatement = Static<typeof AccountStatementSchema>;
 export type LineKind = Static<typeof LineKindSchema>;
 
 export const MAX_ACCOUNT_LINES = 2_000;
 
-/** By the beginning of a posting's cause. */
-const KINDS: readonly (readonly [string, LineKind])[] = [
+/** Maps the beginning of a posting's `cause` to the kind of its line on the statement. The first match wins. */
+const KIND_BY_CAUSE_PREFIX: readonly (readonly [string, LineKind])[] = [
   ["invoice.", "invoice"],
   ["credit_note.", "credit_note"],
   ["payment.succeeded", "payment"],
@@ -38,62 +38,70 @@ const KINDS: readonly (readonly [string, LineKind])[] = [
   ["job.", "job"],
 ];
 
-/** A cause names its own document; for a payment that is the invoice of its subject. */
-async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
+/**
+ * Returns a function that finds the invoice or credit note for a posting. It looks for the id in the posting's `cause`
+ * first. For a payment, it falls back to the invoice for what was paid (the posting's `subject`).
+ */
+async function loadDocumentLookup(db: Db, postings: readonly PostingDoc[]) {
   const subjectIds = postings.map(({ subject }) => subject.id);
-  const found = await invoices(db)
+  const documents = await invoices(db)
     .find(
       { "subject.id": { $in: subjectIds } },
       { projection: { kind: 1, number: 1, subject: 1, period: 1, lines: { $slice: 1 } } },
     )
     .batchSize(CHUNK_SIZE)
     .toArray();
-  const byId = new Map(found.map((one) => [one._id, one]));
+  const byId = new Map(documents.map((document) => [document._id, document]));
   const bySubject = new Map(
-    found.flatMap((one) =>
-      one.kind === "invoice" ? [[one.subject.id, one] as const] : [],
+    documents.flatMap((document) =>
+      document.kind === "invoice" ? [[document.subject.id, document] as const] : [],
     ),
   );
   return ({ cause, subject }: PostingDoc) =>
     byId.get(parseCause(cause).id) ?? bySubject.get(subject.id);
 }
 
-/** @throws PeriodBackwardsError, AccountStatementTooLongError */
-export async function statementOf(
+/**
+ * Loads the statement of a payer account for a range of days.
+ * @throws PeriodBackwardsError, AccountStatementTooLongError
+ */
+export async function loadAccountStatement(
   db: Db,
   account: AccountDoc,
   settings: SettingsDoc,
-  asked: { from?: string; to?: string; currency?: string; withNotes?: boolean },
+  options: { from?: string; to?: string; currency?: string; withNotes?: boolean },
 ): Promise<AccountStatement> {
-  const { from = null, to = null } = asked;
+  const { from = null, to = null } = options;
   if (from && to && to < from) throw new PeriodBackwardsError();
-  const own = postingsOf(account);
+  const postingsFilter = buildPostingsFilter(account);
   const currency =
-    asked.currency ??
+    options.currency ??
     settings.currency ??
-    (await postings(db).findOne(own))?.currency ??
+    (await postings(db).findOne(postingsFilter))?.currency ??
     "";
-  const within: (PostingDoc & { day: string })[] = [];
+  const postingsInRange: (PostingDoc & { day: string })[] = [];
   let opening = 0;
   for await (const posting of postings(db)
-    .find({ ...own, currency })
+    .find({ ...postingsFilter, currency })
     .batchSize(CHUNK_SIZE)) {
-    const day = posting.day ?? dayIn(posting.at, settings.house.timeZone);
+    const day = posting.day ?? toLocalDay(posting.at, settings.house.timeZone);
     if (from && day < from) opening += posting.amount;
-    else if (!to || day <= to) within.push({ ...posting, day });
-    if (within.length > MAX_ACCOUNT_LINES)
+    else if (!to || day <= to) postingsInRange.push({ ...posting, day });
+    if (postingsInRange.length > MAX_ACCOUNT_LINES)
       throw new AccountStatementTooLongError(MAX_ACCOUNT_LINES);
   }
-  within.sort((a, b) => (a.day + a._id < b.day + b._id ? -1 : 1));
-  const documentOf = await documentsOf(db, within);
-  const reasons = asked.withNotes ? await loadReasons(db, account._id) : undefined;
+  postingsInRange.sort((a, b) => (a.day + a._id < b.day + b._id ? -1 : 1));
+  const findDocument = await loadDocumentLookup(db, postingsInRange);
+  const reasons = options.withNotes ? await loadReasons(db, account._id) : undefined;
   let balance = opening;
-  const lines = within.map((posting) => {
+  const lines = postingsInRange.map((posting) => {
     const { day, movedOn, cause, amount } = posting;
-    const kind = KINDS.find(([start]) => cause.startsWith(start))?.[1] ?? "correction";
+    const kind =
+      KIND_BY_CAUSE_PREFIX.find(([prefix]) => cause.startsWith(prefix))?.[1] ??
+      "correction";
     const corrects = kind === "correction" && findCorrectedKind(posting);
     const note = kind === "correction" && reasons?.get(parseCause(cause).id);
-    const document = documentOf(posting);
+    const document = findDocument(posting);
     balance += amount;
     return {
       day,

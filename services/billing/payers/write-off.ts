@@ -1,144 +1,186 @@
-/** A write-off settles debts as a receipt does. It is no money, so it never becomes credit. */
+/**
+ * Write-offs of debts that will not be paid. A write-off is allocated to debts like a receipt, but it is not money, so
+ * an unused part never becomes credit.
+ */
 
 import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
 import { sumAmounts } from "../bank-files/parsed-statement.ts";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { postEntries, postings } from "../ledger/postings.ts";
-import type { Book, Debt } from "./book.ts";
+import type { AccountBook, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
 import {
   type AllocationDoc,
-  entryOfManual,
+  buildManualEntry,
   type ItemDoc,
   type NewItem,
   newItem,
 } from "./item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 import { allocations, items } from "./repository.ts";
-import { postingsOf } from "./standing.ts";
+import { buildPostingsFilter } from "./standing.ts";
 
-/** The least that the payer has owed at the end of any day since `day`; below 0 for credit. The book has the account, its debts and its credit. */
+/**
+ * Returns the lowest amount that the payer has owed at the end of any day since `day`. It is negative if the payer had
+ * credit. The account, its debts and its credit must be loaded into the book.
+ */
 export async function findLowestDebt(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
 ): Promise<number> {
-  const later = await postings(tx)
+  const laterPostings = await postings(tx)
     .find({
-      ...postingsOf(book.accounts.get(accountId)),
+      ...buildPostingsFilter(book.accounts.get(accountId)),
       currency,
       day: { $gt: day },
-      // What is prepaid for a job pays no debt.
+      // Payments for quotes are left out, because money that is prepaid for a marketplace job pays no debt.
       "subject.type": { $ne: "quote" },
     })
     .toArray();
-  const moves = sumByDay(
-    later.map((one) => ({ ...one, day: one.movedOn ?? one.day ?? day })),
+  const dailySums = sumByDay(
+    laterPostings.map((posting) => ({
+      ...posting,
+      day: posting.movedOn ?? posting.day ?? day,
+    })),
   );
-  const sumOpen = (all: readonly Pick<Debt, "currency" | "open">[]): number =>
-    all.reduce((sum, one) => sum + (one.currency === currency ? one.open : 0), 0);
-  let owed = sumOpen(book.debts()) - sumOpen(book.credits());
-  let lowest = owed;
-  for (const { amount } of moves.filter((one) => one.day > day).reverse()) {
-    owed -= amount;
-    lowest = Math.min(lowest, owed);
+  const sumOpen = (entries: readonly Pick<Debt, "currency" | "open">[]): number =>
+    entries.reduce(
+      (sum, entry) => sum + (entry.currency === currency ? entry.open : 0),
+      0,
+    );
+  let balance = sumOpen(book.debts()) - sumOpen(book.credits());
+  let lowestBalance = balance;
+  for (const { amount } of dailySums.filter((dailySum) => dailySum.day > day).reverse()) {
+    balance -= amount;
+    lowestBalance = Math.min(lowestBalance, balance);
   }
-  return lowest;
+  return lowestBalance;
 }
 
-/** An open debt, and the allocations of money from after a write-off's day, which `open` includes. */
-interface Coverable extends Debt {
+/**
+ * A debt that a write-off can cover. `laterAllocations` are the payments for it from after the write-off's day, and
+ * `open` counts them as still unpaid.
+ */
+interface WriteOffDebt extends Debt {
   later: AllocationDoc[];
 }
 
 /**
- * The debts that existed on a write-off's day, as they would be had it been entered on that day: the money that has come
- * since would have paid newer ones. The book has the account's open debts.
+ * Returns the debts that existed on a write-off's day, oldest first. Payments from after that day count as not made,
+ * because they would have paid newer debts if the write-off had been entered on time. The account's open debts must be
+ * loaded into the book.
  */
-export async function loadDebtsOn(
+export async function loadDebtsAsOfDay(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
   timeZone: string,
-): Promise<Coverable[]> {
-  const since = await loadItems(tx, book, {
+): Promise<WriteOffDebt[]> {
+  const laterCredits = await loadItems(tx, book, {
     accountId,
     side: "credit",
     kind: { $ne: "write_off" },
     day: { $gt: day },
   });
-  const ids = since.map(({ _id }) => _id);
+  const ids = laterCredits.map(({ _id }) => _id);
   await loadAllocations(tx, book, ids);
-  const later = Map.groupBy(
+  const laterAllocationsByDebt = Map.groupBy(
     ids.flatMap((id) => book.allocationsOf(id)),
     ({ target }) => target.id,
   );
-  return [...new Set([...book.debts().map(({ target }) => target.id), ...later.keys()])]
+  return [
+    ...new Set([
+      ...book.debts().map(({ target }) => target.id),
+      ...laterAllocationsByDebt.keys(),
+    ]),
+  ]
     .filter((id) => {
       const invoice = book.invoices.find(id);
-      const since = invoice && findOwedSince(invoice);
-      return (since ? dayIn(since, timeZone) : book.items.get(id).day) <= day;
+      const owedSince = invoice && findOwedSince(invoice);
+      return (
+        (owedSince ? toLocalDay(owedSince, timeZone) : book.items.get(id).day) <= day
+      );
     })
     .map((id) => {
-      const [debt, paid] = [book.debt(id), later.get(id) ?? []];
-      return { ...debt, open: debt.open + sumAmounts(paid), later: paid };
+      const [debt, laterAllocations] = [
+        book.debt(id),
+        laterAllocationsByDebt.get(id) ?? [],
+      ];
+      return {
+        ...debt,
+        open: debt.open + sumAmounts(laterAllocations),
+        later: laterAllocations,
+      };
     })
     .filter((debt) => debt.currency === currency)
     .sort((a, b) => (a.age < b.age ? -1 : 1));
 }
 
-/** Allocates a write-off to what is open of the debts, and then in the place of later money. */
+/**
+ * Allocates a write-off to the unpaid parts of the debts. What is left of the write-off then replaces later payments
+ * for these debts, which frees that money for other debts.
+ */
 export function coverDebts(
-  book: Book,
+  book: AccountBook,
   itemId: string,
-  debts: readonly Coverable[],
+  debts: readonly WriteOffDebt[],
 ): void {
   for (const { target } of debts) book.allocate(itemId, target.id);
-  for (const one of debts.flatMap(({ later }) => later)) {
-    if (book.undo(one._id, book.items.get(itemId).open) === 0) return;
-    book.offer(one.itemId);
-    book.allocate(itemId, one.target.id);
+  for (const allocation of debts.flatMap(
+    ({ later: laterAllocations }) => laterAllocations,
+  )) {
+    if (book.undo(allocation._id, book.items.get(itemId).open) === 0) return;
+    book.offer(allocation.itemId);
+    book.allocate(itemId, allocation.target.id);
   }
 }
 
 /**
- * Writes off the oldest of the debts; without an amount, all of them, up to `most`.
+ * Writes off the given amount, starting with the oldest debt. Without an amount, it writes off all the debts, up to
+ * `maxAmount`.
  * @throws WriteOffAboveDebtError
  */
 export function addWriteOff(
-  book: Book,
-  debts: readonly Coverable[],
-  asked: Omit<NewItem, "amount"> & { amount: number | undefined },
-  most: number,
+  book: AccountBook,
+  debts: readonly WriteOffDebt[],
+  input: Omit<NewItem, "amount"> & { amount: number | undefined },
+  maxAmount: number,
 ): ItemDoc {
-  const { day, currency } = asked;
-  const owed = debts.reduce((sum, debt) => sum + debt.open, 0);
-  const open = Math.max(0, Math.min(most, owed));
-  const { amount = open } = asked;
-  if (open === 0 || amount > open)
-    throw new WriteOffAboveDebtError({ amount: open, currency }, day);
-  const item = newItem({ ...asked, kind: "write_off", amount }, book.now);
+  const { day, currency } = input;
+  const totalDebt = debts.reduce((sum, debt) => sum + debt.open, 0);
+  const limit = Math.max(0, Math.min(maxAmount, totalDebt));
+  const { amount = limit } = input;
+  if (limit === 0 || amount > limit)
+    throw new WriteOffAboveDebtError({ amount: limit, currency }, day);
+  const item = newItem({ ...input, kind: "write_off", amount }, book.now);
   book.add(item);
   coverDebts(book, item._id, debts);
   return book.items.get(item._id);
 }
 
-/** Reverses the parts of write-offs whose debts have gone, for example by a credit note. */
-export async function trimWriteOffs(tx: Tx<"billing">, book: Book): Promise<void> {
-  const freed = book.items.changed.filter(
+/**
+ * Reverses the parts of write-offs that cover no debt any more, for example because a credit note has reduced the
+ * invoice.
+ */
+export async function reverseUnusedWriteOffs(
+  tx: Tx<"billing">,
+  book: AccountBook,
+): Promise<void> {
+  const freedWriteOffs = book.items.changed.filter(
     ({ kind, open }) => kind === "write_off" && open > 0,
   );
-  if (freed.length === 0) return;
+  if (freedWriteOffs.length === 0) return;
   await loadAccounts(
     tx,
     book,
-    freed.map(({ accountId }) => accountId),
+    freedWriteOffs.map(({ accountId }) => accountId),
   );
-  const entries = freed.map((item) => {
+  const entries = freedWriteOffs.map((item) => {
     const amount = book.takeBack(item._id, item.open);
-    const entry = entryOfManual(
+    const entry = buildManualEntry(
       { ...item, amount },
       book.accounts.get(item.accountId),
       "reversed",
@@ -148,11 +190,17 @@ export async function trimWriteOffs(tx: Tx<"billing">, book: Book): Promise<void
   await postEntries(tx, entries);
 }
 
-/** The same for all invoices of one unit in one run. */
+/**
+ * Returns a key that is the same for all invoices of one unit in one run, so a corrected fee and its replacements share
+ * it.
+ */
 export const toFeeKey = ({ runId, unitId }: Partial<InvoiceDoc> = {}): string =>
   `${runId}/${unitId}`;
 
-/** Call it before a correction credits a fee, so that what was written off covers the payer's replacements. */
+/**
+ * Records on each write-off how much of it covers this fee, so that the amount can later be applied to the fee's
+ * replacements. Call it before a correction cancels the fee.
+ */
 export async function suspendWriteOffs(
   tx: Tx<"billing">,
   fee: InvoiceDoc,

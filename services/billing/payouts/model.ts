@@ -3,7 +3,7 @@ import { HOUR_MS, later } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
-import { shareOf } from "../basics/money.ts";
+import { computeShare } from "../basics/money.ts";
 import type { DisputeStatus, PaymentDoc } from "../card-payments/model.ts";
 import { EarningSchema } from "./schemas.ts";
 import type { earningStates } from "./states.ts";
@@ -51,7 +51,7 @@ export function keptOf({
   const kept = amount - (refundAmount ?? 0);
   return {
     amount: kept,
-    commission: amount === 0 ? 0 : shareOf(commission, kept, amount),
+    commission: amount === 0 ? 0 : computeShare(commission, kept, amount),
   };
 }
 
@@ -117,7 +117,7 @@ export function afterRefunds(
 ): EarningDoc {
   const amount = payment.amount - payment.refundedAmount;
   if (amount >= earning.amount) return earning;
-  const commission = shareOf(earning.commission, amount, earning.amount);
+  const commission = computeShare(earning.commission, amount, earning.amount);
   const isAll = amount === 0 && { status: "returned" as const, dueAt: null };
   return { ...earning, amount, commission, ...isAll, updatedAt: now };
 }

@@ -2,7 +2,7 @@
 import anyAscii from "any-ascii";
 import { excerpt } from "#backbone/basics";
 import { decimal } from "#shared/money";
-import { xmlOf } from "../basics/xml.ts";
+import { buildXml } from "../basics/xml.ts";
 import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 
@@ -74,5 +74,5 @@ export function painOf(run: RunDoc, today: string): string {
       },
     },
   };
-  return xmlOf({ Document: content });
+  return buildXml({ Document: content });
 }

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { payments } from "../card-payments/repository.ts";
 import { activeAccounts } from "../connected-accounts/accounts.ts";
-import { stillOwed } from "../payers/sales.ts";
+import { loadUnpaidReturnAmount } from "../payers/sales.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 
 export interface Sources {
@@ -36,7 +36,8 @@ export async function bySource(
         _id === earning.providerUserId && provider === payment?.provider?.name,
     );
     if (payment?.returnedAmount) {
-      if ((await stillOwed(tx, payment._id)) === 0) sources.byBank.push(earning);
+      if ((await loadUnpaidReturnAmount(tx, payment._id)) === 0)
+        sources.byBank.push(earning);
     } else if (avoidsTransfers) sources.byBank.push(earning);
     else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
       sources.byTransfer.push({ earning, destination: account.ref });

@@ -1,36 +1,42 @@
-/** A payer has deleted their login. */
+/** Erases personal data from payer accounts when a payer deletes their user account. */
 
 import type { Tx } from "#backbone";
 import { statements } from "../bank-files/repository.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { changed } from "../payers/account.ts";
-import { replacing } from "../payers/load.ts";
+import { withAccountChanges } from "../payers/account.ts";
+import { toReplaceOperation } from "../payers/load.ts";
 import { receipts } from "../payers/receipts.ts";
 import { accounts, items } from "../payers/repository.ts";
-import type { OwesIn } from "./keep-payers.ts";
+import type { StillOwesFees } from "./keep-payers.ts";
 
-/** What managers have written about a payer's money may name the payer. */
+/** Erases the managers' notes and reasons about an account's payments, because they may name the payer. */
 async function eraseNotes(tx: Tx<"billing">, accountId: string): Promise<void> {
-  const own = await items(tx)
+  const accountItems = await items(tx)
     .find({ accountId }, { projection: { withdrawn: 1 } })
     .toArray();
   await items(tx).updateMany({ accountId }, { $set: { note: null, iban: null } });
   await receipts(tx).updateMany(
-    { _id: { $in: own.map(({ _id }) => _id) } },
+    { _id: { $in: accountItems.map(({ _id }) => _id) } },
     { $set: { note: null } },
   );
   await statements(tx).updateMany(
-    { _id: { $in: own.flatMap(({ withdrawn }) => withdrawn?.statementId ?? []) } },
+    {
+      _id: { $in: accountItems.flatMap(({ withdrawn }) => withdrawn?.statementId ?? []) },
+    },
     { $set: { "withdrawal.reason": "" }, $inc: { version: 1 } },
   );
 }
 
-/** The account and its balance stay. It keeps only the name and address that the law keeps on its newest invoice, and the postal address of somebody who goes on paying. */
+/**
+ * Unlinks a deleted user's payer accounts, and erases their contact data. Each account keeps its balance, and gets the
+ * name and address from its newest invoice, which must be retained by law. A payer who still owes fees also keeps the
+ * postal address that a manager has set.
+ */
 export async function forgetInAccounts(
   tx: Tx<"billing">,
   userId: string,
-  owesIn: OwesIn,
+  stillOwesFees: StillOwesFees,
 ): Promise<void> {
   await accounts(tx).updateMany(
     { rejectedIds: userId },
@@ -38,17 +44,20 @@ export async function forgetInAccounts(
   );
   for (const account of await accounts(tx).find({ payerId: userId }).toArray()) {
     const { _id: accountId, buildingId } = account;
-    const newest = await invoices(tx).findOne(
+    const newestInvoice = await invoices(tx).findOne(
       { accountId, number: { $type: "string" } },
       { sort: { issuedAt: -1 } },
     );
-    const { name, address } = newest?.buyer ?? {
+    const { name, address } = newestInvoice?.buyer ?? {
       name: invoiceWords((await findSettings(tx, buildingId)).language).formerResident,
       address: "",
     };
-    const postal = account.hasPostalAddress &&
-      (await owesIn(buildingId)) && { address: account.address, hasPostalAddress: true };
-    const nobody = {
+    const postalAddress = account.hasPostalAddress &&
+      (await stillOwesFees(buildingId)) && {
+        address: account.address,
+        hasPostalAddress: true,
+      };
+    const erasedFields = {
       payerId: null,
       email: null,
       ibans: [],
@@ -57,8 +66,12 @@ export async function forgetInAccounts(
       hasPostalAddress: false,
     };
     await accounts(tx).bulkWrite([
-      replacing(
-        changed(account, { ...nobody, name, address, isEdited: true, ...postal }, tx.now),
+      toReplaceOperation(
+        withAccountChanges(
+          account,
+          { ...erasedFields, name, address, isEdited: true, ...postalAddress },
+          tx.now,
+        ),
       ),
     ]);
     await eraseNotes(tx, accountId);

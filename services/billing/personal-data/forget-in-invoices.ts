@@ -1,18 +1,21 @@
-/** A payer or a provider has deleted their account. */
+/** Erases personal data from invoices when a payer or a service provider deletes their user account. */
 
 import type { Tx } from "#backbone";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { residentOf } from "../invoices/settings.ts";
-import type { OwesIn } from "./keep-payers.ts";
+import { toResidentBuyer } from "../invoices/settings.ts";
+import type { StillOwesFees } from "./keep-payers.ts";
 
-/** Issued invoices must by law be retained with name and address; only their link to the account is removed. */
+/**
+ * Removes the user's id from their invoices. Issued invoices keep the name and address, because the law requires that
+ * they are retained.
+ */
 export async function forgetInInvoices(
   tx: Tx<"billing">,
   userId: string,
-  owesIn: OwesIn,
+  stillOwesFees: StillOwesFees,
 ): Promise<void> {
-  await forgetInDrafts(tx, userId, owesIn);
+  await forgetInDrafts(tx, userId, stillOwesFees);
   await invoices(tx).updateMany(
     { payerId: userId },
     { $set: { payerId: null }, $inc: { version: 1 } },
@@ -23,17 +26,20 @@ export async function forgetInInvoices(
   );
 }
 
-/** No law keeps what was never issued: drafts, also discarded ones. Their amounts remain for the manager, and so does a fee that is still owed. */
+/**
+ * Erases the user's name, address and the note from drafts, including discarded ones, because no law requires keeping
+ * them. The amounts stay. A fee draft is left unchanged if the person still owes fees in that building.
+ */
 async function forgetInDrafts(
   tx: Tx<"billing">,
   userId: string,
-  owesIn: OwesIn,
+  stillOwesFees: StillOwesFees,
 ): Promise<void> {
   const drafts = await invoices(tx).find({ payerId: userId, number: null }).toArray();
   for (const { _id, buildingId, language, runId, status } of drafts) {
-    if (runId && status === "draft" && (await owesIn(buildingId))) continue;
+    if (runId && status === "draft" && (await stillOwesFees(buildingId))) continue;
     const settings = await findSettings(tx, buildingId);
-    const buyer = residentOf(settings, invoiceWords(language).formerResident);
+    const buyer = toResidentBuyer(settings, invoiceWords(language).formerResident);
     await invoices(tx).updateOne(
       { _id },
       { $set: { buyer, note: null, updatedAt: tx.now } },

@@ -1,29 +1,32 @@
-/** An owner or tenant who deletes their login goes on owing the fees. */
+/** Keeps an owner or tenant as a payer when they delete their user account, because they still owe the fees. */
 import type { Call, Tx } from "#backbone";
 import type { Holder } from "../house-fees/holders.ts";
 import { feeUnits } from "../house-fees/repository.ts";
 import { accounts } from "../payers/repository.ts";
 
-/** Whether the person still has a flat in the building. */
-export type OwesIn = (buildingId: string) => Promise<boolean>;
+/** Returns whether the person still owns, rents or pays for a unit in the building. */
+export type StillOwesFees = (buildingId: string) => Promise<boolean>;
 
-/** Removes the login from the payers that a manager has entered. Past days keep no name, but stay, so that they are not charged to the next payer. */
+/**
+ * Removes a deleted user's id from the lists of payers that managers have entered for units. An entry that has ended
+ * also loses its name. It stays in the list, so that its days are not charged to the next payer.
+ */
 export async function keepPayers(
   tx: Tx<"billing">,
   call: Call,
   userId: string,
-): Promise<OwesIn> {
+): Promise<StillOwesFees> {
   const units = feeUnits(tx);
   const today = tx.now.toISOString().slice(0, 10);
-  const lasts = ({ to }: Holder): boolean => to === null || to >= today;
-  const entered = new Set<string>();
+  const isCurrent = ({ to }: Holder): boolean => to === null || to >= today;
+  const owingBuildingIds = new Set<string>();
   for (const unit of await units.find({ "holders.payerId": userId }).toArray()) {
     const { _id, buildingId } = unit;
     const account = await accounts(tx).findOne({ buildingId, payerId: userId });
     const holders = (unit.holders ?? []).map((holder): Holder => {
       if (holder.payerId !== userId) return holder;
       const { from, to, name, address } = holder;
-      const nobody = {
+      const anonymousHolder = {
         payerId: null,
         formerPayerId: userId,
         name: null,
@@ -31,21 +34,21 @@ export async function keepPayers(
         from,
         to,
       };
-      if (!lasts(holder)) return nobody;
-      entered.add(buildingId);
-      return { ...nobody, name: name ?? account?.name ?? null, address };
+      if (!isCurrent(holder)) return anonymousHolder;
+      owingBuildingIds.add(buildingId);
+      return { ...anonymousHolder, name: name ?? account?.name ?? null, address };
     });
     await units.updateOne({ _id }, { $set: { holders } });
   }
   return async (buildingId) => {
-    if (entered.has(buildingId)) return true;
+    if (owingBuildingIds.has(buildingId)) return true;
     const { people } = await call("residency.occupancy", { buildingId });
-    // residency may not have handled the deletion yet.
+    // Checks both ids, because the residency service may not have handled the deletion yet.
     return people.some(
-      (one) =>
-        one.until === null &&
-        one.relation !== "family" &&
-        [one.userId, one.formerUserId].includes(userId),
+      (person) =>
+        person.until === null &&
+        person.relation !== "family" &&
+        [person.userId, person.formerUserId].includes(userId),
     );
   };
 }

@@ -9,15 +9,15 @@ import { forgetInInvoices } from "./forget-in-invoices.ts";
 import { keepPayers } from "./keep-payers.ts";
 
 export const onUserDeleted = {
-  /** Amounts are kept for accounting, but unlinked from the person. */
+  /** Erases a deleted user's personal data. Amounts are kept for accounting, but their link to the user is removed. */
   "user.deleted": {
     batch: false,
     handle: async ({ payload: { userId } }, tx, { call }) => {
-      const owesIn = await keepPayers(tx, call, userId);
+      const stillOwesFees = await keepPayers(tx, call, userId);
       await forgetPayer(tx, userId);
       await forgetInBills(tx, userId);
-      await forgetInInvoices(tx, userId, owesIn);
-      await forgetInAccounts(tx, userId, owesIn);
+      await forgetInInvoices(tx, userId, stillOwesFees);
+      await forgetInAccounts(tx, userId, stillOwesFees);
       await forgetInPayouts(tx, userId);
       await receipts(tx).updateMany(
         { recordedBy: userId },

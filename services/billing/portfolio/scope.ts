@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
 import { type Actor, buildingsOf, isManagerOf } from "#shared/actor";
-import { checkManages, settingsOf } from "../invoices/repository.ts";
+import { billingSettings, checkManages } from "../invoices/repository.ts";
 
 /**
  * Returns the ids of the buildings that a list across buildings covers: the requested buildings, or else all that the
@@ -17,6 +17,7 @@ export async function loadManagedBuildingIds(
     return [...requestedIds];
   }
   const managedIds = buildingsOf(actor, "manage");
-  const ids = managedIds === "all" ? await settingsOf(db).distinct("_id") : managedIds;
+  const ids =
+    managedIds === "all" ? await billingSettings(db).distinct("_id") : managedIds;
   return ids.filter((id) => isManagerOf(actor, id));
 }

@@ -3,14 +3,14 @@ import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
 import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
 import { loadStatementChain } from "../bank-matching/reconcile.ts";
-import { dayPlus } from "../basics/days.ts";
+import { addDays } from "../basics/days.ts";
 import { holdOf } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
-import { type InvoiceDoc, restOf } from "../invoices/model.ts";
+import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { isReminderFee } from "../invoices/reminder-fee.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { IS_OPEN, items } from "../payers/repository.ts";
+import { items, OPEN_ITEM_FILTER } from "../payers/repository.ts";
 import type { BankState, OverdueDebt } from "./plan.ts";
 
 export interface Arrears {
@@ -36,7 +36,7 @@ async function loadBankState(
   );
   // Without any statement, the bank counts as booked until the day before the account's first day. A manager who has
   // set that day is going to import statements, so reminders should wait for them.
-  const bookedUntil = lastDays.sort().at(-1) ?? (opening && dayPlus(opening.day, -1));
+  const bookedUntil = lastDays.sort().at(-1) ?? (opening && addDays(opening.day, -1));
   if (!bookedUntil) return null;
   const undecidedCredits = await transfers(tx)
     .find(
@@ -82,7 +82,7 @@ export async function loadArrears(
     )
     .toArray();
   const foundItems = await items(tx)
-    .find({ ...ownerFilter, side: "debt", ...IS_OPEN })
+    .find({ ...ownerFilter, side: "debt", ...OPEN_ITEM_FILTER })
     .toArray();
   if (foundInvoices.length + foundItems.length === 0) return { accounts: [], bank: null };
   const processingPayments = await payments(tx)
@@ -114,7 +114,7 @@ export async function loadArrears(
         id,
         accountId,
         invoice,
-        rest: restOf(invoice),
+        rest: computeOutstanding(invoice),
         since: toDay(issuedAt),
         dueOn: toDay(dueAt),
         kind: "invoice" as const,

@@ -7,16 +7,16 @@ import { excerpt, newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import {
+  buildFeeSource,
   FEE_KIND,
   findFeeBasis,
   type ReminderFee,
-  sourceOfFee,
 } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { sellerOf } from "../invoices/settings.ts";
-import { WHOLE } from "../invoices/tax.ts";
+import { toSeller } from "../invoices/settings.ts";
+import { QUANTITY_ONE } from "../invoices/tax.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
-import { upToDate } from "../payers/adopt.ts";
+import { ensureMigrated } from "../payers/adopt.ts";
 
 /**
  * The number of characters after which the list of invoice numbers in a fee's text is cut, so that the text fits into
@@ -41,12 +41,12 @@ async function issueFeeInvoice(
   tx: Tx<"billing">,
   { invoiceId, invoiceIds = [invoiceId], buildingId, level, amount }: ReminderFee,
 ): Promise<void> {
-  const source = sourceOfFee(invoiceId, level);
+  const source = buildFeeSource(invoiceId, level);
   const overdueInvoice = await invoices(tx).findOne({ _id: invoiceId });
   if (!overdueInvoice || overdueInvoice.status === "void") return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
   const settings = await findSettings(tx, buildingId);
-  const [{ accountId } = overdueInvoice] = await upToDate(tx, [overdueInvoice]);
+  const [{ accountId } = overdueInvoice] = await ensureMigrated(tx, [overdueInvoice]);
   const { payerId, account, currency, buyer } = overdueInvoice;
   const remindedInvoices = await invoices(tx)
     .find({ _id: { $in: invoiceIds } }, { projection: { number: 1 }, sort: { _id: 1 } })
@@ -70,9 +70,11 @@ async function issueFeeInvoice(
       language,
       buyer,
       paymentDays,
-      seller: sellerOf(settings),
+      seller: toSeller(settings),
       // Compensation for a late payment is not subject to VAT.
-      lines: [{ text, quantity: WHOLE, unitPrice: amount, taxRate: 0, taxCategory: "O" }],
+      lines: [
+        { text, quantity: QUANTITY_ONE, unitPrice: amount, taxRate: 0, taxCategory: "O" },
+      ],
     },
     tx.now,
   );
@@ -109,7 +111,7 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
       feeOf: findFeeBasis(fee),
       bookedLike: `credit_note.issued/${creditNote?._id}`,
       paymentDays: settings.paymentDays,
-      seller: sellerOf(settings),
+      seller: toSeller(settings),
     },
     tx.now,
   );

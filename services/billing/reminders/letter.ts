@@ -5,7 +5,7 @@ import { drawWindow, splitAddress, toOneLine } from "#shared/documents/envelope"
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { type Messages, messages } from "#shared/messages";
 import { sumText } from "#shared/money";
-import { groupedReference } from "../basics/reference.ts";
+import { formatInGroups } from "../basics/reference.ts";
 import type { Language, Party } from "../invoices/model.ts";
 import type { Notice } from "./notice.ts";
 
@@ -130,8 +130,8 @@ function drawPayment({ pdf, letter, texts, formatDay, formatAmount }: DrawContex
     .font("regular");
   if (!iban) return;
   pdf.moveDown(0.4).text(`${words.payee}: ${payee}`);
-  pdf.text(`${labels.iban}: ${groupedReference(iban)}`);
-  pdf.text(`${labels.reference}: ${groupedReference(reference)}`);
+  pdf.text(`${labels.iban}: ${formatInGroups(iban)}`);
+  pdf.text(`${labels.reference}: ${formatInGroups(reference)}`);
 }
 
 function drawClosing({

@@ -1,10 +1,10 @@
 /** Loads the content of a payer's reminder, and the e-mail address to which it can be sent. */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
-import { dayIn } from "../basics/days.ts";
-import { addressBook } from "../house-fees/addresses.ts";
+import { toLocalDay } from "../basics/days.ts";
+import { loadEmailLookup } from "../house-fees/addresses.ts";
 import { invoices } from "../invoices/repository.ts";
-import { type SettingsDoc, sellerOf } from "../invoices/settings.ts";
+import { type SettingsDoc, toSeller } from "../invoices/settings.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { toAccountReference } from "../payers/reference.ts";
 import { loadArrears } from "./arrears.ts";
@@ -25,7 +25,7 @@ export async function loadNotices(
     .find({ accountId: account._id, status: "overdue" })
     .toArray();
   const invoicesById = new Map(overdueInvoices.map((invoice) => [invoice._id, invoice]));
-  const { name: payee, iban } = sellerOf(settings);
+  const { name: payee, iban } = toSeller(settings);
   const { timeZone } = settings.house;
   const planSteps = createPlanner(settings.reminderDays, timeZone, bank);
   return accounts.flatMap((accountDebts) => {
@@ -37,8 +37,8 @@ export async function loadNotices(
     const nextStep = planSteps(accountDebts).find(({ at }) => at > tx.now);
     return {
       payBy: choosePayBy(
-        dayIn(tx.now, timeZone),
-        nextStep && dayIn(nextStep.at, timeZone),
+        toLocalDay(tx.now, timeZone),
+        nextStep && toLocalDay(nextStep.at, timeZone),
       ),
       currency: accountDebts[0].currency,
       total: debts.reduce((sum, { rest }) => sum + rest, 0),
@@ -72,7 +72,7 @@ export async function loadNotices(
  * transaction, because it may call another service.
  */
 export async function loadEmails(
-  context: Parameters<typeof addressBook>[0],
+  context: Parameters<typeof loadEmailLookup>[0],
   buildingId: string,
   accounts: readonly AccountDoc[],
 ): Promise<Map<string, string>> {
@@ -87,7 +87,7 @@ export async function loadEmails(
         : [addressee, ...unitIds.map((unitId) => ({ ...addressee, unitId }))];
     },
   );
-  const findEmail = await addressBook(context, buildingId, addressees);
+  const findEmail = await loadEmailLookup(context, buildingId, addressees);
   return new Map(
     addressees.flatMap((addressee) => {
       const email = findEmail(addressee);

@@ -1,4 +1,4 @@
-import { dayPlus, daysFrom } from "../basics/days.ts";
+import { addDays, countDaysBetween } from "../basics/days.ts";
 
 const MAX_DAYS_TO_PAY = 14;
 /** A payer gets at least this many days, because both the letter and the bank transfer take a few days. */
@@ -9,6 +9,8 @@ const MIN_DAYS_TO_PAY = 5;
  * days from today.
  */
 export function choosePayBy(today: string, nextReminderOn: string | undefined): string {
-  const daysLeft = nextReminderOn ? daysFrom(today, nextReminderOn) - 1 : MAX_DAYS_TO_PAY;
-  return dayPlus(today, Math.max(MIN_DAYS_TO_PAY, Math.min(MAX_DAYS_TO_PAY, daysLeft)));
+  const daysLeft = nextReminderOn
+    ? countDaysBetween(today, nextReminderOn) - 1
+    : MAX_DAYS_TO_PAY;
+  return addDays(today, Math.max(MIN_DAYS_TO_PAY, Math.min(MAX_DAYS_TO_PAY, daysLeft)));
 }

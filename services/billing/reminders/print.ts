@@ -2,10 +2,10 @@
 import { Readable } from "node:stream";
 import type { ActionContext } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
-import { dayIn } from "../basics/days.ts";
-import { knownSettings } from "../invoices/load-settings.ts";
+import { toLocalDay } from "../basics/days.ts";
+import { loadOrCreateSettings } from "../invoices/load-settings.ts";
 import { checkManages } from "../invoices/repository.ts";
-import { sellerOf } from "../invoices/settings.ts";
+import { toSeller } from "../invoices/settings.ts";
 import { NothingToRemindError } from "../payers/errors.ts";
 import { findAccount } from "../payers/repository.ts";
 import { loadUnitNames } from "../payers/unit-names.ts";
@@ -41,14 +41,14 @@ export async function printLetters(
   for (const id of accountIds) {
     const account = await findAccount(db, id, actor);
     checkManages(actor, account.buildingId);
-    const settings = await knownSettings({ db, call, now }, account.buildingId);
+    const settings = await loadOrCreateSettings({ db, call, now }, account.buildingId);
     const notices = await store.inTransaction((tx) => loadNotices(tx, settings, account));
     const letterhead = {
-      from: sellerOf(settings),
+      from: toSeller(settings),
       to: { name: account.name, address: account.address },
       house: settings.house,
       language: settings.language,
-      today: dayIn(now, settings.house.timeZone),
+      today: toLocalDay(now, settings.house.timeZone),
     };
     for (const notice of notices) {
       // For a debt without a unit, the letter names all of the payer's units, because the debt may concern any of them.

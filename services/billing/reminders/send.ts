@@ -5,7 +5,7 @@
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { morningAfter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { feeFor, feeJob } from "../invoices/reminder-fee.ts";
+import { buildFeeJob, getReminderFee } from "../invoices/reminder-fee.ts";
 import { REMINDERS_DUE, scheduleReminders } from "../invoices/reminder-timer.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
@@ -119,7 +119,7 @@ async function publishReminder(
   const pricedSteps = steps.map(({ debt, level, isRepeat }) => ({
     debt,
     level,
-    fee: debt.invoice && !isRepeat ? feeFor(settings, debt.invoice, level) : 0,
+    fee: debt.invoice && !isRepeat ? getReminderFee(settings, debt.invoice, level) : 0,
   }));
   const fee = Math.max(...pricedSteps.map((step) => step.fee));
   const chargedSteps = pricedSteps.filter((step) => step.fee === fee);
@@ -167,7 +167,7 @@ async function publishReminder(
   const invoiceIds = chargedSteps.map(({ debt }) => debt.id);
   if (fee > 0)
     await tx.schedule(
-      feeJob({
+      buildFeeJob({
         invoiceId: mainStep.debt.id,
         invoiceIds,
         buildingId,

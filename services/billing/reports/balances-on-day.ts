@@ -7,8 +7,12 @@ import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
-import { accounts, IS_OPEN, items } from "../payers/repository.ts";
-import { hasExceptions, postingsOf, type Standing } from "../payers/standing.ts";
+import { accounts, items, OPEN_ITEM_FILTER } from "../payers/repository.ts";
+import {
+  type AccountTotals,
+  buildPostingsFilter,
+  hasPostingExceptions,
+} from "../payers/standing.ts";
 
 interface PostingSum {
   _id: { account: string; currency: string; isJob: boolean };
@@ -66,7 +70,7 @@ export async function loadBalancesOnDay(
   buildingId: string,
   day: string,
   timeZone: string,
-): Promise<Standing[]> {
+): Promise<AccountTotals[]> {
   const payers = await accounts(db).find({ buildingId }).toArray();
   const ledgers = payers.flatMap((account) =>
     account.ledgers.map((name) => receivable(name)),
@@ -79,8 +83,8 @@ export async function loadBalancesOnDay(
   const byLedger = Map.groupBy(postingSums, ({ _id }) => _id.account);
   const balances = [];
   for (const account of payers) {
-    const accountSums = hasExceptions(account)
-      ? await sumPostings(db, postingsOf(account), day)
+    const accountSums = hasPostingExceptions(account)
+      ? await sumPostings(db, buildPostingsFilter(account), day)
       : account.ledgers.flatMap((ledger) => byLedger.get(receivable(ledger)) ?? []);
     for (const [currency, sums] of Map.groupBy(accountSums, ({ _id }) => _id.currency)) {
       const prepaid = Math.max(0, -sumAmounts(sums.filter(({ _id }) => _id.isJob)));
@@ -125,7 +129,10 @@ export async function loadBalancesOnDay(
       day: { $lte: day },
       // A repayment, or an item that offsets an earlier payment, only uses up credit. So it counts as a debt only if it
       // is open, which happens when that credit is gone.
-      $or: [{ kind: { $ne: "repayment" }, offsets: { $exists: false } }, IS_OPEN],
+      $or: [
+        { kind: { $ne: "repayment" }, offsets: { $exists: false } },
+        OPEN_ITEM_FILTER,
+      ],
     })
     .toArray();
   const debts = [
@@ -145,7 +152,7 @@ export async function loadBalancesOnDay(
   );
   return balances.map(({ accountId, currency, owed }) => {
     const open = Math.max(0, owed);
-    const accountBalance: Standing = {
+    const accountBalance: AccountTotals = {
       accountId,
       currency,
       open,

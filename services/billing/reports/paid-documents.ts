@@ -14,7 +14,7 @@ import { parseCause } from "../ledger/cause.ts";
 import type { PeriodDoc } from "../ledger/periods.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { allocations, items } from "../payers/repository.ts";
-import type { Reading } from "../payers/standing.ts";
+import type { ReadContext } from "../payers/standing.ts";
 
 const periodDocuments = declareCollection<PeriodDocumentsDoc>("period_documents");
 
@@ -43,7 +43,7 @@ const isPrepayment = ({ subject, document }: Posting): boolean =>
  * already posted with the same `document`.
  */
 async function findPaidDocuments(
-  { db, session }: Reading,
+  { db, session }: ReadContext,
   entries: readonly Posting[],
 ): Promise<PaidDocument[]> {
   const projectFields = (...fields: string[]) => ({
@@ -116,7 +116,7 @@ async function findPaidDocuments(
 }
 
 async function* findPaidDocumentsInChunks(
-  readContext: Reading,
+  readContext: ReadContext,
   postings: readonly Posting[],
 ): AsyncGenerator<PaidDocument[]> {
   const payments = postings.filter(

@@ -6,14 +6,14 @@ import type { Db, Document, Filter } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
-import { IS_OPEN, items, OWED } from "../payers/repository.ts";
-import { REST } from "../payers/standing.ts";
+import { items, OPEN_ITEM_FILTER, UNPAID_FILTER } from "../payers/repository.ts";
+import { OUTSTANDING_EXPRESSION } from "../payers/standing.ts";
 import { AGES, type Receivable } from "./contract.ts";
 
 const DAYS_PER_AGE_BUCKET = 30;
 
 export const ISSUED_NOT_VOID = {
-  status: { $in: [...OWED.status.$in, "paid"] },
+  status: { $in: [...UNPAID_FILTER.status.$in, "paid"] },
 } satisfies Filter<InvoiceDoc>;
 
 export const CHARGED = { $subtract: ["$total", "$credited"] };
@@ -33,7 +33,7 @@ export const INVOICE_ROW = {
   dueAt: { $ifNull: ["$dueAt", "$issuedAt"] },
   charged: CHARGED,
   received: RECEIVED,
-  open: { $max: [0, REST] },
+  open: { $max: [0, OUTSTANDING_EXPRESSION] },
 };
 
 /**
@@ -57,11 +57,11 @@ export async function aggregateDebts<R extends Document>(
     received: { $subtract: [charged, "$open"] },
   };
   const itemStages = [
-    { $match: { buildingId, side: "debt", ...IS_OPEN } },
+    { $match: { buildingId, side: "debt", ...OPEN_ITEM_FILTER } },
     { $project: itemRow },
   ];
   const invoiceStages = [
-    { $match: { buildingId, accountId: { $exists: true }, ...OWED } },
+    { $match: { buildingId, accountId: { $exists: true }, ...UNPAID_FILTER } },
     { $project: invoiceFields },
   ];
   return [

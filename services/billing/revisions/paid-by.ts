@@ -1,7 +1,10 @@
-/** Tells which debts were paid by a day, as if all money had been entered on its own day. Pure. */
+/**
+ * Determines which debts were paid by a given day, as if every payment had been entered on the day on which it was
+ * made. Pure.
+ */
 import type { AllocationDoc } from "../payers/item.ts";
 
-/** A debt or a receipt, less what was credited or taken back. */
+/** A debt or a receipt. `amount` excludes what was credited or reversed. */
 export interface DatedAmount {
   id: string;
   day: string;
@@ -9,10 +12,11 @@ export interface DatedAmount {
 }
 
 /**
- * Money pays what its payer or a manager has chosen, if that existed on its day, and else the oldest debts.
- * @param debts the oldest first @returns their ids
+ * Returns the ids of the debts that were fully paid by `day`. A receipt first pays the debt that the payer or a manager
+ * chose for it, if that debt existed on the receipt's day. All other money pays the oldest debts.
+ * @param debts sorted oldest first
  */
-export function listPaidBy(
+export function listPaidDebtIds(
   day: string,
   debts: readonly DatedAmount[],
   receipts: readonly DatedAmount[],
@@ -21,19 +25,24 @@ export function listPaidBy(
     "itemId" | "target" | "amount" | "isAutomatic"
   >[],
 ): string[] {
-  const open = new Map(debts.map((debt) => [debt.id, { ...debt }]));
-  const received = new Map(
-    receipts.flatMap((one) => (one.day <= day ? [[one.id, one] as const] : [])),
+  const openDebts = new Map(debts.map((debt) => [debt.id, { ...debt }]));
+  const receiptsById = new Map(
+    receipts.flatMap((receipt) =>
+      receipt.day <= day ? [[receipt.id, receipt] as const] : [],
+    ),
   );
-  let free = [...received.values()].reduce((sum, { amount }) => sum + amount, 0);
+  let unallocatedAmount = [...receiptsById.values()].reduce(
+    (sum, { amount }) => sum + amount,
+    0,
+  );
   for (const { itemId, target, amount, isAutomatic } of allocations) {
-    const [receipt, debt] = [received.get(itemId), open.get(target.id)];
+    const [receipt, debt] = [receiptsById.get(itemId), openDebts.get(target.id)];
     if (isAutomatic || !receipt || !debt || debt.day > receipt.day) continue;
     debt.amount -= amount;
-    free -= amount;
+    unallocatedAmount -= amount;
   }
-  return [...open.values()].flatMap(({ id, amount }) => {
-    free -= amount;
-    return amount <= 0 || free >= 0 ? id : [];
+  return [...openDebts.values()].flatMap(({ id, amount }) => {
+    unallocatedAmount -= amount;
+    return amount <= 0 || unallocatedAmount >= 0 ? id : [];
   });
 }

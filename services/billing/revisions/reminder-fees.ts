@@ -1,68 +1,80 @@
-/** Credits a reminder's fee when money from before the reminder is entered, and charges it again if that was a mistake. */
+/**
+ * Cancels a reminder fee with a credit note if it turns out that the payer had paid before the reminder. Charges the
+ * fee again if that payment is later reversed.
+ */
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
-import { dayIn } from "../basics/days.ts";
+import { toLocalDay } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findFeeBasis, isReminderFee } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
-import { netOf } from "../payers/item.ts";
+import { getNetAmount } from "../payers/item.ts";
 import { allocations, items } from "../payers/repository.ts";
 import { chargeAgain } from "../reminders/charge-fee.ts";
-import { listPaidBy } from "./paid-by.ts";
+import { listPaidDebtIds } from "./paid-by.ts";
 
 export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<void> {
-  const issued = await invoices(tx)
+  const issuedInvoices = await invoices(tx)
     .find({ accountId, kind: "invoice", number: { $ne: null } })
     .toArray();
-  // A fee that a manager has credited stays so.
-  const fees = issued.filter(
-    (one) => isReminderFee(one) && (one.status !== "void" || one.isDisproved),
+  // Cancelled fees are checked only if this job has cancelled them (`isDisproved`). A fee that a manager has cancelled
+  // stays cancelled.
+  const fees = issuedInvoices.filter(
+    (invoice) =>
+      isReminderFee(invoice) && (invoice.status !== "void" || invoice.isDisproved),
   );
   if (!fees[0]) return;
   const { house } = await findSettings(tx, fees[0].buildingId);
-  const issuedOn = (invoice: InvoiceDoc): string =>
-    dayIn(findOwedSince(invoice) ?? invoice.createdAt, house.timeZone);
+  const getOwedDay = (invoice: InvoiceDoc): string =>
+    toLocalDay(findOwedSince(invoice) ?? invoice.createdAt, house.timeZone);
   const accountItems = await items(tx).find({ accountId }).toArray();
   const foundAllocations = await allocations(tx).find({ accountId }).toArray();
-  const dated = [
-    ...accountItems.map((item) => ({ ...item, id: item._id, amount: netOf(item) })),
-    ...issued
-      .filter((one) => !isReminderFee(one))
-      .map((one) => ({
-        id: one._id,
+  const datedEntries = [
+    ...accountItems.map((item) => ({
+      ...item,
+      id: item._id,
+      amount: getNetAmount(item),
+    })),
+    ...issuedInvoices
+      .filter((invoice) => !isReminderFee(invoice))
+      .map((invoice) => ({
+        id: invoice._id,
         side: "debt",
-        currency: one.currency,
-        createdAt: one.createdAt,
-        day: issuedOn(one),
-        amount: one.total - one.credited,
+        currency: invoice.currency,
+        createdAt: invoice.createdAt,
+        day: getOwedDay(invoice),
+        amount: invoice.total - invoice.credited,
       })),
   ].sort((a, b) => (a.day + a.id < b.day + b.id ? -1 : 1));
 
   for (const fee of fees) {
     const { _id, currency, total: amount, isDisproved = false } = fee;
-    const feeOf = findFeeBasis(fee);
-    if (!fee.feeOf) await invoices(tx).updateOne({ _id }, { $set: { feeOf } });
-    const { remindedAt, invoiceIds } = feeOf;
-    const day = dayIn(remindedAt, house.timeZone);
-    const { debt = [], credit = [] } = Object.groupBy(
-      dated.filter(
-        (one) => one.currency === currency && one.day <= day && one.amount > 0,
+    const feeBasis = findFeeBasis(fee);
+    if (!fee.feeOf) await invoices(tx).updateOne({ _id }, { $set: { feeOf: feeBasis } });
+    const { remindedAt, invoiceIds } = feeBasis;
+    const day = toLocalDay(remindedAt, house.timeZone);
+    const { debt: debts = [], credit: credits = [] } = Object.groupBy(
+      datedEntries.filter(
+        (entry) => entry.currency === currency && entry.day <= day && entry.amount > 0,
       ),
       ({ side }) => side,
     );
-    const paid = listPaidBy(day, debt, credit, foundAllocations);
-    const unpaid = debt.filter(({ id }) => invoiceIds.includes(id) && !paid.includes(id));
-    const isWrong =
-      unpaid.length === 0 && credit.some(({ createdAt }) => createdAt >= remindedAt);
-    if (isWrong && !isDisproved) {
+    const paidIds = listPaidDebtIds(day, debts, credits, foundAllocations);
+    const unpaidDebts = debts.filter(
+      ({ id }) => invoiceIds.includes(id) && !paidIds.includes(id),
+    );
+    const wasPaidInTime =
+      unpaidDebts.length === 0 &&
+      credits.some(({ createdAt }) => createdAt >= remindedAt);
+    if (wasPaidInTime && !isDisproved) {
       const reason = invoiceWords(fee.language).feeDisproved;
-      const [stored = fee] = await invoices(tx).find({ _id }).toArray();
-      await issueCredits(tx, [stored], { reason, isMistake: true });
+      const [storedFee = fee] = await invoices(tx).find({ _id }).toArray();
+      await issueCredits(tx, [storedFee], { reason, isMistake: true });
       await invoices(tx).updateOne({ _id }, { $set: { isDisproved: true } });
       publishCorrection(tx, "reminder_fee_credited", fee, { amount, currency, day });
-    } else if (isDisproved && unpaid.length > 0) {
+    } else if (isDisproved && unpaidDebts.length > 0) {
       await invoices(tx).updateOne({ _id }, { $unset: { isDisproved: "" } });
       await chargeAgain(tx, fee);
       publishCorrection(tx, "reminder_fee_restored", fee, { amount, currency, day });

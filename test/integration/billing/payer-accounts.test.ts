@@ -10,14 +10,14 @@ import { transfers } from "../../../services/billing/bank-files/repository.ts";
 import { TransferBooker } from "../../../services/billing/bank-matching/transfer-booker.ts";
 import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
 import {
-  credit as credited,
+  applyPayment,
+  computeOutstanding,
+  applyCredit as credited,
   type InvoiceDoc,
   issue,
-  receive,
-  restOf,
 } from "../../../services/billing/invoices/model.ts";
 import { invoices } from "../../../services/billing/invoices/repository.ts";
-import { entryOf } from "../../../services/billing/issuing/entries.ts";
+import { buildInvoiceEntry } from "../../../services/billing/issuing/entries.ts";
 import {
   bank,
   cash,
@@ -36,11 +36,14 @@ import {
   reverseManualItem,
 } from "../../../services/billing/manual-entries/record.ts";
 import { openAccounts } from "../../../services/billing/payers/adopt.ts";
-import { Book } from "../../../services/billing/payers/book.ts";
-import { netOf, newItem } from "../../../services/billing/payers/item.ts";
+import { AccountBook } from "../../../services/billing/payers/book.ts";
+import { getNetAmount, newItem } from "../../../services/billing/payers/item.ts";
 import { loadAccounts } from "../../../services/billing/payers/load.ts";
 import { accounts, items } from "../../../services/billing/payers/repository.ts";
-import { standingsOf, viewAccounts } from "../../../services/billing/payers/standing.ts";
+import {
+  loadAccountTotals,
+  viewAccounts,
+} from "../../../services/billing/payers/standing.ts";
 import { ANN, BOB, entry, REVERSED } from "../../support/bank-files.ts";
 import { billingOn, NOW } from "../../support/fixtures/billing-db.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -99,7 +102,7 @@ describe("any history of a building", () => {
         };
         const record = (more: object) =>
           transact(async (tx) => {
-            const book = new Book(NOW);
+            const book = new AccountBook(NOW);
             await loadAccounts(tx, book, [accountId]);
             const about = {
               _id: newId(),
@@ -127,7 +130,7 @@ describe("any history of a building", () => {
           async reverse() {
             const some = (
               await items(db).find({ accountId, isManual: true }).toArray()
-            ).filter(netOf);
+            ).filter(getNetAmount);
             const item = some[pick % some.length];
             if (item) await transact((tx) => reverseManualItem(tx, item, "A mistake."));
           },
@@ -142,7 +145,7 @@ describe("any history of a building", () => {
         }[what]();
       }
       expect(await faults()).toEqual([]);
-      const standings = await standingsOf({ db }, { buildingId });
+      const standings = await loadAccountTotals({ db }, { buildingId });
       const owed = standings.reduce((sum, { open, credit }) => sum + open - credit, 0);
       expect(owed).toBe(await balanceOf(buildingId, "receivable"));
       // Credit never waits beside a debt, unless a person has undone an allocation.
@@ -203,7 +206,7 @@ describe("what an earlier release has stored", () => {
         { cause: `${cause}/${_id}`, lines, subject, currency, buildingId },
       ]),
     );
-    const { paid, status } = receive(await stored(invoice), amount, NOW);
+    const { paid, status } = applyPayment(await stored(invoice), amount, NOW);
     await invoices(db).updateOne({ _id: invoiceId }, { $set: { paid, status } });
     return _id;
   }
@@ -211,7 +214,7 @@ describe("what an earlier release has stored", () => {
     (await invoices(db).findOne({ _id })) as InvoiceDoc;
   const put = async (...some: InvoiceDoc[]): Promise<void> => {
     await invoices(db).insertMany(some);
-    await transact((tx) => postEntries(tx, some.map(entryOf)));
+    await transact((tx) => postEntries(tx, some.map(buildInvoiceEntry)));
   };
 
   it("gets accounts, receipts and allocations, without a change to the ledger", async () => {
@@ -283,7 +286,10 @@ describe("what an earlier release has stored", () => {
     await pay(invoice, "card", 200);
     const _id = await pay(invoice, "cash", 300);
     await migrate();
-    expect([restOf(await stored(invoice)), await faults()]).toEqual([400, []]);
+    expect([computeOutstanding(await stored(invoice)), await faults()]).toEqual([
+      400,
+      [],
+    ]);
 
     const lines = [
       credit(cash(buildingId), 300),
@@ -296,7 +302,10 @@ describe("what an earlier release has stored", () => {
     await raw("receipts").updateOne({ _id }, { $set: { status: "reversed" } });
     await invoices(db).updateOne({ _id: invoice._id }, { $inc: { paid: -300 } });
     await migrate();
-    expect([restOf(await stored(invoice)), await faults()]).toEqual([700, []]);
+    expect([computeOutstanding(await stored(invoice)), await faults()]).toEqual([
+      700,
+      [],
+    ]);
     expect(await items(db).findOne({ _id })).toMatchObject({ takenBack: 300 });
   });
 

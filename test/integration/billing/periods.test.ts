@@ -6,7 +6,7 @@ import { createRegistry } from "#shared/domain/registry";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { TRANSFERS } from "../../../services/billing/bank-files/repository.ts";
 import { closeBooksUntil } from "../../../services/billing/closing/close.ts";
-import { settingsOf } from "../../../services/billing/invoices/repository.ts";
+import { billingSettings } from "../../../services/billing/invoices/repository.ts";
 import { newSettings } from "../../../services/billing/invoices/settings.ts";
 import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
 import { completePostings } from "../../../services/billing/ledger/complete-postings.ts";
@@ -41,7 +41,8 @@ const postings = db.collection<PostingDoc>(POSTINGS);
 
 async function newBuilding(): Promise<string> {
   const house = { name: "Lime", address: "1 Lime Street", timeZone: "Europe/Berlin" };
-  return (await settingsOf(db).insertOne(newSettings(newId(), house, now))).insertedId;
+  return (await billingSettings(db).insertOne(newSettings(newId(), house, now)))
+    .insertedId;
 }
 const entryOf = (buildingId: string, more: Partial<Entry> = {}): Entry => ({
   cause: `test/${newId()}`,
@@ -98,7 +99,7 @@ describe("an entry", () => {
       { $unset: { day: "", document: "", name: "", flat: "", text: "" } },
     );
     await completePostings(db, { info() {} });
-    await settingsOf(db).updateOne(
+    await billingSettings(db).updateOne(
       { _id: buildingId },
       { $set: { "house.timeZone": "UTC" } },
     );

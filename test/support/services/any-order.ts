@@ -5,11 +5,11 @@
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS, newId } from "#backbone/basics";
-import { dayIn, dayPlus } from "../../../services/billing/basics/days.ts";
+import { addDays, toLocalDay } from "../../../services/billing/basics/days.ts";
 import {
   dayAfter,
-  nextBegin,
-  periodOf,
+  dayToPeriod,
+  getNextPeriodStart,
 } from "../../../services/billing/house-fees/calendar.ts";
 
 const DAYS = 70;
@@ -193,7 +193,10 @@ async function open(billing, toDay) {
         },
       ),
     async charge({ at }) {
-      const period = periodOf("month", [toDay(0), nextBegin("month", toDay(0))][at]);
+      const period = dayToPeriod(
+        "month",
+        [toDay(0), getNextPeriodStart("month", toDay(0))][at],
+      );
       await call("issueRun", {
         id: (await call("createRun", { id: plan.id, period })).id,
       });
@@ -237,8 +240,8 @@ async function open(billing, toDay) {
 }
 
 export async function playInAnyOrder(billing, told): Promise<void> {
-  const first = dayIn(billing.clock(), "Europe/Berlin");
-  const toDay = (day: number) => dayPlus(first, day);
+  const first = toLocalDay(billing.clock(), "Europe/Berlin");
+  const toDay = (day: number) => addDays(first, day);
   const facts = listFacts(told);
   const houses = [];
   for (const at of [0, 1, 2])

@@ -5,8 +5,8 @@
  */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
-import { dayIn, dayPlus } from "../../../services/billing/basics/days.ts";
-import { nextBegin } from "../../../services/billing/house-fees/calendar.ts";
+import { addDays, toLocalDay } from "../../../services/billing/basics/days.ts";
+import { getNextPeriodStart } from "../../../services/billing/house-fees/calendar.ts";
 
 const DAYS = 85;
 const CLOSE = { on: 45, until: 20 };
@@ -92,7 +92,8 @@ export const feeStory = fc.record({
 });
 
 const monthOf = (date) => date.slice(0, 7);
-const lengthOf = (date) => Number(dayPlus(nextBegin("month", date), -1).slice(8));
+const lengthOf = (date) =>
+  Number(addDays(getNextPeriodStart("month", date), -1).slice(8));
 
 /** What each person is charged for a month. */
 function priceMonth({ basis, facts }, toDay, month) {
@@ -278,8 +279,8 @@ function listSteps({ mistake, isTrue = true, ...fact }) {
 export async function playFees(world, told): Promise<void> {
   const story = { ...told, facts: told.facts.filter(({ isTrue = true }) => isTrue) };
   const { billing, bill, travelTo } = world;
-  const first = nextBegin("month", dayIn(billing.clock(), "Europe/Berlin"));
-  const toDay = (day) => dayPlus(first, day);
+  const first = getNextPeriodStart("month", toLocalDay(billing.clock(), "Europe/Berlin"));
+  const toDay = (day) => addDays(first, day);
   await travelTo(first);
   const house = await open(world, story, toDay);
   const readClosedDay = async () => {

@@ -10,7 +10,7 @@ import { dropDatabases } from "../../../proof/world/databases.ts";
 import { begin, operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
-import { nextNumbers } from "../../../services/billing/invoices/number.ts";
+import { allocateNumbers } from "../../../services/billing/invoices/number.ts";
 import { nextNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
@@ -52,7 +52,7 @@ describe("numbers that were issued after the backup", () => {
     const invoice = (buildingId: string) =>
       writeAs({ client, prefix }, "billing", "test", async (tx) =>
         Number(
-          String(await nextNumbers(tx, { ...series, buildingId }, 1))
+          String(await allocateNumbers(tx, { ...series, buildingId }, 1))
             .split("-")
             .at(-1),
         ),

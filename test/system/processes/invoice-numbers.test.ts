@@ -12,9 +12,9 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { openFile } from "../../../services/billing/invoices/files.ts";
 import { type InvoiceDoc, newDraft } from "../../../services/billing/invoices/model.ts";
 import {
+  billingSettings,
   ensureInvoiceIndexes,
   invoices,
-  settingsOf,
 } from "../../../services/billing/invoices/repository.ts";
 import { newSettings } from "../../../services/billing/invoices/settings.ts";
 import { ensureLedgerIndexes } from "../../../services/billing/ledger/postings.ts";
@@ -52,7 +52,7 @@ describe("numbers of invoices", () => {
       address: "3 Rose Street",
       timeZone: "Europe/Berlin",
     };
-    await settingsOf(db).insertOne({
+    await billingSettings(db).insertOne({
       ...newSettings(buildingId, house, NOW),
       country: "DE",
       prefix: "ROSE",

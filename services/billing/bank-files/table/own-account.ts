@@ -3,7 +3,7 @@
  * The functions are pure.
  */
 import { filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
-import { isIban, plainIban } from "../../basics/iban.ts";
+import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { type BankTable, findColumn, type Movement } from "./rows.ts";
 import { isAccountLabel } from "./words.ts";
 
@@ -20,7 +20,7 @@ function findIbans({ cells }: Line): string[] {
   return words.flatMap((word, index) =>
     /^[a-z]{2}\d\d/i.test(word)
       ? Array.from({ length: MAX_IBAN_GROUPS }, (_, extraWords) =>
-          plainIban(words.slice(index, index + extraWords + 1).join("")),
+          normalizeIban(words.slice(index, index + extraWords + 1).join("")),
         ).filter(isIban)
       : [],
   );
@@ -53,7 +53,7 @@ function findIbanInColumn(table: BankTable, movements: readonly Movement[]): str
       movements.map(({ cells }) => cells[columnIndex]?.text ?? ""),
     );
     if (secondValue !== undefined || !isIban(text)) return [];
-    const iban = plainIban(text);
+    const iban = normalizeIban(text);
     const isOwnAccount =
       readAs === null && findColumn(table, "iban")
         ? movements.some(({ entries }) => entries[0]?.iban !== iban)

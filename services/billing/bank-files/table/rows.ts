@@ -8,7 +8,7 @@ import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { indexOfLetter, type Line } from "#shared/tables/grid";
 import { writtenOf } from "#shared/tables/numbers";
 import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
-import { isIban, plainIban } from "../../basics/iban.ts";
+import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { StatementInvalidError } from "../errors.ts";
 import type { Entry, PaymentDetails } from "../parsed-statement.ts";
 import type { BANK_COLUMNS } from "./columns.ts";
@@ -247,7 +247,7 @@ function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entr
   // The other party is the payer of a credit, or the payee of a debit. In a table without a `payer` column, `payee`
   // names the other party in both directions.
   const partyName = amount > 0 && letters.payer ? values.payer : values.payee;
-  const iban = plainIban(values.iban ?? "");
+  const iban = normalizeIban(values.iban ?? "");
   const text = normalizeText(letters.text ? values.text : values.kind) ?? "";
   const payment = buildEntry(
     amount,

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { loadBankAccount, openBankAccount } from "../bank-account.ts";
 
@@ -7,7 +7,7 @@ export const getBankAccount = implement(
   "billing.getBankAccount",
   async ({ params: { id }, actor, store, call, now }) => {
     checkManages(actor, id);
-    await knownSettings({ db: store.db, call, now }, id);
+    await loadOrCreateSettings({ db: store.db, call, now }, id);
     return store.inTransaction((tx) => loadBankAccount(tx, id));
   },
 );
@@ -16,7 +16,7 @@ export const putBankAccount = implement(
   "billing.putBankAccount",
   async ({ params: { id, firstDay, openingBalance }, actor, store, call, now }) => {
     checkManages(actor, id);
-    await knownSettings({ db: store.db, call, now }, id);
+    await loadOrCreateSettings({ db: store.db, call, now }, id);
     return store.inTransaction(
       async (tx) => {
         await openBankAccount(tx, id, { day: firstDay, amount: openingBalance });

@@ -21,7 +21,7 @@ import {
 } from "../../bank-files/model.ts";
 import { statements } from "../../bank-files/repository.ts";
 import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { storeStatement } from "../store-statement.ts";
@@ -56,7 +56,7 @@ export const importStatement = implement("billing.importStatement", async (conte
   const { id: buildingId, name, sha256, dryRun, ...options } = params;
   checkManages(actor, buildingId);
   if (!upload || !sha256) throw new MalformedUploadError();
-  const { iban: ownIban, currency } = await knownSettings(
+  const { iban: ownIban, currency } = await loadOrCreateSettings(
     { db: store.db, call, now },
     buildingId,
   );

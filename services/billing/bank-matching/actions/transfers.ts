@@ -18,11 +18,11 @@ import { loadAvailableAmount } from "../../bank-files/shared-account.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
   checkManages,
-  findManaged,
+  findManagedInvoice,
   findSettings,
   type ManagedChange,
 } from "../../invoices/repository.ts";
-import { upToDate } from "../../payers/adopt.ts";
+import { ensureMigrated } from "../../payers/adopt.ts";
 import { loadAccounts } from "../../payers/load.ts";
 import { findRecordedCredit, type TransferPart } from "../matching.ts";
 import { filterNearby, loadRecordedPayments, overlaps } from "../recorded-payments.ts";
@@ -108,14 +108,14 @@ async function loadPayableInvoice(
   transfer: TransferDoc,
   { id, actor }: Omit<ManagedChange, "ifMatch">,
 ): Promise<string> {
-  const invoice = await findManaged(tx, { id, actor, ifMatch: undefined });
+  const invoice = await findManagedInvoice(tx, { id, actor, ifMatch: undefined });
   if (invoice.buildingId !== transfer.buildingId) throw new NotFoundError("The invoice");
   if (invoice.number === null || invoice.kind === "credit_note")
     throw new NotIssuedError();
   if (transfer.currency !== invoice.currency)
     throw new OtherCurrencyError(transfer.currency, invoice.currency);
   if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
-  book.invoices.load(await upToDate(tx, [invoice]));
+  book.invoices.load(await ensureMigrated(tx, [invoice]));
   const { accountId } = book.debt(id);
   if (!accountId) throw new NothingToPayError();
   return accountId;

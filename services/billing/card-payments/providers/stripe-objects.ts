@@ -1,7 +1,7 @@
 /** Reads Stripe's objects. Pure. */
 import type Stripe from "stripe";
 import { exponentOf } from "#shared/formats/currency";
-import { shareOf } from "../../basics/money.ts";
+import { computeShare } from "../../basics/money.ts";
 import { ProviderRefusedError } from "../errors.ts";
 import type { DisputeKind, DisputeStatus } from "../model.ts";
 import type {
@@ -32,7 +32,7 @@ export function toStripe(amount: number, currency: string): number {
 /** Pure. */
 export function fromStripe(amount: number, currency: string): number {
   const more = (DIGITS[currency] ?? exponentOf(currency)) - exponentOf(currency);
-  return more >= 0 ? shareOf(amount, 1, 10 ** more) : amount * 10 ** -more;
+  return more >= 0 ? computeShare(amount, 1, 10 ** more) : amount * 10 ** -more;
 }
 
 export const timeOf = (seconds: number): Date => new Date(seconds * 1000);

@@ -2,7 +2,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { viewPayment } from "../../card-payments/model.ts";
 import { startPayment } from "../../card-payments/start.ts";
-import { payableOf } from "../../invoices/model.ts";
+import { getPayableAmount } from "../../invoices/model.ts";
 import { invoices } from "../../invoices/repository.ts";
 
 /** Only the payer may pay an invoice, although managers can see it. */
@@ -21,7 +21,7 @@ export const payInvoice = implement(
         buildingId,
         currency,
       };
-      const amount = payableOf(invoice);
+      const amount = getPayableAmount(invoice);
       await invoices(tx).updateOne({ _id: id }, { $set: { cardAt: tx.now } });
       return viewPayment(await startPayment(tx, { ...charge, amount, expiresAt: null }));
     });

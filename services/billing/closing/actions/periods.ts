@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { viewOf } from "#shared/view";
-import { type Asking, knownSettings } from "../../invoices/load-settings.ts";
+import { type LoadContext, loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
@@ -17,11 +17,11 @@ const viewPeriod = viewOf(PeriodSchema);
  * migrate old postings.
  */
 async function prepareCheck(
-  context: Asking,
+  context: LoadContext,
   buildingId: string,
   until: string,
 ): Promise<FeeCheck> {
-  await knownSettings(context, buildingId);
+  await loadOrCreateSettings(context, buildingId);
   await completeBuildingPostings(context.db, buildingId);
   return checkFees(context, buildingId, until);
 }

@@ -7,7 +7,7 @@ import type {
   PaymentProvider,
   SeenAccount,
 } from "../../card-payments/provider.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { ConnectOffError, NotAProviderError } from "../errors.ts";
 import { lookLater } from "../follow-account.ts";
@@ -48,7 +48,7 @@ export const getConnectedAccount = implement("billing.getConnectedAccount", (con
 export const onboardBuilding = implement("billing.onboardBuilding", async (context) => {
   const { params, actor, store, call, now } = context;
   checkManages(actor, params.id);
-  const settings = await knownSettings({ db: store.db, call, now }, params.id);
+  const settings = await loadOrCreateSettings({ db: store.db, call, now }, params.id);
   const country = params.country ?? settings.country ?? undefined;
   return onboard(context, { kind: "building", ownerId: params.id, country });
 });

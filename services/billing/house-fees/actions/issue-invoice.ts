@@ -1,11 +1,15 @@
-/** Issues a single draft. That of a run must still be what its plan says. */
+/** Issues a single draft. A draft that belongs to a fee run is rejected if it differs from what the plan charges now. */
 import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
 import type { InvoiceDoc } from "../../invoices/model.ts";
-import { findInvoice, findManaged, findSettings } from "../../invoices/repository.ts";
+import {
+  findInvoice,
+  findManagedInvoice,
+  findSettings,
+} from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issueAll, issuingGroup } from "../../issuing/issue.ts";
-import { houseFor } from "../charge.ts";
+import { loadBuildingContext } from "../charge.ts";
 import { checkDrafts } from "../issue-run.ts";
 import { runs } from "../repository.ts";
 
@@ -15,11 +19,12 @@ export const issueInvoice = implement(
     const { db } = store;
     const { buildingId, runId } = await findInvoice(db, id, actor);
     const run = runId ? await runs(db).findOne({ _id: runId }) : null;
-    const house = run && !run.imported && (await houseFor({ call, db, now }, buildingId));
+    const building =
+      run && !run.imported && (await loadBuildingContext({ call, db, now }, buildingId));
     return store.inTransaction(
       async (tx) => {
-        const draft = await findManaged(tx, { id, actor, ifMatch });
-        if (house) await checkDrafts(tx, run, house.occupancy, id);
+        const draft = await findManagedInvoice(tx, { id, actor, ifMatch });
+        if (building) await checkDrafts(tx, run, building.occupancy, id);
         const settings = await findSettings(tx, draft.buildingId);
         const [invoice] = await issueAll(tx, {
           settings,
@@ -32,7 +37,7 @@ export const issueInvoice = implement(
         });
         return viewInvoice(invoice as InvoiceDoc);
       },
-      // All invoices of a building contend for its counter.
+      // A building's invoices share one number counter, so their transactions run one after the other.
       issuingGroup(buildingId),
     );
   },

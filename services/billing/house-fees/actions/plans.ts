@@ -6,13 +6,19 @@ import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay, checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PeriodBackwardsError, TaxRateError } from "../../invoices/errors.ts";
 import { checkManages, findSettings, invoices } from "../../invoices/repository.ts";
-import { chargeNext, followPlan } from "../automatic-runs.ts";
-import { charge, settingsFor } from "../charge.ts";
+import { rescheduleAfterChange, scheduleNextPeriod } from "../automatic-runs.ts";
+import { loadChargingContext, loadSettingsWithCurrency } from "../charge.ts";
 import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
 import { newPlan, parsePeriod, viewPlan } from "../plan.ts";
 import { keepFormerAmount, keepRatesBefore } from "../rates.ts";
-import { findPlan, loadReplaced, plans, runs, standingIn } from "../repository.ts";
+import {
+  findPlan,
+  loadActiveInvoices,
+  loadReplacedInvoices,
+  plans,
+  runs,
+} from "../repository.ts";
 import { viewCharge } from "../views.ts";
 
 export const createPlan = implement(
@@ -20,14 +26,17 @@ export const createPlan = implement(
   async ({ params, actor, store, call, now }) => {
     const { id: buildingId, ...input } = params;
     checkManages(actor, buildingId);
-    const { settings } = await settingsFor({ db: store.db, call, now }, buildingId);
+    const { settings } = await loadSettingsWithCurrency(
+      { db: store.db, call, now },
+      buildingId,
+    );
     checkPlausibleTerm("", input, now);
     const plan = newPlan(newId(), input, buildingId, now);
     if (plan.to !== null && plan.to < plan.from) throw new PeriodBackwardsError();
     if ((plan.taxCategory === "S") !== plan.taxRate > 0) throw new TaxRateError();
     return store.inTransaction(async (tx) => {
       await plans(tx).insertOne(plan);
-      await chargeNext(tx, plan, settings.house.timeZone);
+      await scheduleNextPeriod(tx, plan, settings.house.timeZone);
       return viewPlan(plan);
     });
   },
@@ -60,22 +69,22 @@ export const updatePlan = implement(
       const day = amountFrom && parsePeriod(plan, amountFrom, "/amountFrom").from;
       const { from, to } = { ...plan, ...changes };
       if (to !== null && to < from) throw new PeriodBackwardsError();
-      const after = await save(tx, plans, plan, {
+      const updatedPlan = await save(tx, plans, plan, {
         ...changes,
         ...(day
           ? { earlierRates: keepRatesBefore(plan, day) }
           : keepFormerAmount(plan, changes.amount)),
       });
-      if (after.automatic !== plan.automatic || after.to !== plan.to) {
+      if (updatedPlan.automatic !== plan.automatic || updatedPlan.to !== plan.to) {
         const { house } = await findSettings(tx, plan.buildingId);
-        await followPlan(tx, after, house.timeZone);
+        await rescheduleAfterChange(tx, updatedPlan, house.timeZone);
       }
-      if (day || after.amount !== plan.amount)
+      if (day || updatedPlan.amount !== plan.amount)
         publishCorrection(tx, "plan_amount_changed", plan, {
-          amount: after.amount,
+          amount: updatedPlan.amount,
           ...(day && { day }),
         });
-      return viewPlan(after);
+      return viewPlan(updatedPlan);
     });
   },
 );
@@ -85,25 +94,33 @@ export const previewPlan = implement(
   async ({ params, actor, store: { db }, call, now }) => {
     const plan = await findPlan(db, params.id, actor);
     const { period } = params;
-    const charging = await charge({ call, db, now }, plan, period);
+    const charging = await loadChargingContext({ call, db, now }, plan, period);
     const { names } = charging;
     const run = await runs(db).findOne({ planId: plan._id, period });
-    const standing = await standingIn(invoices(db), run);
-    const { span, charges, missing, open, wrong, outdated, mispriced } = compareRun(
+    const activeInvoices = await loadActiveInvoices(invoices(db), run);
+    const {
+      span,
+      charges,
+      missing: missingCharges,
+      open: unitsWithoutPayer,
+      wrong: wrongInvoices,
+      outdated: outdatedDrafts,
+      mispriced: mispricedInvoices,
+    } = compareRun(
       charging,
-      standing,
-      await loadReplaced(invoices(db), run),
+      activeInvoices,
+      await loadReplacedInvoices(invoices(db), run),
     );
     return {
       ...span,
       total: charges.reduce((sum, { amount }) => sum + amount, 0),
       charges: charges.map(viewCharge(names)),
-      missing: missing.map(viewCharge(names)),
+      missing: missingCharges.map(viewCharge(names)),
       runId: run?._id ?? null,
-      outdated: outdated.length,
-      mispriced: mispriced.length,
-      wrong: wrong.length,
-      open,
+      outdated: outdatedDrafts.length,
+      mispriced: mispricedInvoices.length,
+      wrong: wrongInvoices.length,
+      open: unitsWithoutPayer,
     };
   },
 );

@@ -5,7 +5,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
-import { charge, houseFor } from "../charge.ts";
+import { loadBuildingContext, loadChargingContext } from "../charge.ts";
 import { RunImportedError } from "../errors.ts";
 import { beginIssuing, checkDrafts } from "../issue-run.ts";
 import { findPlan, findRun, type RunDoc, runs } from "../repository.ts";
@@ -24,7 +24,11 @@ export const createRun = implement(
   "billing.createRun",
   async ({ params, actor, store, call, now }) => {
     const plan = await findPlan(store.db, params.id, actor);
-    const charging = await charge({ call, db: store.db, now }, plan, params.period);
+    const charging = await loadChargingContext(
+      { call, db: store.db, now },
+      plan,
+      params.period,
+    );
     const group = `runs of ${plan._id}`;
     const { run } = await store.inTransaction((tx) => writeRun(tx, charging), {
       group,
@@ -53,7 +57,10 @@ export const getRun = implement(
     viewRun(db, await findRun(db, params.id, actor)),
 );
 
-/** Changes the run as a transaction finds it. @throws VersionMismatchError */
+/**
+ * Reads the run again inside a transaction, checks its version, and applies `change` to it.
+ * @throws VersionMismatchError
+ */
 async function changeRun(
   { store, ifMatch }: { store: Store<"billing"> } & Pick<ManagedChange, "ifMatch">,
   { _id, buildingId }: RunDoc,
@@ -61,27 +68,28 @@ async function changeRun(
 ): Promise<RunView> {
   const run = await store.inTransaction(
     async (tx) => {
-      const known = await runs(tx).findOne({ _id });
-      if (!known) throw new NotFoundError("The run");
-      checkVersion(known, ifMatch);
-      return change(tx, known);
+      const currentRun = await runs(tx).findOne({ _id });
+      if (!currentRun) throw new NotFoundError("The run");
+      checkVersion(currentRun, ifMatch);
+      return change(tx, currentRun);
     },
-    // It gets its turn between two batches of a run that is being issued.
+    // Queues with the transactions that issue the building's invoices, so the change runs between two batches of
+    // invoices.
     issuingGroup(buildingId),
   );
   return viewRun(store.db, run);
 }
 
-/** Idempotent: concurrent requests issue the run once. */
+/** Starts issuing the drafts of a run. It is idempotent, so concurrent requests issue the run only once. */
 export const issueRun = implement(
   "billing.issueRun",
   async ({ params, actor, store, ifMatch, call, now }) => {
-    const found = await findRun(store.db, params.id, actor);
-    const house = found.imported
+    const storedRun = await findRun(store.db, params.id, actor);
+    const building = storedRun.imported
       ? undefined
-      : await houseFor({ call, db: store.db, now }, found.buildingId);
-    return changeRun({ store, ifMatch }, found, async (tx, run) => {
-      if (house) await checkDrafts(tx, run, house.occupancy);
+      : await loadBuildingContext({ call, db: store.db, now }, storedRun.buildingId);
+    return changeRun({ store, ifMatch }, storedRun, async (tx, run) => {
+      if (building) await checkDrafts(tx, run, building.occupancy);
       return beginIssuing(tx, run);
     });
   },
@@ -90,11 +98,17 @@ export const issueRun = implement(
 export const redraftRun = implement(
   "billing.redraftRun",
   async ({ params, actor, store, ifMatch, call, now }) => {
-    const found = await findRun(store.db, params.id, actor);
-    if (found.imported) throw new RunImportedError();
-    const plan = await findPlan(store.db, found.planId, actor);
-    const charging = await charge({ call, db: store.db, now }, plan, found.period);
-    return changeRun({ store, ifMatch }, found, (tx, run) => redraft(tx, run, charging));
+    const storedRun = await findRun(store.db, params.id, actor);
+    if (storedRun.imported) throw new RunImportedError();
+    const plan = await findPlan(store.db, storedRun.planId, actor);
+    const charging = await loadChargingContext(
+      { call, db: store.db, now },
+      plan,
+      storedRun.period,
+    );
+    return changeRun({ store, ifMatch }, storedRun, (tx, run) =>
+      redraft(tx, run, charging),
+    );
   },
 );
 

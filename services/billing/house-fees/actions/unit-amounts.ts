@@ -4,7 +4,7 @@ import { save } from "#shared/mongo/save";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
 import { PlanNotDueError, UnitUnknownError } from "../errors.ts";
-import { parsePeriod, viewPlan, windowOf } from "../plan.ts";
+import { clipToPlanTerm, parsePeriod, viewPlan } from "../plan.ts";
 import { findPlan, plans } from "../repository.ts";
 import { setUnitAmounts } from "../unit-amounts.ts";
 
@@ -13,24 +13,24 @@ export const putUnitAmounts = implement(
   async ({ params: { id: _id, period, units }, actor, ifMatch, store, call, now }) => {
     const { buildingId } = await findPlan(store.db, _id, actor);
     checkPlausibleDay("/period", period, now);
-    const house = await call("residency.occupancy", { buildingId });
-    const known = new Set(house.units.map(({ id }) => id));
-    const stranger = units.findIndex(({ unitId }) => !known.has(unitId));
-    if (stranger >= 0) throw new UnitUnknownError(stranger);
+    const occupancy = await call("residency.occupancy", { buildingId });
+    const unitIds = new Set(occupancy.units.map(({ id }) => id));
+    const unknownIndex = units.findIndex(({ unitId }) => !unitIds.has(unitId));
+    if (unknownIndex >= 0) throw new UnitUnknownError(unknownIndex);
     const amounts = new Map(units.map(({ unitId, amount }) => [unitId, amount]));
     return store.inTransaction(async (tx) => {
       const plan = await plans(tx).findOne({ _id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);
       const span = parsePeriod(plan, period);
-      if (!windowOf(plan, span)) throw new PlanNotDueError(plan.from, plan.to);
+      if (!clipToPlanTerm(plan, span)) throw new PlanNotDueError(plan.from, plan.to);
       const unitAmounts = setUnitAmounts(plan.unitAmounts ?? [], span.from, amounts);
-      const after = await save(tx, plans, plan, { unitAmounts });
+      const updatedPlan = await save(tx, plans, plan, { unitAmounts });
       publishCorrection(tx, "unit_amounts_set", plan, {
         day: span.from,
         count: amounts.size,
       });
-      return viewPlan(after);
+      return viewPlan(updatedPlan);
     });
   },
 );

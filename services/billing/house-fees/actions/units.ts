@@ -7,68 +7,85 @@ import { findPage } from "#shared/mongo/find-page";
 import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
-import { strangerAmong } from "../../invoices/strangers.ts";
-import { checkSoon } from "../check-runs.ts";
+import { findUnrelatedUser } from "../../invoices/strangers.ts";
+import { scheduleRunCheck } from "../check-runs.ts";
 import {
-  type Entered,
-  findTypedOver,
-  listEntered,
-  toEntered,
-  viewEntered,
+  type EnteredHolder,
+  findOverwrittenHolder,
+  listEnteredHolders,
+  toEnteredHolders,
+  viewEnteredHolder,
 } from "../entered-holders.ts";
 import { HoldersOverlapError, HolderUnknownError, UnitUnknownError } from "../errors.ts";
-import { overlap } from "../holders.ts";
+import { findOverlapDay } from "../holders.ts";
 import { listNames } from "../identity.ts";
 import { saveFeeUnits } from "../measures.ts";
 import { type FeeUnitDoc, feeUnits, plans } from "../repository.ts";
-import { RELATIONS, warnOfRelation } from "../unit-payers.ts";
+import { findRelationWarning, RELATIONS } from "../unit-payers.ts";
 
-/** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
+/**
+ * Checks that each new `payerId` is a user who lives or works in the building. Ids that are already stored are not
+ * checked, so that a client can send a list back as it has read it.
+ * @throws PayerUnknownError
+ */
 async function checkPayers(
   { db, call }: { db: Db; call: Call },
   buildingId: string,
   units: ParamsOf<"billing.putFeeUnits">["units"],
 ): Promise<void> {
-  const stored = new Set(await feeUnits(db).distinct("holders.payerId", { buildingId }));
-  const named = units.flatMap(({ holders }, unit) =>
-    (holders ?? []).flatMap(({ payerId }, holder) =>
-      payerId && !stored.has(payerId)
-        ? { payerId, path: `/units/${unit}/holders/${holder}/payerId` }
+  const storedPayerIds = new Set(
+    await feeUnits(db).distinct("holders.payerId", { buildingId }),
+  );
+  const newPayers = units.flatMap(({ holders }, unitIndex) =>
+    (holders ?? []).flatMap(({ payerId }, holderIndex) =>
+      payerId && !storedPayerIds.has(payerId)
+        ? { payerId, path: `/units/${unitIndex}/holders/${holderIndex}/payerId` }
         : [],
     ),
   );
-  const stranger = await strangerAmong(
+  const unrelatedUserId = await findUnrelatedUser(
     call,
     buildingId,
-    named.map(({ payerId }) => payerId),
+    newPayers.map(({ payerId }) => payerId),
   );
-  const refused = named.find(({ payerId }) => payerId === stranger);
-  if (refused) throw new PayerUnknownError(refused.path);
+  const rejectedPayer = newPayers.find(({ payerId }) => payerId === unrelatedUserId);
+  if (rejectedPayer) throw new PayerUnknownError(rejectedPayer.path);
 }
 
-const READ_AS_SALE = {
+const ASSUMED_SALE_WARNING = {
   code: "PERSON_REPLACED",
   message:
     "is read as a sale or a move, so this payer gets a new account. Say which it is with isSamePerson. To undo the change, first send the earlier name",
 };
 
-/** Unless the request says otherwise, another name with a first day after days that were charged is a sale, despite the seller's id. */
+/**
+ * Returns the submitted payers that are treated as buyers of a unit, although they were sent with the seller's id. This
+ * applies to an entry with a new name and a later first day, if the old name was charged for days before that day.
+ * Entries with `isSamePerson` are skipped, because the request has already decided them.
+ */
 async function findBuyers(
   db: Db,
   units: ParamsOf<"billing.putFeeUnits">["units"],
-  stored: ReadonlyMap<string, Entered[] | undefined>,
+  storedHolders: ReadonlyMap<string, EnteredHolder[] | undefined>,
 ): Promise<Set<object>> {
   const buyers = new Set<object>();
   for (const { unitId, holders } of units)
-    for (const one of holders ?? []) {
-      const old = findTypedOver(one, stored.get(unitId));
-      const fee = { unitId, number: { $ne: null }, "period.from": { $lt: one.from } };
+    for (const input of holders ?? []) {
+      const previousHolder = findOverwrittenHolder(input, storedHolders.get(unitId));
+      const earlierFeeFilter = {
+        unitId,
+        number: { $ne: null },
+        "period.from": { $lt: input.from },
+      };
       if (
-        old &&
-        one.isSamePerson === undefined &&
-        (await invoices(db).findOne({ ...fee, "buyer.name": { $in: listNames(old) } }))
+        previousHolder &&
+        input.isSamePerson === undefined &&
+        (await invoices(db).findOne({
+          ...earlierFeeFilter,
+          "buyer.name": { $in: listNames(previousHolder) },
+        }))
       )
-        buyers.add(one);
+        buyers.add(input);
     }
   return buyers;
 }
@@ -79,53 +96,64 @@ export const putFeeUnits = implement(
     const { id: buildingId, units, from = null } = params;
     checkManages(actor, buildingId);
     checkPlausibleTerm("", { from }, now);
-    const house = await call("residency.occupancy", { buildingId });
-    const known = new Set(
-      [...house.units, ...(house.retiredUnits ?? [])].map(({ id }) => id),
+    const occupancy = await call("residency.occupancy", { buildingId });
+    const unitIds = new Set(
+      [...occupancy.units, ...(occupancy.retiredUnits ?? [])].map(({ id }) => id),
     );
-    const found = await feeUnits(store.db).find({ buildingId }).toArray();
-    const stored = new Map(found.map((unit) => [unit._id, listEntered(unit)]));
-    const buyers = await findBuyers(store.db, units, stored);
-    const planned = new Set(await plans(store.db).distinct("payer", { buildingId }));
-    const byUnit = Map.groupBy(house.people, ({ unitId }) => unitId);
+    const storedUnits = await feeUnits(store.db).find({ buildingId }).toArray();
+    const storedHolders = new Map(
+      storedUnits.map((unit) => [unit._id, listEnteredHolders(unit)]),
+    );
+    const buyers = await findBuyers(store.db, units, storedHolders);
+    const chargedRelations = new Set(
+      await plans(store.db).distinct("payer", { buildingId }),
+    );
+    const peopleByUnit = Map.groupBy(occupancy.people, ({ unitId }) => unitId);
     const warnings: FieldError[] = [];
-    const changes = units.map(({ unitId, holders, ...rest }, index) => {
-      if (!known.has(unitId)) throw new UnitUnknownError(index);
-      const toPath = (at: number): string => `/units/${index}/holders/${at}`;
-      const inputs = holders?.map((one, at) => {
-        const { id, ...buyer } = one;
+    const changes = units.map(({ unitId, holders, ...fields }, index) => {
+      if (!unitIds.has(unitId)) throw new UnitUnknownError(index);
+      const toPath = (holderIndex: number): string =>
+        `/units/${index}/holders/${holderIndex}`;
+      const inputs = holders?.map((input, holderIndex) => {
+        const { id, ...buyer } = input;
         const isStored =
-          id && stored.get(unitId)?.some(({ recordId }) => recordId === id);
-        if (one.isSamePerson && !isStored) throw new HolderUnknownError(toPath(at));
-        if (buyers.has(one))
-          warnings.push({ path: `${toPath(at)}/name`, ...READ_AS_SALE });
-        return buyers.has(one) || one.isSamePerson === false ? buyer : one;
+          id && storedHolders.get(unitId)?.some(({ recordId }) => recordId === id);
+        if (input.isSamePerson && !isStored)
+          throw new HolderUnknownError(toPath(holderIndex));
+        if (buyers.has(input))
+          warnings.push({ path: `${toPath(holderIndex)}/name`, ...ASSUMED_SALE_WARNING });
+        return buyers.has(input) || input.isSamePerson === false ? buyer : input;
       });
-      const whole = inputs && toEntered(inputs, stored.get(unitId));
-      for (const [at, holder] of (whole ?? []).entries()) {
-        checkPlausibleTerm(toPath(at), holder, now);
-        const doubt = warnOfRelation(holder, {
-          people: byUnit.get(unitId) ?? [],
-          planned,
+      const enteredHolders =
+        inputs && toEnteredHolders(inputs, storedHolders.get(unitId));
+      for (const [holderIndex, holder] of (enteredHolders ?? []).entries()) {
+        checkPlausibleTerm(toPath(holderIndex), holder, now);
+        const warning = findRelationWarning(holder, {
+          people: peopleByUnit.get(unitId) ?? [],
+          planned: chargedRelations,
         });
-        if (doubt) warnings.push({ path: `${toPath(at)}/relation`, ...doubt });
+        if (warning)
+          warnings.push({ path: `${toPath(holderIndex)}/relation`, ...warning });
       }
-      const [day] = RELATIONS.flatMap(
+      const [overlapDay] = RELATIONS.flatMap(
         (payer) =>
-          overlap(whole?.filter((one) => (one.relation ?? payer) === payer) ?? []) ?? [],
+          findOverlapDay(
+            enteredHolders?.filter((holder) => (holder.relation ?? payer) === payer) ??
+              [],
+          ) ?? [],
       );
-      if (day) throw new HoldersOverlapError(index, day);
+      if (overlapDay) throw new HoldersOverlapError(index, overlapDay);
       return {
         unitId,
-        ...rest,
-        ...(holders !== undefined && { holders: whole ?? null }),
+        ...fields,
+        ...(holders !== undefined && { holders: enteredHolders ?? null }),
       };
     });
     await checkPayers({ db: store.db, call }, buildingId, units);
     return store.inTransaction(async (tx) => {
       await saveFeeUnits(tx, buildingId, changes, { at: tx.now.toISOString(), from });
       if (changes.some(({ holders }) => holders?.some(({ knownAs }) => knownAs)))
-        await checkSoon({ payload: { buildingId } }, tx);
+        await scheduleRunCheck({ payload: { buildingId } }, tx);
       return { changed: changes.length, ...(warnings.length > 0 && { warnings }) };
     });
   },
@@ -136,8 +164,12 @@ export const listFeeUnits = implement(
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
     const view = (unit: FeeUnitDoc) => {
-      const { _id: unitId, history: _, ...rest } = unit;
-      return { unitId, ...rest, holders: listEntered(unit)?.map(viewEntered) ?? null };
+      const { _id: unitId, history: _, ...fields } = unit;
+      return {
+        unitId,
+        ...fields,
+        holders: listEnteredHolders(unit)?.map(viewEnteredHolder) ?? null,
+      };
     };
     return findPage(feeUnits(store.db), { buildingId: params.id }, params, view);
   },

@@ -4,14 +4,14 @@ import { implement } from "#shared/domain/implement";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { inWorker } from "#shared/workers/pool";
 import { endOfDay } from "../../basics/days.ts";
-import { periodOf } from "../../house-fees/calendar.ts";
-import { houseFor } from "../../house-fees/charge.ts";
+import { dayToPeriod } from "../../house-fees/calendar.ts";
+import { loadBuildingContext } from "../../house-fees/charge.ts";
 import { runs } from "../../house-fees/repository.ts";
 import {
-  type Billing,
-  draftOf,
-  type Item,
-  namesOf,
+  type BillingContext,
+  buildDraft,
+  type DraftInput,
+  loadPayerNames,
   newRun,
 } from "../../house-fees/run.ts";
 import { TaxRateError } from "../../invoices/errors.ts";
@@ -48,7 +48,7 @@ export const importCharges = implement(
     } = params;
     checkManages(actor, id);
     if ((taxCategory === "S") !== taxRate > 0) throw new TaxRateError();
-    const { settings, currency, occupancy } = await houseFor(
+    const { settings, currency, occupancy } = await loadBuildingContext(
       { db: store.db, call, now },
       id,
     );
@@ -61,7 +61,7 @@ export const importCharges = implement(
       now,
       layouts: await loadLayouts(store.db, id, "charges"),
     });
-    const names = await namesOf(
+    const names = await loadPayerNames(
       call,
       rows.flatMap(({ holder }) => (holder ? { holder } : [])),
     );
@@ -137,14 +137,14 @@ async function loadImportedInvoices(
  */
 async function createDraftRun(
   tx: Tx<"billing">,
-  billing: Billing,
+  billing: BillingContext,
   charges: readonly NewCharge[],
-  tax: Pick<Item, "taxRate" | "taxCategory">,
+  tax: Pick<DraftInput, "taxRate" | "taxCategory">,
 ): Promise<string> {
   const { _id: buildingId, house } = billing.settings;
   const runId = newId();
   const [firstDue = ""] = charges.map(({ due }) => due).toSorted();
-  const period = periodOf("month", firstDue);
+  const period = dayToPeriod("month", firstDue);
   await runs(tx).insertOne(
     newRun(
       { _id: runId, planId: runId, imported: true, buildingId, period, open: [] },
@@ -158,7 +158,7 @@ async function createDraftRun(
         const dueAt = dueTimes.get(charge.due) ?? endOfDay(charge.due, house.timeZone);
         dueTimes.set(charge.due, dueAt);
         return {
-          ...draftOf(
+          ...buildDraft(
             billing,
             { ...charge, ...tax, amount: Math.abs(charge.amount), days: null, dueAt },
             tx.now,

@@ -3,12 +3,12 @@ import { implement } from "#shared/domain/implement";
 import { finding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
-import { houseFor } from "../../house-fees/charge.ts";
-import { namesOf } from "../../house-fees/run.ts";
+import { loadBuildingContext } from "../../house-fees/charge.ts";
+import { loadPayerNames } from "../../house-fees/run.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
-import { Book } from "../../payers/book.ts";
+import { AccountBook } from "../../payers/book.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import { assignPayers } from "../opening-payers.ts";
 import { bookOpenings, loadOpenings, sumBalances } from "../openings.ts";
@@ -33,7 +33,7 @@ export const importOpeningBalances = implement(
       ...input
     } = params;
     checkManages(actor, buildingId);
-    const { settings, currency, occupancy } = await houseFor(
+    const { settings, currency, occupancy } = await loadBuildingContext(
       { db: store.db, call, now },
       buildingId,
     );
@@ -51,7 +51,7 @@ export const importOpeningBalances = implement(
       },
       positive,
     );
-    const names = await namesOf(
+    const names = await loadPayerNames(
       call,
       file.rows.flatMap(({ unit }) => unit.holders.map((holder) => ({ holder }))),
     );
@@ -63,7 +63,7 @@ export const importOpeningBalances = implement(
     const commonFields = { buildingId, day, currency };
 
     const write = async (tx: Tx<"billing">) => {
-      const book = new Book(tx.now);
+      const book = new AccountBook(tx.now);
       const openings = await loadOpenings(tx, book, commonFields, sheet.rows);
       const changedOpenings = openings.filter(({ isChanged }) => isChanged);
       const conflicts = changedOpenings

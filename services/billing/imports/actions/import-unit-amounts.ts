@@ -5,13 +5,13 @@ import { save } from "#shared/mongo/save";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
-import { houseFor } from "../../house-fees/charge.ts";
+import { loadBuildingContext } from "../../house-fees/charge.ts";
 import { PlanNotDueError } from "../../house-fees/errors.ts";
-import { parsePeriod, windowOf } from "../../house-fees/plan.ts";
+import { clipToPlanTerm, parsePeriod } from "../../house-fees/plan.ts";
 import { findRate } from "../../house-fees/rates.ts";
 import { findPlan, plans } from "../../house-fees/repository.ts";
 import { findUnitAmounts, setUnitAmounts } from "../../house-fees/unit-amounts.ts";
-import { existsOn } from "../../house-fees/unit-history.ts";
+import { existsOnDay } from "../../house-fees/unit-history.ts";
 import { PlanBasisError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { readAmounts } from "../read-amounts.ts";
@@ -30,14 +30,14 @@ export const importUnitAmounts = implement(
     if (storedPlan.basis !== "unit") throw new PlanBasisError();
     checkPlausibleDay("/period", period, now);
     const span = parsePeriod(storedPlan, period);
-    if (!windowOf(storedPlan, span))
+    if (!clipToPlanTerm(storedPlan, span))
       throw new PlanNotDueError(storedPlan.from, storedPlan.to);
-    const { settings, currency, occupancy } = await houseFor(
+    const { settings, currency, occupancy } = await loadBuildingContext(
       { db: store.db, call, now },
       storedPlan.buildingId,
     );
     const allUnits = occupancy.unitsFor(storedPlan.payer);
-    const units = allUnits.filter((unit) => existsOn(unit, span.from));
+    const units = allUnits.filter((unit) => existsOnDay(unit, span.from));
     const sheet = await readInWorker(input, {
       units: allUnits,
       day: span.from,

@@ -4,8 +4,8 @@ import { excerpt, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { LinkInvalidError, NotElectronicError } from "../errors.ts";
 import { openFile } from "../files.ts";
-import { linkToken, loadSecret, readLink } from "../link.ts";
-import { type InvoiceDoc, restOf, type StoredFile } from "../model.ts";
+import { createLinkToken, loadSecret, parseLinkToken } from "../link.ts";
+import { computeOutstanding, type InvoiceDoc, type StoredFile } from "../model.ts";
 import { findInvoice, readInvoice } from "../repository.ts";
 import { viewInvoice } from "../view.ts";
 
@@ -17,7 +17,7 @@ export const getInvoice = implement(
 
 type SendFile = ActionContext<"billing.getInvoicePdf">["sendFile"];
 
-function send(
+function sendDocument(
   db: Db,
   { number }: InvoiceDoc,
   file: StoredFile,
@@ -33,7 +33,7 @@ export const getInvoicePdf = implement(
   async ({ params, actor, store: { db }, sendFile }) => {
     const invoice = await findInvoice(db, params.id, actor);
     if (!invoice.files) throw new NotFoundError("The PDF of a draft");
-    return send(db, invoice, invoice.files.pdf, "pdf", sendFile);
+    return sendDocument(db, invoice, invoice.files.pdf, "pdf", sendFile);
   },
 );
 
@@ -43,35 +43,35 @@ export const getInvoiceXml = implement(
     const invoice = await findInvoice(db, params.id, actor);
     if (!invoice.files) throw new NotFoundError("The XML of a draft");
     if (!invoice.files.xml) throw new NotElectronicError();
-    return send(db, invoice, invoice.files.xml, "xml", sendFile);
+    return sendDocument(db, invoice, invoice.files.xml, "xml", sendFile);
   },
 );
 
-const PURPOSE_LENGTH = 300;
+const MAX_PURPOSE_LENGTH = 300;
 
 export const invoiceLink = implement(
   "billing.invoiceLink",
   async ({ params, store, now }) => {
     const link = { invoiceId: params.id, userId: params.userId };
-    const token = linkToken(await loadSecret(store.db), link, now);
+    const token = createLinkToken(await loadSecret(store.db), link, now);
     const invoice = await readInvoice(store.db, params.id);
     if (!invoice) return { token };
     const { number, lines, period, seller, reference } = invoice;
-    const purpose = excerpt(lines.map(({ text }) => text).join("; "), PURPOSE_LENGTH);
+    const purpose = excerpt(lines.map(({ text }) => text).join("; "), MAX_PURPOSE_LENGTH);
     const { name: payee, iban } = seller;
-    const rest = restOf(invoice);
+    const rest = computeOutstanding(invoice);
     return { token, invoice: { number, purpose, period, payee, iban, reference, rest } };
   },
 );
 
-/** The signed token from the e-mail stands for whoever it was mailed to. */
+/** Returns an invoice's PDF without a login. The signed token from the e-mail proves that the caller is its recipient. */
 export const getLinkedInvoice = implement(
   "billing.getLinkedInvoice",
   async ({ params, store: { db }, now, sendFile }) => {
-    const { invoiceId, userId } = readLink(await loadSecret(db), params.token, now);
+    const { invoiceId, userId } = parseLinkToken(await loadSecret(db), params.token, now);
     const invoice = await readInvoice(db, invoiceId);
     if (!invoice?.files) throw new NotFoundError("The invoice");
     if (userId && userId !== invoice.payerId) throw new LinkInvalidError();
-    return send(db, invoice, invoice.files.pdf, "pdf", sendFile);
+    return sendDocument(db, invoice, invoice.files.pdf, "pdf", sendFile);
   },
 );

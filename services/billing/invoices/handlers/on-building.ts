@@ -1,9 +1,9 @@
 import type { HandlersOf } from "#backbone";
-import { settingsOf } from "../repository.ts";
+import { billingSettings } from "../repository.ts";
 import { newSettings } from "../settings.ts";
 
 export const onBuilding = {
-  /** Default settings let a new building bill immediately, under its own name. */
+  /** Creates default billing settings for a new building, so that it can issue invoices under its own name. */
   "building.created": async ({ payload }, tx) => {
     const { buildingId, name, address, timeZone } = payload;
     const { _id, ...fields } = newSettings(
@@ -11,11 +11,15 @@ export const onBuilding = {
       { name, address, timeZone },
       tx.now,
     );
-    await settingsOf(tx).updateOne({ _id }, { $setOnInsert: fields }, { upsert: true });
+    await billingSettings(tx).updateOne(
+      { _id },
+      { $setOnInsert: fields },
+      { upsert: true },
+    );
   },
   "building.updated": async ({ payload }, tx) => {
     const { buildingId, name, address, timeZone } = payload;
-    await settingsOf(tx).updateOne(
+    await billingSettings(tx).updateOne(
       { _id: buildingId },
       { $set: { house: { name, address, timeZone } } },
     );

@@ -1,22 +1,26 @@
 /** The content of the QR code from which a banking app fills in a SEPA transfer (EPC069-12, version 002). Pure. */
 import { isSEPACountry } from "ibantools";
-import { pointed } from "../../basics/decimals.ts";
-import { type InvoiceDoc, restOf } from "../model.ts";
+import { formatFixedPoint } from "../../basics/decimals.ts";
+import { computeOutstanding, type InvoiceDoc } from "../model.ts";
 
 const MAX_BYTES = 331;
-const MAX_NAME = 70;
+const MAX_NAME_LENGTH = 70;
 
-/** @returns undefined if there is nothing to pay, or not in euros to a SEPA account */
-export function epcOf(invoice: InvoiceDoc): string | undefined {
+/**
+ * Returns the text for an invoice's payment QR code. Returns undefined unless there is an amount to pay in euros to a
+ * SEPA account.
+ */
+export function buildEpcPayload(invoice: InvoiceDoc): string | undefined {
   const { kind, currency, seller, reference, number } = invoice;
   const { iban } = seller;
-  const rest = restOf(invoice);
-  if (kind !== "invoice" || currency !== "EUR" || rest <= 0) return undefined;
+  const outstanding = computeOutstanding(invoice);
+  if (kind !== "invoice" || currency !== "EUR" || outstanding <= 0) return undefined;
   if (!iban || !isSEPACountry(iban.slice(0, 2))) return undefined;
-  // A code has a creditor reference or a text, never both.
+  // The standard allows either a creditor reference or a free text, so the invoice number is used only if there is no
+  // reference.
   const remittance = reference ? [reference] : ["", number];
   const [bic, purpose] = ["", ""];
-  const withName = (name: string): string =>
+  const buildPayload = (name: string): string =>
     [
       "BCD",
       "002",
@@ -25,11 +29,12 @@ export function epcOf(invoice: InvoiceDoc): string | undefined {
       bic,
       name,
       iban,
-      `EUR${pointed(rest, 2)}`,
+      `EUR${formatFixedPoint(outstanding, 2)}`,
       purpose,
       ...remittance,
     ].join("\n");
-  const letters = [...seller.name].slice(0, MAX_NAME);
-  while (Buffer.byteLength(withName(letters.join(""))) > MAX_BYTES) letters.pop();
-  return withName(letters.join(""));
+  const nameCharacters = [...seller.name].slice(0, MAX_NAME_LENGTH);
+  while (Buffer.byteLength(buildPayload(nameCharacters.join(""))) > MAX_BYTES)
+    nameCharacters.pop();
+  return buildPayload(nameCharacters.join(""));
 }

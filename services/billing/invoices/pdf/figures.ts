@@ -1,13 +1,16 @@
 /** Formats fixed-point integers for a locale. Pure. */
 import { exact, numberFormat } from "#shared/money";
-import { pointed } from "../../basics/decimals.ts";
+import { formatFixedPoint } from "../../basics/decimals.ts";
 
-/** @param digits the number of decimal places in `value` */
-export const numberText = (locale: string, value: number, digits: number): string =>
+/**
+ * Formats a fixed-point integer for a locale.
+ * @param digits the number of decimal places in `value`: with 3, the value 1500 means 1.5
+ */
+export const formatNumber = (locale: string, value: number, digits: number): string =>
   numberFormat(locale, { maximumFractionDigits: digits }).format(
-    exact(pointed(value, digits)),
+    exact(formatFixedPoint(value, digits)),
   );
 
-/** `rate`: basis points. */
-export const percentText = (locale: string, rate: number): string =>
-  `${numberText(locale, rate, 2)} %`;
+/** Formats a rate in basis points as a percentage, so 1900 becomes "19 %". */
+export const formatPercent = (locale: string, rate: number): string =>
+  `${formatNumber(locale, rate, 2)} %`;

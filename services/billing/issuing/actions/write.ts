@@ -10,7 +10,7 @@ import {
   PayerUnknownError,
   PeriodBackwardsError,
 } from "../../invoices/errors.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import {
   checkReverseCharge,
   discard,
@@ -20,11 +20,15 @@ import {
   type Party,
   type Period,
 } from "../../invoices/model.ts";
-import { checkManages, findManaged, saveInvoice } from "../../invoices/repository.ts";
+import {
+  checkManages,
+  findManagedInvoice,
+  saveInvoice,
+} from "../../invoices/repository.ts";
 import type { LineInputSchema, PartyInputSchema } from "../../invoices/schemas.ts";
-import { residentOf, type SettingsDoc, sellerOf } from "../../invoices/settings.ts";
-import { strangerAmong } from "../../invoices/strangers.ts";
-import { WHOLE } from "../../invoices/tax.ts";
+import { type SettingsDoc, toResidentBuyer, toSeller } from "../../invoices/settings.ts";
+import { findUnrelatedUser } from "../../invoices/strangers.ts";
+import { QUANTITY_ONE } from "../../invoices/tax.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { OtherLoginError } from "../../payers/errors.ts";
 import { findAccount } from "../../payers/repository.ts";
@@ -35,32 +39,39 @@ interface Addressee {
   buyer?: Static<typeof PartyInputSchema>;
 }
 
-/** @throws BuyerMissingError, PayerUnknownError */
-async function buyerOf(
+/**
+ * Returns the buyer of a manual invoice: the given name and address, or else the user's name with the building's
+ * address.
+ * @throws BuyerMissingError, PayerUnknownError
+ */
+async function resolveBuyer(
   call: Call,
   settings: SettingsDoc,
   { payerId, buyer }: Addressee,
 ): Promise<Party> {
-  const known =
+  const user =
     payerId === undefined ? undefined : await call("iam.userExists", { userId: payerId });
-  if (known && !known.exists) throw new PayerUnknownError();
+  if (user && !user.exists) throw new PayerUnknownError();
   if (buyer) return { country: settings.country, taxId: null, ...buyer };
-  if (!known) throw new BuyerMissingError();
-  return residentOf(settings, known.displayName);
+  if (!user) throw new BuyerMissingError();
+  return toResidentBuyer(settings, user.displayName);
 }
 
-/** Applies the defaults: a quantity of one, and the tax settings for bookings. */
-const lineOf = (
+/** Fills in the defaults of a line: a quantity of one, and the tax rate and category from the building's settings. */
+const withLineDefaults = (
   line: Static<typeof LineInputSchema>,
   { taxRate, taxCategory }: SettingsDoc,
 ): Line => ({
-  quantity: WHOLE,
+  quantity: QUANTITY_ONE,
   taxRate,
   taxCategory,
   ...line,
 });
 
-/** @throws PeriodBackwardsError, DayImplausibleError */
+/**
+ * Checks that a period doesn't end before it begins, and that its years are plausible.
+ * @throws PeriodBackwardsError, DayImplausibleError
+ */
 function checkPeriod({ from, to }: Period, now: Date): void {
   if (to < from) throw new PeriodBackwardsError();
   checkPlausibleDay("/period/from", from, now);
@@ -72,18 +83,20 @@ export const createInvoice = implement(
   async ({ params, actor, call, store, now }) => {
     const { buildingId, lines, period = null, note = null, payerId, accountId } = params;
     checkManages(actor, buildingId);
-    const settings = await knownSettings({ db: store.db, call, now }, buildingId);
+    const settings = await loadOrCreateSettings({ db: store.db, call, now }, buildingId);
     const { currency, language, paymentDays } = settings;
     if (currency === null) throw new CurrencyMissingError();
     if (period) checkPeriod(period, now);
-    if (payerId !== undefined && (await strangerAmong(call, buildingId, [payerId])))
+    if (payerId !== undefined && (await findUnrelatedUser(call, buildingId, [payerId])))
       throw new PayerUnknownError();
     const account = accountId ? await findAccount(store.db, accountId, actor) : undefined;
     if (account && account.buildingId !== buildingId)
       throw new NotFoundError("The account");
     if (account && payerId && payerId !== account.payerId) throw new OtherLoginError();
-    const named = account && { buyer: { name: account.name, address: account.address } };
-    const buyer = await buyerOf(call, settings, { ...named, ...params });
+    const accountBuyer = account && {
+      buyer: { name: account.name, address: account.address },
+    };
+    const buyer = await resolveBuyer(call, settings, { ...accountBuyer, ...params });
     const id = newId();
     const invoice = newDraft(
       id,
@@ -95,11 +108,11 @@ export const createInvoice = implement(
         currency,
         language,
         paymentDays,
-        seller: sellerOf(settings),
+        seller: toSeller(settings),
         buyer,
         period,
         note,
-        lines: lines.map((line) => lineOf(line, settings)),
+        lines: lines.map((line) => withLineDefaults(line, settings)),
       },
       now,
     );
@@ -115,7 +128,7 @@ export const discardInvoice = implement(
   "billing.discardInvoice",
   async ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const draft = discard(await findManaged(tx, { id, actor, ifMatch }), tx.now);
+      const draft = discard(await findManagedInvoice(tx, { id, actor, ifMatch }), tx.now);
       await saveInvoice(tx, draft);
       return viewInvoice(draft);
     }),
@@ -125,7 +138,7 @@ export const creditInvoice = implement(
   "billing.creditInvoice",
   async ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const invoice = await findManaged(tx, { id: params.id, actor, ifMatch });
+      const invoice = await findManagedInvoice(tx, { id: params.id, actor, ifMatch });
       const [note] = (await issueCredits(tx, [invoice], params)) as [InvoiceDoc];
       const { total: amount, currency } = note;
       publishCorrection(tx, "invoice_credited", invoice, { amount, currency });

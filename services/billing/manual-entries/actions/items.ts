@@ -6,24 +6,24 @@ import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
 import { CurrencyMissingError, NothingToPayError } from "../../invoices/errors.ts";
 import {
-  findManaged,
+  findManagedInvoice,
   findSettings,
   type ManagedChange,
 } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { postEntry } from "../../ledger/postings.ts";
-import { Book, type Debt } from "../../payers/book.ts";
-import { closeBook } from "../../payers/close.ts";
+import { AccountBook, type Debt } from "../../payers/book.ts";
+import { commitBook } from "../../payers/close.ts";
 import {
   AboveCreditError,
   OpeningExistsError,
   OpeningZeroError,
 } from "../../payers/errors.ts";
-import { entryOfManual, hideNote, newItem, viewItem } from "../../payers/item.ts";
+import { buildManualEntry, hideNote, newItem, viewItem } from "../../payers/item.ts";
 import { loadCredits, loadDebts } from "../../payers/load.ts";
 import { findAccount, findManagedAccount, items } from "../../payers/repository.ts";
-import { debtsOf } from "../../payers/sales.ts";
-import { addWriteOff, findLowestDebt, loadDebtsOn } from "../../payers/write-off.ts";
+import { loadInvoiceDebts } from "../../payers/sales.ts";
+import { addWriteOff, findLowestDebt, loadDebtsAsOfDay } from "../../payers/write-off.ts";
 import {
   bookManualItem,
   checkNotDuplicate,
@@ -59,7 +59,7 @@ async function prepareItem(
   checkDay(day, settings, tx.now);
   const currency = request.currency ?? settings.currency;
   if (currency === null) throw new CurrencyMissingError();
-  const book = new Book(tx.now);
+  const book = new AccountBook(tx.now);
   book.accounts.load([account]);
   const itemFields = { _id: newId(), buildingId, accountId: id, currency, day, note };
   return { book, settings, itemFields: { ...itemFields, isManual: true } };
@@ -121,14 +121,14 @@ export const createWriteOff = implement(
   ({ params: { invoiceId, reason: note, amount, ...request }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const invoice = invoiceId
-        ? await findManaged(tx, { id: invoiceId, actor, ifMatch: undefined })
+        ? await findManagedInvoice(tx, { id: invoiceId, actor, ifMatch: undefined })
         : undefined;
       const { book, settings, itemFields } = await prepareItem(
         tx,
         { actor, ifMatch },
         { ...(invoice && { currency: invoice.currency }), ...request, note },
       );
-      const invoiceDebts = invoice && (await debtsOf(tx, book, invoice));
+      const invoiceDebts = invoice && (await loadInvoiceDebts(tx, book, invoice));
       if (invoiceDebts && invoiceDebts.accountId !== request.id)
         throw new NotFoundError("The invoice");
       await loadDebts(tx, book, [request.id]);
@@ -137,7 +137,7 @@ export const createWriteOff = implement(
         currency === itemFields.currency &&
         (invoiceDebts?.debtIds.includes(target.id) ?? true);
       if (!book.debts().some(isSelected)) throw new NothingToPayError();
-      const debts = await loadDebtsOn(tx, book, itemFields, settings.house.timeZone);
+      const debts = await loadDebtsAsOfDay(tx, book, itemFields, settings.house.timeZone);
       const item = addWriteOff(
         book,
         // For a single invoice, write off only what is open now, so that the payments made for it stay allocated to it.
@@ -149,11 +149,11 @@ export const createWriteOff = implement(
         { ...itemFields, amount },
         await findLowestDebt(tx, book, itemFields),
       );
-      await closeBook(tx, book);
+      await commitBook(tx, book);
       const account = book.accounts.get(request.id);
       await postEntry(
         tx,
-        entryOfManual(item, account, "booked", getEntrySubject(invoice)),
+        buildManualEntry(item, account, "booked", getEntrySubject(invoice)),
       );
       const { currency, day } = item;
       publishCorrection(tx, "debt_written_off", item, {

@@ -3,16 +3,20 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { NothingToPayError } from "../../invoices/errors.ts";
-import { findInvoice, findManaged, findSettings } from "../../invoices/repository.ts";
+import {
+  findInvoice,
+  findManagedInvoice,
+  findSettings,
+} from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
-import { upToDate } from "../../payers/adopt.ts";
+import { ensureMigrated } from "../../payers/adopt.ts";
 import { ReceiptReversedError } from "../../payers/errors.ts";
 import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
-import { bookOf } from "../../payers/open.ts";
+import { loadBookWithInvoice } from "../../payers/open.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.ts";
 import { receipts } from "../../payers/receipts.ts";
 import { items } from "../../payers/repository.ts";
-import { debtsOf } from "../../payers/sales.ts";
+import { loadInvoiceDebts } from "../../payers/sales.ts";
 import { bookManualItem, checkNotDuplicate, reverseManualItem } from "../record.ts";
 
 export const createReceipt = implement(
@@ -20,9 +24,9 @@ export const createReceipt = implement(
   async ({ params, actor, ifMatch, store }) => {
     const { id, way, day, note = null } = params;
     return store.inTransaction(async (tx) => {
-      const storedInvoice = await findManaged(tx, { id, actor, ifMatch });
+      const storedInvoice = await findManagedInvoice(tx, { id, actor, ifMatch });
       checkDay(day, await findSettings(tx, storedInvoice.buildingId), tx.now);
-      const { book, invoice } = await bookOf(tx, storedInvoice);
+      const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
       const receiptFields = {
         way,
         day,
@@ -32,7 +36,7 @@ export const createReceipt = implement(
       };
       const receipt = newReceipt(newId(), invoice, receiptFields, tx.now);
       const { _id, buildingId, currency, amount } = receipt;
-      const { accountId } = await debtsOf(tx, book, invoice);
+      const { accountId } = await loadInvoiceDebts(tx, book, invoice);
       if (!accountId) throw new NothingToPayError();
       const itemFields = { _id, buildingId, accountId, currency, amount, way, day, note };
       const item = newItem({ ...itemFields, isManual: true }, tx.now);
@@ -72,7 +76,9 @@ export const reverseReceipt = implement(
         throw new NotFoundError("The receipt");
       checkVersion(receipt, ifMatch);
       const invoiceRequest = { id: receipt.invoiceId, actor, ifMatch: undefined };
-      const [invoice] = await upToDate(tx, [await findManaged(tx, invoiceRequest)]);
+      const [invoice] = await ensureMigrated(tx, [
+        await findManagedInvoice(tx, invoiceRequest),
+      ]);
       const item = await items(tx).findOne({ _id: id });
       if (!item || receipt.status === "reversed") throw new ReceiptReversedError();
       await reverseManualItem(tx, item, reason, invoice);

@@ -1,8 +1,8 @@
 import { implement } from "#shared/domain/implement";
-import { occupancyOf } from "../../house-fees/units.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOccupancy } from "../../house-fees/units.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages, findSettings } from "../../invoices/repository.ts";
-import { residentOf } from "../../invoices/settings.ts";
+import { toResidentBuyer } from "../../invoices/settings.ts";
 import { isLinked } from "../../payers/account.ts";
 import { accounts, findManagedAccount } from "../../payers/repository.ts";
 import { viewAccount } from "../../payers/standing.ts";
@@ -20,8 +20,9 @@ export const listPayerLinks = implement(
       .toArray();
     if (namedAccounts.length === 0) return { items: [], splitAccounts: [] };
     const { logins } = await call("residency.listLogins", { buildingId });
-    const { timeZone } = (await knownSettings({ db, call, now }, buildingId)).house;
-    const occupancy = await occupancyOf(call, db, buildingId, timeZone);
+    const { timeZone } = (await loadOrCreateSettings({ db, call, now }, buildingId))
+      .house;
+    const occupancy = await loadOccupancy(call, db, buildingId, timeZone);
     const splitAccounts = await findSplitAccounts(db, namedAccounts, occupancy);
     return { items: findUndecidedLinks(namedAccounts, logins), splitAccounts };
   },
@@ -46,7 +47,7 @@ export const unlinkPayerAccount = implement(
     return store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
       if (!exists) return viewAccount(tx, account);
-      const { name, address } = residentOf(
+      const { name, address } = toResidentBuyer(
         await findSettings(tx, account.buildingId),
         displayName,
       );

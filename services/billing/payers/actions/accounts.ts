@@ -8,33 +8,38 @@ import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { fold } from "#shared/text/fold";
 import { publishCorrection } from "../../basics/audit.ts";
-import { isIban, plainIban } from "../../basics/iban.ts";
+import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { IbanInvalidError, PayerUnknownError } from "../../invoices/errors.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { residentOf } from "../../invoices/settings.ts";
-import { strangerAmong } from "../../invoices/strangers.ts";
-import { type AccountDoc, changed, learned, union } from "../account.ts";
-import { Book } from "../book.ts";
+import { toResidentBuyer } from "../../invoices/settings.ts";
+import { findUnrelatedUser } from "../../invoices/strangers.ts";
+import {
+  type AccountDoc,
+  collectPayerDetails,
+  union,
+  withAccountChanges,
+} from "../account.ts";
+import { AccountBook } from "../book.ts";
 import { NameMissingError, SameAccountError } from "../errors.ts";
-import { accountOf, loadPayers } from "../find.ts";
-import { replacing, saveBook } from "../load.ts";
-import { link, merge } from "../merge.ts";
+import { findOrOpenAccount, loadPayers } from "../find.ts";
+import { saveBook, toReplaceOperation } from "../load.ts";
+import { linkToUser, mergeAccounts } from "../merge.ts";
 import { accounts, findAccount, findManagedAccount } from "../repository.ts";
-import { standingsOf, viewAccount, viewAccounts } from "../standing.ts";
+import { loadAccountTotals, viewAccount, viewAccounts } from "../standing.ts";
 
-async function pageOf(db: Db, filter: Filter<AccountDoc>, request: PageRequest) {
+async function loadAccountPage(db: Db, filter: Filter<AccountDoc>, request: PageRequest) {
   const page = await findPage(accounts(db), filter, request, (account) => account);
   return { ...page, items: await viewAccounts({ db }, page.items) };
 }
 
-async function filterOf(
+async function buildAccountFilter(
   db: Db,
   { id: buildingId, q, unitId, payerId, has }: ParamsOf<"billing.listPayerAccounts">,
 ): Promise<Filter<AccountDoc>> {
-  const having = (has ? await standingsOf({ db }, { buildingId }) : []).filter(
-    (standing) => has && standing[has === "debt" ? "open" : has] > 0,
-  );
+  const matchingTotals = (
+    has ? await loadAccountTotals({ db }, { buildingId }) : []
+  ).filter((totals) => has && totals[has === "debt" ? "open" : has] > 0);
   const contains = (word: string) => ({
     $gte: [{ $indexOfCP: ["$search", { $literal: word }] }, 0],
   });
@@ -42,7 +47,7 @@ async function filterOf(
     buildingId,
     ...(unitId && { unitIds: unitId }),
     ...(payerId && { payerId }),
-    ...(has && { _id: { $in: having.map(({ accountId }) => accountId) } }),
+    ...(has && { _id: { $in: matchingTotals.map(({ accountId }) => accountId) } }),
     ...(q && { $expr: { $and: fold(q).split(" ").map(contains) } }),
   };
 }
@@ -52,7 +57,7 @@ export const listPayerAccounts = implement(
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
     return readSnapshot(store.db, async (db) =>
-      pageOf(db, await filterOf(db, params), params),
+      loadAccountPage(db, await buildAccountFilter(db, params), params),
     );
   },
 );
@@ -60,7 +65,9 @@ export const listPayerAccounts = implement(
 export const listOwnPayerAccounts = implement(
   "billing.listOwnPayerAccounts",
   ({ params, actor, store }) =>
-    readSnapshot(store.db, (db) => pageOf(db, { payerId: actor.userId }, params)),
+    readSnapshot(store.db, (db) =>
+      loadAccountPage(db, { payerId: actor.userId }, params),
+    ),
 );
 
 export const getPayerAccount = implement(
@@ -71,15 +78,25 @@ export const getPayerAccount = implement(
     ),
 );
 
-/** @throws IbanInvalidError */
-function checked(ibans: readonly string[]): string[] {
+/**
+ * Returns the IBANs normalized and without duplicates.
+ * @throws IbanInvalidError
+ */
+function validateIbans(ibans: readonly string[]): string[] {
   if (!ibans.every(isIban)) throw new IbanInvalidError();
-  return union(ibans.map(plainIban));
+  return union(ibans.map(normalizeIban));
 }
 
-/** @returns the user's name @throws PayerUnknownError */
-async function nameOf(call: Call, buildingId: string, userId: string): Promise<string> {
-  if (await strangerAmong(call, buildingId, [userId])) throw new PayerUnknownError();
+/**
+ * Returns the display name of a user who lives or works in the building.
+ * @throws PayerUnknownError for any other id
+ */
+async function loadUserName(
+  call: Call,
+  buildingId: string,
+  userId: string,
+): Promise<string> {
+  if (await findUnrelatedUser(call, buildingId, [userId])) throw new PayerUnknownError();
   const { exists, displayName } = await call("iam.userExists", { userId });
   if (!exists) throw new PayerUnknownError();
   return displayName;
@@ -90,29 +107,32 @@ export const createPayerAccount = implement(
   async ({ params, actor, store, call, now }) => {
     const { id: buildingId, payerId = null, unitId = null, email = null } = params;
     checkManages(actor, buildingId);
-    const settings = await knownSettings({ db: store.db, call, now }, buildingId);
-    const ibans = checked(params.ibans ?? []);
-    const known = payerId === null ? undefined : await nameOf(call, buildingId, payerId);
-    const name = params.name ?? known;
+    const settings = await loadOrCreateSettings({ db: store.db, call, now }, buildingId);
+    const ibans = validateIbans(params.ibans ?? []);
+    const userName =
+      payerId === null ? undefined : await loadUserName(call, buildingId, payerId);
+    const name = params.name ?? userName;
     if (name === undefined) throw new NameMissingError();
     const { units = [], retiredUnits = [] } = unitId
       ? await call("residency.occupancy", { buildingId })
       : {};
     const unit = [...units, ...retiredUnits].find(({ id }) => id === unitId);
     if (unitId && !unit) throw new NotFoundError("The unit");
-    const address = params.address ?? residentOf(settings, name, unit?.name).address;
+    const address = params.address ?? toResidentBuyer(settings, name, unit?.name).address;
     const payer = { payerId, ledger: payerId, name, address, email, unitId };
     return store.inTransaction(
       async (tx) => {
-        const book = new Book(tx.now);
+        const book = new AccountBook(tx.now);
         await loadPayers(tx, book, buildingId, [payer]);
-        const found = accountOf(book, buildingId, payer);
-        const more = {
-          ibans: union(found.ibans, ibans),
-          isEdited: found.isEdited || params.address !== undefined,
-          ...(params.address === found.address && { hasPostalAddress: true }),
+        const matchedAccount = findOrOpenAccount(book, buildingId, payer);
+        const changes = {
+          ibans: union(matchedAccount.ibans, ibans),
+          isEdited: matchedAccount.isEdited || params.address !== undefined,
+          ...(params.address === matchedAccount.address && { hasPostalAddress: true }),
         };
-        const account = book.accounts.put(changed(found, more, tx.now));
+        const account = book.accounts.put(
+          withAccountChanges(matchedAccount, changes, tx.now),
+        );
         await saveBook(tx, book);
         return viewAccount(tx, account);
       },
@@ -127,26 +147,42 @@ export const updatePayerAccount = implement(
     const { id, payerId, ibans, ...fields } = params;
     const { buildingId } = await findAccount(store.db, id, actor);
     checkManages(actor, buildingId);
-    if (payerId) await nameOf(call, buildingId, payerId);
-    const typed = { ...fields, ...(ibans && { ibans: checked(ibans) }) };
+    if (payerId) await loadUserName(call, buildingId, payerId);
+    const requestedChanges = { ...fields, ...(ibans && { ibans: validateIbans(ibans) }) };
     return store.inTransaction(async (tx) => {
-      const before = await findManagedAccount(tx, { id, actor, ifMatch });
-      const { name, address } = { ...before, ...typed };
+      const storedAccount = await findManagedAccount(tx, { id, actor, ifMatch });
+      const { name, address } = { ...storedAccount, ...requestedChanges };
       const isEdited =
-        before.isEdited || name !== before.name || address !== before.address;
-      // Fees that are charged to the new name still find the account.
-      let known = before;
-      for (const unitId of before.names.length > 0 ? [null, ...before.unitIds] : []) {
+        storedAccount.isEdited ||
+        name !== storedAccount.name ||
+        address !== storedAccount.address;
+      // Adds the new name to the account's lookup keys, so that fees that are charged to this name find the account.
+      let extendedAccount = storedAccount;
+      for (const unitId of storedAccount.names.length > 0
+        ? [null, ...storedAccount.unitIds]
+        : []) {
         const payer = { payerId: null, ledger: null, name, address, email: null, unitId };
-        known = { ...known, ...learned(known, payer) };
+        extendedAccount = {
+          ...extendedAccount,
+          ...collectPayerDetails(extendedAccount, payer),
+        };
       }
-      if (address !== before.address) {
-        known = { ...known, hasPostalAddress: true };
-        publishCorrection(tx, "payer_address_changed", before);
+      if (address !== storedAccount.address) {
+        extendedAccount = { ...extendedAccount, hasPostalAddress: true };
+        publishCorrection(tx, "payer_address_changed", storedAccount);
       }
-      const after = changed(before, { ...known, ...typed, isEdited }, tx.now);
-      await accounts(tx).bulkWrite([replacing(after)]);
-      return viewAccount(tx, payerId ? await link(tx, after, payerId, "manager") : after);
+      const updatedAccount = withAccountChanges(
+        storedAccount,
+        { ...extendedAccount, ...requestedChanges, isEdited },
+        tx.now,
+      );
+      await accounts(tx).bulkWrite([toReplaceOperation(updatedAccount)]);
+      return viewAccount(
+        tx,
+        payerId
+          ? await linkToUser(tx, updatedAccount, payerId, "manager")
+          : updatedAccount,
+      );
     });
   },
 );
@@ -157,9 +193,10 @@ export const mergePayerAccounts = implement(
     store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
       if (accountId === id) throw new SameAccountError();
-      const other = await findManagedAccount(tx, { id: accountId, actor });
-      if (other.buildingId !== account.buildingId) throw new NotFoundError("The account");
-      const userId = account.payerId ?? other.payerId;
+      const mergedAccount = await findManagedAccount(tx, { id: accountId, actor });
+      if (mergedAccount.buildingId !== account.buildingId)
+        throw new NotFoundError("The account");
+      const userId = account.payerId ?? mergedAccount.payerId;
       if (userId)
         tx.publish("payer_account.linked", {
           buildingId: account.buildingId,
@@ -167,6 +204,6 @@ export const mergePayerAccounts = implement(
           userId,
           by: "manager",
         });
-      return viewAccount(tx, await merge(tx, account, other));
+      return viewAccount(tx, await mergeAccounts(tx, account, mergedAccount));
     }),
 );

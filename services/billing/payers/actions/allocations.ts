@@ -3,11 +3,11 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { NothingToPayError } from "../../invoices/errors.ts";
-import { payableOf } from "../../invoices/model.ts";
-import { findManaged } from "../../invoices/repository.ts";
-import { upToDate } from "../adopt.ts";
-import { Book } from "../book.ts";
-import { closeBook } from "../close.ts";
+import { getPayableAmount } from "../../invoices/model.ts";
+import { findManagedInvoice } from "../../invoices/repository.ts";
+import { ensureMigrated } from "../adopt.ts";
+import { AccountBook } from "../book.ts";
+import { commitBook } from "../close.ts";
 import { AboveCreditError } from "../errors.ts";
 import { viewAllocation } from "../item.ts";
 import { loadAllocations, loadCredits, loadDebts } from "../load.ts";
@@ -28,19 +28,23 @@ export const listAllocations = implement(
   },
 );
 
-type Change = Parameters<typeof findManaged>[1];
+type InvoiceRequest = Parameters<typeof findManagedInvoice>[1];
 
-/** @throws NotFoundError, NotIssuedError, NothingToPayError */
+/**
+ * Loads an invoice into the in-memory book, and checks that it is unpaid and belongs to the account.
+ * @throws NotFoundError, NotIssuedError, NothingToPayError
+ */
 async function loadInvoice(
   tx: Tx<"billing">,
-  book: Book,
+  book: AccountBook,
   accountId: string,
-  asked: Change,
+  request: InvoiceRequest,
 ) {
-  const stored = await findManaged(tx, asked);
-  payableOf(stored);
-  book.invoices.load(await upToDate(tx, [stored]));
-  if (book.debt(asked.id).accountId !== accountId) throw new NotFoundError("The invoice");
+  const invoice = await findManagedInvoice(tx, request);
+  getPayableAmount(invoice);
+  book.invoices.load(await ensureMigrated(tx, [invoice]));
+  if (book.debt(request.id).accountId !== accountId)
+    throw new NotFoundError("The invoice");
 }
 
 export const allocateCredit = implement(
@@ -48,24 +52,27 @@ export const allocateCredit = implement(
   ({ params: { id, invoiceId, itemId, amount }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       await findManagedAccount(tx, { id, actor, ifMatch });
-      const book = new Book(tx.now);
+      const book = new AccountBook(tx.now);
       if (invoiceId)
         await loadInvoice(tx, book, id, { id: invoiceId, actor, ifMatch: undefined });
       else await loadDebts(tx, book, [id]);
       const debts = book.debts();
       if (!debts[0]) throw new NothingToPayError();
       await loadCredits(tx, book, [id]);
-      let used = 0;
+      let allocatedAmount = 0;
       for (const { _id } of book.credits().filter(({ _id }) => _id === (itemId ?? _id)))
         for (const { target } of debts)
-          used += book.allocate(
+          allocatedAmount += book.allocate(
             _id,
             target.id,
-            (amount ?? Number.MAX_SAFE_INTEGER) - used,
+            (amount ?? Number.MAX_SAFE_INTEGER) - allocatedAmount,
           );
-      if (used < (amount ?? 1))
-        throw new AboveCreditError({ amount: used, currency: debts[0].currency });
-      await closeBook(tx, book);
+      if (allocatedAmount < (amount ?? 1))
+        throw new AboveCreditError({
+          amount: allocatedAmount,
+          currency: debts[0].currency,
+        });
+      await commitBook(tx, book);
       return { items: book.allocations.changed.map(viewAllocation) };
     }),
 );
@@ -74,20 +81,21 @@ export const undoAllocation = implement(
   "billing.undoAllocation",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const found = await allocations(tx).findOne({ _id: id });
-      if (!found) throw new NotFoundError("The allocation");
-      const account = await findManagedAccount(tx, { id: found.accountId, actor }).catch(
-        (error: unknown) => {
-          throw error instanceof NotFoundError
-            ? new NotFoundError("The allocation")
-            : error;
-        },
-      );
-      checkVersion(found, ifMatch);
-      const book = new Book(tx.now);
-      await loadAllocations(tx, book, [found.target.id]);
+      const allocation = await allocations(tx).findOne({ _id: id });
+      if (!allocation) throw new NotFoundError("The allocation");
+      const account = await findManagedAccount(tx, {
+        id: allocation.accountId,
+        actor,
+      }).catch((error: unknown) => {
+        throw error instanceof NotFoundError
+          ? new NotFoundError("The allocation")
+          : error;
+      });
+      checkVersion(allocation, ifMatch);
+      const book = new AccountBook(tx.now);
+      await loadAllocations(tx, book, [allocation.target.id]);
       book.undo(id);
-      await closeBook(tx, book);
+      await commitBook(tx, book);
       return viewAccount(tx, account);
     }),
 );

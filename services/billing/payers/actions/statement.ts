@@ -3,21 +3,21 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { inWorker } from "#shared/workers/pool";
-import { dayIn } from "../../basics/days.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
-import { sellerOf } from "../../invoices/settings.ts";
+import { toLocalDay } from "../../basics/days.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
+import { toSeller } from "../../invoices/settings.ts";
 import { findAccount } from "../repository.ts";
-import { statementOf } from "../statement.ts";
+import { loadAccountStatement } from "../statement.ts";
 import type { renderAccount } from "../statement-pdf.ts";
 
 export const getAccountStatement = implement(
   "billing.getAccountStatement",
   async ({ params, actor, store: { db }, call, now }) => {
     const { buildingId } = await findAccount(db, params.id, actor);
-    const settings = await knownSettings({ db, call, now }, buildingId);
+    const settings = await loadOrCreateSettings({ db, call, now }, buildingId);
     const withNotes = isManagerOf(actor, buildingId);
     return readSnapshot(db, async (db) =>
-      statementOf(db, await findAccount(db, params.id, actor), settings, {
+      loadAccountStatement(db, await findAccount(db, params.id, actor), settings, {
         ...params,
         withNotes,
       }),
@@ -34,15 +34,20 @@ export const printAccountStatement = implement(
   "billing.printAccountStatement",
   async ({ params, actor, store: { db }, call, now, sendFile }) => {
     const { buildingId } = await findAccount(db, params.id, actor);
-    const settings = await knownSettings({ db, call, now }, buildingId);
+    const settings = await loadOrCreateSettings({ db, call, now }, buildingId);
     const pdf = await render({
       statement: await readSnapshot(db, async (db) =>
-        statementOf(db, await findAccount(db, params.id, actor), settings, params),
+        loadAccountStatement(
+          db,
+          await findAccount(db, params.id, actor),
+          settings,
+          params,
+        ),
       ),
-      seller: sellerOf(settings),
+      seller: toSeller(settings),
       houseAddress: settings.house.address,
       language: params.language ?? settings.language,
-      today: dayIn(now, settings.house.timeZone),
+      today: toLocalDay(now, settings.house.timeZone),
     });
     sendFile({ name: "statement.pdf", type: "application/pdf", bytes: pdf.length });
     return Readable.from([pdf]);

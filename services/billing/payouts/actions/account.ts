@@ -1,7 +1,7 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { viewOf } from "#shared/view";
-import { isIban, plainIban } from "../../basics/iban.ts";
+import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { IbanInvalidError } from "../../invoices/errors.ts";
 import { accounts } from "../repository.ts";
 import { AccountSchema } from "../schemas.ts";
@@ -31,7 +31,7 @@ export const putPayoutAccount = implement(
         createdAt: before?.createdAt ?? tx.now,
         updatedAt: tx.now,
       };
-      const fields = { holder, iban: plainIban(iban), ...stamp };
+      const fields = { holder, iban: normalizeIban(iban), ...stamp };
       await known.updateOne({ _id: actor.userId }, { $set: fields }, { upsert: true });
       return viewAccount({ _id: actor.userId, ...fields });
     });

@@ -8,7 +8,7 @@ import { publishCorrection } from "../../basics/audit.ts";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { findSettings } from "../../invoices/repository.ts";
-import { sellerOf } from "../../invoices/settings.ts";
+import { toSeller } from "../../invoices/settings.ts";
 import { bank, payable } from "../../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
 import { loadDue, loadRejections } from "../due.ts";
@@ -117,7 +117,7 @@ async function chooseSources(
 async function payAll(tx: Tx<"billing">, buildingId: string, bankJobIds?: string[]) {
   const { byBank: due, byTransfer } = await chooseSources(tx, buildingId, bankJobIds);
   const accounts = await loadAccounts(tx, due);
-  const house = { buildingId, ...sellerOf(await findSettings(tx, buildingId)) };
+  const house = { buildingId, ...toSeller(await findSettings(tx, buildingId)) };
   const sent = byTransfer.map(({ earning }) => earning);
   const run = newRun(newId(), house, due, accounts, tx.now, sent);
   await runs(tx).insertOne(run);

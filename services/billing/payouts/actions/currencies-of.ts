@@ -1,11 +1,11 @@
 import { implement } from "#shared/domain/implement";
 import { DEFAULT_CURRENCY } from "#shared/money";
-import { settingsOf } from "../../invoices/repository.ts";
+import { billingSettings } from "../../invoices/repository.ts";
 
 export const currenciesOf = implement(
   "billing.currenciesOf",
   async ({ params: { buildingIds }, store }) => {
-    const known = await settingsOf(store.db)
+    const known = await billingSettings(store.db)
       .find({ _id: { $in: buildingIds } }, { projection: { currency: 1 } })
       .toArray();
     const currencies = new Map(known.map(({ _id, currency }) => [_id, currency]));

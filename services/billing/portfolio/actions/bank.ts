@@ -10,7 +10,7 @@ import { viewTransfer } from "../../bank-files/model.ts";
 import { buildTransferFilter, transfers } from "../../bank-files/repository.ts";
 import type { ExportSettings } from "../../bank-files/table/read-export.ts";
 import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
-import { settingsOf } from "../../invoices/repository.ts";
+import { billingSettings } from "../../invoices/repository.ts";
 import { loadManagedBuildingIds } from "../scope.ts";
 
 export const listAllTransfers = implement(
@@ -91,7 +91,7 @@ export const locateStatement = implement(
   async ({ params, actor, store: { db }, now, upload }) => {
     if (!upload || !params.sha256) throw new MalformedUploadError();
     const file = await readAll(upload);
-    const buildingSettings = await settingsOf(db)
+    const buildingSettings = await billingSettings(db)
       .find(
         { _id: { $in: await loadManagedBuildingIds(db, actor, undefined) } },
         { projection: { iban: 1, currency: 1 } },

@@ -2,15 +2,15 @@ import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { runs } from "../../house-fees/repository.ts";
-import { settingsOf } from "../../invoices/repository.ts";
+import { billingSettings } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { accounts } from "../../payers/repository.ts";
 import {
-  type Standing,
-  standingsOf,
-  viewStanding,
-  worstFirst,
+  type AccountTotals,
+  compareByOverdue,
+  loadAccountTotals,
+  viewAccountTotals,
 } from "../../payers/standing.ts";
 import { loadUnitNames } from "../../payers/unit-names.ts";
 import { loadBalancesOnDay } from "../../reports/balances-on-day.ts";
@@ -20,12 +20,12 @@ async function loadAccountBalances(
   db: Db,
   buildingIds: string[],
   date: string | undefined,
-): Promise<Standing[]> {
+): Promise<AccountTotals[]> {
   if (!date)
     return readSnapshot(db, (db) =>
-      standingsOf({ db }, { buildingId: { $in: buildingIds } }),
+      loadAccountTotals({ db }, { buildingId: { $in: buildingIds } }),
     );
-  const balances: Standing[] = [];
+  const balances: AccountTotals[] = [];
   for (const id of buildingIds) {
     await completeBuildingPostings(db, id);
     const { timeZone } = await readCalendar(db, id);
@@ -50,7 +50,7 @@ export const listAllDebtors = implement(
     const balances = await loadAccountBalances(db, buildingIds, date);
     const debts = balances
       .filter((balance) => (overdue ? balance.overdue : balance.open) > 0)
-      .sort(worstFirst);
+      .sort(compareByOverdue);
     const listedDebts = debts.slice(0, limit);
     const projection = { buildingId: 1, payerId: 1, name: 1, address: 1, unitIds: 1 };
     const payerAccounts = await accounts(db)
@@ -60,7 +60,7 @@ export const listAllDebtors = implement(
       )
       .toArray();
     const byId = new Map(payerAccounts.map((account) => [account._id, account]));
-    const settings = await settingsOf(db)
+    const settings = await billingSettings(db)
       .find(
         { _id: { $in: [...new Set(payerAccounts.map(({ buildingId }) => buildingId))] } },
         { projection: { "house.timeZone": 1 } },
@@ -81,7 +81,7 @@ export const listAllDebtors = implement(
           unitName: names.get(unitId) ?? "",
         }));
         return {
-          ...viewStanding(debt, zones.get(buildingId) ?? "UTC"),
+          ...viewAccountTotals(debt, zones.get(buildingId) ?? "UTC"),
           buildingId,
           payerId,
           name,

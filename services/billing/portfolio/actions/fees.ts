@@ -3,10 +3,10 @@ import type { Call } from "#backbone";
 import type { ResultOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { refusalOf } from "#shared/domain/refusal";
-import { periodOf } from "../../house-fees/calendar.ts";
+import { dayToPeriod } from "../../house-fees/calendar.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { viewRuns } from "../../house-fees/view-runs.ts";
-import { settingsOf } from "../../invoices/repository.ts";
+import { billingSettings } from "../../invoices/repository.ts";
 import { MAX_PREVIEWS } from "../contract.ts";
 import { loadManagedBuildingIds } from "../scope.ts";
 
@@ -56,14 +56,14 @@ export const listFees = implement(
           { projection: { buildingId: 1, name: 1, interval: 1, from: 1, to: 1 } },
         )
         .toArray(),
-      settingsOf(db)
+      billingSettings(db)
         .find({ _id: { $in } }, { projection: { currency: 1 } })
         .toArray(),
     ]);
     const currencies = new Map(settings.map(({ _id, currency }) => [_id, currency]));
     const dueFees = chargePlans.flatMap(
       ({ _id: planId, buildingId, name, interval, from, to }) => {
-        const period = periodOf(interval, `${month}-01`);
+        const period = dayToPeriod(interval, `${month}-01`);
         const currency = currencies.get(buildingId);
         const isDue = from.slice(0, 7) <= month && (to === null || to >= month);
         return isDue && currency ? { buildingId, planId, name, period, currency } : [];

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { accounts } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
@@ -12,7 +12,7 @@ export const listReminders = implement(
   async ({ params: { id }, actor, store, call, now }) => {
     checkManages(actor, id);
     const { db } = store;
-    const settings = await knownSettings({ db, call, now }, id);
+    const settings = await loadOrCreateSettings({ db, call, now }, id);
     const { accounts: debtGroups, bank } = await store.inTransaction((tx) =>
       loadArrears(tx, settings),
     );
@@ -65,7 +65,7 @@ export const reminderNotice = implement(
     const account = await accounts(db).findOne({ _id: id });
     if (!account) return { notice: null, addressee: null };
     const { buildingId, name } = account;
-    const settings = await knownSettings({ db, call, now }, buildingId);
+    const settings = await loadOrCreateSettings({ db, call, now }, buildingId);
     const notices = await store.inTransaction((tx) => loadNotices(tx, settings, account));
     const email = (await loadEmails({ db, call }, buildingId, [account])).get(id);
     return {

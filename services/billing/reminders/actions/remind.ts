@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
-import { dayIn } from "../../basics/days.ts";
+import { toLocalDay } from "../../basics/days.ts";
 import { checkManages, findSettings } from "../../invoices/repository.ts";
 import {
   NothingToRemindError,
@@ -45,10 +45,10 @@ export const remindPayer = implement(
       else {
         if (!isReachable) throw new PayerUnreachableError();
         const { timeZone } = settings.house;
-        const today = dayIn(tx.now, timeZone);
+        const today = toLocalDay(tx.now, timeZone);
         if (
           debts.every(
-            ({ remindedAt }) => remindedAt && dayIn(remindedAt, timeZone) === today,
+            ({ remindedAt }) => remindedAt && toLocalDay(remindedAt, timeZone) === today,
           )
         )
           throw new RemindedTodayError();

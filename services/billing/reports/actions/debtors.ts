@@ -5,7 +5,11 @@ import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { loadTrialBalance } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
-import { standingsOf, viewStanding, worstFirst } from "../../payers/standing.ts";
+import {
+  compareByOverdue,
+  loadAccountTotals,
+  viewAccountTotals,
+} from "../../payers/standing.ts";
 import { loadBalancesOnDay } from "../balances-on-day.ts";
 
 export const listDebtors = implement(
@@ -18,11 +22,11 @@ export const listDebtors = implement(
       Promise.all([
         date
           ? loadBalancesOnDay(db, buildingId, date, timeZone)
-          : standingsOf({ db }, { buildingId }),
+          : loadAccountTotals({ db }, { buildingId }),
         loadTrialBalance(db, buildingId, date),
       ]),
     );
-    const debts = accountBalances.filter(({ open }) => open > 0).sort(worstFirst);
+    const debts = accountBalances.filter(({ open }) => open > 0).sort(compareByOverdue);
     const payerAccounts = await accounts(db)
       .find(
         { _id: { $in: debts.map(({ accountId }) => accountId) } },
@@ -38,7 +42,7 @@ export const listDebtors = implement(
           name = "",
           address = "",
         } = byId.get(debt.accountId) ?? {};
-        return { ...viewStanding(debt, timeZone), payerId, name, address };
+        return { ...viewAccountTotals(debt, timeZone), payerId, name, address };
       }),
       totals: receivables.map(({ currency, balance }) => {
         const sum = (field: "open" | "overdue" | "credit"): number =>

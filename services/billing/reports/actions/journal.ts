@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoices/errors.ts";
-import { knownSettings } from "../../invoices/load-settings.ts";
+import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
@@ -29,7 +29,10 @@ export const exportJournal = implement(
     const { id: buildingId, from, to, acceptLanguage } = params;
     checkManages(actor, buildingId);
     if (to < from) throw new PeriodBackwardsError();
-    const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
+    const { accountNumbers = {} } = await loadOrCreateSettings(
+      { db, call, now },
+      buildingId,
+    );
     await completeBuildingPostings(db, buildingId);
     const { closedPeriods, journalPostings, paidDocuments } = await readSnapshot(
       db,

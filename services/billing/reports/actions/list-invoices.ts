@@ -3,8 +3,8 @@ import type { Call } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import type { InvoiceDoc } from "../../invoices/model.ts";
-import { invoices, visibleInvoices } from "../../invoices/repository.ts";
-import { filtersOf } from "../../invoices/search.ts";
+import { buildVisibleFilter, invoices } from "../../invoices/repository.ts";
+import { buildSearchFilters } from "../../invoices/search.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { accounts } from "../../payers/repository.ts";
 
@@ -40,10 +40,12 @@ async function buildUnitFilter(
 export const listInvoices = implement(
   "billing.listInvoices",
   async ({ params: { unitId, ...params }, actor, store: { db }, call }) => {
-    const visibilityFilter = visibleInvoices(actor, params.buildingId);
+    const visibilityFilter = buildVisibleFilter(actor, params.buildingId);
     const unitFilters =
       unitId === undefined ? [] : [await buildUnitFilter(db, call, unitId)];
-    const filter = { $and: [visibilityFilter, ...unitFilters, ...filtersOf(params)] };
+    const filter = {
+      $and: [visibilityFilter, ...unitFilters, ...buildSearchFilters(params)],
+    };
     return findPage(invoices(db), filter, params, viewInvoice);
   },
 );

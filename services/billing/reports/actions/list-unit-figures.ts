@@ -4,8 +4,13 @@ import { readSnapshot } from "#shared/mongo/read-snapshot";
 import type { UnitFigures } from "#shared/unit-figures";
 import { feeUnits } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
-import { accounts, IS_OPEN, items, OWED } from "../../payers/repository.ts";
-import { REST } from "../../payers/standing.ts";
+import {
+  accounts,
+  items,
+  OPEN_ITEM_FILTER,
+  UNPAID_FILTER,
+} from "../../payers/repository.ts";
+import { OUTSTANDING_EXPRESSION } from "../../payers/standing.ts";
 
 interface OpenAmount {
   _id: { accountId: string; unitId?: string; currency: string };
@@ -17,8 +22,10 @@ const GROUP_KEY = { accountId: "$accountId", unitId: "$unitId", currency: "$curr
 const IS_DEBT = { $eq: ["$side", "debt"] };
 const SUM_INVOICES = {
   _id: GROUP_KEY,
-  balance: { $sum: REST },
-  overdue: { $sum: { $cond: [{ $eq: ["$status", "overdue"] }, REST, 0] } },
+  balance: { $sum: OUTSTANDING_EXPRESSION },
+  overdue: {
+    $sum: { $cond: [{ $eq: ["$status", "overdue"] }, OUTSTANDING_EXPRESSION, 0] },
+  },
 };
 const SUM_ITEMS = {
   _id: GROUP_KEY,
@@ -64,7 +71,12 @@ async function loadOpenAmounts(
   unitIds: string[],
 ): Promise<OpenAmount[]> {
   const unitId = { $in: [...unitIds, null] };
-  const unpaidFilter = { buildingId, unitId, accountId: { $exists: true }, ...OWED };
+  const unpaidFilter = {
+    buildingId,
+    unitId,
+    accountId: { $exists: true },
+    ...UNPAID_FILTER,
+  };
   const sums = await Promise.all([
     invoices(db)
       .aggregate<OpenAmount>(
@@ -74,7 +86,7 @@ async function loadOpenAmounts(
       .toArray(),
     items(db)
       .aggregate<OpenAmount>(
-        [{ $match: { buildingId, ...IS_OPEN } }, { $group: SUM_ITEMS }],
+        [{ $match: { buildingId, ...OPEN_ITEM_FILTER } }, { $group: SUM_ITEMS }],
         ONE_BATCH,
       )
       .toArray(),
