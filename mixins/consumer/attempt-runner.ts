@@ -187,7 +187,8 @@ export class AttemptRunner {
       await this.#runTransaction([item], () => attempt);
       return { kind: "done" };
     } catch (error) {
-      if (error instanceof LetterClosed) return this.#dropClosedCopy(item, error.letter);
+      if (error instanceof LetterClosed)
+        return this.#dropClosedCopy(item, error.deadLetter);
       if (error instanceof EventClosedError)
         return { kind: "failed", error, isFinal: true };
       if (isInboxDuplicate(error, this.#options.context.db)) {

@@ -69,8 +69,8 @@ export async function selectPage(
   const position = after ? parsePosition(after) : undefined;
   const afterPosition = position && {
     $or: [
-      { deadAt: { $gt: position.at } },
-      { deadAt: position.at, _id: { $gt: position.id } },
+      { deadAt: { $gt: position.deadAt } },
+      { deadAt: position.deadAt, _id: { $gt: position.id } },
     ],
   };
   const docs = await libraryCollection<DeadLetter>(archive.db, DEAD_LETTERS)
@@ -88,9 +88,9 @@ export async function selectPage(
   };
 }
 
-const parsePosition = (after: string): { at: Date; id: string } => {
+const parsePosition = (after: string): { deadAt: Date; id: string } => {
   const [isoTime = "", id = ""] = after.split("|");
-  return { at: new Date(isoTime), id };
+  return { deadAt: new Date(isoTime), id };
 };
 
 /**
@@ -222,7 +222,7 @@ function changeInTransaction(
         if (!change) continue;
         outcomes.set(snapshot.id, toDone(snapshot.id));
         if (step.dryRun) continue;
-        changes.push({ letter: deadLetter, ...withOperationId(change, step) });
+        changes.push({ deadLetter, ...withOperationId(change, step) });
         for (const row of rows) tx.enqueue(row);
       }
       await writeChanges(tx, actorId, changes);

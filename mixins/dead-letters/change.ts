@@ -52,12 +52,12 @@ export async function changeDeadLetter(
     if (!deadLetter) throw new DeadLetterNotFoundError(id);
     checkVersion(deadLetter, expectedVersion);
     const change = await decide(deadLetter, tx);
-    await writeChanges(tx, actorId, [{ letter: deadLetter, ...change }]);
+    await writeChanges(tx, actorId, [{ deadLetter, ...change }]);
   });
 }
 
 export type DeadLetterChange = Change & {
-  letter: Pick<DeadLetter, "_id" | "version" | "consumer" | "eventId">;
+  deadLetter: Pick<DeadLetter, "_id" | "version" | "consumer" | "eventId">;
 };
 
 /**
@@ -71,7 +71,7 @@ export async function writeChanges(
 ): Promise<void> {
   if (changes.length === 0) return;
   await libraryCollection<DeadLetter>(tx, DEAD_LETTERS).bulkWrite(
-    changes.map(({ letter: { _id, version }, set }) => ({
+    changes.map(({ deadLetter: { _id, version }, set }) => ({
       updateOne: {
         filter: { _id, version },
         update: { $set: { ...set, version: version + 1, updatedAt: tx.now } },
@@ -79,7 +79,7 @@ export async function writeChanges(
     })),
   );
   await libraryCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).insertMany(
-    changes.map(({ letter: { _id, consumer, eventId }, step, detail }) => ({
+    changes.map(({ deadLetter: { _id, consumer, eventId }, step, detail }) => ({
       _id: newId(),
       deadLetterId: _id,
       consumer,

@@ -29,10 +29,10 @@ const EMPTY_CHECK_CACHE_MS = 250;
 
 export class LetterClosed extends Error {
   /** The discarded or compensated dead letter. The consumer drops the message, which is an exact copy of its event. */
-  readonly letter: DeadLetter;
+  readonly deadLetter: DeadLetter;
   constructor(deadLetter: DeadLetter) {
     super("The event's dead letter was compensated or discarded.");
-    this.letter = deadLetter;
+    this.deadLetter = deadLetter;
   }
 }
 
@@ -46,7 +46,7 @@ interface IncomingEvent {
 
 const emptyChecks = new WeakMap<
   Db,
-  { consumer: string; at: number; isEmpty: Promise<boolean> }
+  { consumer: string; checkedAt: number; isEmpty: Promise<boolean> }
 >();
 
 /**
@@ -134,7 +134,7 @@ function blocksEvent(
 
 function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
   const [cached, now] = [emptyChecks.get(db), performance.now()];
-  if (cached?.consumer === consumer && now - cached.at < EMPTY_CHECK_CACHE_MS)
+  if (cached?.consumer === consumer && now - cached.checkedAt < EMPTY_CHECK_CACHE_MS)
     return cached.isEmpty;
   const isEmpty = findWithLocalRead(db, {
     consumer,
@@ -147,7 +147,7 @@ function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
       ({ length }) => length === 0,
       () => false,
     );
-  emptyChecks.set(db, { consumer, at: now, isEmpty });
+  emptyChecks.set(db, { consumer, checkedAt: now, isEmpty });
   return isEmpty;
 }
 

@@ -46,7 +46,7 @@ async function resolveWhere(
   }
 }
 
-type HandledDeadLetter = DeadLetterChange["letter"] & {
+type HandledDeadLetter = DeadLetterChange["deadLetter"] & {
   status: DeadLetter["status"];
   done: { eventId: string; at: Date; attempt: number }[];
 };
@@ -121,7 +121,7 @@ const toChange = ({
   done: [inboxEntry],
   ...deadLetter
 }: HandledDeadLetter): DeadLetterChange => ({
-  letter: deadLetter,
+  deadLetter,
   set: { status: "resolved" },
   step: "resolved",
   detail: {

@@ -40,7 +40,7 @@ export interface JobCheckInput {
    * Whether one of these services runs on a node that sends no reports. Such a node could start and finish jobs
    * unnoticed.
    */
-  hasSilentNode: boolean;
+  hasUnreportingNode: boolean;
   /** The job types that an operator has paused, under the names that are stored in the jobs. */
   paused: readonly string[];
   schedules: readonly StoredSchedule[];
@@ -69,7 +69,15 @@ interface LaneCount {
 }
 
 export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
-  const { db, subject, runners, hasSilentNode, paused, schedules, now } = jobs;
+  const {
+    db,
+    subject,
+    runners,
+    hasUnreportingNode: hasSilentNode,
+    paused,
+    schedules,
+    now,
+  } = jobs;
   const findings = hasSilentNode
     ? []
     : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
@@ -102,7 +110,7 @@ function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Sympt
   const remedy =
     "remove the cause that the console shows under Jobs, and run the schedule from there or wait for its next run";
   const subject = `${service}/${kind}`;
-  return [{ code: "schedule_failed", subject, patience: 0, message, remedy }];
+  return [{ code: "schedule_failed", subject, gracePeriods: 0, message, remedy }];
 }
 
 /**
@@ -126,7 +134,7 @@ function findKindSymptoms(
   lanes: readonly LaneCount[],
   allCounts: readonly LaneCount[],
 ): Symptom[] {
-  const { subject, runners, hasSilentNode, now, leaseMs } = jobs;
+  const { subject, runners, hasUnreportingNode: hasSilentNode, now, leaseMs } = jobs;
   const kindRunners = runners.filter(({ kinds }) => kinds.includes(kind));
   // Without every node's count of finished jobs, nothing can be concluded. Nodes before release 1.4.0 don't report that
   // count.
@@ -295,7 +303,7 @@ const describeWaiting = (waitingText: string): Description => ({
 
 const describeStalled = (waitingText: string, code: string): Description => ({
   code: "jobs_stalled",
-  patience: GROWTH_GRACE,
+  gracePeriods: GROWTH_GRACE,
   message: `${waitingText}, and none ends, because ${code === JobTimeoutError.code ? "they pass their time limit" : `something that they need is unavailable (${code})`}`,
   remedy: "restore what the console names under Jobs; they then continue by themselves",
 });
@@ -323,7 +331,7 @@ const describePileUp = (waitingText: string): Description => ({
 const describeFailing = (subject: string, kind: string, failures: number): Symptom => ({
   code: "jobs_failing",
   subject,
-  patience: 0,
+  gracePeriods: 0,
   message: `A job of the kind ${kind} has failed ${failures} times`,
   remedy:
     "remove the cause that the console shows under Jobs; the job is tried again by itself",

@@ -101,7 +101,7 @@ export class ProgressMonitor {
   /** The problems as they are currently stored in MongoDB. */
   #problems: readonly Problem[] = [];
   #savedInEpoch: number | undefined;
-  #membership: { at: number; reading: Promise<Membership> } | undefined;
+  #membership: { at: number; result: Promise<Membership> } | undefined;
   #lastCheckAt = Number.NEGATIVE_INFINITY;
   #serverCheckDueAt = 0;
   #isChecking = false;
@@ -239,7 +239,7 @@ export class ProgressMonitor {
       const hasUnreportingNode =
         listUnreportingNodes(this.#broker, reports, service).length > 0;
       return findQueueSymptoms(
-        { ...queue, service, isGrowing, hasSilentNode: hasUnreportingNode },
+        { ...queue, service, isGrowing, hasUnreportingNode },
         reports,
         settings.relay.leaseMs,
       );
@@ -263,7 +263,7 @@ export class ProgressMonitor {
         db,
         subject,
         runners: workers.filter(({ database }) => database === db.databaseName),
-        hasSilentNode: services.some(
+        hasUnreportingNode: services.some(
           (service) => listUnreportingNodes(this.#broker, reports, service).length > 0,
         ),
         paused: await listStoredKinds(
@@ -300,8 +300,8 @@ export class ProgressMonitor {
     const { settings, management, declarations } = this.#backbone;
     if (!settings.hasManagement) return [];
     if (!this.#membership || now - this.#membership.at >= MEMBERSHIP_INTERVAL)
-      this.#membership = { at: now, reading: readMembership(management()) };
-    return findReplicaSymptoms(await this.#membership.reading, declarations.queues);
+      this.#membership = { at: now, result: readMembership(management()) };
+    return findReplicaSymptoms(await this.#membership.result, declarations.queues);
   }
 
   async #save(problems: readonly Problem[], epoch: number): Promise<void> {

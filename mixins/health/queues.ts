@@ -12,7 +12,7 @@ export interface QueueState extends QueueDepth {
   service: string;
   isGrowing: boolean;
   /** Whether the service also runs on a node that sends no reports. That node could be receiving the events unnoticed. */
-  hasSilentNode?: boolean;
+  hasUnreportingNode?: boolean;
 }
 
 type NodeConsumerReport = ConsumerReport & { node: string };
@@ -80,7 +80,7 @@ function describeUnconsumed(
   // For an empty queue, wait twice as long before reporting. The only evidence is then a node's report, which stays
   // valid for a while after the node has stopped.
   const patience = messages ? DEFAULT_GRACE : 2 * DEFAULT_GRACE;
-  return { code: "no_consumer", subject: name, patience, message, remedy };
+  return { code: "no_consumer", subject: name, gracePeriods: patience, message, remedy };
 }
 
 /**
@@ -88,7 +88,7 @@ function describeUnconsumed(
  * can't be judged here, so its stall shows only as a growing queue.
  */
 function findStalled(
-  { name, service, messages, hasSilentNode: hasUnreportingNode }: QueueState,
+  { name, service, messages, hasUnreportingNode }: QueueState,
   nodes: readonly NodeConsumerReport[],
 ): Symptom[] {
   const symptomBase = { code: "consumer_stalled", subject: name } as const;
@@ -108,7 +108,7 @@ function findStalled(
   return [
     {
       ...symptomBase,
-      marker: String(nodes.reduce((sum, { results }) => sum + results, 0)),
+      progressMarker: String(nodes.reduce((sum, { results }) => sum + results, 0)),
       message: `${name} holds ${formatEventCount(messages)}, but RabbitMQ delivers none to the nodes of ${service}`,
       remedy: `look for a foreign consumer (rabbitmqctl list_consumers), and ${CHECK_BROKER_REMEDY}`,
     },
@@ -138,7 +138,7 @@ const findPostponed = (
 const describeGrowth = ({ name, service, messages }: QueueState): Symptom => ({
   code: "queue_growing",
   subject: name,
-  patience: GROWTH_GRACE,
+  gracePeriods: GROWTH_GRACE,
   message: `${name} holds ${formatEventCount(messages)} and keeps growing, because they arrive faster than ${service} handles them`,
   remedy: `run ${service} on more nodes, or find what makes its handlers slow`,
 });
@@ -149,7 +149,7 @@ export const findParked = ({ name, messages }: QueueDepth): Symptom[] =>
         {
           code: "letters_parked",
           subject: name,
-          patience: 0,
+          gracePeriods: 0,
           message: `${name} holds ${formatEventCount(messages)} that could not be archived as dead letters`,
           remedy:
             "make the service's database writable, then move them to the queue that their x-death header names",

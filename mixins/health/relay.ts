@@ -13,20 +13,20 @@ export function findRelaySymptoms(
   const findings: Finding[] = [];
   const add = (code: ProblemCode, rest: Omit<Symptom, "code" | "subject">): number =>
     findings.push({ code, subject: "relay", ...rest });
-  if (streamFault) add("stream_failing", { ...streamFault, patience: 0 });
+  if (streamFault) add("stream_failing", { ...streamFault, gracePeriods: 0 });
   if (backlog.isEmpty === undefined)
     findings.push({ unknown: ["relay_stalled", "outbox_growing"] });
   if (backlog.isEmpty === false)
     add("relay_stalled", {
-      marker: String(backlog.outcomeCount),
-      patience: STALL_AFTER_MS / leaseMs,
+      progressMarker: String(backlog.outcomeCount),
+      gracePeriods: STALL_AFTER_MS / leaseMs,
       message: `The relay publishes nothing, and the oldest event has waited for ${seconds} s`,
       remedy:
         "check RabbitMQ's alarms and members (rabbitmq-diagnostics cluster_status), and see the relay's log",
     });
   if (trend === "growing")
     add("outbox_growing", {
-      patience: GROWTH_GRACE,
+      gracePeriods: GROWTH_GRACE,
       message: `The relay keeps falling behind: the oldest event has waited in its outbox for ${seconds} s`,
       remedy:
         "see the relay's log: either RabbitMQ confirms too slowly, or a service's database takes no writes",

@@ -53,7 +53,7 @@ export function findReplicaSymptoms(
     return [
       {
         ...symptom,
-        patience: 0,
+        gracePeriods: 0,
         message: `${underReplicated.length} of ${ownQueues.length} queues have fewer than ${MIN_REPLICAS} members, some only ${minMembers}, so the loss of one broker can stop them`,
         remedy:
           brokers < MIN_REPLICAS

@@ -73,7 +73,7 @@ function describeUnclaimed(
 ): Symptom {
   const [cause, remedy] = explainUnclaimed(job, runners);
   const message = `Jobs of the kind ${job.kind} are due and nobody takes them, because ${cause}`;
-  return { code: "jobs_unclaimed", subject, marker: job._id, message, remedy };
+  return { code: "jobs_unclaimed", subject, progressMarker: job._id, message, remedy };
 }
 
 export const buildServedFilter = (runners: readonly RunnerReport[]) => ({

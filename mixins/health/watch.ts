@@ -25,7 +25,7 @@ export interface Symptom extends Problem {
    * A value that changes whenever the work makes progress, such as the number of finished jobs. A change restarts the
    * grace time.
    */
-  marker?: string;
+  progressMarker?: string;
   /** Distinguishes several symptoms of the same problem, for example by the node that has each symptom. */
   source?: string;
   /**
@@ -33,7 +33,7 @@ export interface Symptom extends Problem {
    * the work is slow but still within its time limit. The symptom's duration is then measured, but the symptom is not
    * reported.
    */
-  patience?: number;
+  gracePeriods?: number;
 }
 
 /**
@@ -55,7 +55,7 @@ interface TrackedSymptom {
   problem: Problem;
   source?: string;
   since: number;
-  marker?: string | undefined;
+  progressMarker?: string | undefined;
   isReported: boolean;
 }
 
@@ -98,22 +98,24 @@ export class SymptomTracker {
     );
     for (const symptom of findings.filter(isSymptom)) {
       const {
-        marker: progressMarker,
+        progressMarker,
         source = "",
-        patience: gracePeriods = DEFAULT_GRACE,
+        gracePeriods = DEFAULT_GRACE,
         ...problem
       } = symptom;
       const key = toProblemKey(problem);
       const previous = this.#tracked.get(`${key} ${source}`);
       const initialSince = this.#tracked.get(key)?.since ?? now;
       const since =
-        previous && previous.marker === progressMarker ? previous.since : initialSince;
+        previous && previous.progressMarker === progressMarker
+          ? previous.since
+          : initialSince;
       const isReported = now - since >= gracePeriods;
       tracked.set(`${key} ${source}`, {
         problem,
         source,
         since,
-        marker: progressMarker,
+        progressMarker,
         isReported,
       });
     }

@@ -194,7 +194,7 @@ export type NextAction =
    * Process a chunk of dead letters of one of these services. While the operation is stopping, only chunks that were
    * already begun are processed.
    */
-  | { kind: "step"; services: string[]; begun: boolean }
+  | { kind: "step"; services: string[]; onlyBegunChunks: boolean }
   | { kind: "wait"; until: Date }
   | { kind: "end"; status: "done" | "stopped"; note: string | null };
 
@@ -224,7 +224,7 @@ export function decideNextAction(
     return {
       kind: "step",
       services: callableShares.map(({ service }) => service),
-      begun: status === "stopping",
+      onlyBegunChunks: status === "stopping",
     };
   return waitForServices(shares, now);
 }

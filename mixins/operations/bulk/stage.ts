@@ -25,11 +25,11 @@ export interface CautiousReplay {
 
 export type SendDecision =
   /** Up to `maxCount` dead letters may be sent now. */
-  | { kind: "go"; most: number }
+  | { kind: "go"; maxCount: number }
   | { kind: "wait"; until: Date }
   | { kind: "pause"; note: string };
 
-export const SEND_FULL_STEP: SendDecision = { kind: "go", most: MAX_STEP_SIZE };
+export const SEND_FULL_STEP: SendDecision = { kind: "go", maxCount: MAX_STEP_SIZE };
 
 const POLL_INTERVAL_MS = 500;
 /**
@@ -72,7 +72,10 @@ export function decideSending(
       ? pendingCanaries - counts.replaying
       : freeCapacity(replay, counts);
   if (maxCount > 0)
-    return { kind: "go", most: Math.min(maxCount, MAX_STEP_SIZE, maxPerStep(replay)) };
+    return {
+      kind: "go",
+      maxCount: Math.min(maxCount, MAX_STEP_SIZE, maxPerStep(replay)),
+    };
   if (now.getTime() - progressAt.getTime() > OUTCOME_TIMEOUT_MS)
     return {
       kind: "pause",

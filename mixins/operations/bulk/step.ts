@@ -166,7 +166,7 @@ async function processChunk(
   deps: StepDeps,
   operation: BulkDoc,
   data: StepData,
-  { services, begun: onlyBegunChunks }: Extract<NextAction, { kind: "step" }>,
+  { services, onlyBegunChunks }: Extract<NextAction, { kind: "step" }>,
 ): Promise<StepResult> {
   const { _id: operationId, verb, reason, dryRun, newEventId, force, stage } = operation;
   const decision = onlyBegunChunks
@@ -203,7 +203,9 @@ async function processChunk(
   // and counts its outcomes.
   const chunk = needsDryRun
     ? nextChunk
-    : await deps.store.inTransaction((tx) => beginChunk(tx, nextChunk, decision.most));
+    : await deps.store.inTransaction((tx) =>
+        beginChunk(tx, nextChunk, decision.maxCount),
+      );
   const snapshots = chunk.letters.map(({ id, episode }) => ({ id, episode }));
   const options = {
     reason,

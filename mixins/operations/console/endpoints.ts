@@ -41,16 +41,16 @@ const ENDPOINTS = Object.entries({
   "POST /replays/:id/stop": "stopBulk",
 }).map(([route, requestName]) => ({
   pattern: new RegExp(`^${route.replace(/:(\w+)/g, "(?<$1>[^/]+)")}$`),
-  question: requestName,
+  requestName,
 }));
 
 export function findEndpoint(
   method: string | undefined,
   path: string,
-): { question: string; params: object } | undefined {
-  for (const { pattern, question: requestName } of ENDPOINTS) {
+): { requestName: string; params: object } | undefined {
+  for (const { pattern, requestName } of ENDPOINTS) {
     const match = pattern.exec(`${method} ${decode(path)}`);
-    if (match) return { question: requestName, params: { ...match.groups } };
+    if (match) return { requestName, params: { ...match.groups } };
   }
   return undefined;
 }

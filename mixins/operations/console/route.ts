@@ -130,7 +130,7 @@ async function handleApiRequest(
     ...buildOperatorMeta(operator.id),
     ...(version && { ifMatch: Number(version) }),
   };
-  return askCluster($ctx.broker, meta)(endpoint.question, {
+  return askCluster($ctx.broker, meta)(endpoint.requestName, {
     ...params,
     ...endpoint.params,
   });

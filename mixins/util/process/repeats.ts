@@ -8,7 +8,7 @@ import { UUID } from "../values/ids.ts";
 export type WriteMessage = (repeatCount: number) => void;
 
 interface TrackedMessage {
-  more: number;
+  repeatCount: number;
   /** Writes the latest occurrence of the message. */
   say: WriteMessage;
 }
@@ -32,22 +32,22 @@ export class Repeats {
   say(key: string, write: WriteMessage): void {
     const entry = this.#tracked.get(key);
     if (entry) {
-      entry.more++;
+      entry.repeatCount++;
       entry.say = write;
       return;
     }
     write(0);
     if (this.#tracked.size < MAX_TRACKED_MESSAGES)
-      this.#track(key, { more: 0, say: write });
+      this.#track(key, { repeatCount: 0, say: write });
   }
 
   #track(key: string, entry: TrackedMessage): void {
     this.#tracked.set(key, entry);
     setTimeout(() => {
       this.#tracked.delete(key);
-      if (entry.more === 0) return;
-      entry.say(entry.more);
-      this.#track(key, { more: 0, say: entry.say });
+      if (entry.repeatCount === 0) return;
+      entry.say(entry.repeatCount);
+      this.#track(key, { repeatCount: 0, say: entry.say });
     }, this.#everyMs).unref();
   }
 }
