@@ -18,7 +18,7 @@ import { asMixin } from "./util/process/moleculer.ts";
 
 interface ServiceWithJobs extends Service {
   jobs: JobRunner<string>;
-  endScheduleSamples?: (() => void) | undefined;
+  stopScheduleMetrics?: (() => void) | undefined;
 }
 
 export interface JobsOptions<K = AnyJobKind<never>> {
@@ -78,14 +78,14 @@ export const jobsMixin = ({
         recordService(backbone, service, { pauseEffects }),
       );
       if (kinds.some(({ repeat }) => repeat))
-        this.endScheduleSamples ??= backbone.metrics.sampleForReaders(() =>
+        this.stopScheduleMetrics ??= backbone.metrics.sampleForReaders(() =>
           sampleSchedules(backbone, service),
         );
       if (this.broker.started) await this.jobs.start();
     },
     async stopped(this: ServiceWithJobs) {
-      this.endScheduleSamples?.();
-      this.endScheduleSamples = undefined;
+      this.stopScheduleMetrics?.();
+      this.stopScheduleMetrics = undefined;
       await this.jobs.stop();
     },
   });

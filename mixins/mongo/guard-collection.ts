@@ -111,7 +111,7 @@ export function guardCollection<T extends Document>(
       );
       if (name.startsWith("insert"))
         for (const document of [args[0]].flat() as Document[])
-          run.noteTried(collection as never, { name: "insertOne", document });
+          run.recordAttemptedWrite(collection as never, { name: "insertOne", document });
       run.attempt.preloaded?.forget(
         namespace,
         listAffectedIds(collection as never, name, args),

@@ -62,7 +62,7 @@ export class TransactionAttempt {
    * The inserts and buffered writes of this attempt, for the check after a duplicate key. It stays empty if
    * `mode.mayDefer` is false.
    */
-  readonly tried: AttemptedWrite[] = [];
+  readonly attemptedWrites: AttemptedWrite[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Whether nothing has been read from or sent to MongoDB yet, so that the attempt consists only of buffered writes. */
   isWriteOnly = true;
@@ -133,7 +133,7 @@ export class TransactionAttempt {
    * Checks that a retry after a duplicate key has lost no rows. Call it before the commit.
    * @throws the earlier attempt's duplicate-key error if rows of that attempt are missing
    */
-  async checkRows(): Promise<void> {
+  async checkForLostRows(): Promise<void> {
     if (!this.mode.duplicate || !this.session.inTransaction()) return;
     await rejectLostRows(this.mode.duplicate, () => {
       this.isWriteOnly = false;

@@ -152,7 +152,7 @@ function planImmediateRetry(
   if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
   if ("cause" in thrown) return { ...nextMode, failedBefore: thrown };
   const error = thrown.duplicate;
-  return { ...nextMode, duplicate: error && { error, tried: attempt.tried } };
+  return { ...nextMode, duplicate: error && { error, tried: attempt.attemptedWrites } };
 }
 
 /**
@@ -229,7 +229,7 @@ async function runAttempt<R>(
       },
     );
     const result = await abortable(run.end(await abortable(workResult, signal)), signal);
-    if (attempt.mode.duplicate) await abortable(attempt.checkRows(), signal);
+    if (attempt.mode.duplicate) await abortable(attempt.checkForLostRows(), signal);
     const commitWriteOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
     await abortable(attempt.send(), signal);
     if (beforeCommit && !commitWriteOnly) crashPoint(beforeCommit);

@@ -19,7 +19,7 @@ const RECHECK_AFTER_MS = 250;
 interface PendingRow {
   eventType: string;
   /** When the row's state is next read from MongoDB, as a value of `performance.now()`. */
-  readAt: number;
+  recheckAt: number;
 }
 
 /**
@@ -78,7 +78,7 @@ async function startWatching(backbone: Backbone): Promise<void> {
     committed: (database, { _id, eventType }) =>
       getPendingRows(database).set(_id, {
         eventType,
-        readAt: performance.now() + RECHECK_AFTER_MS,
+        recheckAt: performance.now() + RECHECK_AFTER_MS,
       }),
     finished: (database, id) => getPendingRows(database).delete(id),
   };
@@ -89,7 +89,7 @@ async function startWatching(backbone: Backbone): Promise<void> {
         projection: { eventType: 1 },
       });
       for await (const { _id, eventType } of existingRows)
-        getPendingRows(db.databaseName).set(_id, { eventType, readAt: 0 });
+        getPendingRows(db.databaseName).set(_id, { eventType, recheckAt: 0 });
     }),
   );
 }
@@ -100,9 +100,9 @@ async function removeFinishedRows(
   rows: Map<string, PendingRow>,
 ): Promise<void> {
   const now = performance.now();
-  const overdueRows = [...rows].filter(([, { readAt }]) => readAt <= now);
+  const overdueRows = [...rows].filter(([, { recheckAt: readAt }]) => readAt <= now);
   if (overdueRows.length === 0) return;
-  for (const [, row] of overdueRows) row.readAt = now + RECHECK_AFTER_MS;
+  for (const [, row] of overdueRows) row.recheckAt = now + RECHECK_AFTER_MS;
   const ids = overdueRows.map(([id]) => id);
   const db = backbone.database(service);
   const [publicationTimes, storedIds] = await Promise.all([

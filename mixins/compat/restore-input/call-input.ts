@@ -106,7 +106,7 @@ export class CallInput {
 
   /** Call it when the code of `run` starts or resumes, or with undefined when other code does. */
   switchTo(run: WatchedRun | undefined): void {
-    const isWatched = run && (this.#budget > 0 || run.suspected.length > 0);
+    const isWatched = run && (this.#budget > 0 || run.suspectedChanges.length > 0);
     if (this.#currentRun || isWatched) this.#compare();
     this.#currentRun = isWatched ? run : undefined;
     if (run && !isWatched) this.#unwatchedRuns.add(run);
@@ -116,7 +116,7 @@ export class CallInput {
    * Undoes the input changes of all functions that have run in this attempt. Several functions can share one attempt of
    * a transaction, and are then rolled back together.
    */
-  takeBack(attempt: TransactionAttempt): void {
+  undoAttempt(attempt: TransactionAttempt): void {
     this.#compare();
     if (this.#rejectsChanges) return;
     this.#undoneAttempts = (this.#undoneAttempts ?? new WeakSet()).add(attempt);
@@ -133,7 +133,7 @@ export class CallInput {
    * Checks whether the transaction may commit. Call it when the transaction's function has returned.
    * @throws if the function has made a forbidden change, or a change of other code was undone by mistake
    */
-  checkRun({ error, claimed: attributedChanges, attempt }: WatchedRun): void {
+  checkRun({ error, attributedChanges, attempt }: WatchedRun): void {
     if (error) throw error;
     if (attempt.mustRepeat) return;
     const wronglyUndoneChange = attributedChanges.find(
@@ -145,7 +145,7 @@ export class CallInput {
     if (!wronglyUndoneChange) return;
     // The retry has not repeated a change that was undone, so other code must have made that change. The undone changes
     // are therefore applied again, and the transaction fails.
-    this.takeBack(attempt);
+    this.undoAttempt(attempt);
     this.#undoChanges(attributedChanges.map(invert));
     throw new InputChangedError(formatFieldPath(wronglyUndoneChange));
   }
@@ -157,7 +157,7 @@ export class CallInput {
    * customer. That change is undone, and the function runs again. If the caller may have chosen the id, the id stays,
    * and a warning is printed.
    */
-  async checkIds(run: WatchedRun): Promise<void> {
+  async undoRolledBackIds(run: WatchedRun): Promise<void> {
     const { attempt } = run;
     if (
       this.#rejectsChanges ||
@@ -171,7 +171,7 @@ export class CallInput {
     if (doubtfulChanges[0]) warnOfRolledBackId(this.#ctx, doubtfulChanges[0]);
     if (certainChanges.length === 0) return;
     attempt.mustRepeat = true;
-    this.takeBack(attempt);
+    this.undoAttempt(attempt);
     this.#undoChanges(certainChanges);
   }
 
@@ -209,7 +209,7 @@ export class CallInput {
       changesByObject.get(change.of)?.push(change);
     }
     if (changesByObject.size > 0)
-      for (const run of unwatchedRuns) run.unclaimed.push(changesByObject);
+      for (const run of unwatchedRuns) run.unattributedChanges.push(changesByObject);
   }
 
   #recordRunChanges(author: WatchedRun, changes: readonly Change[]): void {
@@ -238,7 +238,7 @@ export class CallInput {
       author.error ??= new SetupError(describeChange(this.#ctx, change), REMEDY);
     // This call's functions do change the input, so the limit on comparisons is lifted for the rest of the call.
     this.#budget = Number.POSITIVE_INFINITY;
-    for (const earlierChange of author.claimEarlierChanges(change))
+    for (const earlierChange of author.attributeEarlierChanges(change))
       this.#entries.push({ change: earlierChange, by: author });
   }
 
@@ -247,7 +247,7 @@ export class CallInput {
     root.params = ctx.params;
     root.meta = ctx.meta;
     root.locals = ctx.locals;
-    const changes = this.#finder.look();
+    const changes = this.#finder.scan();
     if (this.#finder.size > SMALL_INPUT_SIZE && !this.#rejectsChanges)
       this.#budget -= this.#finder.size;
     // The `$idempotency` fields are never undone. They record the commit of a called action, which survives a rollback.

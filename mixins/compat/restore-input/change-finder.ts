@@ -59,7 +59,7 @@ export class ChangeFinder {
    * Returns the changes since the last scan, and never throws. An object that was removed from its parent is still
    * scanned, because code may have kept a reference to it.
    */
-  look(): Change[] {
+  scan(): Change[] {
     const changes: Change[] = [];
     this.#scanCount++;
     this.size = 0;

@@ -90,14 +90,14 @@ export class InputRestorer {
     input.beginTransaction();
     try {
       return await transact(async (attempt, work) => {
-        if (lastRun) input.takeBack(lastRun.attempt);
+        if (lastRun) input.undoAttempt(lastRun.attempt);
         if (lastRun?.error) throw lastRun.error;
         if (!input.mayDefer) attempt.writes.mayDefer = false;
         const run = new WatchedRun(input, attempt, lastRun);
         lastRun = run;
         const runPromise = runAsTask(run, work);
         const result = await (run.previous
-          ? runPromise.finally(() => input.checkIds(run))
+          ? runPromise.finally(() => input.undoRolledBackIds(run))
           : runPromise);
         input.checkRun(run);
         return result;

@@ -43,14 +43,14 @@ export class WatchedRun implements Task {
    */
   readonly callees: Context[] = [];
   /** The changes of unknown origin that this run may have made. */
-  readonly unclaimed: UnattributedChanges[] = [];
+  readonly unattributedChanges: UnattributedChanges[] = [];
   /** The changes of unknown origin that the earlier runs of the same function may have made. */
-  readonly suspected: readonly UnattributedChanges[];
+  readonly suspectedChanges: readonly UnattributedChanges[];
   /**
    * The changes of unknown origin that are now attributed to this function, because a retry has changed the same
    * fields. Oldest first.
    */
-  readonly claimed: Change[];
+  readonly attributedChanges: Change[];
   /** All changes that this run has made or may have made, with one entry for each comparison of the input. */
   readonly possibleChanges: { changes: readonly Change[]; isOwn: boolean }[] = [];
   /** Whether the executing code belongs to an action that the function has called. */
@@ -64,8 +64,10 @@ export class WatchedRun implements Task {
     this.#input = input;
     this.attempt = attempt;
     this.previous = previous;
-    this.suspected = previous ? [...previous.suspected, ...previous.unclaimed] : [];
-    this.claimed = previous?.claimed ?? [];
+    this.suspectedChanges = previous
+      ? [...previous.suspectedChanges, ...previous.unattributedChanges]
+      : [];
+    this.attributedChanges = previous?.attributedChanges ?? [];
     attempt.inserted ??= new InsertedIds();
   }
 
@@ -100,10 +102,10 @@ export class WatchedRun implements Task {
    * value, and is marked for another retry. For example, `amount *= 100` would otherwise be applied twice.
    * @returns the earlier changes of that field
    */
-  claimEarlierChanges(change: Change): Change[] {
+  attributeEarlierChanges(change: Change): Change[] {
     if (!this.mayRepeat) return [];
     const earlierChanges = this.#takeSuspectedChanges(change);
-    this.claimed.push(...earlierChanges);
+    this.attributedChanges.push(...earlierChanges);
     if (earlierChanges.length > 0) this.attempt.mustRepeat = true;
     return earlierChanges;
   }
@@ -142,7 +144,7 @@ export class WatchedRun implements Task {
 
   #takeSuspectedChanges(change: Change): Change[] {
     const earlierChanges: Change[] = [];
-    for (const changesByObject of this.suspected)
+    for (const changesByObject of this.suspectedChanges)
       for (const field of [change.of.addedBy ?? change, change]) {
         const candidates = changesByObject.get(field.of) ?? [];
         const index = candidates.findIndex((candidate) => isSameField(candidate, field));

@@ -19,12 +19,12 @@ export interface CommitQueueOptions<T, R> {
   /** Returns how long the oldest item must have waited before the next transaction starts. */
   waitMs(waitingItems: readonly T[], runningGroups: readonly (readonly T[])[]): number;
   /** The maximum number of items in one transaction. */
-  readonly most: number;
+  readonly maxItems: number;
   /**
    * How long a transaction with several items is retried after write conflicts. After that time, its items are split
    * into two halves.
    */
-  readonly togetherMs: number;
+  readonly splitAfterMs: number;
   /**
    * How long write conflicts are retried in total. An item that still conflicts in a transaction of its own then fails.
    */
@@ -38,7 +38,7 @@ export interface CommitQueueOptions<T, R> {
 }
 
 interface Caller<R> {
-  readonly since: number;
+  readonly enqueuedAt: number;
   resolve(result: R): void;
   reject(error: unknown): void;
 }
@@ -60,7 +60,12 @@ export class CommitQueue<T extends object, R> {
    */
   add(item: T): Promise<R> {
     return new Promise((resolve, reject) => {
-      this.#waitingItems.push({ ...item, since: performance.now(), resolve, reject });
+      this.#waitingItems.push({
+        ...item,
+        enqueuedAt: performance.now(),
+        resolve,
+        reject,
+      });
       this.#startIfDue();
     });
   }
@@ -71,14 +76,14 @@ export class CommitQueue<T extends object, R> {
     if (!oldestItem)
       return this.#runningGroups.length === 0 ? this.#options.onEmpty?.() : undefined;
     const waitMs = this.#options.waitMs(this.#waitingItems, this.#runningGroups);
-    const remainingMs = oldestItem.since + waitMs - performance.now();
+    const remainingMs = oldestItem.enqueuedAt + waitMs - performance.now();
     if (remainingMs <= 0) void runDetached(() => this.#start());
     else if (Number.isFinite(remainingMs))
       this.#timer = setTimeout(() => this.#startIfDue(), remainingMs);
   }
 
   async #start(): Promise<void> {
-    const { slots, most: maxItems } = this.#options;
+    const { slots, maxItems } = this.#options;
     const members: (T & Caller<R>)[] = [];
     this.#runningGroups = [...this.#runningGroups, members];
     const releaseSlot = slots && (await slots.take());
@@ -99,7 +104,7 @@ export class CommitQueue<T extends object, R> {
  */
 async function commitTogether<T, R, M extends T & Caller<R>>(
   members: readonly M[],
-  { client, commit, togetherMs: splitAfterMs, deadlineMs }: CommitQueueOptions<T, R>,
+  { client, commit, splitAfterMs, deadlineMs }: CommitQueueOptions<T, R>,
 ): Promise<M[]> {
   const deadline = performance.now() + deadlineMs;
   const leftovers: M[] = [];

@@ -87,8 +87,8 @@ export class GroupCommit {
         commit,
         waitMs: (_, runningGroups) =>
           runningGroups.length > 0 ? Number.POSITIVE_INFINITY : lingerMs,
-        most: isPlain ? 1 : task.all ? MAX_ITEMS : MAX_TASKS,
-        togetherMs: 3_000,
+        maxItems: isPlain ? 1 : task.all ? MAX_ITEMS : MAX_TASKS,
+        splitAfterMs: 3_000,
         deadlineMs: DEADLINE_MS,
         slots: lingerMs > 0 ? this.#slots : undefined,
         onEmpty: () => this.#queues.delete(key),

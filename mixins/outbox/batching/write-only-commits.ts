@@ -39,8 +39,8 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
   const queue = new CommitQueue<WriteOnlyTransaction, void>({
     client,
     waitMs: computeWaitMs,
-    most: Number.POSITIVE_INFINITY,
-    togetherMs: 100,
+    maxItems: Number.POSITIVE_INFINITY,
+    splitAfterMs: 100,
     deadlineMs: RETRY_DEADLINE_MS,
     async commit(members, conflictMs) {
       await withTransaction(
