@@ -6,11 +6,16 @@ export const Amount = Type.Integer({ description: "Minor units of the currency."
 
 export const Currency = Type.String({ description: "ISO 4217." });
 
-export const PayerId = nullable(described(Id, "null: a former resident."));
+export const PayerId = nullable(
+  described(
+    Id,
+    "The id of the payer's user account. null if the payer has none, or has deleted it.",
+  ),
+);
 
 export const Day = Type.String({
   format: "date",
-  description: "A day of the building's calendar, as 2026-01-31.",
+  description: "A date in the building's time zone, such as 2026-01-31.",
 });
 
 export const Reason = text(300);

@@ -32,7 +32,9 @@ const planEventFields = {
   planId: Id,
   name: Type.String(),
   buildingId: Id,
-  period: Type.String({ description: "2027-01, 2027-Q1 or 2027." }),
+  period: Type.String({
+    description: "The charged period, such as 2027-01, 2027-Q1 or 2027.",
+  }),
 };
 /**
  * Events are published only for what billing does automatically, because a manager who charges a plan manually already
@@ -93,20 +95,20 @@ const correctionParams = {
   runId: Type.Optional(
     described(
       Id,
-      "Only this run, and also its invoices whose plan has another amount by now.",
+      "Checks only this run. Its invoices are then also corrected if the plan's amount has changed.",
     ),
   ),
   usedNoteIds: noteIdsSchema(
-    "Credit notes that were for the removed days, and are used up. Default for each invoice: its notes that are marked as a mistake.",
+    "The credit notes that made up for days that the payer does not owe, and so are not deducted again. By default, these are an invoice's credit notes that are marked as a mistake.",
   ),
   keptNoteIds: noteIdsSchema(
-    "Credit notes that were for something else. The payer keeps them.",
+    "The credit notes that were issued for another reason. They are deducted from the payer's new invoice.",
   ),
   discounts: Type.Optional(
     Type.Array(Type.String({ pattern: "^[0-9a-f-]{36}:[0-9]{1,15}$" }), {
       maxItems: 1_000,
       description:
-        "One `<id>:<minor units>` for each credit note in `notes`: how much of it is a discount on top of the right fee.",
+        "One `<id>:<minor units>` for each credit note in `notes`. The amount says how much of the note is a discount on top of the right fee.",
     }),
   ),
 };
@@ -274,7 +276,7 @@ export const feeActions = {
       from: Type.Optional(
         described(
           Day,
-          "The first day of the shares and areas. Default: the first period that has neither ended nor been issued.",
+          "The day from which the new shares and areas apply. By default, they apply from the first period that has neither ended nor been issued.",
         ),
       ),
     },
@@ -283,7 +285,7 @@ export const feeActions = {
       warnings: Type.Optional(
         described(
           RejectedSchema,
-          "Payers who may not be charged as the request has meant it.",
+          "Warnings about payers who may not be charged as you intended.",
         ),
       ),
     }),

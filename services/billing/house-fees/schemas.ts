@@ -47,12 +47,18 @@ const planFields = {
     Type.Integer({
       minimum: 1,
       maximum: 28,
-      description: "Day of the first month of a period on which it is due.",
+      description:
+        "The day of the month on which the fee is due, in the first month of each period.",
     }),
   ),
   from: Day,
   to: Type.Optional(nullable(Day)),
-  payer: Type.Optional(described(PayerKind, "Who is asked to pay. Default: the owner.")),
+  payer: Type.Optional(
+    described(
+      PayerKind,
+      "Whether the plan charges each unit's owner or its tenant. The default is the owner.",
+    ),
+  ),
   automatic: Type.Optional(
     Type.Union([Automatic, Type.Null()], {
       description:
@@ -67,7 +73,7 @@ export const PlanChangeSchema = Type.Partial(
     amount: planFields.amount,
     amountFrom: described(
       Period,
-      "The first period of the new amount; earlier periods keep theirs. Without it, the newest amount is corrected.",
+      "The first period for which the new amount applies. Earlier periods keep their amounts. Without this field, the plan's newest amount is overwritten.",
     ),
     to: nullable(Day),
     automatic: nullable(Automatic),
@@ -82,7 +88,8 @@ export const UnitAmountInputSchema = Type.Object(
       Type.Integer({
         minimum: 0,
         maximum: MAX_AMOUNT,
-        description: "Minor units per period. null: the plan's amount again.",
+        description:
+          "The unit's amount per period, in minor units. With null, the unit pays the plan's amount again.",
       }),
     ),
   },
@@ -96,18 +103,18 @@ export const PlanSchema = Type.Object({
   basis: Basis,
   amount: described(
     Amount,
-    "The newest amount, in minor units. It holds after all `earlierRates`.",
+    "The newest amount, in minor units. It applies after the last day of all `earlierRates`.",
   ),
   unitAmounts: Type.Optional(
     Type.Array(Type.Object({ unitId: Id, from: Day, amount: nullable(Amount) }), {
       description:
-        "What single units pay instead, oldest first. null: the plan's amount again.",
+        "The amounts that individual units pay instead of the plan's amount, oldest first. With an `amount` of null, the unit pays the plan's amount again.",
     }),
   ),
   earlierRates: Type.Array(Type.Object({ until: Day, amount: Amount }), {
     description: "The amounts of earlier periods with their last days, oldest first.",
   }),
-  taxRate: Type.Integer({ description: "Basis points." }),
+  taxRate: Type.Integer({ description: "The tax rate in basis points: 1900 is 19 %." }),
   taxCategory: TaxCategorySchema,
   interval: Interval,
   dueDay: Type.Integer(),
@@ -119,24 +126,29 @@ export const PlanSchema = Type.Object({
 
 const HolderId = described(
   Id,
-  "Send it back with a corrected name. Without it, another name is another payer.",
+  "The id of this payer. Send it back when you correct the payer's name. A new name without the id is a new payer.",
 );
 const HolderRelation = described(
   PayerKind,
-  "Whose fees they pay. Default: what the unit's records or invoices know them as, or else the owner's, and the tenant's if it has none.",
+  "Whether this payer pays the owner's fees or the tenant's fees. By default, an owner pays the owner's fees and a tenant the tenant's. Anybody else pays the owner's fees, and also the tenant's if the unit has no tenant.",
 );
 const holderFields = {
   id: HolderId,
   isSamePerson: Type.Boolean({
     description:
-      "What another name for this `id` means. true: a correction. false: a sale or a move. Default: a sale, with a warning, if the first day moves past days that were charged.",
+      "Says what a new name for this `id` means: true for a corrected name, false for a sale or a move. By default, billing assumes a sale and warns you if the first day moves past days that were already charged.",
   }),
   relation: HolderRelation,
-  payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
+  payerId: nullable(
+    described(Id, "The id of the payer's user account, or null if the payer has none."),
+  ),
   name: nullable(line(200)),
   address: nullable(PostalAddress),
   email: nullable(
-    described(Email, "Where the invoices of somebody without an account go."),
+    described(
+      Email,
+      "The address to which invoices are e-mailed if the payer has no user account.",
+    ),
   ),
   from: nullable(
     Type.String({
@@ -155,12 +167,12 @@ const Share = Type.Integer({
   minimum: 0,
   maximum: BASIS_POINTS,
   description:
-    "The unit's share of the house, in basis points: 250 is 2.5 %. All units together have to be 100 %.",
+    "The unit's share of the building, in basis points: 250 is 2.5 %. The shares of all units must add up to 100 %.",
 });
 const Area = Type.Integer({
   minimum: 1,
   maximum: 100_000_000,
-  description: "In hundredths of a square metre: 7250 is 72.5 m².",
+  description: "The unit's area in hundredths of a square metre: 7250 is 72.5 m².",
 });
 
 export const FeeUnitInputSchema = Type.Object(
@@ -173,7 +185,7 @@ export const FeeUnitInputSchema = Type.Object(
         Type.Array(Type.Partial(Type.Object(holderFields), closed), {
           maxItems: 20,
           description:
-            "Who pays, and for which days. null: whoever is verified as owner or tenant.",
+            "The complete list of the unit's payers and their days. With null, the unit's owners or tenants are charged.",
         }),
       ),
     ),
@@ -221,10 +233,12 @@ export const PreviewSchema = Type.Object({
   from: Day,
   to: Day,
   total: Amount,
-  charges: Type.Array(ChargeSchema, { description: "Everything that is owed." }),
+  charges: Type.Array(ChargeSchema, {
+    description: "Everything that is owed for the period.",
+  }),
   missing: Type.Array(ChargeSchema, {
     description:
-      "What no invoice or up-to-date draft covers yet. A run drafts exactly these.",
+      "The charges that no invoice or up-to-date draft covers yet. A run creates drafts for exactly these charges.",
   }),
   runId: nullable(described(Id, "The period's run, if there is one.")),
   outdated: Type.Integer({
@@ -233,11 +247,11 @@ export const PreviewSchema = Type.Object({
   }),
   mispriced: Type.Integer({
     description:
-      "The number of issued invoices with another amount than the plan has for their days.",
+      "The number of issued invoices whose amount differs from the plan's price for their days.",
   }),
   wrong: Type.Integer({
     description:
-      "The number of invoices and drafts with days that are not their payer's; see `/buildings/{id}/fee-corrections`.",
+      "The number of invoices and drafts that charge their payer for days that this payer does not owe. See `/buildings/{id}/fee-corrections`.",
   }),
   open: Type.Array(OpenUnitSchema),
 });
@@ -255,9 +269,14 @@ export const correctionFields = {
     Type.Object({
       runId: Id,
       invoiceId: Id,
-      number: nullable(Type.String({ description: "null: a draft." })),
+      number: nullable(
+        Type.String({ description: "The invoice number. It is null for a draft." }),
+      ),
       charged: ChargeSchema,
-      credited: described(Amount, "What of it has a credit note already."),
+      credited: described(
+        Amount,
+        "The part of the invoice that credit notes have already cancelled.",
+      ),
       setOff: Type.Optional(
         described(
           Amount,
@@ -266,7 +285,8 @@ export const correctionFields = {
       ),
       removedDays: Type.Optional(
         Type.Array(Type.Pick(ChargeSchema, ["from", "to"]), {
-          description: "With `creditNotes`: the days that the payer does not owe.",
+          description:
+            "The days that the payer does not owe. This field is present only together with `creditNotes`.",
         }),
       ),
       notes: Type.Optional(
@@ -280,7 +300,8 @@ export const correctionFields = {
           Type.Object({
             ...noteFields,
             isUsed: Type.Boolean({
-              description: "It counts as being for `removedDays`.",
+              description:
+                "Whether the credit note counts as making up for `removedDays`.",
             }),
           }),
           {
@@ -290,7 +311,9 @@ export const correctionFields = {
           },
         ),
       ),
-      recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),
+      recharges: Type.Array(ChargeSchema, {
+        description: "The charges that replace the wrong invoice.",
+      }),
       byHand: Type.Optional(
         Type.Array(
           Type.Object({
@@ -302,17 +325,20 @@ export const correctionFields = {
           }),
           {
             description:
-              "Invoices that were written by hand to those whom it charges more, and that may be for the same days.",
+              "Manually written invoices that may already be for the same days. Only invoices to payers who owe more after the correction are listed.",
           },
         ),
       ),
     }),
   ),
-  left: Type.Integer({ description: "How many more follow when these are corrected." }),
+  left: Type.Integer({
+    description:
+      "The number of further wrong invoices that remain after these are corrected.",
+  }),
   unpriced: Type.Optional(
     Type.Array(RefusalSchema, {
       description:
-        "The runs that need a correction but can't be priced, as when a share is missing.",
+        "The runs that need a correction but whose prices can't be calculated, for example because a share is missing.",
     }),
   ),
 };
@@ -326,7 +352,10 @@ export const RunStatusSchema = oneOf(
 );
 export const RunSchema = Type.Object({
   ...resource,
-  planId: described(Id, "For imported charges, which have no plan: the run's own id."),
+  planId: described(
+    Id,
+    "The id of the run's plan. Imported charges have no plan, so for them it is the run's own id.",
+  ),
   imported: Type.Boolean(),
   buildingId: Id,
   period: Type.String(),

@@ -38,13 +38,18 @@ export const invoicingEvents = {
     total: Amount,
     currency: Currency,
     isPaid: Type.Boolean({
-      description: "It was paid before it was issued, as for a booking.",
+      description:
+        "Whether the invoice was already paid when it was issued, as for a booking.",
     }),
     isRefund: Type.Optional(
-      Type.Boolean({ description: "A credit note that documents a refund." }),
+      Type.Boolean({
+        description: "Whether this is a credit note that documents a refund.",
+      }),
     ),
     isReminderFee: Type.Optional(
-      Type.Boolean({ description: "It charges the fee for a reminder." }),
+      Type.Boolean({
+        description: "Whether the invoice charges the fee for a reminder.",
+      }),
     ),
     issuedAt: Time,
     dueAt: nullable(Time),
@@ -58,15 +63,17 @@ export const invoicingEvents = {
     rest: Amount,
     currency: Currency,
     dueAt: Time,
-    level: Type.Integer({ description: "1: the first reminder." }),
+    level: Type.Integer({ description: "The number of this reminder, starting at 1." }),
     fee: Type.Optional(
       Type.Integer({
-        description: "Minor units, charged for the reminder by an invoice of its own.",
+        description:
+          "The fee for the reminder, in minor units. It is charged with a separate invoice.",
       }),
     ),
     isSentWithAccount: Type.Optional(
       Type.Boolean({
-        description: "The payer's message is that of `payer_account.reminded`.",
+        description:
+          "If true, the payer is notified through the event `payer_account.reminded` instead of this event.",
       }),
     ),
   }),
@@ -140,7 +147,10 @@ export const invoicingActions = {
       buildingId: Id,
       payerId: Type.Optional(Id),
       accountId: Type.Optional(
-        described(Id, "The payer account to charge, whatever name the invoice has."),
+        described(
+          Id,
+          "The payer account to charge, regardless of the name on the invoice.",
+        ),
       ),
       buyer: Type.Optional(PartyInputSchema),
       lines: Type.Array(LineInputSchema, { minItems: 1, maxItems: 100 }),
@@ -182,7 +192,7 @@ export const invoicingActions = {
       isMistake: Type.Optional(
         Type.Boolean({
           description:
-            "It should never have been charged. The credit note is booked on the invoice's day, and a cancelled invoice's reminder fees are credited too.",
+            "Set it if the amount should never have been charged. The ledger then records the credit note on the invoice's day. If the whole invoice is cancelled, its reminder fees are credited too.",
         }),
       ),
     },
@@ -213,7 +223,7 @@ export const invoicingActions = {
       userId: Type.Optional(
         described(
           Id,
-          "The login that gets the link. It opens while the invoice is theirs.",
+          "The user who gets the link. The link works only as long as this user is the invoice's payer.",
         ),
       ),
     },

@@ -35,7 +35,8 @@ export const TaxCategorySchema = oneOf("S", "Z", "E", "AE", "O");
 export const TaxRate = Type.Integer({
   minimum: 0,
   maximum: 10_000,
-  description: "The tax that is in the price, in basis points: 1900 is 19 %.",
+  description:
+    "The rate of the tax that is included in the price, in basis points: 1900 is 19 %.",
 });
 export const taxCategory = described(
   TaxCategorySchema,
@@ -51,13 +52,14 @@ export const LineInputSchema = Type.Object(
         minimum: 1,
         maximum: MAX_AMOUNT,
         default: 1_000,
-        description: "In thousandths: 1500 is one and a half. One, if it is left out.",
+        description:
+          "The quantity in thousandths: 1500 is one and a half. The default is 1000, which is one.",
       }),
     ),
     unitPrice: Type.Integer({
       minimum: 0,
       maximum: MAX_AMOUNT,
-      description: "The price of one, in minor units, tax included.",
+      description: "The price for a quantity of one, in minor units, tax included.",
     }),
     taxRate: Type.Optional(TaxRate),
     taxCategory: Type.Optional(taxCategory),
@@ -83,9 +85,11 @@ const PartySchema = Type.Object({
 });
 const LineSchema = Type.Object({
   text: Type.String(),
-  quantity: Type.Integer({ description: "In thousandths: 1500 is one and a half." }),
+  quantity: Type.Integer({
+    description: "The quantity in thousandths: 1500 is one and a half.",
+  }),
   unitPrice: Amount,
-  taxRate: Type.Integer({ description: "Basis points." }),
+  taxRate: Type.Integer({ description: "The tax rate in basis points: 1900 is 19 %." }),
   taxCategory: TaxCategorySchema,
   gross: Type.Integer({
     description: "The line total in minor units, tax included.",
@@ -94,7 +98,7 @@ const LineSchema = Type.Object({
 });
 const TaxSchema = Type.Object({
   category: TaxCategorySchema,
-  rate: Type.Integer({ description: "Basis points." }),
+  rate: Type.Integer({ description: "The tax rate in basis points: 1900 is 19 %." }),
   gross: Amount,
   net: Amount,
   tax: Amount,
@@ -123,18 +127,23 @@ export const InvoiceSchema = Type.Object({
   accountId: Type.Optional(
     described(
       Id,
-      "The payer account. A provider's sale has none, a draft may have none.",
+      "The id of the payer account. An invoice in a service provider's name has none, and a draft may not have one yet.",
     ),
   ),
-  unitId: Type.Optional(described(Id, "The flat for which it charges house fees.")),
-  runId: Type.Optional(described(Id, "The charge run that has drafted it.")),
+  unitId: Type.Optional(
+    described(Id, "The unit for which the invoice charges house fees."),
+  ),
+  runId: Type.Optional(described(Id, "The charge run that created the invoice.")),
   previousBalance: Type.Optional(
-    described(Amount, "What the payer owed before it was issued; below 0 for credit."),
+    described(
+      Amount,
+      "The payer's balance just before the invoice was issued. It is negative if the payer had credit.",
+    ),
   ),
   providerId: nullable(
     described(
       Id,
-      "The provider of services in whose name it was issued. null: the building's own.",
+      "The service provider in whose name the invoice was issued, or null if the building is the seller.",
     ),
   ),
   subject: SubjectSchema,
@@ -144,7 +153,8 @@ export const InvoiceSchema = Type.Object({
   buyer: PartySchema,
   lines: Type.Array(LineSchema),
   taxes: Type.Array(TaxSchema, {
-    description: "Per category and rate, rounded once on the sum of its lines.",
+    description:
+      "The tax for each category and rate. It is calculated on the sum of the lines, and rounded once.",
   }),
   net: Amount,
   tax: Amount,
@@ -156,7 +166,7 @@ export const InvoiceSchema = Type.Object({
   }),
   rest: Type.Integer({
     description:
-      "The outstanding amount in minor units. What is paid too much is credit of the payer account.",
+      "The outstanding amount in minor units. An overpayment becomes credit on the payer account instead.",
   }),
   period: nullable(Type.Object({ from: Day, to: Day })),
   reference: nullable(
@@ -198,7 +208,7 @@ const settingsFields = {
   currency: Type.String({
     format: "currency",
     description:
-      "ISO 4217. House fees are charged in it; fixed once an invoice was issued.",
+      "The currency in which house fees are charged (ISO 4217). It can't be changed after an invoice was issued.",
   }),
   language: described(LanguageSchema, "The language of the invoices."),
   paymentDays: Type.Integer({
@@ -206,28 +216,31 @@ const settingsFields = {
     maximum: 365,
     description: "Days until an invoice is due.",
   }),
-  taxRate: described(TaxRate, "The tax in the prices of bookings, in basis points."),
+  taxRate: described(
+    TaxRate,
+    "The rate of the tax that is included in the prices of bookings, in basis points.",
+  ),
   taxCategory,
   retentionYears: Type.Integer({
     minimum: 1,
     maximum: 30,
     description:
-      "The years for which the firm must keep invoices. It is only a note: invoices and books are kept for ever, also those of deleted users.",
+      "The number of years for which the firm must keep invoices. This is only a note: invoices and books are never deleted, not even those of deleted users.",
   }),
   reminderDays: Type.Array(Type.Integer({ minimum: 1, maximum: 365 }), {
     maxItems: 5,
     description:
-      "Days after the due date on which a reminder is sent. None: nobody is reminded.",
+      "The numbers of days after the due date on which reminders are sent. With an empty list, no reminders are sent.",
   }),
   reminderFees: Type.Array(Type.Integer({ minimum: 0, maximum: 100_000 }), {
     maxItems: 5,
     description:
-      "The fee for the first reminder, the second and so on, in minor units; each is an invoice of its own. Empty: reminders are free. Some countries forbid a fee for the first one.",
+      "The fees for the first reminder, the second and so on, in minor units. Each fee is charged with a separate invoice. With an empty list, reminders are free. Some countries forbid a fee for the first reminder.",
     examples: [[0, 250]],
   }),
   remindersWaitForBank: Type.Boolean({
     description:
-      "Once a statement is imported, a reminder waits until the bank is booked past the due day.",
+      "Whether a reminder waits until the imported bank statements include a day after the due day. This applies once the building has imported a statement.",
   }),
   accountNumbers: AccountNumbersSchema,
 };
@@ -252,7 +265,10 @@ export const searchParams = {
         InvoiceStatusSchema,
         Type.Array(InvoiceStatusSchema, { minItems: 1, maxItems: 6 }),
       ],
-      { description: "One or several; in a query, separated by commas." },
+      {
+        description:
+          "One or several statuses. In a query string, separate them with commas.",
+      },
     ),
   ),
   kind: Type.Optional(KindSchema),
@@ -260,7 +276,7 @@ export const searchParams = {
   unitId: Type.Optional(
     described(
       Id,
-      "The flat's fees, and the other invoices of the payers whose first flat it is.",
+      "Returns the fees of this unit, and the other invoices of the payers for whom it is the first unit on their account.",
     ),
   ),
   payerId: Type.Optional(Id),

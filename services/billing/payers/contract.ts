@@ -31,7 +31,10 @@ const ACCOUNT_PATH = "/payer-accounts/{id}";
 const optionalFields = Type.Partial(Type.Object(accountFields)).properties;
 const note = Type.Optional(Reason);
 const currency = Type.Optional(
-  Type.String({ format: "currency", description: "Default: the building's." }),
+  Type.String({
+    format: "currency",
+    description: "The currency. The default is the building's currency.",
+  }),
 );
 const statementParams = {
   id: Id,
@@ -48,7 +51,12 @@ export const payerActions = {
     access: "manager",
     params: {
       id: Id,
-      q: Type.Optional(described(line(100), "Parts of name, address, e-mail or IBAN.")),
+      q: Type.Optional(
+        described(
+          line(100),
+          "Words to search for in the payer's name, address, e-mail address and IBANs.",
+        ),
+      ),
       unitId: Type.Optional(Id),
       payerId: Type.Optional(Id),
       has: Type.Optional(oneOf("debt", "overdue", "credit")),
@@ -72,7 +80,10 @@ export const payerActions = {
       id: Id,
       payerId: Type.Optional(Id),
       unitId: Type.Optional(
-        described(Id, "The flat whose fees, if charged to this name, go to the account."),
+        described(
+          Id,
+          "The payer's unit. Fees for this unit that are charged to this name go to the account.",
+        ),
       ),
       ...optionalFields,
     },
@@ -93,10 +104,16 @@ export const payerActions = {
       id: Id,
       ...optionalFields,
       payerId: Type.Optional(
-        described(Id, "They see all its invoices until the account is unlinked."),
+        described(
+          Id,
+          "Links the account to this user, who then sees all its invoices until the link is undone.",
+        ),
       ),
       isSeparate: Type.Optional(
-        Type.Boolean({ description: "It is no longer listed among the split accounts." }),
+        Type.Boolean({
+          description:
+            "Set it to true if the account belongs to another person than the unit's payer. It is then left out of `splitAccounts`.",
+        }),
       ),
     },
     result: AccountSchema,
@@ -105,7 +122,13 @@ export const payerActions = {
   mergePayerAccounts: action({
     summary: "Move everything from a second account of the same payer into this one",
     access: "manager",
-    params: { id: Id, accountId: described(Id, "The account that ends.") },
+    params: {
+      id: Id,
+      accountId: described(
+        Id,
+        "The account that is merged into this one, and then deleted.",
+      ),
+    },
     result: AccountSchema,
     rest: command(`${ACCOUNT_PATH}/merge`),
   }),
@@ -155,7 +178,10 @@ export const payerActions = {
       way: WaySchema,
       day: Day,
       amount: Type.Optional(
-        described(PositiveAmount, "Minor units. Default: all credit."),
+        described(
+          PositiveAmount,
+          "The amount in minor units. The default is all of the payer's credit.",
+        ),
       ),
       currency,
       note,
@@ -174,7 +200,8 @@ export const payerActions = {
       amount: Type.Integer({
         minimum: -MAX_AMOUNT,
         maximum: MAX_AMOUNT,
-        description: "Minor units: above 0 a debt, below 0 credit.",
+        description:
+          "The balance in minor units. It is positive for a debt, and negative for credit.",
       }),
       note,
     },
@@ -192,7 +219,7 @@ export const payerActions = {
       amount: Type.Optional(
         described(
           PositiveAmount,
-          "Minor units. Default: all that is open and was charged until that day.",
+          "The amount in minor units. The default is all unpaid debts that existed on `day`.",
         ),
       ),
       currency,
@@ -227,9 +254,17 @@ export const payerActions = {
     params: {
       id: Id,
       invoiceId: Type.Optional(Id),
-      itemId: Type.Optional(described(Id, "The receipt to use. Default: the oldest.")),
+      itemId: Type.Optional(
+        described(
+          Id,
+          "The receipt whose credit is used. By default, the oldest credit is used first.",
+        ),
+      ),
       amount: Type.Optional(
-        described(PositiveAmount, "Minor units. Default: as much as fits."),
+        described(
+          PositiveAmount,
+          "The amount in minor units. By default, as much as possible is allocated.",
+        ),
       ),
     },
     result: Type.Object({ items: Type.Array(AllocationSchema) }),

@@ -16,18 +16,18 @@ import { Amount, Currency, Day } from "../basics/schemas.ts";
 export const PositiveAmount = Type.Integer({
   minimum: 1,
   maximum: MAX_AMOUNT,
-  description: "Minor units.",
+  description: "The amount in minor units.",
 });
 export const Separate = Type.Optional(
   Type.Boolean({
     description:
-      "It is other money than an equal amount of the payer's within three days, recorded or in a bank statement.",
+      "Confirms that this is a second payment, although the same amount for this payer was recorded or is in a bank statement within three days.",
   }),
 );
 export const CheckRecorded = Type.Optional(
   Type.Boolean({
     description:
-      "Refuse it if the same amount was recorded in the same way for this payer within three days, so that a person can be asked. `separate` overrides it.",
+      "Rejects the request if the same amount with the same `way` was already recorded for this payer within three days, so that you can ask the user. `separate` overrides this check.",
   }),
 );
 const MAX_IBANS = 20;
@@ -38,7 +38,8 @@ export const accountFields = {
   email: nullable(Email),
   ibans: Type.Array(line(42), {
     maxItems: MAX_IBANS,
-    description: "Transfers from these bank accounts are the payer's.",
+    description:
+      "The payer's IBANs. Transfers from these bank accounts are matched to the payer.",
   }),
 };
 
@@ -46,23 +47,29 @@ export const BalanceSchema = Type.Object({
   currency: Currency,
   balance: described(
     Amount,
-    "The ledger's balance in minor units: open - credit - prepaid. Above 0 the payer owes.",
+    "The balance in the ledger, in minor units: `open` minus `credit` minus `prepaid`. It is positive if the payer owes money.",
   ),
   open: described(Amount, "What is left to pay of invoices and other debts."),
-  overdue: described(Amount, "The overdue part of open."),
-  credit: described(Amount, "What was received and is not allocated."),
+  overdue: described(Amount, "The part of `open` whose due day has passed."),
+  credit: described(Amount, "Money that was received and has not paid any debt yet."),
   prepaid: described(
     Amount,
-    "Paid for jobs and bookings that are not invoiced yet. It pays nothing else.",
+    "Money that was paid for jobs and bookings that have no invoice yet. It can't pay other debts.",
   ),
 });
 
 export const AccountSchema = Type.Object({
   ...resource,
   buildingId: Id,
-  payerId: nullable(described(Id, "null: the payer has no login, or has deleted it.")),
+  payerId: nullable(
+    described(
+      Id,
+      "The id of the payer's user account. null if the payer has none, or has deleted it.",
+    ),
+  ),
   isLinked: Type.Boolean({
-    description: "It was given to its login, which can be undone.",
+    description:
+      "Whether an existing account was linked to its user. Such a link can be undone.",
   }),
   name: Type.String(),
   address: Type.String(),
@@ -70,7 +77,7 @@ export const AccountSchema = Type.Object({
   ibans: Type.Array(Type.String()),
   unitIds: Type.Array(Id, { description: "The flats for which the payer was charged." }),
   balances: Type.Array(BalanceSchema, {
-    description: "One for each currency in which something was booked.",
+    description: "One balance for each currency in which the account has entries.",
   }),
 });
 
@@ -80,7 +87,7 @@ export const ItemSchema = Type.Object({
   accountId: Id,
   kind: described(
     oneOf("receipt", "opening", "repayment", "return", "write_off", "credit_note"),
-    "Money that came, a balance from the earlier system, credit that was paid back, a debt that was written off, returned money that reopens no invoice, or a refund from a list of charges.",
+    "`receipt`: money that was received. `opening`: a balance from your earlier system. `repayment`: credit that was paid back. `return`: a returned payment that had paid no invoice. `write_off`: a debt that was written off. `credit_note`: a refund from an imported list of charges.",
   ),
   side: oneOf("credit", "debt"),
   way: nullable(oneOf("card", "cash", "transfer", "cheque")),
@@ -89,10 +96,14 @@ export const ItemSchema = Type.Object({
   amount: Amount,
   takenBack: described(Amount, "The part that was refunded, returned or reversed."),
   open: described(Amount, "The part that is neither taken back nor allocated."),
-  isManual: Type.Boolean({ description: "A manager has recorded it." }),
-  note: nullable(described(Type.String(), "Only managers get it.")),
+  isManual: Type.Boolean({ description: "Whether a manager has recorded the item." }),
+  note: nullable(
+    described(Type.String(), "A manager's note. It is returned only to managers."),
+  ),
   paymentId: nullable(Id),
-  transferId: nullable(described(Id, "The entry of a bank statement that shows it.")),
+  transferId: nullable(
+    described(Id, "The transfer on a bank statement that this item stands for."),
+  ),
 });
 
 export const AllocationSchema = Type.Object({
@@ -101,12 +112,15 @@ export const AllocationSchema = Type.Object({
   itemId: described(Id, "The receipt or other credit that pays."),
   target: Type.Object(
     { type: oneOf("invoice", "item"), id: Id },
-    { description: "What it pays: an invoice, or an item that is a debt." },
+    { description: "The debt that is paid: an invoice, or an item that is a debt." },
   ),
   amount: Amount,
   currency: Currency,
   isAutomatic: Type.Optional(
-    described(Type.Boolean(), "Nobody has chosen the debt: it was the oldest."),
+    described(
+      Type.Boolean(),
+      "Whether billing chose the debt automatically, because it was the oldest.",
+    ),
   ),
 });
 
@@ -131,30 +145,45 @@ export const AccountStatementSchema = Type.Object({
   currency: Currency,
   from: nullable(Day),
   to: nullable(Day),
-  opening: described(Amount, "The balance before the first day. Above 0 the payer owes."),
+  opening: described(
+    Amount,
+    "The balance before the first day. It is positive if the payer owes money.",
+  ),
   lines: Type.Array(
     Type.Object({
-      day: described(Day, "The day of the journal."),
+      day: described(Day, "The day on which the ledger records the line."),
       movedOn: Type.Optional(
-        described(Day, "The day that it concerns, if that was closed by then."),
+        described(
+          Day,
+          "The real day of the movement, if the books for that day were already closed.",
+        ),
       ),
       period: Type.Optional(
         Type.Object(
           { from: Day, to: Day },
-          { description: "The days that its invoice is for." },
+          { description: "The days for which the line's invoice charges." },
         ),
       ),
       kind: LineKindSchema,
       corrects: Type.Optional(
-        described(CorrectedKindSchema, "What a correction takes back."),
+        described(
+          CorrectedKindSchema,
+          "For a correction, the kind of line that it reverses.",
+        ),
       ),
       note: Type.Optional(
-        described(Type.String(), "The reason for a correction. Only managers get it."),
+        described(
+          Type.String(),
+          "The reason for a correction. It is returned only to managers.",
+        ),
       ),
       invoiceId: nullable(Id),
       number: nullable(Type.String()),
       text: Type.String({ description: "What the invoice or credit note is for." }),
-      amount: described(Amount, "Above 0 a charge, below 0 in the payer's favour."),
+      amount: described(
+        Amount,
+        "The amount in minor units. It is positive for a charge, and negative if it is in the payer's favour.",
+      ),
       balance: Amount,
     }),
   ),
@@ -174,7 +203,9 @@ export const ReceiptSchema = Type.Object({
   currency: Currency,
   way: WaySchema,
   day: Day,
-  note: nullable(described(Type.String(), "Only managers get it.")),
+  note: nullable(
+    described(Type.String(), "A manager's note. It is returned only to managers."),
+  ),
   recordedBy: nullable(
     described(Id, "The user who recorded it; null if they have deleted their account."),
   ),
