@@ -191,7 +191,8 @@ export async function loadViewer(
   call: Call,
   loadHomes = homesOrNone,
 ): Promise<Viewer> {
-  if (isAdmin(actor) || isKey(actor)) return { actor, waiting: [], homes: [] };
+  if (isAdmin(actor) || isKey(actor))
+    return { actor, unverifiedBuildingIds: [], homes: [] };
   const [person, homes] = await Promise.all([
     people(db).findOne({ _id: actor.userId }),
     loadHomes(call, actor),
@@ -200,7 +201,7 @@ export async function loadViewer(
   const unverifiedBuildingIds = residencies.flatMap(({ state, buildingId }) =>
     state === "waiting" ? [buildingId] : [],
   );
-  return { actor, waiting: unverifiedBuildingIds, homes };
+  return { actor, unverifiedBuildingIds, homes };
 }
 
 /** Returns those of `otherIds` who have blocked `userId`, or whom `userId` has blocked. */

@@ -168,7 +168,7 @@ describe("who sees a post", () => {
           public: false,
         };
         expect(isInAudience(personOf(who), other, homes)).toBe(
-          canSee({ actor: who, waiting: [], homes }, other),
+          canSee({ actor: who, unverifiedBuildingIds: [], homes }, other),
         );
       }),
       { numRuns: 3_000 },
@@ -178,13 +178,15 @@ describe("who sees a post", () => {
   it("what is hidden is seen by its author and managers only", () => {
     const doc = post({ status: "hidden" });
     const sees = (who: Actor) => [
-      canSee({ actor: who, waiting: ["lime"], homes: homesOf(who) }, doc),
+      canSee({ actor: who, unverifiedBuildingIds: ["lime"], homes: homesOf(who) }, doc),
       mayRead(doc, who),
     ];
     expect(sees(livesIn("ann"))).toEqual([true, true]);
     expect(sees(manager)).toEqual([true, true]);
     expect(sees(livesIn("bob"))).toEqual([false, false]);
-    expect(canSee({ actor: actor("ann"), waiting: [], homes: [] }, doc)).toBe(false);
+    expect(
+      canSee({ actor: actor("ann"), unverifiedBuildingIds: [], homes: [] }, doc),
+    ).toBe(false);
   });
 
   it("an audience without anybody, an emergency for some, a public post are refused", () => {

@@ -26,7 +26,7 @@ export const onAi = {
       await requestReview(tx, subject.type, doc, {
         source: "ai",
         reasons: categories,
-        hides: !advisory,
+        shouldHide: !advisory,
       });
     },
     lingerMs: 100,

@@ -117,7 +117,7 @@ export interface ReviewRequest {
   source: CaseSource;
   reasons: readonly string[];
   /** True if the content should be hidden at once, whatever the score of its reports. */
-  hides?: boolean;
+  shouldHide?: boolean;
 }
 
 export function newCase(

@@ -85,7 +85,7 @@ export async function requestReview<D extends ContentDoc>(
   tx: CommunityTx,
   contentType: ContentType,
   doc: D,
-  { source, reasons, hides: shouldHide }: ReviewRequest,
+  { source, reasons, shouldHide }: ReviewRequest,
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
   const openCase = await findOpenCase(tx, subject);

@@ -21,7 +21,7 @@ import { enforceWritingLimits, type Writer } from "../writing-limits/speak.ts";
 export interface Draft {
   post: PostDoc;
   /** The ids of the mentioned users who will be notified. */
-  told: string[];
+  notifyIds: string[];
 }
 
 interface DraftContext {
@@ -52,7 +52,7 @@ export async function draftPost(
     actor.userId,
     post.mentions,
   );
-  return { post, told: notifyIds };
+  return { post, notifyIds };
 }
 
 /**
@@ -64,7 +64,7 @@ export async function draftPost(
 export async function writePost(
   tx: Tx<"community">,
   writer: Writer,
-  { post, told: notifyIds }: Draft,
+  { post, notifyIds }: Draft,
   attach: (post: FileSubject) => Promise<AttachedFile[]>,
 ): Promise<PostDoc> {
   const { userId } = writer.actor;

@@ -111,7 +111,7 @@ const listAudienceRoles = (actor: Facts, buildingId: string): AudienceRole[] => 
 export interface Viewer {
   actor: Actor;
   /** The buildings in which the caller says they live, but no manager has verified that yet. */
-  waiting: readonly string[];
+  unverifiedBuildingIds: readonly string[];
   /** The units in which the caller lives, each with the time since when. */
   homes: readonly Home[];
 }
@@ -129,7 +129,7 @@ type VisibilityFields = Pick<
 export function canSee(
   {
     actor,
-    waiting: unverifiedBuildingIds,
+    unverifiedBuildingIds,
     homes,
   }: Omit<Viewer, "actor"> & { actor: Facts & { userId: string } },
   post: VisibilityFields,
@@ -151,7 +151,7 @@ export function canSee(
  * @param includeInvisible true to match hidden and removed posts too, so that a syncing client learns to drop them
  */
 export function buildFeedFilter(
-  { actor, waiting: unverifiedBuildingIds, homes }: Viewer,
+  { actor, unverifiedBuildingIds, homes }: Viewer,
   includeInvisible = false,
 ): Filter<PostDoc> {
   const statusFilter = includeInvisible

@@ -28,7 +28,7 @@ export function isInAudience(
   return (
     isMember(person, post.buildingId) &&
     canSee(
-      { actor: toAccessFacts(person), waiting: [], homes: ownHomes },
+      { actor: toAccessFacts(person), unverifiedBuildingIds: [], homes: ownHomes },
       { ...post, ...audienceOnlyFields, publishedAt: publishAt ?? publishedAt },
     )
   );

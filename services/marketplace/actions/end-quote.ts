@@ -8,7 +8,7 @@ export const declineQuote = implement("marketplace.declineQuote", (context) =>
   changeQuote(context, {
     decide: (quote, side, now) =>
       decline(quote, side, context.params.reason ?? null, now),
-    tell: (tx, before, after) =>
+    publish: (tx, before, after) =>
       publishQuoteTransition(tx, before, after, context.actor.userId),
   }),
 );
@@ -17,7 +17,7 @@ export const withdrawQuote = implement("marketplace.withdrawQuote", (context) =>
   changeQuote(context, {
     decide: (quote, side, now) =>
       withdraw(quote, side, context.params.reason ?? null, now),
-    tell: (tx, before, after) =>
+    publish: (tx, before, after) =>
       publishQuoteTransition(tx, before, after, context.actor.userId),
   }),
 );

@@ -6,17 +6,17 @@ import { publishCountered, publishOffered } from "../quotes/events.ts";
 
 export const makeOffer = implement("marketplace.makeOffer", (context) =>
   changeQuote(context, {
-    only: "provider",
+    requiredSide: "provider",
     check: checkProviderMayWork,
     decide: (quote, _, now) => offer(quote, context.params, now),
-    tell: (tx, _, after) => publishOffered(tx, after),
+    publish: (tx, _, after) => publishOffered(tx, after),
   }),
 );
 
 export const counterQuote = implement("marketplace.counterQuote", (context) =>
   changeQuote(context, {
-    only: "customer",
+    requiredSide: "customer",
     decide: (quote, _, now) => makeCounterOffer(quote, context.params, now),
-    tell: (tx, _, after) => publishCountered(tx, after),
+    publish: (tx, _, after) => publishCountered(tx, after),
   }),
 );

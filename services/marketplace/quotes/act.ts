@@ -38,16 +38,16 @@ export async function loadQuoteForChange(
 
 interface QuoteChange {
   /** The only side that may make this change. By default, both the customer and the provider may make it. */
-  only?: Side;
+  requiredSide?: Side;
   decide: (quote: QuoteDoc, side: Side, now: Date) => QuoteDoc;
-  tell: (tx: MarketTx, before: QuoteDoc, after: QuoteDoc) => void;
+  publish: (tx: MarketTx, before: QuoteDoc, after: QuoteDoc) => void;
   /** An additional check that needs other documents, such as whether the provider may still work in the building. */
   check?: (tx: MarketTx, quote: QuoteDoc) => Promise<void>;
 }
 
 export const changeQuote = (
   caller: QuoteActionContext,
-  { only: requiredSide, decide, tell: publish, check }: QuoteChange,
+  { requiredSide, decide, publish, check }: QuoteChange,
 ) =>
   inSerialTransaction(caller.store, caller.params.id, async (tx) => {
     const { quote: before, side } = await loadQuoteForChange(tx, caller, requiredSide);

@@ -36,7 +36,7 @@ export const listPosts = implement("community.listPosts", async (context) => {
   if (
     buildingId !== undefined &&
     !can(actor, "visit", buildingId) &&
-    !viewer.waiting.includes(buildingId)
+    !viewer.unverifiedBuildingIds.includes(buildingId)
   )
     throw new NotFoundError("The building");
   const paramFilter = {
