@@ -30,7 +30,7 @@ export const exportPerson = implement(
       { _id: userId },
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );
-    const connectedAccounts = await connected(db).find({ _id: userId }).toArray();
+    const ownConnectedAccounts = await connected(db).find({ _id: userId }).toArray();
     const accountViews = await readSnapshot(db, async (db) =>
       viewAccounts(
         { db },
@@ -51,7 +51,7 @@ export const exportPerson = implement(
       })),
       payouts: [
         ...(payoutAccount ? [payoutAccount] : []),
-        ...connectedAccounts.map(viewConnected),
+        ...ownConnectedAccounts.map(viewConnected),
         ...userEarnings.map(viewEarning),
       ],
     };
