@@ -27,7 +27,7 @@ import { abortStart, beginStart, startStep } from "./service/start-step.ts";
 import { resolveSettings } from "./settings.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { asMiddleware, asServiceSchema } from "./util/process/moleculer.ts";
-import { getField } from "./util/values/part-of.ts";
+import { getField } from "./util/values/get-field.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 

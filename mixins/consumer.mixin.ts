@@ -22,7 +22,7 @@ import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { asMixin } from "./util/process/moleculer.ts";
-import { getField } from "./util/values/part-of.ts";
+import { getField } from "./util/values/get-field.ts";
 
 export interface ConsumingService extends Service {
   consumer: Consumer;

@@ -30,7 +30,7 @@ import {
   SYSTEM_ACTOR,
 } from "./util/process/actor.ts";
 import { asMixin } from "./util/process/moleculer.ts";
-import { getField } from "./util/values/part-of.ts";
+import { getField } from "./util/values/get-field.ts";
 
 /** The fields of `ctx.meta` that `idempotencyMixin()` reads and sets. */
 export interface IdempotencyMeta extends KeyedMeta {

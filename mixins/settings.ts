@@ -4,8 +4,8 @@ import type { BackboneOptions, RelayLimits, Retention, Settings } from "./option
 import { SetupError } from "./util/errors/setup-error.ts";
 import { defaultActor } from "./util/process/actor.ts";
 import { checkAmqpUrl, checkMongoUrl } from "./util/servers/server-urls.ts";
+import { getField } from "./util/values/get-field.ts";
 import { formatId } from "./util/values/ids.ts";
-import { getField } from "./util/values/part-of.ts";
 
 /**
  * Validates an option's value. It returns undefined for a valid value, and otherwise the words that complete "… must

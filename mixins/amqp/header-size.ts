@@ -3,7 +3,7 @@
  * amqplib 0.10 truncates headers after 64 KiB, and RabbitMQ rejects a frame that exceeds the negotiated size.
  */
 import type { Channel } from "amqplib";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 const MAX_ENCODED_BYTES = 64 * 1024;
 /**

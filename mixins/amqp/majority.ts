@@ -5,7 +5,7 @@
  * that does not exist, which counts as such a change.
  */
 import type { ChannelModel } from "amqplib";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import {
   type ChannelSource,
   REPLY_CODE,

@@ -6,7 +6,7 @@
  */
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import {
   type ChannelSource,
   ignoreReplyCodes,

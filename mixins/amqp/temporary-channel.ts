@@ -3,7 +3,7 @@
  * fail needs its own channel.
  */
 import type { Channel } from "amqplib";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { closeChannel } from "./close-channel.ts";
 
 export const REPLY_CODE = {

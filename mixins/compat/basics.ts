@@ -32,6 +32,10 @@ export {
 } from "../util/servers/web-address.ts";
 export { /** @deprecated */ backOff } from "../util/time/back-off.ts";
 export {
+  /** @deprecated */ CHUNK_SIZE as PIECE,
+  /** @deprecated */ inChunks as inPieces,
+} from "../util/time/chunks.ts";
+export {
   /** @deprecated */ type Clock,
   /** @deprecated */ DAY_MS,
   /** @deprecated */ DAY_S,
@@ -41,26 +45,22 @@ export {
   /** @deprecated */ MINUTE_MS,
 } from "../util/time/clock.ts";
 export { /** @deprecated */ withTimeout as inTime } from "../util/time/in-time.ts";
-export {
-  /** @deprecated */ CHUNK_SIZE as PIECE,
-  /** @deprecated */ inChunks as inPieces,
-} from "../util/time/turns.ts";
 export { /** @deprecated */ canonicalJson } from "../util/values/canonical.ts";
 export {
   /** @deprecated */ characterStart,
   /** @deprecated */ excerpt,
 } from "../util/values/excerpt.ts";
+export { /** @deprecated */ getField as partOf } from "../util/values/get-field.ts";
 export {
   /** @deprecated */ canonicalIds,
   /** @deprecated */ firstIdAt,
   /** @deprecated */ isId,
   /** @deprecated */ UUID,
 } from "../util/values/ids.ts";
-export { /** @deprecated */ getField as partOf } from "../util/values/part-of.ts";
 export {
   /** @deprecated */ buildRecord as tableOf,
   /** @deprecated */ typedKeys as namesOf,
-} from "../util/values/tables.ts";
+} from "../util/values/records.ts";
 export {
   /** @deprecated */ checkNotBlank as blankFault,
   /** @deprecated */ checkSingleLine as lineFault,

@@ -78,11 +78,11 @@ export {
   /** @deprecated */ inboxKey,
 } from "../idempotency/inbox.ts";
 export type { /** @deprecated */ JobsOfKind } from "../jobs/state.ts";
+export { /** @deprecated */ ClusterLetters } from "../operations/dead-letters.ts";
 export {
   /** @deprecated */ type Gathered,
   /** @deprecated */ gatherFrom,
 } from "../operations/gather.ts";
-export { /** @deprecated */ ClusterLetters } from "../operations/letters.ts";
 export { /** @deprecated */ ClusterOutboxes } from "../operations/outboxes.ts";
 export {
   /** @deprecated */ discardFields,

@@ -20,7 +20,7 @@ import {
 } from "../util/errors/failure.ts";
 import { describeError } from "../util/errors/report.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { groupBy } from "../util/values/records.ts";
 import type { ConsumerMeter } from "./consumer-meter.ts";
 import {
   type AttemptResult,

@@ -1,7 +1,7 @@
 /** Finds and removes personal data in events, as declared by the contracts. */
 
+import { getField } from "../util/values/get-field.ts";
 import { formatId } from "../util/values/ids.ts";
-import { getField } from "../util/values/part-of.ts";
 import type { EventDef } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 

@@ -22,7 +22,7 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import { getBackbone } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import {
   changeEntities,
   changeEntity,

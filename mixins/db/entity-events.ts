@@ -11,7 +11,7 @@ import type { Tx } from "../outbox/tx.ts";
 import { transaction } from "../outbox.mixin.ts";
 import { getBackbone } from "../service/backbone-of-service.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 /** A service with the methods that the moleculer-db mixin adds. */
 export interface DbService extends Service {

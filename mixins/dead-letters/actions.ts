@@ -7,7 +7,7 @@ import {
   requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
-import { typedKeys } from "../util/values/tables.ts";
+import { typedKeys } from "../util/values/records.ts";
 import { type DeadLetterAction, deadLetterSchemas } from "./action-schemas.ts";
 import { DeadLetterOperations } from "./operations.ts";
 

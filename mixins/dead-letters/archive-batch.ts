@@ -15,7 +15,7 @@ import { withTransaction } from "../mongo/with-transaction.ts";
 import { checkErasedInTransaction } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
 import { deriveEventMeta } from "../telemetry/propagation.ts";
-import { decideArchiving } from "./archive.ts";
+import { decideArchiving } from "./archive-decision.ts";
 import { toStoredBody, writeChunks } from "./body.ts";
 import { recordDropped } from "./closed.ts";
 import { compareBody, listBodyHashes } from "./compare-body.ts";

@@ -24,7 +24,7 @@ import {
 } from "../util/errors/failure.ts";
 import type { Worker } from "../util/process/activity.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { typedKeys } from "../util/values/tables.ts";
+import { typedKeys } from "../util/values/records.ts";
 import { type Archive, archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";

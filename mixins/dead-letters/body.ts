@@ -6,7 +6,7 @@ import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
 import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
-import type { StoredBody } from "./archive.ts";
+import type { StoredBody } from "./archive-decision.ts";
 import {
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,

@@ -23,11 +23,11 @@ import {
   DEAD_LETTERS,
   type DeadLetter,
 } from "./dead-letter.ts";
+import { decideDiscard, decideRestore } from "./discard-restore.ts";
 import { DeadLetterNotFoundError, SentMeanwhileError } from "./errors.ts";
 import { buildFilter } from "./read.ts";
 import { prepareReplay } from "./replay.ts";
 import { resolveByIds, resolveReplays } from "./resolve.ts";
-import { decideDiscard, decideRestore } from "./steps.ts";
 
 /** The number of transactions that a step runs at the same time, for the dead letters that it changes one by one. */
 const MAX_PARALLEL_TRANSACTIONS = 8;

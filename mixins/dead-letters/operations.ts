@@ -14,6 +14,7 @@ import {
 import { changeDeadLetter, type DecideChange, type Operator } from "./change.ts";
 import { waitForCacheExpiry } from "./closed.ts";
 import { listBodyHashes } from "./compare-body.ts";
+import { decideDiscard, decideRestore } from "./discard-restore.ts";
 import { dryRun } from "./dry-run.ts";
 import { decideEdit, type Edit } from "./edit.ts";
 import { EditRefusedError } from "./errors.ts";
@@ -27,7 +28,6 @@ import {
 } from "./read.ts";
 import { prepareReplay } from "./replay.ts";
 import { resolveById } from "./resolve.ts";
-import { decideDiscard, decideRestore } from "./steps.ts";
 import type { DetailView } from "./views.ts";
 
 export class DeadLetterOperations {

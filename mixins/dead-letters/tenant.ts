@@ -3,8 +3,8 @@
  * id, and the dead letter stores that id under the same name.
  */
 import type { Registry } from "../contracts/registry.ts";
+import { getField } from "../util/values/get-field.ts";
 import { formatId } from "../util/values/ids.ts";
-import { getField } from "../util/values/part-of.ts";
 
 /**
  * An object to spread into a dead letter, such as `{ shopId: "17" }`. It is empty if the option `tenantField` is not

@@ -13,15 +13,15 @@ import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import { DAY_MS, later, MINUTE_MS } from "../util/time/clock.ts";
-import { groupBy } from "../util/values/tables.ts";
-import { buildServedFilter, findOverdue, findUnclaimed } from "./unclaimed-jobs.ts";
+import { groupBy } from "../util/values/records.ts";
 import {
   type Finding,
   GROWTH_GRACE,
   GROWTH_WINDOW,
   type Symptom,
   type Trend,
-} from "./watch.ts";
+} from "./symptom-tracker.ts";
+import { buildServedFilter, findOverdue, findUnclaimed } from "./unclaimed-jobs.ts";
 
 /**
  * A job that has failed this often is reported. The default retries give up after half as many failures, so this

@@ -8,7 +8,7 @@ import type {
   ServerHeartbeatFailedEvent,
   ServerHeartbeatSucceededEvent,
 } from "mongodb";
-import type { Finding } from "./watch.ts";
+import type { Finding } from "./symptom-tracker.ts";
 
 export class MongoMembers {
   readonly #client: Pick<MongoClient, "on" | "off">;

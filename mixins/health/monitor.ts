@@ -21,7 +21,7 @@ import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay, TermSnapshot } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { groupBy } from "../util/values/records.ts";
 import { findJobSymptoms } from "./jobs.ts";
 import { MongoMembers } from "./mongo-members.ts";
 import { findNodeSymptoms, listUnreportingNodes } from "./nodes.ts";
@@ -36,7 +36,7 @@ import {
   isSymptom,
   type Symptom,
   SymptomTracker,
-} from "./watch.ts";
+} from "./symptom-tracker.ts";
 
 /**
  * How often the servers are checked while there is a symptom. Like the next three constants, it is measured in periods

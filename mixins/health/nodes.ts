@@ -2,7 +2,7 @@
 import type { ServiceBroker } from "moleculer";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { NodeReport } from "../installation/reports.ts";
-import type { Symptom } from "./watch.ts";
+import type { Symptom } from "./symptom-tracker.ts";
 
 /**
  * How many periods of the relay's lease a node must be cut off before it is reported. Every node writes its report

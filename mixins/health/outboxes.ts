@@ -4,7 +4,7 @@ import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { libraryCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
-import type { Symptom } from "./watch.ts";
+import type { Symptom } from "./symptom-tracker.ts";
 
 export async function findUnroutable(db: Db, subject: string): Promise<Symptom[]> {
   const row = await withDeadline(MAX_TIME_MS, (deadline) =>

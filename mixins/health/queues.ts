@@ -6,7 +6,12 @@ import type { QueueDepth } from "../amqp/queue-depths.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
 import type { ProblemCode } from "./problem.ts";
-import { DEFAULT_GRACE, type Finding, GROWTH_GRACE, type Symptom } from "./watch.ts";
+import {
+  DEFAULT_GRACE,
+  type Finding,
+  GROWTH_GRACE,
+  type Symptom,
+} from "./symptom-tracker.ts";
 
 export interface QueueState extends QueueDepth {
   service: string;

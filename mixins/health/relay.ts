@@ -1,7 +1,12 @@
 /** Detects that the active relay publishes nothing, or publishes more slowly than events are committed. */
 import type { TermSnapshot } from "../relay/relay.ts";
 import type { ProblemCode } from "./problem.ts";
-import { type Finding, GROWTH_GRACE, type Symptom, type Trend } from "./watch.ts";
+import {
+  type Finding,
+  GROWTH_GRACE,
+  type Symptom,
+  type Trend,
+} from "./symptom-tracker.ts";
 
 const STALL_AFTER_MS = 15_000;
 

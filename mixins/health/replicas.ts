@@ -3,7 +3,7 @@
  * is declared, and they don't change when brokers join or leave. So a queue can have too few even in a large cluster.
  */
 import type { ManagementApi } from "../amqp/management.ts";
-import type { Symptom } from "./watch.ts";
+import type { Symptom } from "./symptom-tracker.ts";
 
 /** The smallest number of members with which a quorum queue survives the loss of one broker. */
 const MIN_REPLICAS = 3;

@@ -8,7 +8,7 @@ import { withDeadline } from "../mongo/deadline.ts";
 import { libraryCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
-import type { Finding, Symptom } from "./watch.ts";
+import type { Finding, Symptom } from "./symptom-tracker.ts";
 
 const projection = { kind: 1, lane: 1, leasedUntil: 1 };
 /**

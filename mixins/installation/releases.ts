@@ -5,7 +5,7 @@
 
 import { isWildcard } from "../amqp/names.ts";
 import type { Subscriber } from "../amqp/topology.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { groupBy } from "../util/values/records.ts";
 
 export const RELEASES = "service_releases";
 

@@ -35,6 +35,7 @@ export {
   parseOrigin,
 } from "../util/servers/web-address.ts";
 export { backOff } from "../util/time/back-off.ts";
+export { CHUNK_SIZE, inChunks, inPages } from "../util/time/chunks.ts";
 export {
   type Clock,
   DAY_MS,
@@ -45,12 +46,11 @@ export {
   MINUTE_MS,
 } from "../util/time/clock.ts";
 export { withTimeout } from "../util/time/in-time.ts";
-export { CHUNK_SIZE, inChunks, inPages } from "../util/time/turns.ts";
 export { canonicalJson } from "../util/values/canonical.ts";
 export { characterStart, excerpt } from "../util/values/excerpt.ts";
+export { getField } from "../util/values/get-field.ts";
 export { canonicalIds, firstIdAt, isId, newId, UUID } from "../util/values/ids.ts";
-export { getField } from "../util/values/part-of.ts";
-export { buildRecord, typedKeys } from "../util/values/tables.ts";
+export { buildRecord, typedKeys } from "../util/values/records.ts";
 export {
   checkNotBlank,
   checkSingleLine,

@@ -86,9 +86,9 @@ export { BULK_STATES } from "../operations/bulk/states.ts";
 export { createBulkJob } from "../operations/bulk/step.ts";
 export { listConsoleFiles } from "../operations/console/files.ts";
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
+export { ClusterLetters } from "../operations/dead-letters.ts";
 export { type Gathered, gatherFrom } from "../operations/gather.ts";
 export { ClusterJobs } from "../operations/jobs.ts";
-export { ClusterLetters } from "../operations/letters.ts";
 export { ClusterOutboxes } from "../operations/outboxes.ts";
 export { operationsService } from "../operations/service.ts";
 export {

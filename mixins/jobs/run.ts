@@ -18,7 +18,7 @@ import { warnOnce } from "../util/process/warnings.ts";
 import { later } from "../util/time/clock.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { groupBy } from "../util/values/records.ts";
 import { keepFailedJob } from "./failed-jobs.ts";
 import type { Gate } from "./gate.ts";
 import {

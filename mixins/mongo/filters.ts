@@ -4,7 +4,7 @@
  * documents of all users.
  */
 import { warnOnce } from "../util/process/warnings.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 type Rewrite = (value: unknown, key: string) => unknown;
 

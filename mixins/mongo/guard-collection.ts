@@ -6,7 +6,7 @@
 
 import type { AbstractCursor, Collection, Document } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { rejectPromises } from "../util/values/promises.ts";
 import {
   type Batch,

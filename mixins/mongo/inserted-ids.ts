@@ -3,7 +3,7 @@
  * no document.
  */
 import type { Collection } from "mongodb";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { toIdKey } from "./batching/batch.ts";
 
 interface InsertedDocument {

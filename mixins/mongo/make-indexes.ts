@@ -5,7 +5,7 @@
 import type { Collection, Document, IndexDescription } from "mongodb";
 import { isUnauthorized } from "../util/errors/failure.ts";
 import { DAY_S } from "../util/time/clock.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
 /**

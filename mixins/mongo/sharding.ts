@@ -1,6 +1,6 @@
 /** Helpers for clients that are connected to the router (mongos) of a sharded cluster. */
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 const NAMESPACE_EXISTS = 48;
 const NOT_SUPPORTED_IN_TRANSACTION = 263;

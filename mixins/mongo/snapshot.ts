@@ -1,6 +1,6 @@
 /** Makes deep copies of buffered writes, and of values that the library passes to application code. */
 import { isPlainObject } from "../util/values/checkpoint.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 const IMMUTABLE_BSON_TYPES: readonly unknown[] = [
   "ObjectId",

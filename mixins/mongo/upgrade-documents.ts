@@ -1,7 +1,7 @@
 /** A helper for migrations that convert the documents of an earlier release. */
 import type { FindCursor } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { inPages } from "../util/time/turns.ts";
+import { inPages } from "../util/time/chunks.ts";
 
 const BATCH_SIZE = 1_000;
 

@@ -8,8 +8,8 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { checkHealth } from "../health/health.ts";
 import { listQueues } from "../relay/list-queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
+import { ClusterLetters } from "./dead-letters.ts";
 import { ClusterJobs } from "./jobs.ts";
-import { ClusterLetters } from "./letters.ts";
 import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 
 /** The time limit of each call. By default, Moleculer would wait forever for a node that hangs. */

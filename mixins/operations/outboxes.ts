@@ -13,7 +13,7 @@ import type {
   RetryFailedRequest,
 } from "../outbox/action-schemas.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { groupBy } from "../util/values/records.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
 /** Calls an action of a service. */

@@ -5,7 +5,7 @@
 
 import { isDate } from "node:util/types";
 import { formatId, newId } from "../util/values/ids.ts";
-import { rejectLossyValues } from "../util/values/losses.ts";
+import { rejectLossyValues } from "../util/values/lossy-values.ts";
 import type { JobKey, JobRequest, NewJob } from "./job-row.ts";
 
 /**

@@ -8,7 +8,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { libraryCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
-import { rejectLossyValues } from "../util/values/losses.ts";
+import { rejectLossyValues } from "../util/values/lossy-values.ts";
 import { DELAYED_EVENTS, delayedEventListeners, toDelayedRow } from "./delayed-events.ts";
 import { buildOutboxRow, type NewEvent, OUTBOX, type OutboxRow } from "./row.ts";
 

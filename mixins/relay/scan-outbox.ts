@@ -8,7 +8,7 @@ import { libraryCollection } from "../mongo/own-collection.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
-import { inPages } from "../util/time/turns.ts";
+import { inPages } from "../util/time/chunks.ts";
 import type { ScanRange, ScanResult, SweepPosition } from "./sweep.ts";
 import { computeFinishedUpTo } from "./sweep-range.ts";
 

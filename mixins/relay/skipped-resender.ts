@@ -14,8 +14,8 @@ import { readDatabases } from "../installation/databases.ts";
 import { findHandledPatterns } from "../installation/releases.ts";
 import { libraryCollection } from "../mongo/own-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
-import { inPages } from "../util/time/turns.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { inPages } from "../util/time/chunks.ts";
+import { groupBy } from "../util/values/records.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
 import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 

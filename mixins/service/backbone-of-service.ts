@@ -10,8 +10,8 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { pickContext, readTraceparent } from "../telemetry/propagation.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
+import { getField } from "../util/values/get-field.ts";
 import { formatId } from "../util/values/ids.ts";
-import { getField } from "../util/values/part-of.ts";
 
 /**
  * Returns the `broker.backbone` of a service.

@@ -18,7 +18,7 @@ import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { getBackbone } from "./backbone-of-service.ts";
 
 /**

@@ -7,7 +7,7 @@ import type { Service, ServiceBroker } from "moleculer";
 import { BSON, MongoClient } from "mongodb";
 import { mongooseEnabledClients } from "../mongo/scope.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 
 const MONGOOSE_REMEDY =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';

@@ -12,7 +12,7 @@ import { libraryCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import { UNSHARDED_COLLECTIONS } from "../relay/unsharded-collections.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { getBackbone } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
 

@@ -21,7 +21,7 @@ import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
 import { jobsState } from "../jobs/state.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
 import { getBackbone } from "./backbone-of-service.ts";
 import { jobsRunNow } from "./schedule-actions.ts";
 

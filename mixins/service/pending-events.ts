@@ -15,7 +15,7 @@ import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { readPosition } from "../relay/scan-outbox.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { inPages } from "../util/time/turns.ts";
+import { inPages } from "../util/time/chunks.ts";
 
 /** The number of documents that are processed at a time. */
 const PAGE_SIZE = 100;

@@ -5,8 +5,8 @@
 
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Call } from "../contracts/tools.ts";
-import { rejectLossyValues } from "../util/values/losses.ts";
-import { getField } from "../util/values/part-of.ts";
+import { getField } from "../util/values/get-field.ts";
+import { rejectLossyValues } from "../util/values/lossy-values.ts";
 
 /**
  * The part of `@opentelemetry/api` that the library uses. The application passes in its own instance, because that

@@ -6,7 +6,7 @@ import { type DeadLetter, HEADER, mainQueueName } from "#backbone/operations";
 import {
   type ArchiveDecision,
   decideArchiving,
-} from "../../mixins/dead-letters/archive.ts";
+} from "../../mixins/dead-letters/archive-decision.ts";
 import { buildDeadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
 import type { IncomingDeadLetter } from "../../mixins/dead-letters/incoming.ts";
 import { nextStatus } from "../../mixins/dead-letters/model.ts";

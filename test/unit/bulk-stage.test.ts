@@ -3,7 +3,7 @@ import {
   applyRateLimit,
   type CautiousReplay,
   decideSending,
-} from "../../mixins/operations/bulk/stage.ts";
+} from "../../mixins/operations/bulk/cautious-replay.ts";
 
 const NOW = new Date("2026-01-01T12:00:00Z");
 const stage = (fields: Partial<CautiousReplay>): CautiousReplay => ({

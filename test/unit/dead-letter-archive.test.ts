@@ -4,7 +4,7 @@ import Type from "typebox";
 import type { DeadLetter } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
-import { decideArchiving } from "../../mixins/dead-letters/archive.ts";
+import { decideArchiving } from "../../mixins/dead-letters/archive-decision.ts";
 import { toStoredBody } from "../../mixins/dead-letters/body.ts";
 import {
   brokerCauseHeaders,

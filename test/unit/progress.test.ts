@@ -8,7 +8,7 @@ import { listProblems } from "../../mixins/health/outages.ts";
 import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/health/queues.ts";
 import { findRelaySymptoms } from "../../mixins/health/relay.ts";
 import { findReplicaSymptoms } from "../../mixins/health/replicas.ts";
-import { Backlogs, SymptomTracker } from "../../mixins/health/watch.ts";
+import { Backlogs, SymptomTracker } from "../../mixins/health/symptom-tracker.ts";
 
 const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false };
 

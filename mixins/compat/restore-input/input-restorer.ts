@@ -5,8 +5,8 @@
  */
 import type { Context } from "moleculer";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { createHiddenField } from "../../util/values/hidden-field.ts";
-import { getField } from "../../util/values/part-of.ts";
 import { CallInput } from "./call-input.ts";
 import {
   listRunningTasks,

@@ -5,7 +5,7 @@
 import type { Context } from "moleculer";
 import { InsertedIds } from "../../mongo/inserted-ids.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import {
   type Change,
   hasNewValue,

@@ -5,7 +5,7 @@
 import type { ActionSchema, Context, Service } from "moleculer";
 import type { Static, TSchema } from "typebox";
 import { UnauthenticatedError } from "../../util/errors/errors.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { compileValidator, invalidInput } from "./schema.ts";
 
 export type Actions = Record<string, ActionSchema>;

@@ -4,8 +4,8 @@
  */
 import Type, { type TSchema } from "typebox";
 import { InvalidInputError } from "../../util/errors/errors.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { UUID } from "../../util/values/ids.ts";
-import { getField } from "../../util/values/part-of.ts";
 
 export const DEFAULT_LIMIT = 20;
 export const MAX_LIMIT = 100;

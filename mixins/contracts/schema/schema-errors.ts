@@ -2,7 +2,7 @@
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
 import { excerpt } from "../../util/values/excerpt.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { FORMATS } from "./formats.ts";
 
 export interface RawError {

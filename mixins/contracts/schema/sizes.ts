@@ -4,7 +4,7 @@
  */
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 
 /** Returns an error for the first array or string in the value that is too large, or undefined if there is none. */
 export type SizeCheck = (value: unknown) => FieldError | undefined;

@@ -10,7 +10,7 @@ import type { Document } from "mongodb";
 import { mongooseEnabledClients } from "../../mongo/scope.ts";
 import { getBackbone } from "../../service/backbone-of-service.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import {
   changeEntities,
   changeEntity,

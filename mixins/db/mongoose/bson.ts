@@ -4,7 +4,7 @@
  */
 import { types } from "node:util";
 import { BSON } from "mongodb";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 
 type Bson = typeof BSON;
 

@@ -9,7 +9,7 @@ import type { Run } from "../../mongo/run.ts";
 import { findMongooseRun } from "../../mongo/scope.ts";
 import { readClusterMembers } from "../../mongo/sharding.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { toLibraryBson, toMongooseBson } from "./bson.ts";
 import type { Connection, ModelCollection, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";

@@ -5,7 +5,7 @@
 import { METHOD_ARGUMENTS } from "../../mongo/guard-collection.ts";
 import { findMongooseRun } from "../../mongo/scope.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import type { Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 

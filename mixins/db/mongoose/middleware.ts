@@ -7,7 +7,7 @@ import type { Middleware, ServiceBroker } from "moleculer";
 import { mongooseEnabledClients } from "../../mongo/scope.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { asMiddleware } from "../../util/process/moleculer.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { redirectCollections } from "./collections.ts";
 import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";

@@ -5,7 +5,7 @@
  */
 
 import { findMongooseRun } from "../../mongo/scope.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { rememberSaved } from "./restore-documents.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";

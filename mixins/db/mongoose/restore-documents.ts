@@ -7,7 +7,7 @@
 import { findMongooseRun } from "../../mongo/scope.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { Checkpoint } from "../../util/values/checkpoint.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 

@@ -8,7 +8,7 @@
  * as separate transactions.
  */
 import { isPlainObject } from "../../util/values/checkpoint.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 
 /**
  * The ids of the documents that an operation can touch. It is undefined if the operation can touch any document of its

@@ -7,9 +7,9 @@
  */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { inChunks } from "../../util/time/turns.ts";
+import { inChunks } from "../../util/time/chunks.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { isId } from "../../util/values/ids.ts";
-import { getField } from "../../util/values/part-of.ts";
 import { toIdKey } from "./batch.ts";
 import {
   duplicateKeyMessages,

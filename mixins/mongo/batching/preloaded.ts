@@ -5,7 +5,7 @@
  */
 import type { ClientSession, Db, Document } from "mongodb";
 import { isPlainObject } from "../../util/values/checkpoint.ts";
-import { groupBy } from "../../util/values/tables.ts";
+import { groupBy } from "../../util/values/records.ts";
 import { isOrdinary } from "../catalog.ts";
 import { type DocumentIds, toIdKey } from "./batch.ts";
 

@@ -13,7 +13,7 @@ import {
   MongoClientBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { inChunks } from "../../util/time/turns.ts";
+import { inChunks } from "../../util/time/chunks.ts";
 import { recordNamespaces } from "../sharding.ts";
 import { throwAsSingleWriteError, type Write } from "./write.ts";
 

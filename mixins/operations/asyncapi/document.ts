@@ -3,7 +3,7 @@
 import { EVENTS_EXCHANGE, HEADER, mainQueueName } from "../../amqp/names.ts";
 import { matches } from "../../consumer/handler.ts";
 import type { Contract, EventDef, Version } from "../../contracts/contract.ts";
-import { typedKeys } from "../../util/values/tables.ts";
+import { typedKeys } from "../../util/values/records.ts";
 import { type JsonObject, plainSchema } from "./json-schema.ts";
 import { extractNamedSchemas, pascalCase, schemaRef } from "./named-schemas.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { Static, TObject, TProperties } from "typebox";
 import type { Store } from "../../outbox/store.ts";
-import type { ClusterLetters } from "../letters.ts";
+import type { ClusterLetters } from "../dead-letters.ts";
 
 export interface BulkContext<P = unknown> {
   readonly params: P;

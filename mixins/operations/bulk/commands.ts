@@ -1,3 +1,3 @@
+export * from "./control.ts";
 export * from "./read.ts";
 export { startDiscard, startReplay, startRestore } from "./start.ts";
-export * from "./steer.ts";

@@ -2,10 +2,10 @@
 
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
+import type { CautiousReplay } from "./cautious-replay.ts";
 import { BulkStateError, SelectionError } from "./errors.ts";
 import type { BulkDoc, Refusal, ServiceShare } from "./repository.ts";
 import type { CautiousOptions, Selection, Verb } from "./schemas.ts";
-import type { CautiousReplay } from "./stage.ts";
 import { BULK_STATES } from "./states.ts";
 
 /** How long a bulk operation waits before it calls an unavailable service again. */

@@ -6,7 +6,7 @@ import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../contracts/schema/pagi
 import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { findPage } from "../../mongo/find-page.ts";
 import { libraryCollection } from "../../mongo/own-collection.ts";
-import { groupBy } from "../../util/values/tables.ts";
+import { groupBy } from "../../util/values/records.ts";
 import { gatherFrom } from "../gather.ts";
 import { defineCommand } from "./command.ts";
 import {

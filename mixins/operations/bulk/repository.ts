@@ -8,9 +8,9 @@ import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { MAX_STEP_SIZE } from "../../dead-letters/bulk-action-schemas.ts";
 import { makeIndexes } from "../../mongo/make-indexes.ts";
 import { libraryCollection } from "../../mongo/own-collection.ts";
+import type { CautiousReplay } from "./cautious-replay.ts";
 import { BulkNotFoundError } from "./errors.ts";
 import type { Selection, Verb } from "./schemas.ts";
-import type { CautiousReplay } from "./stage.ts";
 import type { BulkStatus } from "./states.ts";
 
 export const OPERATIONS = "bulk_operations";

@@ -16,7 +16,13 @@ import {
 } from "../../util/errors/failure.ts";
 import { backOff } from "../../util/time/back-off.ts";
 import type { Clock } from "../../util/time/clock.ts";
-import type { ClusterLetters } from "../letters.ts";
+import type { ClusterLetters } from "../dead-letters.ts";
+import {
+  applyRateLimit,
+  decideSending,
+  SEND_FULL_STEP,
+  type SendDecision,
+} from "./cautious-replay.ts";
 import { beginChunk, finishChunk, splitOffRefused } from "./chunk.ts";
 import {
   addRefusals,
@@ -45,12 +51,6 @@ import {
   OPERATIONS,
   type ServiceShare,
 } from "./repository.ts";
-import {
-  applyRateLimit,
-  decideSending,
-  SEND_FULL_STEP,
-  type SendDecision,
-} from "./stage.ts";
 import { fetchTally } from "./tally.ts";
 
 /** If a step fails this many times with an unexpected error, the operation stops, and its `note` names the error. */

@@ -7,7 +7,7 @@ import type {
   DeadLetterParams,
   DeadLetterResult,
 } from "../../dead-letters/action-schemas.ts";
-import type { ClusterLetters } from "../letters.ts";
+import type { ClusterLetters } from "../dead-letters.ts";
 import type { ServiceShare } from "./repository.ts";
 
 type Tally = DeadLetterResult<"tally">;

@@ -13,8 +13,8 @@ import {
 } from "../../util/errors/errors.ts";
 import { messageOfError } from "../../util/errors/failure.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
+import { getField } from "../../util/values/get-field.ts";
 import { formatId } from "../../util/values/ids.ts";
-import { getField } from "../../util/values/part-of.ts";
 import { askCluster } from "../ask.ts";
 import { findEndpoint } from "./endpoints.ts";
 import { type ConsoleFile, listConsoleFiles } from "./files.ts";

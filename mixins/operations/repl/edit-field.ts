@@ -1,6 +1,6 @@
 /** Implements `dlq edit <id> --field`, which changes one field of a dead letter's payload. */
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
-import { getField } from "../../util/values/part-of.ts";
+import { getField } from "../../util/values/get-field.ts";
 import {
   type Arguments,
   type Ask,

@@ -8,7 +8,7 @@ import { type CollectionWrites, sendWrites } from "../../mongo/batching/send-wri
 import type { SendWrites } from "../../mongo/batching/write-buffer.ts";
 import { RETRY_DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
 import { formatId } from "../../util/values/ids.ts";
-import { groupBy } from "../../util/values/tables.ts";
+import { groupBy } from "../../util/values/records.ts";
 import { CommitQueue } from "./commit-queue.ts";
 
 /** While fewer commits than this are running, the next commit starts immediately. */

@@ -14,7 +14,7 @@ import {
   MongoServerError,
   MongoTopologyClosedError,
 } from "mongodb";
-import { getField } from "../values/part-of.ts";
+import { getField } from "../values/get-field.ts";
 import { DATA_ERRORS } from "./data-errors.ts";
 import { CommitUnknownError } from "./errors.ts";
 import { isFromApplication, rethrowFromBackbone } from "./origin.ts";

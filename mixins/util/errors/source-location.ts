@@ -2,7 +2,7 @@
  * Finds the line of the application's code that has thrown an error. Unlike the error's message, this location contains
  * no personal data, so it can be logged.
  */
-import { getField } from "../values/part-of.ts";
+import { getField } from "../values/get-field.ts";
 import { messageOfError } from "./failure.ts";
 
 const FRAME_PREFIX = "    at ";

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import { canonicalJson } from "../values/canonical.ts";
+import { getField } from "../values/get-field.ts";
 import { formatId } from "../values/ids.ts";
-import { getField } from "../values/part-of.ts";
 
 /** The actor id of calls that have no user. */
 export const SYSTEM_ACTOR = "system";

@@ -4,9 +4,9 @@
  */
 import { MongoClient } from "mongodb";
 import { messageOfError } from "../errors/failure.ts";
-import { getField } from "../values/part-of.ts";
-import { typedKeys } from "../values/tables.ts";
-import { readWatchedFile } from "./current-file.ts";
+import { getField } from "../values/get-field.ts";
+import { typedKeys } from "../values/records.ts";
+import { readWatchedFile } from "./watched-file.ts";
 import { isDecodable } from "./web-address.ts";
 
 /** The contents of TLS files, as options for Node's `tls.connect`. The arrays are updated when the files change. */

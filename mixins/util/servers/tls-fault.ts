@@ -1,5 +1,5 @@
 /** Turns TLS errors into a reason and a remedy for the operator, because retrying the connection can't fix them. */
-import { getField } from "../values/part-of.ts";
+import { getField } from "../values/get-field.ts";
 
 export interface TlsFault {
   reason: string;

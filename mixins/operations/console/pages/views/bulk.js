@@ -3,11 +3,11 @@
  * each dead letter.
  */
 
-import { VERBS } from "../bulk-words.js";
 import { api, command, mayChange, queryOf } from "../client.js";
 import { idOf, named } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { inParts } from "../parts.js";
+import { VERBS } from "../start-bulk.js";
 import { ago, badge, facts, filter, gaps, older, table, when } from "../ui.js";
 import { describeSelection, formatTitle } from "./bulks.js";
 
@@ -38,7 +38,7 @@ function listProgressFacts({
   selected,
   became: statusCounts,
 }) {
-  const doneLabel = VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].done;
+  const doneLabel = VERBS[/** @type {import("../start-bulk.js").Verb} */ (verb)].done;
   const summary = `${done} ${dryRun ? "would be " : ""}${doneLabel}, ${refused} refused, ${left} left, of ${selected}`;
   const bar = html`<progress max=${selected || 1} .value=${done + refused}></progress> ${summary}`;
   if (!statusCounts || verb !== "replay") return [["So far", bar]];

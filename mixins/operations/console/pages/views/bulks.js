@@ -1,16 +1,16 @@
 /** The page that lists the bulk operations. */
 
-import { filterWords, VERBS } from "../bulk-words.js";
 import { api, queryOf } from "../client.js";
 import { named } from "../id.js";
 import { html } from "../lit-html.js";
+import { filterWords, VERBS } from "../start-bulk.js";
 import { badge, count, filter, older, table, when } from "../ui.js";
 
 const ROUTE = "/bulk";
 
 /** @param {any} operation */
 export const formatTitle = ({ verb, dryRun }) =>
-  `${VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].title}${dryRun ? ", dry run" : ""}`;
+  `${VERBS[/** @type {import("../start-bulk.js").Verb} */ (verb)].title}${dryRun ? ", dry run" : ""}`;
 /** @param {any} operation */
 export const describeSelection = ({ filter: operationFilter, named: idCount }) =>
   operationFilter ? filterWords(operationFilter) : count(idCount, "named letter");

@@ -1,8 +1,8 @@
 /** The page that lists dead letters, with buttons that start a bulk operation for the current filter. */
 
-import { begin } from "../bulk-words.js";
 import { api, mayChange, queryOf } from "../client.js";
 import { html, nothing } from "../lit-html.js";
+import { begin } from "../start-bulk.js";
 import { badge, filter, gaps, older, table, when } from "../ui.js";
 
 const ROUTE = "/dead-letters";
@@ -14,7 +14,7 @@ const HINT = html`<p class="hint">Filter by consumer, event or cause to replay o
 function drawBulkButtons(filters, status, fail) {
   const includesStatus = (/** @type {string} */ candidate) =>
     status === undefined || status === candidate;
-  /** @param {import("../bulk-words.js").Verb} verb @param {boolean} [dryRun] */
+  /** @param {import("../start-bulk.js").Verb} verb @param {boolean} [dryRun] */
   const act = (verb, dryRun) => () =>
     void begin(verb, filters, { ...(dryRun && { dryRun }) }).catch(fail);
   return html`<p class="verbs">
