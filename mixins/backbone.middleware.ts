@@ -12,7 +12,7 @@ import type {
 import { type Backbone, createBackbone } from "./backbone.ts";
 import { createInputRestorer } from "./compat/restore-input/input-restorer.ts";
 import { sampleProblems } from "./health/health.ts";
-import { flushFinishedMarks } from "./idempotency/finished.ts";
+import { flushFinishedMarks } from "./idempotency/mark-finished.ts";
 import { withIdempotency } from "./idempotency.mixin.ts";
 import { abortOrphanedTransactions } from "./mongo/orphans.ts";
 import { waitForMongo } from "./mongo/wait-for-mongo.ts";
@@ -21,7 +21,7 @@ import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";
 import { type Call, guardCalls, wrapAction, wrapListener } from "./service/calls.ts";
 import { checkClient, checkMongoose } from "./service/data-layers.ts";
-import { joinInstallation } from "./service/enter-installation.ts";
+import { joinInstallation } from "./service/join-installation.ts";
 import { scopeIdempotencyKeys } from "./service/key-scope.ts";
 import { abortStart, beginStart, startStep } from "./service/start-step.ts";
 import { resolveSettings } from "./settings.ts";

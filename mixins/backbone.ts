@@ -18,7 +18,7 @@ import { InstallationRecord } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
 import type { SendWrites } from "./mongo/batching/write-buffer.ts";
 import { createMongoClient, wrapExternalClient } from "./mongo/client.ts";
-import { withCollectionPrefix } from "./mongo/own-collection.ts";
+import { withCollectionPrefix } from "./mongo/library-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
 import { isSharded } from "./mongo/sharding.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";

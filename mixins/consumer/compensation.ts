@@ -16,7 +16,7 @@ import {
 import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";

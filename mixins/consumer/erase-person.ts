@@ -14,7 +14,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { eraseAnswers } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { DELAYED_EVENTS, type DelayedRow } from "../outbox/delayed-events.ts";
 import { rememberErased } from "../outbox/erased-people.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";

@@ -2,7 +2,7 @@
  * Makes one attempt to handle an event, or a batch of events, in a transaction that also marks them as handled in the
  * inbox.
  */
-import { RolledBack } from "../mongo/guard-ending.ts";
+import { RolledBack } from "../mongo/guard-session.ts";
 import { tryDeferredClaim } from "./batching/deferred-claim.ts";
 import { runInboxTransaction } from "./inbox-transaction.ts";
 import { runWithSkipRules } from "./skipped-events.ts";

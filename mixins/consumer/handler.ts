@@ -4,7 +4,7 @@ import type { IncomingEvent } from "../amqp/envelope.ts";
 import { isWildcard } from "../amqp/names.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { deepCopy } from "../mongo/snapshot.ts";
+import { deepCopy } from "../mongo/deep-copy.ts";
 import type { Tx } from "../outbox/tx.ts";
 import type { ErrorReport } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";

@@ -1,5 +1,5 @@
 import { addInboxEntries, INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { newId } from "../util/values/ids.ts";
 import type { ConsumerContext } from "./work-item.ts";

@@ -19,7 +19,7 @@ import {
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { RecordedError, toErrorReport } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";

@@ -2,9 +2,9 @@
 import type { EventName } from "../contracts/contract.ts";
 import { findErasedPersonId } from "../contracts/personal.ts";
 import { Batch } from "../mongo/batching/batch.ts";
+import { deepCopy } from "../mongo/deep-copy.ts";
 import { Run } from "../mongo/run.ts";
 import { runInScope } from "../mongo/scope.ts";
-import { deepCopy } from "../mongo/snapshot.ts";
 import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { openTx } from "../outbox/tx.ts";
 import {

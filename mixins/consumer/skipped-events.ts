@@ -16,7 +16,7 @@ import {
   isInboxDuplicate,
   SKIPPED_FILTER,
 } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import {

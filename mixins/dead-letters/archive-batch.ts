@@ -9,7 +9,7 @@ import type { Backbone } from "../backbone.ts";
 import { blankBody, findPersonId } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { checkErasedInTransaction } from "../outbox/erased-people.ts";

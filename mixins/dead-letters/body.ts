@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import type { StoredBody } from "./archive-decision.ts";
 import {

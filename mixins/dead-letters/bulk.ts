@@ -4,7 +4,7 @@
  * left unchanged, and is reported as done.
  */
 import type { Filter } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { codeOf, isTransient, messageOfError } from "../util/errors/failure.ts";

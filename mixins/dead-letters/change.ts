@@ -3,7 +3,7 @@
  * state, the audit entry and, for a replay, the outbox row.
  */
 
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { checkVersion } from "../util/errors/check-version.ts";
 import { newId } from "../util/values/ids.ts";

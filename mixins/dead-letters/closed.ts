@@ -9,7 +9,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Registry } from "../contracts/registry.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { newId } from "../util/values/ids.ts";
 import { compareBody } from "./compare-body.ts";

@@ -1,5 +1,5 @@
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";

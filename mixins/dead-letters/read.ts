@@ -9,7 +9,7 @@ import {
   encodeCursor,
   type Page,
 } from "../contracts/schema/paging.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";

@@ -5,7 +5,7 @@
  */
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import type { Archive } from "./archive-batch.ts";
 import { type DeadLetterChange, writeChanges } from "./change.ts";
 import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";

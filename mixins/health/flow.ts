@@ -12,7 +12,7 @@ import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
 import { UNROUTABLE_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";

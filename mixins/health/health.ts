@@ -6,7 +6,7 @@ import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";

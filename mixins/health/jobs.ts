@@ -8,7 +8,7 @@ import type { Db } from "mongodb";
 import { listLeftovers, type StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";

@@ -14,7 +14,7 @@ import type { NodeReport } from "../installation/reports.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
 import { listStoredKinds } from "../outbox/job-namespaces.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";

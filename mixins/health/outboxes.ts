@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
 import type { Symptom } from "./symptom-tracker.ts";
 

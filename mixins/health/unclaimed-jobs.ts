@@ -5,7 +5,7 @@ import { LEASE_MS } from "../jobs/job.ts";
 import type { StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import type { Finding, Symptom } from "./symptom-tracker.ts";

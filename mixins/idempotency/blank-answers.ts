@@ -3,7 +3,7 @@
  * idempotency keys are kept, so that the calls don't run again.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { ERASED_ANSWER, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";

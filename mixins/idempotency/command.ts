@@ -10,7 +10,7 @@
 import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { Store } from "../outbox/store.ts";
@@ -26,6 +26,7 @@ import {
   serializeAnswer,
 } from "./answer.ts";
 import { mentionsErasedPerson } from "./blank-answers.ts";
+import { decryptAnswer, deriveEncryptionKey, encryptAnswer } from "./encryption.ts";
 import {
   ActionIncompleteError,
   AnswerErasedError,
@@ -34,7 +35,6 @@ import {
   KeyReusedError,
 } from "./errors.ts";
 import { ActionProgress, waitForFinalAnswer } from "./progress.ts";
-import { decryptAnswer, deriveEncryptionKey, encryptAnswer } from "./seal.ts";
 
 /**
  * The hashes under which a command's response is stored. `seal` is the key that encrypts the response, if it is stored

@@ -4,7 +4,7 @@
  * deliveries, the second gets a write conflict, and is retried until the first has ended.
  */
 import type { Db, Filter } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 

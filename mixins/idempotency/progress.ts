@@ -12,7 +12,7 @@ import {
   readAnswer,
 } from "./answer.ts";
 import { KeyInUseError } from "./errors.ts";
-import { markFinished } from "./finished.ts";
+import { markFinished } from "./mark-finished.ts";
 
 const HEARTBEAT_MS = 1_000;
 const POLL_MS = 50;

@@ -4,7 +4,7 @@
  */
 import type { Db, MongoClient } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { isUnauthorized } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";

@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/own-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import { readClusterMembers } from "../mongo/sharding.ts";
 
 const IDENTITY_COLLECTION = "installation_identity";

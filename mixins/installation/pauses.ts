@@ -6,7 +6,7 @@
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import type { Activity } from "../util/process/activity.ts";

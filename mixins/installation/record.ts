@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Settings } from "../options.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import { SetupError } from "../util/errors/setup-error.ts";

@@ -6,7 +6,7 @@
 import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Activity, RunnerReport, WorkerReport } from "../util/process/activity.ts";
 import type { Rate } from "../util/process/traffic.ts";
 import { DAY_MS } from "../util/time/clock.ts";

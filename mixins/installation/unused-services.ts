@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import type { EventConnection } from "../amqp/connection.ts";
 import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { buildQueueSpecs } from "../amqp/topology.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Settings } from "../options.ts";
 import { SERVICES } from "./databases.ts";

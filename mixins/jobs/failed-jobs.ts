@@ -4,7 +4,7 @@
  */
 import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { findErasedIds } from "../outbox/erased-people.ts";
 import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";

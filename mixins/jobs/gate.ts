@@ -3,7 +3,7 @@
  * clock. Providers count requests per account, not per process.
  */
 import type { Collection, Db } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const RATE_LIMITS = "backbone.rate_limits";

@@ -3,8 +3,8 @@
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
-import { deepCopy } from "../mongo/snapshot.ts";
+import { deepCopy } from "../mongo/deep-copy.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { SharedItem } from "../outbox/batching/group-commit.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";

@@ -2,7 +2,7 @@
 
 import { recordService } from "../installation/databases.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { registerKinds, toStoredKind } from "../outbox/job-namespaces.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { continueTrace } from "../telemetry/propagation.ts";

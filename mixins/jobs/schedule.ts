@@ -6,7 +6,7 @@
 import { Cron } from "croner";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc, type NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";

@@ -1,7 +1,7 @@
 /** Statistics about a service's jobs by kind, for operators. */
 
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { readKindsOfOtherServices, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";

@@ -1,7 +1,7 @@
 /** What is stored about the schedules of a service, and which of them a release has removed. */
 import { Cron } from "croner";
 import type { Db, Filter } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { listKinds, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import { TRANSACTION_OPTIONS } from "../mongo/client.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;

@@ -9,7 +9,7 @@ import type { Collection, Db } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { newId } from "../util/values/ids.ts";
-import { libraryCollection } from "./own-collection.ts";
+import { libraryCollection } from "./library-collection.ts";
 
 export const MIGRATIONS = "migrations";
 

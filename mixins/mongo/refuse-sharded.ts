@@ -1,6 +1,6 @@
 import type { Db, MongoClient } from "mongodb";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { toPrefixedName } from "./own-collection.ts";
+import { toPrefixedName } from "./library-collection.ts";
 import { isSharded } from "./sharding.ts";
 
 /**

@@ -7,11 +7,11 @@ import { TransactionEndedError } from "../util/errors/errors.ts";
 import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
-import { guardSession, RolledBack } from "./guard-ending.ts";
+import { deepCopy } from "./deep-copy.ts";
+import { guardSession, RolledBack } from "./guard-session.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { flushMicrotasks, Operation } from "./operation-queue.ts";
 import { recordNamespaces } from "./sharding.ts";
-import { deepCopy } from "./snapshot.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 export class Run {

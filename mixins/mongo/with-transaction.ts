@@ -14,7 +14,7 @@ import { abortable } from "../util/time/abortable.ts";
 import { DeferralFailed, type SendWrites } from "./batching/write-buffer.ts";
 import { TRANSACTION_OPTIONS } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
-import { RolledBack } from "./guard-ending.ts";
+import { RolledBack } from "./guard-session.ts";
 import { abortOrphanedTransactions } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, registerRun, runInScope } from "./scope.ts";

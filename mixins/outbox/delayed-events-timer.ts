@@ -3,7 +3,7 @@
  */
 
 import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import type { Activity, Worker } from "../util/process/activity.ts";
 import { runDetached } from "../util/process/async-context.ts";

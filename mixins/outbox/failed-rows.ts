@@ -3,7 +3,7 @@
  * cause, or discard them with a reason. Each decision is stored in one transaction with its audit entry.
  */
 import type { Db, Filter, MongoClient } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";

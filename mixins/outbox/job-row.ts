@@ -5,7 +5,7 @@
 
 import type { Db, Document } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { toStoredKind, warnOfUnknownKind } from "./job-namespaces.ts";
 

@@ -7,7 +7,7 @@
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import type { RunFunction } from "../compat/restore-input/input-restorer.ts";
-import { RolledBack } from "../mongo/guard-ending.ts";
+import { RolledBack } from "../mongo/guard-session.ts";
 import type { Run } from "../mongo/run.ts";
 import {
   findRun,

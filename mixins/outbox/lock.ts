@@ -6,9 +6,9 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { toIdKey } from "../mongo/batching/batch.ts";
-import { rejectNameCollisions, withoutField } from "../mongo/foreign-collections.ts";
 import { type Hold, LOCKS } from "../mongo/held-locks.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
+import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
 import type { Run } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";

@@ -4,7 +4,7 @@
  * Consumers use their inbox to ignore the events that they have already handled.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { MAX_COUNT, type Republished, type RepublishRequest } from "./action-schemas.ts";

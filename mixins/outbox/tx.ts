@@ -9,10 +9,10 @@ import type { InputRestorer } from "../compat/restore-input/input-restorer.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import type { SendWrites } from "../mongo/batching/write-buffer.ts";
+import { deepCopy } from "../mongo/deep-copy.ts";
 import type { Run } from "../mongo/run.ts";
 import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { deepCopy } from "../mongo/snapshot.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
 import {

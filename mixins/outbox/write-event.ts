@@ -6,7 +6,7 @@
 import type { Db } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { rejectLossyValues } from "../util/values/lossy-values.ts";
 import { DELAYED_EVENTS, delayedEventListeners, toDelayedRow } from "./delayed-events.ts";

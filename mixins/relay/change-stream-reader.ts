@@ -12,7 +12,7 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { toPrefixedName } from "../mongo/own-collection.ts";
+import { toPrefixedName } from "../mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";

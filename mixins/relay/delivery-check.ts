@@ -26,7 +26,7 @@ import {
   type InboxEntry,
   inboxKey,
 } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";

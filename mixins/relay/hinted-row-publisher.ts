@@ -6,7 +6,7 @@
  */
 import type { Backbone } from "../backbone.ts";
 import { matchesAny } from "../consumer/handler.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 

@@ -15,7 +15,7 @@ import type {
   UpdateResult,
 } from "mongodb";
 import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import {
   acquireFilter,

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, SET_BY_SERVER } from "../outbox/row.ts";
 import { crashPoint } from "../util/process/crash-point.ts";

@@ -3,7 +3,7 @@ import { toAmqpMessage } from "../amqp/message.ts";
 import type { ConfirmedPublisher } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
 /** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */

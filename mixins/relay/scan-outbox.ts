@@ -4,7 +4,7 @@
  */
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";

@@ -12,7 +12,7 @@ import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE_FILTER } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { findHandledPatterns } from "../installation/releases.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { inPages } from "../util/time/chunks.ts";
 import { groupBy } from "../util/values/records.ts";

@@ -4,7 +4,7 @@
  */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REJECTED_ROWS } from "../outbox/row.ts";
 import { newId } from "../util/values/ids.ts";

@@ -5,7 +5,7 @@ import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
 
 /** The count of pending outbox rows stops at this number, to limit the cost of the query. */

@@ -17,7 +17,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveById } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import {
   type OutboxState,
   type Republished,

@@ -10,7 +10,7 @@ import { findProcessedIds } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { IsEventPending } from "../jobs/job.ts";
 import { shareSearch } from "../jobs/shared-search.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { readPosition } from "../relay/scan-outbox.ts";

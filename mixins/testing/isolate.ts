@@ -17,7 +17,7 @@ import { acceptsEvent, findHandler, matches } from "../consumer/handler.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { isInboxDuplicate } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import type { BackboneOptions } from "../options.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { createTools } from "../service/backbone-of-service.ts";

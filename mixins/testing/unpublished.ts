@@ -4,7 +4,7 @@
  * another process, or the row may have been deleted.
  */
 import type { Backbone } from "../backbone.ts";
-import { libraryCollection } from "../mongo/own-collection.ts";
+import { libraryCollection } from "../mongo/library-collection.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 

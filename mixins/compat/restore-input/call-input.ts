@@ -7,7 +7,7 @@
  * up, a large input is compared only before a retry, and when a transaction begins while no other is open.
  */
 import type { Context } from "moleculer";
-import { isCopyable } from "../../mongo/snapshot.ts";
+import { isCopyable } from "../../mongo/deep-copy.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { InputChangedError } from "../../outbox/errors.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";

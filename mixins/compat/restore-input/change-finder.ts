@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
-import { isCopyable } from "../../mongo/snapshot.ts";
+import { isCopyable } from "../../mongo/deep-copy.ts";
 import { isPlainObject } from "../../util/values/checkpoint.ts";
 
 type Members = Record<string, unknown>;

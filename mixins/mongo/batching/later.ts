@@ -5,9 +5,9 @@
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
 import { TransactionEndedError } from "../../util/errors/errors.ts";
 import { rejectPromises } from "../../util/values/promises.ts";
+import { deepCopy } from "../deep-copy.ts";
 import { normalizeWrite } from "../filters.ts";
 import type { Run } from "../run.ts";
-import { deepCopy } from "../snapshot.ts";
 import type { Write } from "./write.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];

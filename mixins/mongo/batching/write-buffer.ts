@@ -12,7 +12,7 @@ import { rethrowFromBackbone } from "../../util/errors/origin.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
 import { isOrdinary } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
-import { isCopyable } from "../snapshot.ts";
+import { isCopyable } from "../deep-copy.ts";
 import { type DocumentIds, listInsertedIds, listMatchedIds } from "./batch.ts";
 import type { CollectionWrites } from "./send-writes.ts";
 import type { Write } from "./write.ts";

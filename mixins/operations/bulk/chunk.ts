@@ -3,7 +3,7 @@
  * a chunk is split, the new chunk gets an id that sorts directly after it.
  */
 
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import type { Tx } from "../../outbox/tx.ts";
 import { CHUNKS, type ChunkDoc, type ChunkItem } from "./repository.ts";
 

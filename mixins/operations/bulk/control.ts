@@ -1,5 +1,5 @@
 /** Pauses, resumes and stops a bulk operation. */
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import { checkVersion } from "../../util/errors/check-version.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
 import { BulkNotFoundError } from "./errors.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Settle } from "../../jobs/job.ts";
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import type { NewJob } from "../../outbox/job-row.ts";
 import type { Tx } from "../../outbox/tx.ts";
 import { isActive, type NextAction } from "./model.ts";

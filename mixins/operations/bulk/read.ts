@@ -5,7 +5,7 @@ import type { Static } from "typebox";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../contracts/schema/paging.ts";
 import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { findPage } from "../../mongo/find-page.ts";
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import { groupBy } from "../../util/values/records.ts";
 import { gatherFrom } from "../gather.ts";
 import { defineCommand } from "./command.ts";

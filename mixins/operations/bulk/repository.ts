@@ -6,8 +6,8 @@
 import type { Db } from "mongodb";
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { MAX_STEP_SIZE } from "../../dead-letters/bulk-action-schemas.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import { makeIndexes } from "../../mongo/make-indexes.ts";
-import { libraryCollection } from "../../mongo/own-collection.ts";
 import type { CautiousReplay } from "./cautious-replay.ts";
 import { BulkNotFoundError } from "./errors.ts";
 import type { Selection, Verb } from "./schemas.ts";

@@ -5,7 +5,7 @@
 
 import { parseConsumer } from "../../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../../dead-letters/errors.ts";
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import { newId } from "../../util/values/ids.ts";
 import { groupBy } from "../../util/values/records.ts";
 import type { ClusterLetters } from "../dead-letters.ts";

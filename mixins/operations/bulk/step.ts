@@ -7,7 +7,7 @@
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { MAX_SELECTION_PAGE } from "../../dead-letters/bulk-action-schemas.ts";
 import type { JobKind, JobTools } from "../../jobs/job.ts";
-import { libraryCollection } from "../../mongo/own-collection.ts";
+import { libraryCollection } from "../../mongo/library-collection.ts";
 import type { Store } from "../../outbox/store.ts";
 import {
   codeOf,

@@ -1,7 +1,7 @@
 /** Fails the start if the application already has a collection with a name that the library needs, such as `inbox`. */
 import type { Db, Document, Filter } from "mongodb";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { libraryCollection, toPrefixedName } from "./own-collection.ts";
+import { libraryCollection, toPrefixedName } from "./library-collection.ts";
 
 /** Maps the name of each library collection to a filter that matches documents which the library has not written. */
 export type ApplicationDocumentFilters = Readonly<Record<string, Filter<Document>>>;
