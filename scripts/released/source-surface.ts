@@ -47,7 +47,7 @@ export function buildNpmSurface(
  */
 function findColumns(action: string, sources: Sources): string[] {
   const call = new RegExp(
-    `implement\\(\\s*"${action}"[^]*?(?:sheetOf|longSheetOf)\\(\\s*\\w+,\\s*(\\w+)`,
+    `implement\\(\\s*"${action}"[^]*?(?:sheetOf|longSheetOf|buildCsvInWorker)\\(\\s*\\w+,\\s*(\\w+)`,
   );
   for (const [file, text] of sources) {
     const name = call.exec(text)?.[1];
