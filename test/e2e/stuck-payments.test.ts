@@ -28,20 +28,23 @@ it("refunds when an operator undoes a paid hold whose dead letter is open", asyn
   expect(await look()).toEqual(both(REFUNDED));
 });
 
-it("lists a cancellation's lost refund, and makes it once when an operator asks", async () => {
-  const { take, look } = await begin();
-  await take("pay");
-  expect(await look()).toEqual(both(BOUGHT));
-  await take("cancelIntoDeadLetters", "discard");
-  expect(await look()).toMatchObject([
-    { owed: 600, isStuck: true },
-    { owed: 8_000, isStuck: true },
-  ]);
-  await take("refund");
-  expect(await look()).toEqual(both(BOUGHT));
-  await take("restore", "replay");
-  expect(await look()).toEqual(both(BOUGHT));
-});
+it.each([[["refund"]], [["hoursPass", "compensate"]]])(
+  "lists a cancellation's lost refund, and makes it once after %j",
+  async (remedy) => {
+    const { take, look } = await begin();
+    await take("pay");
+    expect(await look()).toEqual(both(BOUGHT));
+    await take("cancelIntoDeadLetters", "discard");
+    expect(await look()).toMatchObject([
+      { owed: 600, isStuck: true },
+      { owed: 8_000, isStuck: true },
+    ]);
+    await take(...remedy);
+    expect(await look()).toEqual(both(BOUGHT));
+    await take("restore", "replay");
+    expect(await look()).toEqual(both(BOUGHT));
+  },
+);
 
 it("counts a manager's refund during a pause towards the cancellation", async () => {
   const { take, look } = await begin();

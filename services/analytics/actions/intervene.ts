@@ -7,8 +7,8 @@ import type { Store } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { findSaga } from "../saga/find.ts";
-import { intervene } from "../saga/intervention.ts";
+import { findSaga, loadEvents } from "../saga/find.ts";
+import { intervene, isRefundOutstanding } from "../saga/intervention.ts";
 import { type Intervention, sagas, viewSaga } from "../saga/saga-state.ts";
 import { parseSagaId, SUBJECT_TYPE_BY_KIND } from "../saga/saga-steps.ts";
 
@@ -25,10 +25,14 @@ async function recordIntervention(
   const { sagaId } = await findSaga(store.db, params.correlationId);
   if (sagaId === null) throw new NotFoundError("The booking, job or house fee");
   const { reason } = params;
+  const hasOutstandingRefund = isRefundOutstanding(
+    await loadEvents(store.db, { sagaId }),
+  );
   return store.inTransaction(async (tx) => {
     const before = await sagas(tx).findOne({ _id: sagaId });
     if (!before) throw new NotFoundError("The booking, job or house fee");
-    const after = intervene(before, { step, at: tx.now, actorId: actor.userId, reason });
+    const intervention = { step, at: tx.now, actorId: actor.userId, reason };
+    const after = intervene(before, intervention, hasOutstandingRefund);
     await sagas(tx).updateOne(
       { _id: sagaId },
       { $set: { intervention: after.intervention } },

@@ -3,9 +3,10 @@
  * booking.
  */
 
+import type { EventDoc } from "../event-doc.ts";
 import { SagaHandledError, SagaNotStuckError } from "./errors.ts";
 import type { Intervention, SagaDoc } from "./saga-state.ts";
-import type { Wait } from "./saga-steps.ts";
+import { toSagaStep, type Wait } from "./saga-steps.ts";
 import { computeSagaState, OVERDUE_AFTER_MS } from "./story.ts";
 
 const describeWait = (wait: Wait | null): string => {
@@ -13,8 +14,20 @@ const describeWait = (wait: Wait | null): string => {
   return `it waits for ${wait.for}${wait.until === null ? "" : ` until ${wait.until}`}`;
 };
 
+/** Returns whether one of a saga's events has promised a refund, and no later event has reported that refund. */
+export function isRefundOutstanding(events: readonly EventDoc[]): boolean {
+  const lastStep = events
+    .map(({ eventType, payload, timestamp }) =>
+      toSagaStep(eventType, JSON.parse(payload), timestamp),
+    )
+    .findLast((step) => step?.promisesRefund || step?.wait !== undefined);
+  return lastStep?.promisesRefund === true;
+}
+
 /**
  * Returns the saga with the operator's intervention (resume or cancel) recorded in it.
+ * @param hasOutstandingRefund allows the intervention although the saga is not stuck, because every intervention makes
+ * billing send a refund that is missing or has failed
  * @throws SagaNotStuckError if the saga's next step is not overdue
  * @throws SagaHandledError if the same kind of intervention was made in the last ten minutes, and the saga has not
  * advanced since
@@ -22,9 +35,10 @@ const describeWait = (wait: Wait | null): string => {
 export function intervene(
   saga: SagaDoc,
   intervention: Intervention,
+  hasOutstandingRefund = false,
 ): SagaDoc & { intervention: Intervention } {
   const { waitsFor, intervention: previous, at: movedAt } = saga;
-  if (computeSagaState(waitsFor, intervention.at) !== "stuck")
+  if (!hasOutstandingRefund && computeSagaState(waitsFor, intervention.at) !== "stuck")
     throw new SagaNotStuckError(describeWait(waitsFor));
   const isInProgress =
     previous?.step === intervention.step &&

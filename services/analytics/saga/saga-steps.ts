@@ -24,6 +24,8 @@ export interface SagaStep {
    * what the saga waits for.
    */
   wait?: Wait | null;
+  /** Whether billing has to send a refund because of this step. */
+  promisesRefund?: boolean;
 }
 
 /** Formats an amount of money in English, such as `€12.00`. */
@@ -101,7 +103,7 @@ function bookingStep({
 }
 
 function jobStep(
-  { from, to, reason, endsAt }: PayloadOf<"job.status_changed">,
+  { from, to, reason, endsAt, refundAmount, onAccount }: PayloadOf<"job.status_changed">,
   at: Date,
 ): SagaStep {
   const description = `Job ${to.replaceAll("_", " ")}${formatReason(reason)}`;
@@ -110,7 +112,8 @@ function jobStep(
     // the next one.
     if (from === "payment_pending") return compensated(description);
     // The saga does not wait for the refund, because billing lists refunds that are missing or have failed.
-    return compensated(description, null);
+    const promisesRefund = Boolean(refundAmount) && !onAccount;
+    return { ...compensated(description, null), promisesRefund };
   }
   return ok(description, WAIT_BY_JOB_STATUS[to]?.(endsAt, at) ?? null);
 }
@@ -135,11 +138,10 @@ const STEP_BY_EVENT = {
       WAIT_BY_BOOKING_STATUS[status]?.(holdExpiresAt ?? from) ?? null,
     ),
   "booking.status_changed": bookingStep,
-  "booking.cancelled": ({ refundAmount, currency }) =>
-    compensated(
-      `To be refunded: ${formatMoney({ amount: refundAmount, currency })}`,
-      null,
-    ),
+  "booking.cancelled": ({ refundAmount: amount, currency }) => ({
+    ...compensated(`To be refunded: ${formatMoney({ amount, currency })}`, null),
+    promisesRefund: amount > 0,
+  }),
   "quote.requested": (_, at) =>
     ok("Quote requested", {
       for: "an offer",
@@ -161,7 +163,10 @@ const STEP_BY_EVENT = {
     ),
   "quote.status_changed": quoteStep,
   "job.status_changed": jobStep,
-  "job.refused": ({ reason }) => failed(`Payment without a job: ${reason}`),
+  "job.refused": ({ reason, isReleased }) => ({
+    ...failed(`Payment without a job: ${reason}`),
+    promisesRefund: !isReleased,
+  }),
   "payment.initiated": (payment) =>
     ok(`Payment of ${formatMoney(payment)} requested`, {
       ...WAIT_FOR_PAYMENT,
