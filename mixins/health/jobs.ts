@@ -69,22 +69,15 @@ interface LaneCount {
 }
 
 export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
-  const {
-    db,
-    subject,
-    runners,
-    hasUnreportingNode: hasSilentNode,
-    paused,
-    schedules,
-    now,
-  } = jobs;
-  const findings = hasSilentNode
+  const { db, subject, runners, hasUnreportingNode, paused, schedules, now } = jobs;
+  const findings = hasUnreportingNode
     ? []
     : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
   for (const schedule of schedules)
     if (!paused.includes(schedule._id))
       findings.push(...findOverdue(schedule, now), ...findFailedRun(schedule));
-  if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
+  if (runners.length === 0)
+    return [...findings, { uncheckedCodes: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
   // A schedule's job is given up when the next one becomes due, so add up the failures of its consecutive jobs.
   const failuresByKind = new Map(
@@ -119,8 +112,8 @@ function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Sympt
  */
 interface KindState {
   kind: string;
-  own: readonly (LaneCount & { isLimited: boolean })[];
-  ends: readonly { count: number; at: Date }[];
+  unthrottledLanes: readonly (LaneCount & { isLimited: boolean })[];
+  completions: readonly { count: number; at: Date }[];
   /**
    * Returns whether a time is long enough ago that a job which was due then counts as delayed. A short backlog is
    * worked off sooner.
@@ -134,11 +127,11 @@ function findKindSymptoms(
   lanes: readonly LaneCount[],
   allCounts: readonly LaneCount[],
 ): Symptom[] {
-  const { subject, runners, hasUnreportingNode: hasSilentNode, now, leaseMs } = jobs;
+  const { subject, runners, hasUnreportingNode, now, leaseMs } = jobs;
   const kindRunners = runners.filter(({ kinds }) => kinds.includes(kind));
   // Without every node's count of finished jobs, nothing can be concluded. Nodes before release 1.4.0 don't report that
   // count.
-  if (hasSilentNode || kindRunners.some((runner) => !runner.ended)) return [];
+  if (hasUnreportingNode || kindRunners.some((runner) => !runner.ended)) return [];
   const completions = kindRunners.flatMap(
     (runner) => runner.ended?.find((entry) => entry.kind === kind) ?? [],
   );
@@ -168,7 +161,7 @@ function findKindSymptoms(
     formatWaiting(rateLimitedCount, kind),
     throttledLanes.length > 0,
   );
-  const state = { kind, own: unthrottledLanes, ends: completions, isOld };
+  const state = { kind, unthrottledLanes, completions, isOld };
   return [
     ...(rateLimitedCount > 0
       ? [{ subject, source: `${kind} limit`, ...limitSymptom }]
@@ -180,7 +173,7 @@ function findKindSymptoms(
 
 function findGrowth(
   { subject, measure }: JobCheckInput,
-  { kind, own: unthrottledLanes, ends: completions, isOld }: KindState,
+  { kind, unthrottledLanes, completions, isOld }: KindState,
 ): Symptom[] {
   const hasGrown = (series: string, size: number): boolean =>
     measure(`${subject} ${kind} ${series}`, size) === "growing";
@@ -194,7 +187,7 @@ function findGrowth(
   const areJobsEnding = hasGrown("ended", endedCount);
   const isGrowing = hasGrown("waiting", waiting);
   const isPilingUp = hasGrown("pile", backlog) && backlog >= MIN_FAILING_BACKLOG;
-  const symptomBase = { subject, source: `${kind} growth`, patience: GROWTH_GRACE };
+  const symptomBase = { subject, source: `${kind} growth`, gracePeriods: GROWTH_GRACE };
   if (
     isGrowing &&
     areJobsEnding &&
@@ -211,7 +204,7 @@ function findGrowth(
 
 function findStandstill(
   subject: string,
-  { kind, own: unthrottledLanes, ends: completions, isOld }: KindState,
+  { kind, unthrottledLanes, completions, isOld }: KindState,
   allCounts: readonly LaneCount[],
 ): Symptom[] {
   const waitingLanes = unthrottledLanes.filter((lane) => lane.waiting > 0);
@@ -220,7 +213,7 @@ function findStandstill(
   const symptomBase = {
     subject,
     source: kind,
-    marker: String(sum(completions, (completion) => completion.count)),
+    progressMarker: String(sum(completions, (completion) => completion.count)),
   };
   const waitingText = formatWaiting(waiting, kind);
   // Look for an error that explains why no job finishes. A job keeps its last error, so the error may be outdated. It

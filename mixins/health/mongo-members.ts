@@ -33,7 +33,7 @@ export class MongoMembers {
 
   findSymptoms(): Finding[] {
     const addresses = this.#addresses;
-    if (!addresses) return [{ unknown: ["mongodb_member_down"] }];
+    if (!addresses) return [{ uncheckedCodes: ["mongodb_member_down"] }];
     const downCount = addresses.filter((address) =>
       this.#downAddresses.has(address.toLowerCase()),
     ).length;

@@ -76,7 +76,7 @@ const CHECKS = {
 } satisfies Record<string, readonly ProblemCode[]>;
 
 const SERVERS_NOT_CHECKED: Finding = {
-  unknown: ["check_failed", ...Object.values(CHECKS).flat()],
+  uncheckedCodes: ["check_failed", ...Object.values(CHECKS).flat()],
 };
 
 export interface LeaseWithProblems extends LeaseDoc {
@@ -215,7 +215,7 @@ export class ProgressMonitor {
       const remedy = "see the log of the active relay";
       return [
         { code: "check_failed", subject, message, remedy },
-        { unknown: CHECKS[subject] },
+        { uncheckedCodes: CHECKS[subject] },
       ];
     }
   }

@@ -22,7 +22,7 @@ export const findNodeSymptoms = (reports: readonly NodeReport[]): Symptom[] =>
     return {
       code: "node_cut_off",
       subject: node,
-      patience: CUT_OFF_GRACE,
+      gracePeriods: CUT_OFF_GRACE,
       message: `The node ${node} runs, but does not reach ${server}`,
       remedy: `restore its network to ${server}, or stop it; its log has the error`,
     };

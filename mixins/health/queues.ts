@@ -50,10 +50,10 @@ export function findQueueSymptoms(
   );
   const postponedSymptoms = findPostponed(queue, nodes, leaseMs);
   // RabbitMQ also reports zero consumers and zero messages for a queue without a leader. So these numbers don't prove
-  // that the queue's earlier problems are gone, and those problems are marked as unknown.
+  // that the queue's earlier problems are gone, and those problems are marked as unchecked.
   if (!queue.consumers)
     return [
-      { unknown: QUEUE_CODES, subject: queue.name },
+      { uncheckedCodes: QUEUE_CODES, subject: queue.name },
       ...postponedSymptoms,
       ...(queue.messages || nodes.length > 0 ? [describeUnconsumed(queue, nodes)] : []),
     ];
@@ -84,8 +84,8 @@ function describeUnconsumed(
   const message = `${name} ${verbPhrase} no consumer, because ${cause}`;
   // For an empty queue, wait twice as long before reporting. The only evidence is then a node's report, which stays
   // valid for a while after the node has stopped.
-  const patience = messages ? DEFAULT_GRACE : 2 * DEFAULT_GRACE;
-  return { code: "no_consumer", subject: name, gracePeriods: patience, message, remedy };
+  const gracePeriods = messages ? DEFAULT_GRACE : 2 * DEFAULT_GRACE;
+  return { code: "no_consumer", subject: name, gracePeriods, message, remedy };
 }
 
 /**
@@ -102,8 +102,8 @@ function findStalled(
     return nodesWithMessages.map(({ node, results, isWithinLimits, isPaused }) => ({
       ...symptomBase,
       source: node,
-      marker: String(results),
-      patience: isWithinLimits ? Infinity : DEFAULT_GRACE,
+      progressMarker: String(results),
+      gracePeriods: isWithinLimits ? Infinity : DEFAULT_GRACE,
       message: `${service} on ${node} holds events and finishes none, because ${isPaused ? PAUSED_CAUSE : "MongoDB or RabbitMQ does not confirm their results"}`,
       remedy: isPaused
         ? RESTORE_WRITES_REMEDY
@@ -130,7 +130,7 @@ const findPostponed = (
       ? {
           // Report it immediately, because the node has already measured the duration. A further delay could be filled
           // by a report that is repeated after the postponing has ended.
-          patience: 0,
+          gracePeriods: 0,
           code: "events_postponed",
           subject: name,
           message: `Events of ${service} keep waiting for something that is unavailable (${postponed.code})`,

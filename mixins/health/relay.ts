@@ -20,7 +20,7 @@ export function findRelaySymptoms(
     findings.push({ code, subject: "relay", ...rest });
   if (streamFault) add("stream_failing", { ...streamFault, gracePeriods: 0 });
   if (backlog.isEmpty === undefined)
-    findings.push({ unknown: ["relay_stalled", "outbox_growing"] });
+    findings.push({ uncheckedCodes: ["relay_stalled", "outbox_growing"] });
   if (backlog.isEmpty === false)
     add("relay_stalled", {
       progressMarker: String(backlog.outcomeCount),

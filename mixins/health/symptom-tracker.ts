@@ -41,7 +41,7 @@ export interface Symptom extends Problem {
  * previous check.
  */
 export interface Inconclusive {
-  unknown: readonly ProblemCode[];
+  uncheckedCodes: readonly ProblemCode[];
   /** `subject` and `source` restrict which symptoms are meant. Without them, all symptoms with these codes are meant. */
   subject?: string;
   source?: string;
@@ -63,7 +63,7 @@ const covers = (
   inconclusive: Inconclusive,
   { problem: { code, subject }, source = inconclusive.source }: TrackedSymptom,
 ): boolean =>
-  inconclusive.unknown.includes(code) &&
+  inconclusive.uncheckedCodes.includes(code) &&
   (inconclusive.subject ?? subject) === subject &&
   (inconclusive.source ?? source) === source;
 
@@ -90,7 +90,9 @@ export class SymptomTracker {
    * has ended.
    */
   update(findings: readonly Finding[], now: number): Problem[] {
-    const inconclusiveFindings = findings.filter((finding) => "unknown" in finding);
+    const inconclusiveFindings = findings.filter(
+      (finding) => "uncheckedCodes" in finding,
+    );
     const tracked = new Map(
       [...this.#tracked].filter(([, entry]) =>
         inconclusiveFindings.some((inconclusive) => covers(inconclusive, entry)),

@@ -47,7 +47,7 @@ describe("what comes next in a bulk operation", () => {
     ).toEqual({
       kind: "step",
       services: ["lab", "annex"],
-      begun: false,
+      onlyBegunChunks: false,
     });
   });
 
@@ -92,7 +92,7 @@ describe("what comes next in a bulk operation", () => {
     expect(decideNextAction({ status: "stopping", shares }, now)).toEqual({
       kind: "step",
       services: ["lab"],
-      begun: true,
+      onlyBegunChunks: true,
     });
     expect(decideWaitOrEnd({ status: "stopping", shares }, 0, now)).toMatchObject({
       kind: "end",

@@ -26,7 +26,7 @@ function observe(stateAt, watch = new SymptomTracker()) {
     const isGrowing = backlogs.measure("shop.q", messages, seconds / 5) === "growing";
     const queue = { name: "shop.q", service: "shop", messages, consumers, isGrowing };
     const findings = fails
-      ? [{ unknown: QUEUE_CODES }]
+      ? [{ uncheckedCodes: QUEUE_CODES }]
       : findQueueSymptoms(queue, reports, 5_000);
     const problems = watch.update(findings, seconds / 5);
     const codes = problems.map(({ code }) => code).join();
