@@ -7,7 +7,7 @@ import { onAi } from "./handlers/on-ai.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { lowercaseBlockIds, lowercaseRoleIds } from "./lower-ids.ts";
+import { lowercaseBlockIds, lowercaseRoleIds } from "./lowercase-ids.ts";
 import { postTimerJob } from "./notices/post-timers.ts";
 import { addSortKeys, ensureIndexes, FILES } from "./repository.ts";
 

@@ -12,7 +12,7 @@ import type {
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
 import { computeUndoDeadline } from "./notices/notices.ts";
 import { type Directory, viewAuthor } from "./people/people.ts";
-import type { SilenceDoc } from "./writing-limits/voice.ts";
+import type { SilenceDoc } from "./writing-limits/limit-rules.ts";
 
 type CommunityTx = Tx<"community">;
 type Change = "created" | "updated";

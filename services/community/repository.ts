@@ -21,7 +21,7 @@ import type {
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
 import { type Directory, newPerson, type PersonDoc } from "./people/people.ts";
 import type { Viewer } from "./texts/audience.ts";
-import type { SilenceDoc, WritingLogDoc } from "./writing-limits/voice.ts";
+import type { SilenceDoc, WritingLogDoc } from "./writing-limits/limit-rules.ts";
 
 export const FILES = "content_files";
 export const CONVERSATIONS = "conversations";

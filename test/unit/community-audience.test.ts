@@ -19,7 +19,7 @@ import {
   resolvePublic,
 } from "../../services/community/texts/audience.ts";
 import { isInAudience } from "../../services/community/texts/mentions.ts";
-import { resolveBuildingId } from "../../services/community/texts/place.ts";
+import { resolveBuildingId } from "../../services/community/texts/resolve-building.ts";
 
 const now = new Date("2026-03-02T10:00:00Z");
 

@@ -6,7 +6,7 @@ import {
   recordText,
   type SubmittedText,
   type WritingLogDoc,
-} from "../../services/community/writing-limits/voice.ts";
+} from "../../services/community/writing-limits/limit-rules.ts";
 
 const now = new Date("2027-10-31T00:30:00Z");
 const HOUR = 3_600_000;

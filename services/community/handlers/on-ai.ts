@@ -5,7 +5,7 @@
 import type { HandlersOf } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { type ContentType, withSummary } from "../model.ts";
-import { requestReview } from "../moderation/steps.ts";
+import { requestReview } from "../moderation/case-changes.ts";
 import { CONTENT_COLLECTIONS, comments, loadContent, posts } from "../repository.ts";
 
 const isContentType = (type: string): type is ContentType => type in CONTENT_COLLECTIONS;

@@ -3,7 +3,7 @@
 import type { Tx } from "#backbone";
 import type { Role } from "#shared/actor";
 import { withStatus } from "../model.ts";
-import { saveStatusChange } from "../moderation/steps.ts";
+import { saveStatusChange } from "../moderation/case-changes.ts";
 import { listRoles, type PersonDoc } from "../people/people.ts";
 import { posts } from "../repository.ts";
 import type { PostKind } from "../texts/content.ts";

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { deleteStoredFile } from "../files/files.ts";
 import { removeParticipant } from "../messages/conversations.ts";
 import type { ContentDoc } from "../model.ts";
-import { closeCase } from "../moderation/steps.ts";
+import { closeCase } from "../moderation/case-changes.ts";
 import {
   blocks,
   CONTENT_COLLECTIONS,

@@ -16,7 +16,7 @@ import { setPostTimer } from "../notices/post-timers.ts";
 import { posts } from "../repository.ts";
 import { matchesLocation, type UnitLocation } from "../texts/audience.ts";
 import { resolveMentions } from "../texts/mentions.ts";
-import { enforceWritingLimits, type Writer } from "../writing-limits/speak.ts";
+import { enforceWritingLimits, type Writer } from "../writing-limits/enforce-limits.ts";
 
 export interface Draft {
   post: PostDoc;

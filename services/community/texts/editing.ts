@@ -9,7 +9,7 @@ import type {
   PostDoc,
   RevisionDoc,
 } from "../model.ts";
-import { clearPostSummary } from "../moderation/steps.ts";
+import { clearPostSummary } from "../moderation/case-changes.ts";
 import { revisions, saveContent } from "../repository.ts";
 
 export async function saveEdit(

@@ -2,7 +2,7 @@
 import { viewOf } from "#shared/view";
 import type { Directory } from "../people/people.ts";
 import { SilenceSchema } from "./contract.ts";
-import type { SilenceDoc } from "./voice.ts";
+import type { SilenceDoc } from "./limit-rules.ts";
 
 export const viewSilence = (people: Directory) =>
   viewOf(SilenceSchema, ({ userId }: SilenceDoc) => ({

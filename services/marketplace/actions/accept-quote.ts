@@ -2,7 +2,6 @@ import { newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
-import { inSerialTransaction } from "../contest.ts";
 import { recordHistory, recordRequest } from "../history.ts";
 import { saveJobTransition, setJobTimer } from "../jobs/change.ts";
 import { claimHours } from "../jobs/claims.ts";
@@ -10,12 +9,13 @@ import { bookOnAccount } from "../jobs/decisions.ts";
 import { OnAccountError } from "../jobs/errors.ts";
 import { newJob } from "../jobs/model.ts";
 import { checkProviderMayWork } from "../providers/check.ts";
-import { loadQuoteForChange } from "../quotes/act.ts";
 import { closeCompetingQuotes, saveQuote } from "../quotes/change.ts";
+import { loadQuoteForChange } from "../quotes/change-by-user.ts";
 import { accept } from "../quotes/decisions.ts";
 import { publishAccepted } from "../quotes/events.ts";
 import { canSee, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { findVisible, jobs, QUOTE } from "../repository.ts";
+import { inSerialTransaction } from "../serial-transaction.ts";
 
 /**
  * Accepts an offer, and creates its job. The provider's hours are reserved before the customer pays, so that nobody

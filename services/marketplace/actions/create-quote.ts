@@ -1,28 +1,28 @@
 import { NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf, type Role } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { inSerialTransaction } from "../contest.ts";
 import { recordRequest } from "../history.ts";
 import { OnAccountError } from "../jobs/errors.ts";
 import { loadCurrency } from "../listings/currency.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
-import { buildPlaceholderListing } from "../listings/stand-in.ts";
+import { buildPlaceholderListing } from "../listings/placeholder.ts";
 import { CONTACT_PLACEHOLDER, maskContacts } from "../mask.ts";
-import { loadSettings } from "../places.ts";
 import { enrolProvider } from "../providers/enrol.ts";
 import { OwnProviderError, ProviderNotAdmittedError } from "../providers/errors.ts";
 import { setQuoteTimer } from "../quotes/change.ts";
 import { OwnListingError } from "../quotes/errors.ts";
 import { publishRequested } from "../quotes/events.ts";
-import { newQuote, viewQuote } from "../quotes/model.ts";
 import {
   checkStillResident,
   loadTicketBuildingId,
   resolveLocation,
   type WorkLocation,
-} from "../quotes/place.ts";
+} from "../quotes/location.ts";
+import { newQuote, viewQuote } from "../quotes/model.ts";
 import { findFreeSeat } from "../quotes/seats.ts";
 import { findVisible, LISTING, type MarketTx, PROVIDER, quotes } from "../repository.ts";
+import { inSerialTransaction } from "../serial-transaction.ts";
+import { loadSettings } from "../settings.ts";
 
 export const createQuote = implement("marketplace.createQuote", async (context) => {
   const { params, actor, store, call } = context;

@@ -1,6 +1,6 @@
 /** Actions with which the customer or the provider declines or withdraws a quote. */
 import { implement } from "#shared/domain/implement";
-import { changeQuote } from "../quotes/act.ts";
+import { changeQuote } from "../quotes/change-by-user.ts";
 import { decline, withdraw } from "../quotes/decisions.ts";
 import { publishQuoteTransition } from "../quotes/events.ts";
 

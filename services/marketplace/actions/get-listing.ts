@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { canSee, viewListing } from "../listings/model.ts";
 import { loadCoverUrls } from "../listings/photos.ts";
-import { findPlaceholderListing } from "../listings/stand-in.ts";
+import { findPlaceholderListing } from "../listings/placeholder.ts";
 import { listings } from "../repository.ts";
 
 export const getListing = implement(

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { checkProviderMayWork } from "../providers/check.ts";
-import { changeQuote } from "../quotes/act.ts";
+import { changeQuote } from "../quotes/change-by-user.ts";
 import { makeCounterOffer, makeOffer as offer } from "../quotes/decisions.ts";
 import { publishCountered, publishOffered } from "../quotes/events.ts";
 

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { loadStatistics } from "../ops/figures.ts";
+import { loadStatistics } from "../ops/statistics.ts";
 
 export const marketplaceState = implement(
   "marketplace.marketplaceState",

@@ -1,10 +1,10 @@
 import { implement } from "#shared/domain/implement";
-import { inSerialTransaction } from "../contest.ts";
 import { saveJobTransition, saveMove } from "../jobs/change.ts";
 import { loadContact } from "../jobs/contact.ts";
 import { move, previewCancel, transition } from "../jobs/decisions.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
 import { findVisible, JOB, loadForChange } from "../repository.ts";
+import { inSerialTransaction } from "../serial-transaction.ts";
 
 export const transitionJob = implement("marketplace.transitionJob", async (context) => {
   const { params, actor, ifMatch, store } = context;

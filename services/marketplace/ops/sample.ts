@@ -1,7 +1,7 @@
 /** Updates the marketplace's gauges once a minute, from counts in the database. */
 import type { Backbone } from "#backbone";
 import { jobStates, quoteStates } from "../states.ts";
-import { loadStatistics } from "./figures.ts";
+import { loadStatistics } from "./statistics.ts";
 
 /** How often the gauges are updated. They need database counts, so they are sampled less often than most metrics. */
 const SAMPLE_INTERVAL_MS = 60_000;

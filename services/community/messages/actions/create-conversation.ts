@@ -7,7 +7,7 @@ import { implement } from "#shared/domain/implement";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
 import { toAccessFacts } from "../../people/people.ts";
 import { conversations, findBlockedIds, loadDirectory } from "../../repository.ts";
-import { resolveBuildingId } from "../../texts/place.ts";
+import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { newConversation, viewConversation } from "../conversations.ts";
 
 export const createConversation = implement(

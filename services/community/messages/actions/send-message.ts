@@ -16,7 +16,7 @@ import { viewMessage } from "../../views.ts";
 import {
   enforceWritingLimits,
   runSeriallyPerAuthor,
-} from "../../writing-limits/speak.ts";
+} from "../../writing-limits/enforce-limits.ts";
 import { markDeparted, selectRecipients, withMessage } from "../conversations.ts";
 
 export const sendMessage = implement(

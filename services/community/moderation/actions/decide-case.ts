@@ -3,8 +3,8 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type ContentDoc, withStatus } from "../../model.ts";
 import { cases, loadContent, saveContent } from "../../repository.ts";
+import { closeFlags, saveDecidedCase, saveStatusChange } from "../case-changes.ts";
 import { DECISION_OUTCOMES, type Decision, decide, viewCase } from "../moderation.ts";
-import { closeFlags, saveDecidedCase, saveStatusChange } from "../steps.ts";
 
 /**
  * Records a moderator's decision on a case, and applies the decision to the content and its reports. If two moderators

@@ -13,6 +13,7 @@ import { publishFlag } from "../../events.ts";
 import type { ContentType } from "../../model.ts";
 import { flags, loadContent, saveContent } from "../../repository.ts";
 import { findContent } from "../../texts/access.ts";
+import { requestReview } from "../case-changes.ts";
 import {
   buildFlagKey,
   computeFlagWeight,
@@ -20,7 +21,6 @@ import {
   type Reporter,
   viewFlag,
 } from "../moderation.ts";
-import { requestReview } from "../steps.ts";
 
 type Context = Pick<
   ActionContext<"community.flagPost">,

@@ -4,7 +4,7 @@ import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { attachFiles, shareFiles } from "../../files/files.ts";
 import type { PostDoc } from "../../model.ts";
 import { type Draft, draftPost, writePost } from "../../posts/write-post.ts";
-import { resolveBuildingId } from "../../texts/place.ts";
+import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { computeUndoDeadline } from "../notices.ts";
 
 /**

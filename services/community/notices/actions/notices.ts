@@ -8,7 +8,7 @@ import { implement } from "#shared/domain/implement";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { MembersOnlyError } from "../../errors.ts";
 import { markRemoved, type PostDoc } from "../../model.ts";
-import { closeCase, saveStatusChange } from "../../moderation/steps.ts";
+import { closeCase, saveStatusChange } from "../../moderation/case-changes.ts";
 import {
   loadContent,
   loadDirectory,

@@ -6,7 +6,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
 import { people } from "../../repository.ts";
-import { resolveBuildingId } from "../../texts/place.ts";
+import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { listUnitIds, type PersonDoc, viewMember } from "../people.ts";
 
 export const listMembers = implement(

@@ -12,7 +12,7 @@ import { viewComment } from "../../views.ts";
 import {
   enforceWritingLimits,
   runSeriallyPerAuthor,
-} from "../../writing-limits/speak.ts";
+} from "../../writing-limits/enforce-limits.ts";
 
 export const createComment = implement(
   "community.createComment",

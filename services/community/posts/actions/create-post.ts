@@ -1,9 +1,9 @@
 import { implement } from "#shared/domain/implement";
 import { attachFiles } from "../../files/files.ts";
 import { loadDirectory } from "../../repository.ts";
-import { resolveBuildingId } from "../../texts/place.ts";
+import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { viewPost } from "../../views.ts";
-import { runSeriallyPerAuthor } from "../../writing-limits/speak.ts";
+import { runSeriallyPerAuthor } from "../../writing-limits/enforce-limits.ts";
 import { draftPost, writePost } from "../write-post.ts";
 
 export const createPost = implement("community.createPost", async (context) => {

@@ -2,13 +2,13 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { publishComment, publishMentions } from "../../events.ts";
 import { editContent } from "../../model.ts";
-import { reviewAfterEdit } from "../../moderation/steps.ts";
+import { reviewAfterEdit } from "../../moderation/case-changes.ts";
 import { loadContent, loadDirectory, loadViewer } from "../../repository.ts";
 import { findComment } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewComment } from "../../views.ts";
-import { checkNotSilenced } from "../../writing-limits/speak.ts";
+import { checkNotSilenced } from "../../writing-limits/enforce-limits.ts";
 
 export const updateComment = implement(
   "community.updateComment",

@@ -5,14 +5,14 @@ import { implement } from "#shared/domain/implement";
 import { overwrite } from "#shared/mongo/save";
 import { publishMentions, publishPost } from "../../events.ts";
 import { editContent, type PostDoc, type TextParams } from "../../model.ts";
-import { reviewAfterEdit } from "../../moderation/steps.ts";
+import { reviewAfterEdit } from "../../moderation/case-changes.ts";
 import { checkMayWriteKind } from "../../notices/notices.ts";
 import { loadContent, loadDirectory, loadViewer, posts } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewPost } from "../../views.ts";
-import { checkNotSilenced } from "../../writing-limits/speak.ts";
+import { checkNotSilenced } from "../../writing-limits/enforce-limits.ts";
 
 /**
  * Applies the author's changes to a post and saves it. For a published post, also keeps the old text and publishes

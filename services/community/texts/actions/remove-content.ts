@@ -3,7 +3,11 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { type ContentType, markRemoved, type PostDoc } from "../../model.ts";
-import { closeCase, findOpenCase, saveStatusChange } from "../../moderation/steps.ts";
+import {
+  closeCase,
+  findOpenCase,
+  saveStatusChange,
+} from "../../moderation/case-changes.ts";
 import { setPostTimer } from "../../notices/post-timers.ts";
 import { loadContent } from "../../repository.ts";
 import { findContent } from "../access.ts";

@@ -10,8 +10,8 @@ import { StaffNotSilencedError, TimeOrderError } from "../../errors.ts";
 import { publishSilence } from "../../events.ts";
 import { isMember, listRoles } from "../../people/people.ts";
 import { loadDirectory, silences } from "../../repository.ts";
+import { buildSilenceId, type SilenceDoc } from "../limit-rules.ts";
 import { viewSilence } from "../silence.ts";
-import { buildSilenceId, type SilenceDoc } from "../voice.ts";
 
 const checkManager = (actor: Actor, buildingId: string): void => {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");

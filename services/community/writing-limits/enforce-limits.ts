@@ -7,7 +7,12 @@ import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { Serial } from "#shared/flow/serial";
 import { silences, writingLogs } from "../repository.ts";
-import { buildSilenceId, checkSilence, recordText, type SubmittedText } from "./voice.ts";
+import {
+  buildSilenceId,
+  checkSilence,
+  recordText,
+  type SubmittedText,
+} from "./limit-rules.ts";
 
 export interface Writer {
   actor: Actor;

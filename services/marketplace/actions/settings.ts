@@ -14,7 +14,7 @@ import {
   marketSettings,
   viewSettings,
   withDefaultSettings,
-} from "../places.ts";
+} from "../settings.ts";
 
 export const getPlace = implement(
   "marketplace.getPlace",

@@ -5,9 +5,9 @@
 
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
-import { inSerialTransaction } from "../contest.ts";
 import { recordHistory } from "../history.ts";
 import { loadForChange, type MarketTx, QUOTE } from "../repository.ts";
+import { inSerialTransaction } from "../serial-transaction.ts";
 import { saveQuote } from "./change.ts";
 import { OtherSideError } from "./errors.ts";
 import { canSee, getActorSide, type QuoteDoc, type Side, viewQuote } from "./model.ts";
