@@ -1,6 +1,6 @@
-/** Connected accounts, and the links to their onboarding. */
+/** The sandbox's connected accounts (as in Stripe Connect), and the links to their onboarding form. */
 import { randomBytes, randomUUID } from "node:crypto";
-import type { Office } from "./events.ts";
+import type { SandboxContext } from "./events.ts";
 
 export interface Account {
   id: string;
@@ -11,7 +11,7 @@ export interface Account {
   missing: string[];
 }
 
-export interface Link {
+export interface OnboardingLink {
   token: string;
   account: string;
   returnUrl: string;
@@ -20,62 +20,67 @@ export interface Link {
   isUsed: boolean;
 }
 
-const LINK_MS = 5 * 60_000;
+const LINK_LIFETIME_MS = 5 * 60_000;
 
 export class Accounts {
   readonly all: Account[];
-  readonly #links = new Map<string, Link>();
-  readonly #office: Office;
+  readonly #links = new Map<string, OnboardingLink>();
+  readonly #context: SandboxContext;
 
-  constructor(office: Office, kept: Account[] = []) {
-    this.#office = office;
-    this.all = kept;
+  constructor(context: SandboxContext, savedAccounts: Account[] = []) {
+    this.#context = context;
+    this.all = savedAccounts;
   }
 
   find(id: string): Account | undefined {
-    return this.all.find((one) => one.id === id);
+    return this.all.find((account) => account.id === id);
   }
 
   open(kind: Account["kind"]): Account {
-    const idle = { isSubmitted: false, canReceive: false, canPayOut: false };
+    const initialState = { isSubmitted: false, canReceive: false, canPayOut: false };
     const account = {
       id: `acct_${randomUUID()}`,
       kind,
-      ...idle,
+      ...initialState,
       missing: ["external_account", "tos_acceptance.date"],
     };
     this.all.push(account);
     return account;
   }
 
-  /** Ends a review: the account is active, or lacks a document. */
-  review(account: Account, isGood: boolean): void {
-    const missing = isGood ? [] : ["individual.verification.document"];
+  /**
+   * Ends the review of an account. An approved account becomes active, and any other account is marked as lacking an
+   * identity document.
+   */
+  review(account: Account, isApproved: boolean): void {
+    const missing = isApproved ? [] : ["individual.verification.document"];
     Object.assign(account, {
       isSubmitted: true,
-      canReceive: isGood,
-      canPayOut: isGood,
+      canReceive: isApproved,
+      canPayOut: isApproved,
       missing,
     });
-    this.#office.tell("account.updated", { account: account.id });
+    this.#context.tell("account.updated", { account: account.id });
   }
 
   link(
     { id }: Account,
-    { returnUrl, refreshUrl }: Pick<Link, "returnUrl" | "refreshUrl">,
-  ): Link {
-    const expiresAt = new Date(this.#office.clock().getTime() + LINK_MS).toISOString();
+    { returnUrl, refreshUrl }: Pick<OnboardingLink, "returnUrl" | "refreshUrl">,
+  ): OnboardingLink {
+    const expiresAt = new Date(
+      this.#context.clock().getTime() + LINK_LIFETIME_MS,
+    ).toISOString();
     const token = randomBytes(24).toString("base64url");
     const link = { token, account: id, returnUrl, refreshUrl, expiresAt, isUsed: false };
     this.#links.set(token, link);
     return link;
   }
 
-  byToken(token: string): Link | undefined {
+  byToken(token: string): OnboardingLink | undefined {
     return this.#links.get(token);
   }
 
-  isValid({ isUsed, expiresAt }: Link): boolean {
-    return !isUsed && new Date(expiresAt) > this.#office.clock();
+  isValid({ isUsed, expiresAt }: OnboardingLink): boolean {
+    return !isUsed && new Date(expiresAt) > this.#context.clock();
   }
 }

@@ -1,46 +1,56 @@
-/** The sandbox's API for the customer's server. */
-import type { Book, Payment } from "./book.ts";
+/** The sandbox's JSON API, which the billing service calls. */
+import type { Payment, PaymentBook } from "./book.ts";
 import { RefusedError } from "./events.ts";
-import type { Answer } from "./keys.ts";
+import type { ApiResponse } from "./keys.ts";
 
-export interface Request {
+export interface ApiRequest {
   method: string;
   place: string;
   id: string;
   verb: string;
   query: URLSearchParams;
-  /** The connected account in whose name it is made. */
+  /** The connected account on whose behalf the request is made. Undefined for the installation's own account. */
   account: string | undefined;
   key: string;
-  // biome-ignore lint/suspicious/noExplicitAny: any JSON from the customer
+  // biome-ignore lint/suspicious/noExplicitAny: the client may send any JSON
   sent: any;
 }
 
-const MISSING: Answer = [404, { error: "This does not exist." }];
+const NOT_FOUND: ApiResponse = [404, { error: "This does not exist." }];
 
-/** @param url the sandbox's own */
-export function answerApi(book: Book, url: string, request: Request): Answer {
-  const { method, place, account, query, sent } = request;
+/**
+ * Routes an API request to its handler, and returns the response's status and body.
+ * @param url the sandbox's base URL, for links to its pages
+ */
+export function handleApiRequest(
+  book: PaymentBook,
+  url: string,
+  request: ApiRequest,
+): ApiResponse {
+  const { method, place: resource, account, query, sent: body } = request;
   try {
-    if (place === "payments") return payments(book, url, request);
-    if (place === "accounts") return accounts(book, url, request);
-    if (place === "movements") return [200, book.funds.page(account, query)];
-    return place === "transfers" && method === "POST"
-      ? [201, book.transfer(sent)]
-      : MISSING;
+    if (resource === "payments") return handlePayments(book, url, request);
+    if (resource === "accounts") return handleAccounts(book, url, request);
+    if (resource === "movements") return [200, book.funds.page(account, query)];
+    return resource === "transfers" && method === "POST"
+      ? [201, book.transfer(body)]
+      : NOT_FOUND;
   } catch (error) {
     if (error instanceof RefusedError) return [409, { error: error.message }];
     throw error;
   }
 }
 
-function payments(
-  book: Book,
+function handlePayments(
+  book: PaymentBook,
   url: string,
-  { method, id, verb, account, key, sent }: Request,
-): Answer {
-  /** Everybody with the link can pay while the payment is open. */
-  const view = ({ token, keepsRefunds: _, dispute, ...payment }: Payment) => ({
+  { method, id, verb: action, account, key, sent: body }: ApiRequest,
+): ApiResponse {
+  /**
+   * Converts a payment for a response. The secret token is shown only as part of `payUrl`, and only while the payment
+   * can be paid.
+   */
+  const viewPayment = ({ token, keepsRefunds: _, dispute, ...payment }: Payment) => ({
     ...payment,
     dispute: dispute && {
       ...dispute,
@@ -52,26 +62,26 @@ function payments(
   });
   if (id === "")
     return method === "POST"
-      ? [201, view(book.create({ ...sent, account }, key))]
-      : [200, { items: book.all.map(view) }];
+      ? [201, viewPayment(book.create({ ...body, account }, key))]
+      : [200, { items: book.all.map(viewPayment) }];
   const payment = book.find(id);
   if (!payment || payment.account !== account)
     return [404, { error: "This payment does not exist." }];
-  if (verb === "refunds") return [201, book.refund(payment, sent)];
-  if (verb === "cancel") book.cancel(payment);
-  if (verb === "dispute") book.decide(payment, sent.status);
-  return [200, view(payment)];
+  if (action === "refunds") return [201, book.refund(payment, body)];
+  if (action === "cancel") book.cancel(payment);
+  if (action === "dispute") book.decide(payment, body.status);
+  return [200, viewPayment(payment)];
 }
 
-function accounts(
-  { accounts: known }: Book,
+function handleAccounts(
+  { accounts }: PaymentBook,
   url: string,
-  { method, id, verb, sent }: Request,
-): Answer {
-  if (id === "") return method === "POST" ? [201, known.open(sent.kind)] : MISSING;
-  const account = known.find(id);
-  if (!account) return MISSING;
-  if (verb !== "links") return [200, account];
-  const { token, expiresAt } = known.link(account, sent);
+  { method, id, verb: action, sent: body }: ApiRequest,
+): ApiResponse {
+  if (id === "") return method === "POST" ? [201, accounts.open(body.kind)] : NOT_FOUND;
+  const account = accounts.find(id);
+  if (!account) return NOT_FOUND;
+  if (action !== "links") return [200, account];
+  const { token, expiresAt } = accounts.link(account, body);
   return [201, { url: `${url}/onboard/${token}`, expiresAt }];
 }

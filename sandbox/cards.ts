@@ -1,24 +1,30 @@
-/** Test cards and bank accounts, with the numbers of Stripe's. */
-export interface Outcome {
-  /** Description on the payment page. */
+/** How a test card or test bank account behaves. The card numbers and IBANs are taken from Stripe's test mode. */
+export interface TestCard {
+  /** The text that the payment page shows next to the number. */
   readonly says: string;
-  /** The bank's reason for declining. Absent: the payment succeeds, possibly later. */
+  /** The bank's reason for declining the payment. If it is absent, the payment succeeds. */
   readonly declined?: string;
-  /** Requires confirmation by the cardholder. */
+  /** The cardholder must confirm the payment on a 3-D Secure page. */
   readonly asks?: true;
-  /** The page responds first; the payment succeeds after `lateMs`. */
+  /**
+   * The payment page responds immediately, but the payment succeeds only after the sandbox's delay (the option
+   * `lateMs`).
+   */
   readonly late?: true;
   readonly webhook?: "twice" | "before the answer";
-  /** A direct debit, which only some payments offer. It is always late; `declined` comes late too. */
+  /**
+   * Marks a direct debit, which only some payments accept. A debit succeeds or is declined only after the sandbox's
+   * delay.
+   */
   readonly isDebit?: true;
   readonly disputed?: "inquiry" | "chargeback" | "bounce";
-  /** The page responds with 500, although the card is charged. */
+  /** The payment page responds with status 500, although the card is charged. */
   readonly breaks?: true;
-  /** Refunds are accepted, but fail later. */
+  /** Every refund of the payment gets the status `failed`. */
   readonly keepsRefunds?: true;
 }
 
-export const CARDS: Readonly<Record<string, Outcome>> = {
+export const CARDS: Readonly<Record<string, TestCard>> = {
   "4242424242424242": { says: "succeeds" },
   "4000000000000002": {
     says: "is declined",
@@ -55,6 +61,6 @@ export const CARDS: Readonly<Record<string, Outcome>> = {
   },
 };
 
-/** @param number as typed by people */
-export const outcomeOf = (number: string): Outcome | undefined =>
+/** Returns the test card or test bank account with this number. Spaces and hyphens in the number are ignored. */
+export const findTestCard = (number: string): TestCard | undefined =>
   CARDS[number.replace(/[\s-]/g, "")];

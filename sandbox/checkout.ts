@@ -1,70 +1,91 @@
-/** What a payer does on the payment page. */
+/** Handles a payer's requests to the sandbox's payment page. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Book, Payment } from "./book.ts";
-import { type Outcome, outcomeOf } from "./cards.ts";
-import { askPage, endPage, lostPage, payPage, type Shown } from "./page.ts";
+import type { Payment, PaymentBook } from "./book.ts";
+import { findTestCard, type TestCard } from "./cards.ts";
+import {
+  notFoundPage,
+  type PageResponse,
+  payPage,
+  resultPage,
+  threeDSecurePage,
+} from "./page.ts";
 import type { Webhooks } from "./webhooks.ts";
 
 export interface Checkout {
-  book: Book;
+  book: PaymentBook;
   webhooks: Webhooks;
   later(work: () => void): void;
 }
 
-/** @param form undefined: the page is only opened @param returnUrl where the payer is sent at the end */
-export async function checkOut(
+/**
+ * Shows the payment page, or handles its submitted form.
+ * @param form the submitted form, or undefined if the payer only opens the page
+ * @param returnUrl where to redirect the payer at the end
+ */
+export async function handleCheckout(
   checkout: Checkout,
   token: string,
   form: URLSearchParams | undefined,
   returnUrl: string | null,
-): Promise<Shown> {
+): Promise<PageResponse> {
   const payment = checkout.book.byToken(token);
-  if (!payment) return { status: 404, html: lostPage() };
-  const back = returnUrl === null ? undefined : URL.parse(returnUrl);
-  if (back !== undefined && back?.protocol !== "http:" && back?.protocol !== "https:")
+  if (!payment) return { status: 404, html: notFoundPage() };
+  const returnTarget = returnUrl === null ? undefined : URL.parse(returnUrl);
+  if (
+    returnTarget !== undefined &&
+    returnTarget?.protocol !== "http:" &&
+    returnTarget?.protocol !== "https:"
+  )
     return {
       status: 422,
       html: payPage(payment, "return_url must begin with http:// or https://."),
     };
-  const end = (status: number): Shown => {
-    if (!back) return { status, html: endPage(payment) };
-    // Stripe adds the same parameter.
+  const respondWithResult = (status: number): PageResponse => {
+    if (!returnTarget) return { status, html: resultPage(payment) };
+    // Stripe also reports the result in the query parameter `redirect_status`.
     const isPaid = payment.status === "succeeded" || payment.status === "processing";
-    back.searchParams.set("redirect_status", isPaid ? payment.status : "failed");
-    return { to: back.href };
+    returnTarget.searchParams.set("redirect_status", isPaid ? payment.status : "failed");
+    return { to: returnTarget.href };
   };
-  if (payment.status !== "requires_action") return end(410);
+  if (payment.status !== "requires_action") return respondWithResult(410);
   if (!form) return { status: 200, html: payPage(payment) };
-  return (await submit(checkout, payment, form)) ?? end(200);
+  return (await submitPaymentForm(checkout, payment, form)) ?? respondWithResult(200);
 }
 
-/** @returns undefined if the payer is done */
-async function submit(
+/**
+ * Handles the submitted payment form.
+ * @returns the next page to show, or undefined if the payer has paid or has left
+ */
+async function submitPaymentForm(
   checkout: Checkout,
   payment: Payment,
   form: URLSearchParams,
-): Promise<Shown | undefined> {
-  const wanted = form.get("do") ?? "pay";
-  if (wanted === "leave") return undefined;
-  const card = cardOf(wanted, form);
-  const refused = (why: string) => ({ status: 422, html: payPage(payment, why) });
-  if (!card) return refused("This is not a test card. Use one from the list.");
+): Promise<PageResponse | undefined> {
+  const button = form.get("do") ?? "pay";
+  if (button === "leave") return undefined;
+  const card = chooseTestCard(button, form);
+  const reject = (message: string) => ({ status: 422, html: payPage(payment, message) });
+  if (!card) return reject("This is not a test card. Use one from the list.");
   if (card.isDebit && !payment.canWait)
-    return refused("A direct debit takes too long for this payment. Use a card.");
+    return reject("A direct debit takes too long for this payment. Use a card.");
   if (card.declined !== undefined && !card.isDebit) {
     checkout.book.decline(payment, card.declined);
     return { status: 402, html: payPage(payment) };
   }
-  if (wanted === "3ds" || card.asks) return { status: 200, html: askPage(payment) };
+  if (button === "3ds" || card.asks)
+    return { status: 200, html: threeDSecurePage(payment) };
   await charge(checkout, payment, card);
-  return card.breaks ? { status: 500, html: lostPage() } : undefined;
+  return card.breaks ? { status: 500, html: notFoundPage() } : undefined;
 }
 
-/** Immediately or later, with webhooks as the card requires. */
+/**
+ * Charges the card immediately or after a delay. Depending on the test card, it also sends the webhook twice or opens a
+ * dispute later.
+ */
 async function charge(
-  { book, webhooks, later }: Checkout,
+  { book, webhooks, later: runDelayed }: Checkout,
   payment: Payment,
-  card: Outcome,
+  card: TestCard,
 ): Promise<void> {
   const finish = (): void => {
     if (card.declined !== undefined) {
@@ -73,19 +94,22 @@ async function charge(
     }
     const event = book.succeed(payment, card);
     if (card.webhook === "twice" && event) webhooks.tell(event);
-    if (card.disputed) later(() => book.dispute(payment, card.disputed));
+    if (card.disputed) runDelayed(() => book.dispute(payment, card.disputed));
   };
   if (card.late || card.isDebit) {
     book.process(payment);
-    return later(finish);
+    return runDelayed(finish);
   }
   finish();
   if (webhooks.url !== "" && card.webhook === "before the answer") await delay(300);
 }
 
-/** The result of submitting the page. undefined: the number is not a test card. */
-function cardOf(wanted: string, form: URLSearchParams): Outcome | undefined {
-  if (wanted === "allow") return { says: "" };
-  if (wanted === "decline") return { says: "", declined: "The cardholder has refused." };
-  return outcomeOf(form.get("number") ?? "");
+/**
+ * Returns the test card that matches the pressed button or the entered number, or undefined if the number is not a test
+ * card.
+ */
+function chooseTestCard(button: string, form: URLSearchParams): TestCard | undefined {
+  if (button === "allow") return { says: "" };
+  if (button === "decline") return { says: "", declined: "The cardholder has refused." };
+  return findTestCard(form.get("number") ?? "");
 }

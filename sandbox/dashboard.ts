@@ -1,95 +1,128 @@
-/** The page on which a developer does what a provider's dashboard, a payer's bank or time would do. */
+/** The sandbox's dashboard page. A developer uses it to trigger refunds, disputes, payouts and account restrictions. */
 import { sumText } from "#shared/money";
 import { escapeHtml } from "#shared/text/html";
-import type { Book, Payment } from "./book.ts";
+import type { Payment, PaymentBook } from "./book.ts";
 import { RefusedError } from "./events.ts";
-import { PAYOUT_TEXT } from "./funds.ts";
-import { page, type Shown } from "./page.ts";
+import { PAYOUT_STATEMENT_TEXT } from "./funds.ts";
+import { type PageResponse, page } from "./page.ts";
 
-const NEWEST = 50;
+const MAX_LISTED_PAYMENTS = 50;
 
-const buttons = (id: string, verbs: Record<string, string>, more = ""): string => {
-  const all = Object.entries(verbs).map(
-    ([verb, text]) => `<button name="do" value="${verb}">${text}</button>`,
+const renderButtons = (
+  id: string,
+  actions: Record<string, string>,
+  extraFields = "",
+): string => {
+  const buttonTags = Object.entries(actions).map(
+    ([action, text]) => `<button name="do" value="${action}">${text}</button>`,
   );
-  return `<form method="post"><input type="hidden" name="id" value="${escapeHtml(id)}">${more}${all.join("")}</form>`;
+  return `<form method="post"><input type="hidden" name="id" value="${escapeHtml(id)}">${extraFields}${buttonTags.join("")}</form>`;
 };
 
-function accountRow({ funds }: Book, id: string | undefined, name: string): string {
-  const sums = [...funds.balances(id)].map(([currency, amount]) =>
+function renderAccountRow(
+  { funds }: PaymentBook,
+  id: string | undefined,
+  name: string,
+): string {
+  const balances = [...funds.balances(id)].map(([currency, amount]) =>
     sumText("en", { amount, currency }),
   );
-  const review = id === undefined ? {} : { restrict: "Restrict", activate: "Activate" };
-  const verbs = { payOut: "Pay out", failPayout: "Fail the last payout", ...review };
-  return `<h3>${escapeHtml(name)}: ${sums.join(", ") || "empty"}</h3>${buttons(id ?? "", verbs)}`;
+  const reviewActions =
+    id === undefined ? {} : { restrict: "Restrict", activate: "Activate" };
+  const actions = {
+    payOut: "Pay out",
+    failPayout: "Fail the last payout",
+    ...reviewActions,
+  };
+  return `<h3>${escapeHtml(name)}: ${balances.join(", ") || "empty"}</h3>${renderButtons(id ?? "", actions)}`;
 }
 
-function paymentRow(payment: Payment): string {
+function renderPaymentRow(payment: Payment): string {
   const { id, reference, amount, refunds, dispute } = payment;
   const state = `${refunds.length} refunds${dispute ? `, ${dispute.kind} ${dispute.status}` : ""}`;
   const field = `<label>Minor units <input name="amount" value="${amount}"></label>`;
-  const verbs = dispute
+  const actions = dispute
     ? {
         won: "Win",
         lost: "Lose",
         ...(dispute.kind === "inquiry" && { chargeback: "Chargeback" }),
       }
     : { inquiry: "Inquiry", chargeback: "Chargeback", bounce: "Bounce" };
-  return `<h3>${sumText("en", payment)}, ${state}</h3><p class="note">${escapeHtml(reference)}</p>${buttons(id, { refund: "Refund", ...verbs }, field)}`;
+  return `<h3>${sumText("en", payment)}, ${state}</h3><p class="note">${escapeHtml(reference)}</p>${renderButtons(id, { refund: "Refund", ...actions }, field)}`;
 }
 
-function dashboardPage(book: Book, fault = ""): string {
+function renderDashboard(book: PaymentBook, errorMessage = ""): string {
   const accounts = book.accounts.all.map(({ id, kind, canReceive }) =>
-    accountRow(book, id, `A ${kind}, ${canReceive ? "active" : "not active"} (${id})`),
+    renderAccountRow(
+      book,
+      id,
+      `A ${kind}, ${canReceive ? "active" : "not active"} (${id})`,
+    ),
   );
-  const paid = book.all
+  const paidPayments = book.all
     .filter(({ status }) => status === "succeeded")
-    .slice(-NEWEST)
+    .slice(-MAX_LISTED_PAYMENTS)
     .reverse();
   return page(
     "Dashboard",
-    `${fault && `<p role="alert">${escapeHtml(fault)}</p>`}<h2>Accounts</h2>
-<p class="note">On a bank statement, a payout has the text ${PAYOUT_TEXT}.</p>
-${accountRow(book, undefined, "The installation")}${accounts.join("")}<h2>Payments</h2>${paid.map(paymentRow).join("")}`,
+    `${errorMessage && `<p role="alert">${escapeHtml(errorMessage)}</p>`}<h2>Accounts</h2>
+<p class="note">On a bank statement, a payout has the text ${PAYOUT_STATEMENT_TEXT}.</p>
+${renderAccountRow(book, undefined, "The installation")}${accounts.join("")}<h2>Payments</h2>${paidPayments.map(renderPaymentRow).join("")}`,
   );
 }
 
-const NOTHING = "There is nothing to do this with.";
+const INVALID_ACTION_MESSAGE = "There is nothing to do this with.";
 
-/** @throws RefusedError */
-function actOnPayment(book: Book, payment: Payment, form: URLSearchParams): void {
-  const verb = form.get("do");
-  if (verb === "refund") book.refund(payment, { amount: Number(form.get("amount")) });
-  else if (verb === "won" || verb === "lost") book.decide(payment, verb);
-  else if (verb === "inquiry" || verb === "chargeback" || verb === "bounce")
-    book.dispute(payment, verb);
-  else throw new RefusedError(NOTHING);
+/**
+ * Refunds the payment, or opens or decides its dispute, depending on the pressed button.
+ * @throws RefusedError if the action is not possible
+ */
+function runPaymentAction(
+  book: PaymentBook,
+  payment: Payment,
+  form: URLSearchParams,
+): void {
+  const action = form.get("do");
+  if (action === "refund") book.refund(payment, { amount: Number(form.get("amount")) });
+  else if (action === "won" || action === "lost") book.decide(payment, action);
+  else if (action === "inquiry" || action === "chargeback" || action === "bounce")
+    book.dispute(payment, action);
+  else throw new RefusedError(INVALID_ACTION_MESSAGE);
 }
 
-/** @throws RefusedError */
-function act(book: Book, form: URLSearchParams): void {
-  const [verb, id] = [form.get("do"), form.get("id") || undefined];
+/**
+ * Runs the action of the pressed button on the payment or account that the form names.
+ * @throws RefusedError if the action is not possible
+ */
+function runAction(book: PaymentBook, form: URLSearchParams): void {
+  const [action, id] = [form.get("do"), form.get("id") || undefined];
   const [payment, account] = [book.find(id ?? ""), book.accounts.find(id ?? "")];
   const payout = book.funds
     .of(id)
     .findLast(({ kind, amount }) => kind === "payout" && amount < 0);
-  if (payment) actOnPayment(book, payment, form);
-  else if (verb === "payOut") book.funds.payOut(id);
-  else if (verb === "failPayout" && payout) book.funds.fail(payout);
-  else if (account && (verb === "restrict" || verb === "activate"))
-    book.accounts.review(account, verb === "activate");
-  else throw new RefusedError(NOTHING);
+  if (payment) runPaymentAction(book, payment, form);
+  else if (action === "payOut") book.funds.payOut(id);
+  else if (action === "failPayout" && payout) book.funds.fail(payout);
+  else if (account && (action === "restrict" || action === "activate"))
+    book.accounts.review(account, action === "activate");
+  else throw new RefusedError(INVALID_ACTION_MESSAGE);
 }
 
-/** @param form undefined: the page is only opened */
-export function dashboard(book: Book, form: URLSearchParams | undefined): Shown {
-  if (!form) return { status: 200, html: dashboardPage(book) };
+/**
+ * Shows the dashboard, or runs the action of its submitted form.
+ * @param form the submitted form, or undefined if the page is only opened
+ */
+export function handleDashboard(
+  book: PaymentBook,
+  form: URLSearchParams | undefined,
+): PageResponse {
+  if (!form) return { status: 200, html: renderDashboard(book) };
   try {
-    act(book, form);
+    runAction(book, form);
     return { to: "/dashboard" };
   } catch (error) {
     if (error instanceof RefusedError)
-      return { status: 409, html: dashboardPage(book, error.message) };
+      return { status: 409, html: renderDashboard(book, error.message) };
     throw error;
   }
 }

@@ -1,17 +1,17 @@
-/** What the parts of the sandbox's data share. */
+/** An event that the sandbox sends as a webhook. */
 
 export interface SandboxEvent {
   id: string;
   type: string;
   createdAt: string;
-  /** Contains only ids, so the receiver must ask for the state. */
+  /** The ids of the affected payment or account. The receiver must fetch their current state from the API. */
   data: { payment?: string; reference?: string; account?: string | undefined };
 }
 
-export interface Office {
+export interface SandboxContext {
   clock: () => Date;
   tell(type: string, data: SandboxEvent["data"]): SandboxEvent;
 }
 
-/** The state does not permit it. */
+/** Thrown if the state of a payment or account doesn't allow the request. The response then has status 409. */
 export class RefusedError extends Error {}

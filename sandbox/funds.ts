@@ -1,99 +1,117 @@
-/** The money that the sandbox holds: every movement of every account, and the payouts. */
+/**
+ * The balances of the sandbox's accounts. Each change of a balance is recorded as a movement, like Stripe's balance
+ * transactions.
+ */
 import { randomUUID } from "node:crypto";
-import type { Office } from "./events.ts";
+import type { SandboxContext } from "./events.ts";
 
 export interface Movement {
   id: string;
-  /** A connected account. Absent: the customer's own. */
+  /** The connected account whose balance changes. Absent for the installation's own account. */
   account?: string | undefined;
   kind: "charge" | "refund" | "dispute" | "transfer" | "payout" | "fee" | "other";
-  /** The balance grows by `amount` less `fee`. */
+  /** The gross amount in minor units. The balance changes by `amount` minus `fee`. */
   amount: number;
   fee: number;
   currency: string;
   at: string;
   paymentRef: string | null;
   transferId: string | null;
-  /** `at`: when it reaches the bank. */
+  /**
+   * Set if the movement is a payout or its failure. `at` is when the money reaches the bank, and `marks` are the texts
+   * by which a bank statement may name the payout.
+   */
   payout: { id: string; at: string; marks: string[]; items: "listed" } | null;
-  /** The payout that has paid it out. */
+  /** The id of the payout that sent this movement's money to the bank. */
   paidOutBy?: string;
 }
 
 type MovementParams = Pick<Movement, "kind" | "amount" | "currency"> & Partial<Movement>;
 
-/** What a bank statement says about a payout. */
-export const PAYOUT_TEXT = "SANDBOX PAYOUT";
+/** The text with which a sandbox payout appears on a bank statement. */
+export const PAYOUT_STATEMENT_TEXT = "SANDBOX PAYOUT";
 
-const netOf = (movements: readonly Movement[]): number =>
+const sumNetAmounts = (movements: readonly Movement[]): number =>
   movements.reduce((sum, { amount, fee }) => sum + amount - fee, 0);
 
 export class Funds {
-  /** Oldest first. */
+  /** The movements of all accounts, oldest first. */
   readonly all: Movement[];
   /** The number of movements on a page of the API. */
   pageSize = 100;
-  readonly #office: Office;
+  readonly #context: SandboxContext;
 
-  constructor(office: Office, kept: Movement[] = []) {
-    this.#office = office;
-    this.all = kept;
+  constructor(context: SandboxContext, savedMovements: Movement[] = []) {
+    this.#context = context;
+    this.all = savedMovements;
   }
 
-  move(asked: MovementParams): Movement {
-    const at = this.#office.clock().toISOString();
-    const blank = { fee: 0, paymentRef: null, transferId: null, payout: null };
-    const movement = { id: `txn_${randomUUID()}`, at, ...blank, ...asked };
+  move(params: MovementParams): Movement {
+    const at = this.#context.clock().toISOString();
+    const defaults = { fee: 0, paymentRef: null, transferId: null, payout: null };
+    const movement = { id: `txn_${randomUUID()}`, at, ...defaults, ...params };
     this.all.push(movement);
     return movement;
   }
 
   of(account: string | undefined): Movement[] {
-    return this.all.filter((one) => one.account === account);
+    return this.all.filter((movement) => movement.account === account);
   }
 
-  /** By currency. */
+  /** Returns the account's balance in each currency, in minor units. */
   balances(account?: string): Map<string, number> {
     const groups = Map.groupBy(this.of(account), ({ currency }) => currency);
     return new Map(
-      [...groups].map(([currency, movements]) => [currency, netOf(movements)]),
+      [...groups].map(([currency, movements]) => [currency, sumNetAmounts(movements)]),
     );
   }
 
-  /** Pays out every balance above 0. */
+  /** Pays out the account's balance to the bank, with one payout for each currency whose balance is positive. */
   payOut(account?: string): Movement[] {
     return [...this.balances(account)].flatMap(([currency, amount]) => {
       if (amount <= 0) return [];
       const id = `po_${randomUUID()}`;
       const payout = {
         id,
-        at: this.#office.clock().toISOString(),
-        marks: [PAYOUT_TEXT],
+        at: this.#context.clock().toISOString(),
+        marks: [PAYOUT_STATEMENT_TEXT],
         items: "listed" as const,
       };
-      const made = this.move({
+      const payoutMovement = this.move({
         account,
         kind: "payout",
         amount: -amount,
         currency,
         payout,
       });
-      for (const one of this.of(account))
-        if (one.currency === currency) one.paidOutBy ??= id;
-      this.#office.tell("payout.paid", { account });
-      return [made];
+      for (const movement of this.of(account))
+        if (movement.currency === currency) movement.paidOutBy ??= id;
+      this.#context.tell("payout.paid", { account });
+      return [payoutMovement];
     });
   }
 
-  /** The bank sends a payout back. */
+  /**
+   * Simulates that the bank returns a payout, which restores the account's balance. Does nothing if the payout has
+   * already failed.
+   */
   fail({ account, amount, currency, payout }: Movement): void {
-    if (!payout || this.all.some((one) => one.payout?.id === payout.id && one.amount > 0))
+    if (
+      !payout ||
+      this.all.some(
+        (movement) => movement.payout?.id === payout.id && movement.amount > 0,
+      )
+    )
       return;
     this.move({ account, kind: "payout", amount: -amount, currency, payout });
-    this.#office.tell("payout.failed", { account });
+    this.#context.tell("payout.failed", { account });
   }
 
-  /** Newest first. @param query `since` or `payout`, and `after` */
+  /**
+   * Returns one page of the account's movements, newest first.
+   * @param query selects the movements by time (`since`) or by payout id (`payout`); `after` is the id of the previous
+   * page's last movement
+   */
   page(
     account: string | undefined,
     query: URLSearchParams,
@@ -101,16 +119,16 @@ export class Funds {
     const [since, payout, after] = ["since", "payout", "after"].map((name) =>
       query.get(name),
     );
-    const all = this.of(account)
+    const matches = this.of(account)
       .filter(({ at, paidOutBy }) =>
         payout ? paidOutBy === payout : at >= (since ?? ""),
       )
       .reverse();
-    const start = all.findIndex(({ id }) => id === after) + 1;
-    const items = all.slice(start, start + this.pageSize);
+    const start = matches.findIndex(({ id }) => id === after) + 1;
+    const items = matches.slice(start, start + this.pageSize);
     return {
       items,
-      next: start + items.length < all.length ? items.at(-1)?.id : undefined,
+      next: start + items.length < matches.length ? items.at(-1)?.id : undefined,
     };
   }
 }

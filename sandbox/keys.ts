@@ -1,23 +1,29 @@
-/** Idempotency keys. Like Stripe, the sandbox repeats the first answer for a day, even a failure. */
-const KEPT_MS = 24 * 3_600_000;
+/**
+ * How long the sandbox remembers an idempotency key. Like Stripe, it repeats the key's first response for a day, even
+ * if that response was a failure.
+ */
+const KEY_LIFETIME_MS = 24 * 3_600_000;
 
-export type Answer = [status: number, value: object];
+export type ApiResponse = [status: number, value: object];
 
-export class Keys {
-  readonly #answers = new Map<string, { answer: Answer; until: number }>();
+export class IdempotencyKeys {
+  readonly #responses = new Map<string, { answer: ApiResponse; until: number }>();
   readonly #clock: () => Date;
 
   constructor(clock: () => Date) {
     this.#clock = clock;
   }
 
-  find(key: string): Answer | undefined {
-    const known = this.#answers.get(key);
-    return known && known.until > this.#clock().getTime() ? known.answer : undefined;
+  find(key: string): ApiResponse | undefined {
+    const entry = this.#responses.get(key);
+    return entry && entry.until > this.#clock().getTime() ? entry.answer : undefined;
   }
 
-  keep(key: string, answer: Answer): void {
+  keep(key: string, response: ApiResponse): void {
     if (key !== "")
-      this.#answers.set(key, { answer, until: this.#clock().getTime() + KEPT_MS });
+      this.#responses.set(key, {
+        answer: response,
+        until: this.#clock().getTime() + KEY_LIFETIME_MS,
+      });
   }
 }

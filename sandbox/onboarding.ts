@@ -1,17 +1,20 @@
-/** The form that the holder of a connected account fills in. */
+/** The sandbox's onboarding form, which the holder of a connected account fills in. */
 import type { Accounts } from "./accounts.ts";
-import { page, type Shown } from "./page.ts";
+import { type PageResponse, page } from "./page.ts";
 
 const FORM = `<p>A real provider asks here who you are, and for your bank account.</p><form method="post">
 <button name="do" value="submit">Submit</button><button name="do" value="incomplete">Submit without an ID</button>
 <button name="do" value="leave">Later</button></form>`;
 
-/** @param form undefined: the page is only opened */
+/**
+ * Shows the onboarding form, or handles the submitted form. A used or expired link redirects to its `refreshUrl`.
+ * @param form the submitted form, or undefined if the page is only opened
+ */
 export function onboard(
   accounts: Accounts,
   token: string,
   form: URLSearchParams | undefined,
-): Shown {
+): PageResponse {
   const link = accounts.byToken(token);
   const account = link && accounts.find(link.account);
   if (!link || !account)
@@ -19,7 +22,7 @@ export function onboard(
   if (!accounts.isValid(link)) return { to: link.refreshUrl };
   if (!form) return { status: 200, html: page("Set up your account", FORM) };
   link.isUsed = true;
-  const wanted = form.get("do") ?? "submit";
-  if (wanted !== "leave") accounts.review(account, wanted === "submit");
+  const button = form.get("do") ?? "submit";
+  if (button !== "leave") accounts.review(account, button === "submit");
   return { to: link.returnUrl };
 }

@@ -1,6 +1,6 @@
 /**
- * A payment provider for development and tests: an HTTP server with an API, pages and signed webhooks, which
- * behaves like a real provider. It moves no money and is refused in production.
+ * The sandbox: a simulated payment provider for development and tests. It is an HTTP server with an API, payment pages
+ * and signed webhooks. It moves no real money, and refuses to start in production.
  */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -8,52 +8,62 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { isSame } from "#shared/access/signed";
-import { answerApi, type Request } from "./api.ts";
-import { Book } from "./book.ts";
-import { checkOut } from "./checkout.ts";
-import { dashboard } from "./dashboard.ts";
-import { type Answer, Keys } from "./keys.ts";
+import { type ApiRequest, handleApiRequest } from "./api.ts";
+import { PaymentBook } from "./book.ts";
+import { handleCheckout } from "./checkout.ts";
+import { handleDashboard } from "./dashboard.ts";
+import { type ApiResponse, IdempotencyKeys } from "./keys.ts";
 import { onboard } from "./onboarding.ts";
-import { homePage, type Shown } from "./page.ts";
+import { homePage, type PageResponse } from "./page.ts";
 import { Webhooks } from "./webhooks.ts";
 
 export interface SandboxOptions {
-  /** Default 0: any free port. */
+  /** The port to listen on. The default, 0, picks any free port. */
   port?: number;
   host?: string;
-  /** Authenticates the customer's server, and signs webhooks. */
+  /** The secret key that API requests must send as their bearer token. It also signs the webhooks. */
   secret: string;
-  /** Target of the webhooks; can be set later. */
+  /** The URL to which webhooks are sent. It can also be set after the start, as `webhooks.url`. */
   webhookUrl?: string;
-  /** Stores the payments between two starts. */
+  /** The JSON file in which the sandbox saves its state, so that payments survive a restart. */
   file?: string;
-  /** Delay of late payments and disputes, in milliseconds. */
+  /** How long delayed test payments and disputes wait, in milliseconds. Default: 20 seconds. */
   lateMs?: number;
-  /** Clock for its records, and for signing webhooks. */
+  /** The clock for the times in the sandbox's records and in webhook signatures. */
   clock?: () => Date;
 }
 
 export interface Sandbox {
   url: string;
-  book: Book;
+  book: PaymentBook;
   webhooks: Webhooks;
-  /** Disturbs all later API responses. Default: none. */
+  /** Lets tests inject faults into API responses, such as an error status or a delay. By default there are none. */
   trouble: {
     status?: number;
     delayMs?: number;
-    /** With either of these, only requests with an idempotency key fail: after their work, or repeatedly for that key. */
+    /**
+     * If true, a request is carried out first, and then fails with `status`. Only requests with an idempotency key fail
+     * in this mode.
+     */
     afterwards?: boolean;
+    /**
+     * If true, the failure is saved as the response for the request's idempotency key, so retries fail too. Only
+     * requests with a key fail in this mode.
+     */
     isKept?: boolean;
-    /** Requests wait for its end. */
+    /** A hook that every API request awaits before it is handled. */
     meanwhile?: () => Promise<unknown>;
   };
   close(): Promise<void>;
 }
 
-const LATE_MS = 20_000;
-const MAX_BODY = 100_000;
+const DEFAULT_DELAY_MS = 20_000;
+const MAX_BODY_LENGTH = 100_000;
 
-/** @throws Error in production */
+/**
+ * Starts the sandbox's HTTP server.
+ * @throws Error if `NODE_ENV` is `production`
+ */
 export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   if (process.env.NODE_ENV === "production")
     throw new Error("The sandbox payment provider is refused in production.");
@@ -63,82 +73,89 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
     secret,
     file,
     webhookUrl = "",
-    lateMs = LATE_MS,
+    lateMs = DEFAULT_DELAY_MS,
     clock = () => new Date(),
   } = options;
   const webhooks = new Webhooks(secret, clock);
   webhooks.url = webhookUrl;
-  const kept =
+  const savedState =
     file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-  const book = new Book(
+  const book = new PaymentBook(
     (event) => {
-      keep();
+      saveState();
       webhooks.tell(event);
     },
-    kept,
+    savedState,
     clock,
   );
-  const keys = new Keys(clock);
-  const keep = (): void => {
+  const keys = new IdempotencyKeys(clock);
+  const saveState = (): void => {
     if (file === undefined) return;
     writeFileSync(`${file}.new`, JSON.stringify(book), { mode: 0o600 });
     renameSync(`${file}.new`, file);
   };
   const timers = new Set<NodeJS.Timeout>();
-  const later = (work: () => void): void => {
+  const runDelayed = (work: () => void): void => {
     timers.add(setTimeout(work, lateMs).unref());
   };
   const sandbox: Sandbox = { url: "", book, webhooks, trouble: {}, close };
   const server = createServer((req, res) => {
-    answer(req, res).catch((error: unknown) => {
+    handleRequest(req, res).catch((error: unknown) => {
       if (!res.headersSent)
-        send(res, 500, { error: error instanceof Error ? error.message : "unknown" });
+        sendJson(res, 500, { error: error instanceof Error ? error.message : "unknown" });
     });
   });
 
-  async function answer(req: IncomingMessage, res: ServerResponse): Promise<void> {
-    const request = requestOf(req);
-    const body = await bodyOf(req);
-    const shown = await pageOf(
+  async function handleRequest(req: IncomingMessage, res: ServerResponse): Promise<void> {
+    const request = parseRequest(req);
+    const body = await readBody(req);
+    const pageResponse = await routePage(
       request,
       req.method === "POST" ? new URLSearchParams(body) : undefined,
     );
-    if (shown) return show(res, shown);
-    if (!isAllowed(req, secret))
-      return send(res, 401, { error: "The secret key is wrong." });
+    if (pageResponse) return sendPage(res, pageResponse);
+    if (!isAuthorized(req, secret))
+      return sendJson(res, 401, { error: "The secret key is wrong." });
     const { delayMs = 0, meanwhile, ...trouble } = sandbox.trouble;
     await meanwhile?.();
     if (delayMs > 0) await delay(delayMs, undefined, { ref: false });
-    const known = keys.find(request.key);
-    if (known) res.setHeader("idempotent-replayed", "true");
-    send(
+    const savedResponse = keys.find(request.key);
+    if (savedResponse) res.setHeader("idempotent-replayed", "true");
+    sendJson(
       res,
-      ...(known ??
-        api({ ...request, sent: body === "" ? {} : JSON.parse(body) }, trouble)),
+      ...(savedResponse ??
+        callApi({ ...request, sent: body === "" ? {} : JSON.parse(body) }, trouble)),
     );
   }
 
-  function api(request: Request, trouble: Sandbox["trouble"]): Answer {
+  function callApi(request: ApiRequest, trouble: Sandbox["trouble"]): ApiResponse {
     const { afterwards, isKept } = trouble;
-    const failure = failureOf(trouble, request);
-    const done = failure && !afterwards ? failure : answerApi(book, sandbox.url, request);
-    keep();
+    const failure = simulateFailure(trouble, request);
+    const response =
+      failure && !afterwards ? failure : handleApiRequest(book, sandbox.url, request);
+    saveState();
     if (failure && isKept) keys.keep(request.key, failure);
-    // The book itself remembers the keys of new payments, also between two starts.
-    else if (done[0] === 201 && (request.place !== "payments" || request.id !== ""))
-      keys.keep(request.key, done);
-    return failure ?? done;
+    // Saves the response for its idempotency key, unless the request created a payment. `book` stores those keys
+    // itself, so that they survive a restart.
+    else if (response[0] === 201 && (request.place !== "payments" || request.id !== ""))
+      keys.keep(request.key, response);
+    return failure ?? response;
   }
 
-  function pageOf(
-    { place, id, query }: Omit<Request, "sent">,
+  function routePage(
+    { place: resource, id, query }: Omit<ApiRequest, "sent">,
     form: URLSearchParams | undefined,
-  ): Promise<Shown> | Shown | undefined {
-    if (place === "pay")
-      return checkOut({ book, webhooks, later }, id, form, query.get("return_url"));
-    if (place === "onboard") return onboard(book.accounts, id, form);
-    if (place === "dashboard") return dashboard(book, form);
-    return place === "" ? { status: 200, html: homePage() } : undefined;
+  ): Promise<PageResponse> | PageResponse | undefined {
+    if (resource === "pay")
+      return handleCheckout(
+        { book, webhooks, later: runDelayed },
+        id,
+        form,
+        query.get("return_url"),
+      );
+    if (resource === "onboard") return onboard(book.accounts, id, form);
+    if (resource === "dashboard") return handleDashboard(book, form);
+    return resource === "" ? { status: 200, html: homePage() } : undefined;
   }
 
   async function close(): Promise<void> {
@@ -155,60 +172,65 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   return sandbox;
 }
 
-function failureOf(
+function simulateFailure(
   { status, afterwards, isKept }: Sandbox["trouble"],
-  { key }: Request,
-): Answer | undefined {
-  const isSpared = status === undefined || ((afterwards || isKept) && key === "");
-  return isSpared ? undefined : [status, { error: "Trouble." }];
+  { key }: ApiRequest,
+): ApiResponse | undefined {
+  const shouldSucceed = status === undefined || ((afterwards || isKept) && key === "");
+  return shouldSucceed ? undefined : [status, { error: "Trouble." }];
 }
 
-function requestOf({
+function parseRequest({
   url = "/",
   method = "GET",
   headers,
-}: IncomingMessage): Omit<Request, "sent"> {
+}: IncomingMessage): Omit<ApiRequest, "sent"> {
   const { pathname, searchParams: query } = new URL(url, "http://sandbox");
-  const [, place = "", id = "", verb = ""] = pathname.replace(/^\/v1/, "").split("/");
+  const [, resource = "", id = "", action = ""] = pathname
+    .replace(/^\/v1/, "")
+    .split("/");
   const key = String(headers["idempotency-key"] ?? "");
   return {
     method,
-    place,
+    place: resource,
     id,
-    verb,
+    verb: action,
     query,
     key,
     account: headers["sandbox-account"]?.toString(),
   };
 }
 
-const isAllowed = ({ headers }: IncomingMessage, secret: string): boolean =>
+const isAuthorized = ({ headers }: IncomingMessage, secret: string): boolean =>
   isSame(headers.authorization ?? "", `Bearer ${secret}`);
 
-async function bodyOf(req: IncomingMessage): Promise<string> {
+async function readBody(req: IncomingMessage): Promise<string> {
   let body = "";
   for await (const chunk of req.setEncoding("utf8")) {
     body += chunk;
-    if (body.length > MAX_BODY) throw new Error("The body is too large.");
+    if (body.length > MAX_BODY_LENGTH) throw new Error("The body is too large.");
   }
   return body;
 }
 
-function send(res: ServerResponse, status: number, value: object): void {
+function sendJson(res: ServerResponse, status: number, value: object): void {
   res
     .writeHead(status, { "content-type": "application/json" })
     .end(JSON.stringify(value));
 }
 
-function show(res: ServerResponse, shown: Shown): void {
+function sendPage(res: ServerResponse, pageResponse: PageResponse): void {
   const headers = {
     "content-type": "text/html; charset=utf-8",
     "referrer-policy": "no-referrer",
     "cache-control": "no-store",
   };
-  if ("to" in shown)
+  if ("to" in pageResponse)
     res
-      .writeHead(303, { ...headers, location: URL.parse(shown.to)?.href ?? shown.to })
+      .writeHead(303, {
+        ...headers,
+        location: URL.parse(pageResponse.to)?.href ?? pageResponse.to,
+      })
       .end();
-  else res.writeHead(shown.status, headers).end(shown.html);
+  else res.writeHead(pageResponse.status, headers).end(pageResponse.html);
 }

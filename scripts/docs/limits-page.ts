@@ -20,7 +20,10 @@ import {
 import { MAX_EXPORT_LINES } from "../../services/billing/bank-files/table/read-export.ts";
 import { MAX_CHARGES, MAX_SHEET_ROWS } from "../../services/billing/imports/schemas.ts";
 import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
-import { MAX_PRINTED, MAX_ROWS } from "../../services/billing/payouts/model.ts";
+import {
+  MAX_CSV_EARNINGS,
+  MAX_PDF_EARNINGS,
+} from "../../services/billing/payouts/model.ts";
 import { MAX_JOURNAL_LINES } from "../../services/billing/reports/journal.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
@@ -140,7 +143,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Export of a provider's earnings",
-      `${formatCount(MAX_ROWS)} jobs as CSV, ${formatCount(MAX_PRINTED)} as PDF`,
+      `${formatCount(MAX_CSV_EARNINGS)} jobs as CSV, ${formatCount(MAX_PDF_EARNINGS)} as PDF`,
       "The file has the newest jobs. `Omitted-Count` says how many are missing.",
     ],
     [

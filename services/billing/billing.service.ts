@@ -8,21 +8,21 @@ import { onBooking } from "./bookings-and-jobs/on-booking.ts";
 import { onJob } from "./bookings-and-jobs/on-job.ts";
 import { onQuoteAccepted } from "./bookings-and-jobs/on-quote-accepted.ts";
 import { refundDueJob } from "./bookings-and-jobs/refund-due.ts";
-import { askAgain } from "./bookings-and-jobs/request-payment.ts";
+import { retryRequestJob } from "./bookings-and-jobs/request-payment.ts";
 import { createDeps } from "./card-payments/deps.ts";
 import { PROVIDER_LANE } from "./card-payments/look.ts";
 import { ensurePaymentIndexes, PAYMENTS } from "./card-payments/repository.ts";
 import { ensureWebhookIndexes } from "./card-payments/webhooks.ts";
-import { creditRefund } from "./card-settlement/credit-refund.ts";
-import { followPayment } from "./card-settlement/follow.ts";
+import { creditRefundJob } from "./card-settlement/credit-refund.ts";
+import { pollPaymentJob } from "./card-settlement/follow.ts";
 import { onWebhookReceived } from "./card-settlement/handlers/on-webhook-received.ts";
-import { invoicePayment } from "./card-settlement/invoice-payment.ts";
-import { nameAccount } from "./card-settlement/name-account.ts";
-import { sendRefund } from "./card-settlement/send-refund.ts";
-import { findPayout } from "./connected-accounts/arrival.ts";
-import { bookPayout } from "./connected-accounts/book-payout.ts";
-import { followAccount } from "./connected-accounts/follow-account.ts";
-import { readBalance } from "./connected-accounts/read-balance.ts";
+import { invoicePaymentJob } from "./card-settlement/invoice-payment.ts";
+import { nameAccountJob } from "./card-settlement/name-account.ts";
+import { sendRefundJob } from "./card-settlement/send-refund.ts";
+import { findPayoutJob } from "./connected-accounts/arrival.ts";
+import { bookPayoutJob } from "./connected-accounts/book-payout.ts";
+import { pollAccountJob } from "./connected-accounts/follow-account.ts";
+import { readBalanceJob } from "./connected-accounts/read-balance.ts";
 import { ensureConnectIndexes } from "./connected-accounts/repository.ts";
 import { billing } from "./contract.ts";
 import { automaticChargeJob } from "./house-fees/automatic-runs.ts";
@@ -39,12 +39,12 @@ import { onBuilding } from "./invoices/handlers/on-building.ts";
 import { ensureInvoiceIndexes } from "./invoices/repository.ts";
 import { markOverdueJob } from "./issuing/overdue.ts";
 import { ensureBillIndexes } from "./job-bills/repository.ts";
-import { pairBills } from "./job-bills/settle.ts";
+import { matchBillsJob } from "./job-bills/settle.ts";
 import { completePostings } from "./ledger/complete-postings.ts";
 import { ensurePeriodIndexes } from "./ledger/periods.ts";
 import { ensureLedgerIndexes } from "./ledger/postings.ts";
 import { redateReversals } from "./ledger/redate-reversals.ts";
-import { checkPayments } from "./ops/check-payments.ts";
+import { checkPaymentsJob } from "./ops/check-payments.ts";
 import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
 import { joinAccount, onResident } from "./payer-links/link-new-resident.ts";
@@ -53,7 +53,7 @@ import { ensureReceiptIndexes } from "./payers/receipts.ts";
 import { ensurePayerIndexes } from "./payers/repository.ts";
 import { onPaymentDisputed } from "./payouts/handlers/on-payment-disputed.ts";
 import { ensurePayoutIndexes } from "./payouts/repository.ts";
-import { sendTransfer } from "./payouts/send-transfer.ts";
+import { sendTransferJob } from "./payouts/send-transfer.ts";
 import { onUserDeleted } from "./personal-data/on-user-deleted.ts";
 import { chargeReminder } from "./reminders/charge-fee.ts";
 import { legacyRemindersJob, remindersJob } from "./reminders/send.ts";
@@ -87,12 +87,18 @@ export default domain(billing, {
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
   jobs: [
-    ...[followPayment, sendRefund, invoicePayment, creditRefund, nameAccount],
-    ...[followAccount, readBalance, bookPayout, findPayout, sendTransfer],
+    ...[
+      pollPaymentJob,
+      sendRefundJob,
+      invoicePaymentJob,
+      creditRefundJob,
+      nameAccountJob,
+    ],
+    ...[pollAccountJob, readBalanceJob, bookPayoutJob, findPayoutJob, sendTransferJob],
     ...[markOverdueJob, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, automaticChargeJob, checkRuns],
-    ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
-    ...[addEarlierBuildings, checkPayments, refundDueJob],
+    ...[matchStatement, finishWithdrawal, matchBillsJob, joinAccount, retryRequestJob],
+    ...[addEarlierBuildings, checkPaymentsJob, refundDueJob],
   ],
   actions,
   handlers: {

@@ -1,7 +1,7 @@
 import { followNames } from "#shared/directory/follow";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
-import { dueJob } from "./bookings/timers.ts";
+import { bookingTimerJob } from "./bookings/timers.ts";
 import { booking } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
@@ -10,15 +10,15 @@ import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
-import { closeJob } from "./resources/close.ts";
+import { cancelAffectedJob } from "./resources/close.ts";
 import { zoneJob } from "./resources/time-zone.ts";
-import { lapseJob, offerJob } from "./waiting/offers.ts";
+import { expireEntryJob, offerJob } from "./waiting/offers.ts";
 
 export default domain(booking, {
   reads: BOOKINGS,
   indexes: ensureIndexes,
   deps: createDeps,
-  jobs: [dueJob, closeJob, offerJob, lapseJob, zoneJob],
+  jobs: [bookingTimerJob, cancelAffectedJob, offerJob, expireEntryJob, zoneJob],
   actions,
   handlers: {
     ...onPayment,

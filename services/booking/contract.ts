@@ -29,10 +29,10 @@ import {
   BookingStatusSchema,
   BookingTime,
   CancellationSchema,
-  ForWhom,
   KindSchema,
   NextBookingSchema,
-  RangeEnd,
+  RangeBoundary,
+  ResidentIdParam,
   ResourceSchema,
   ResourceStatusSchema,
   rules,
@@ -50,18 +50,18 @@ const version = Type.Integer({ description: "Version of the booking after the ch
 const isBulk = Type.Optional(
   Type.Boolean({ description: "The same action has changed other bookings too." }),
 );
-const head = {
+const bookingFields = {
   bookingId: Id,
   resourceId: Id,
   resourceName: Type.String(),
   buildingId: Id,
 };
-/** null: a former resident. */
+/** The id of the user whose booking it is, or null if they have deleted their user account. */
 const userId = nullable(Id);
 const actorId = Type.String({ description: "A user's id, or `system:booking`." });
 const span = { startsAt: Time, endsAt: Time };
 const { name, kind, unit, openingHours } = rules;
-const changes = Type.Partial(Type.Object(rules)).properties;
+const optionalRules = Type.Partial(Type.Object(rules)).properties;
 
 export const booking = defineContract({
   service: "booking",
@@ -105,7 +105,7 @@ export const booking = defineContract({
       version: Type.Integer({ description: "Version of the resource. 1: it is new." }),
     }),
     "booking.created": event({
-      ...head,
+      ...bookingFields,
       userId: Id,
       from: Time,
       to: Time,
@@ -133,7 +133,7 @@ export const booking = defineContract({
       lastFrom: Time,
       count: Type.Integer({ description: "Number of bookings made." }),
     }),
-    /** A time that became free is held for somebody on the waiting list. */
+    /** A time has become free, and is reserved until `offeredUntil` for a person on the waiting list. */
     "booking.offered": event({
       waitingId: Id,
       resourceId: Id,
@@ -144,10 +144,13 @@ export const booking = defineContract({
       to: Time,
       offeredUntil: Time,
     }),
-    /** Published for every change, in addition to more specific events. */
+    /**
+     * Published for every change of a booking's status, in addition to more specific events such as
+     * `booking.cancelled`.
+     */
     "booking.status_changed": event(
       {
-        ...head,
+        ...bookingFields,
         userId,
         ...span,
         from: BookingStatusSchema,
@@ -170,7 +173,7 @@ export const booking = defineContract({
     ),
     "booking.cancelled": event(
       {
-        ...head,
+        ...bookingFields,
         userId,
         ...span,
         reason: nullable(Type.String()),
@@ -185,11 +188,11 @@ export const booking = defineContract({
       { personal: { of: "userId", blank: { reason: null } } },
     ),
     /**
-     * A payment must be refunded for a reason other than a cancellation, whose own event contains its refund. billing
-     * sends the money.
+     * Asks billing to refund a payment in full, for example because the booking was rejected or the payment came too
+     * late. Cancellations don't use this event, because `booking.cancelled` contains their refund.
      */
     "booking.refund_due": event({
-      ...head,
+      ...bookingFields,
       userId,
       paymentId: Id,
       amount: Type.Integer({ description: "Minor units." }),
@@ -199,9 +202,9 @@ export const booking = defineContract({
         Type.Boolean({ description: "The payment arrived after the booking had ended." }),
       ),
     }),
-    "booking.checked_in": event({ ...head, userId, at: Time, version }),
+    "booking.checked_in": event({ ...bookingFields, userId, at: Time, version }),
     "booking.moved": event({
-      ...head,
+      ...bookingFields,
       userId,
       from: Time,
       to: Time,
@@ -236,7 +239,7 @@ export const booking = defineContract({
     createResource: action({
       summary: "Add a resource to a building",
       access: "manager",
-      params: { id: Id, ...changes, name, kind, unit, openingHours },
+      params: { id: Id, ...optionalRules, name, kind, unit, openingHours },
       result: ResourceSchema,
       rest: creation("/buildings/{id}/resources", "/resources/{id}"),
     }),
@@ -260,7 +263,7 @@ export const booking = defineContract({
       access: "manager",
       params: {
         id: Id,
-        ...changes,
+        ...optionalRules,
         status: Type.Optional(ResourceStatusSchema),
         affected: Type.Optional(AffectedSchema),
         reason: Type.Optional(Reason),
@@ -274,8 +277,8 @@ export const booking = defineContract({
       access: "user",
       params: {
         id: Id,
-        from: Type.Optional(RangeEnd),
-        to: Type.Optional(RangeEnd),
+        from: Type.Optional(RangeBoundary),
+        to: Type.Optional(RangeBoundary),
         movedBookingId: Type.Optional(
           described(
             Id,
@@ -290,7 +293,12 @@ export const booking = defineContract({
       summary:
         "Book a resource. Bookings with a price are held for 15 minutes until they are paid",
       access: "user",
-      params: { resourceId: Id, from: BookingTime, to: BookingTime, userId: ForWhom },
+      params: {
+        resourceId: Id,
+        from: BookingTime,
+        to: BookingTime,
+        userId: ResidentIdParam,
+      },
       result: BookingSchema,
       rest: creation("/bookings", "/bookings/{id}"),
     }),

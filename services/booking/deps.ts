@@ -1,10 +1,10 @@
-/** Dependencies of the service's parts. */
+/** The dependencies that the booking service's actions receive as `deps`. */
 
 import type { ServiceBroker } from "moleculer";
 import { homeUrl } from "#shared/settings/addresses";
 
 export interface BookingDeps {
-  /** Address of this server, for links in calendars. */
+  /** The public URL of this server, from which the links to calendar feeds are built. */
   home: string;
 }
 

@@ -8,8 +8,8 @@ import { bookingStates, type waitingStates } from "./states.ts";
 type BookingStatus = StateOf<typeof bookingStates>;
 type WaitingStatus = StateOf<typeof waitingStates>;
 
-/** How affected bookings are shown to the manager. */
-export interface Affected {
+/** A booking that a change of its resource would affect, as it is listed for the manager in `BookingsAffectedError`. */
+export interface AffectedBooking {
   id: string;
   userId: string | null;
   userName: string;
@@ -38,23 +38,23 @@ export const ExceptionTwiceError = invalid(
 );
 export const LengthRangeError = invalid(
   "LENGTH_RANGE",
-  (longest: number) =>
-    `minSlots must not exceed maxSlots, and maxSlots must not exceed ${longest}, because bookings are limited to 14 days.`,
-  (longest) => at("/maxSlots", `must be between minSlots and ${longest}`),
+  (limit: number) =>
+    `minSlots must not exceed maxSlots, and maxSlots must not exceed ${limit}, because bookings are limited to 14 days.`,
+  (limit) => at("/maxSlots", `must be between minSlots and ${limit}`),
 );
 
 type Field = "from" | "to";
-type Length = Pick<BookableDoc, "unit" | "slotMinutes" | "minSlots" | "maxSlots">;
-/** Describes a length in the resource's unit: "3 hours". */
-const lengthOf = ({ unit, slotMinutes }: Length, slots: number): string =>
+type LengthRules = Pick<BookableDoc, "unit" | "slotMinutes" | "minSlots" | "maxSlots">;
+/** Formats a number of slots for an error message, such as "180 minutes" or "3 days". */
+const formatLength = ({ unit, slotMinutes }: LengthRules, slots: number): string =>
   unit === "hour"
     ? `${slots * slotMinutes} minutes`
     : unit === "day"
       ? `${slots} days`
       : `${slots} half-days`;
 
-/** Describes possible starting times: "every 30 minutes from the opening". */
-const gridOf = ({ unit, slotMinutes }: Length): string =>
+/** Describes for an error message when a booking can start or end, such as "every 30 minutes from the opening". */
+const describeStartTimes = ({ unit, slotMinutes }: LengthRules): string =>
   unit === "hour"
     ? `every ${slotMinutes} minutes from the opening`
     : "with a whole half-day or day";
@@ -99,15 +99,17 @@ export const TooFarAheadError = invalid(
 );
 export const TooShortError = invalid(
   "TOO_SHORT",
-  (rules: Length) =>
-    `The minimum length of a booking is ${lengthOf(rules, rules.minSlots)}.`,
-  (rules) => at("/to", `must be at least ${lengthOf(rules, rules.minSlots)} after from`),
+  (rules: LengthRules) =>
+    `The minimum length of a booking is ${formatLength(rules, rules.minSlots)}.`,
+  (rules) =>
+    at("/to", `must be at least ${formatLength(rules, rules.minSlots)} after from`),
 );
 export const TooLongError = invalid(
   "TOO_LONG",
-  (rules: Length) =>
-    `The maximum length of a booking is ${lengthOf(rules, rules.maxSlots)}.`,
-  (rules) => at("/to", `must be at most ${lengthOf(rules, rules.maxSlots)} after from`),
+  (rules: LengthRules) =>
+    `The maximum length of a booking is ${formatLength(rules, rules.maxSlots)}.`,
+  (rules) =>
+    at("/to", `must be at most ${formatLength(rules, rules.maxSlots)} after from`),
 );
 export const OutsideHoursError = invalid(
   "OUTSIDE_OPENING_HOURS",
@@ -122,8 +124,8 @@ export const ClosedThatDayError = invalid(
 );
 export const NotASlotError = invalid(
   "NOT_A_SLOT",
-  (field: Field, rules: Length) =>
-    `A booking ${field === "from" ? "begins" : "ends"} ${gridOf(rules)}.`,
+  (field: Field, rules: LengthRules) =>
+    `A booking ${field === "from" ? "begins" : "ends"} ${describeStartTimes(rules)}.`,
   (field) => at(`/${field}`, "is not the beginning or end of a slot"),
 );
 export const RangeTooLongError = invalid(
@@ -201,11 +203,11 @@ export const NotAResidentError = invalid(
   "This person does not live in the building.",
   at("/userId", "is not a verified resident of the building"),
 );
-const skipping = " Use skipConflicts to book the others, or choose another time.";
+const SKIP_HINT = " Use skipConflicts to book the others, or choose another time.";
 export const SeriesConflictsError = conflict(
   "SERIES_CONFLICTS",
-  (dates: readonly Static<typeof SeriesConflictSchema>[], free: number) =>
-    `${dates.length} of ${dates.length + free} dates are unavailable; conflicts contains the reasons.${free > 0 ? skipping : ""}`,
+  (dates: readonly Static<typeof SeriesConflictSchema>[], freeCount: number) =>
+    `${dates.length} of ${dates.length + freeCount} dates are unavailable; conflicts contains the reasons.${freeCount > 0 ? SKIP_HINT : ""}`,
   (dates) => ({ conflicts: [...dates] }),
 );
 export const SeriesNotFreeError = conflict(
@@ -218,9 +220,9 @@ export const SeriesOverError = conflict(
 );
 export const BookingsAffectedError = conflict(
   "BOOKINGS_AFFECTED",
-  (_shown: readonly Affected[], total: number) =>
+  (_listed: readonly AffectedBooking[], total: number) =>
     `${total} bookings are affected. Repeat the request with affected: keep, or with affected: cancel and a reason for the residents.`,
-  (shown) => ({ conflicts: [...shown] }),
+  (listed) => ({ conflicts: [...listed] }),
 );
 export const SlotFreeError = conflict("SLOT_FREE", "This time is free. Book it.");
 export const AlreadyWaitingError = conflict(
@@ -238,11 +240,11 @@ export const WaitingOverError = conflict(
 );
 export const TooManyFeedsError = conflict(
   "TOO_MANY_FEEDS",
-  (most: number) =>
-    `An account can have at most ${most} calendar feeds. Delete one first.`,
+  (limit: number) =>
+    `An account can have at most ${limit} calendar feeds. Delete one first.`,
 );
 
-/** The limit of a single payment. */
+/** Thrown if a booking's price exceeds the limit for a single payment. */
 export const PriceTooHighError = invalid(
   "PRICE_TOO_HIGH",
   "This exceeds the maximum payment. Book a shorter time.",

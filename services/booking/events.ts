@@ -1,9 +1,9 @@
-/** Publishes events of booking. */
+/** Publishes the events of the booking service. */
 
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
 import { REASONS } from "#shared/reasons";
-import { type BookingDoc, RELEASED } from "./model.ts";
+import { type BookingDoc, RELEASED_STATUSES } from "./model.ts";
 import type { BookableDoc } from "./resources/resource.ts";
 import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
 
@@ -11,7 +11,7 @@ export function publishResource(tx: Tx<"booking">, resource: BookableDoc): void 
   const { buildingId, name, kind, description, status, unit, price, currency, version } =
     resource;
   const hourlyPrice = unit === "hour" ? price : null;
-  const about = {
+  const fields = {
     buildingId,
     name,
     kind,
@@ -25,19 +25,25 @@ export function publishResource(tx: Tx<"booking">, resource: BookableDoc): void 
   };
   tx.publish(
     "resource.updated",
-    { resourceId: resource._id, ...about },
+    { resourceId: resource._id, ...fields },
     { aggregateId: resource._id, aggregateVersion: version },
   );
 }
 
-const head = ({ _id, resourceId, resourceName, buildingId, version }: BookingDoc) => ({
+const toBookingFields = ({
+  _id,
+  resourceId,
+  resourceName,
+  buildingId,
+  version,
+}: BookingDoc) => ({
   bookingId: _id,
   resourceId,
   resourceName,
   buildingId,
   version,
 });
-const spanOf = ({ from, to }: BookingDoc) => ({
+const formatSpan = ({ from, to }: BookingDoc) => ({
   from: from.toISOString(),
   to: to.toISOString(),
 });
@@ -50,48 +56,48 @@ export function publishCreated(
   const { amount, currency, status } = booking;
   const holdExpiresAt = booking.holdExpiresAt?.toISOString() ?? null;
   const { bookedBy, seriesId } = booking;
-  const made = {
+  const optionalFields = {
     ...(bookedBy !== undefined && { bookedBy }),
     ...(seriesId !== undefined && { seriesId }),
   };
   tx.publish(
     "booking.created",
     {
-      ...head(booking),
+      ...toBookingFields(booking),
       userId,
-      ...spanOf(booking),
+      ...formatSpan(booking),
       amount,
       currency,
       status,
       holdExpiresAt,
-      ...made,
+      ...optionalFields,
     },
     aggregateOf(booking),
   );
 }
 
-/** A single event for all bookings of a series. */
+/** Publishes one `booking_series.created` event for all bookings of a new series. */
 export function publishSeries(
   tx: Tx<"booking">,
   seriesId: string,
-  made: readonly BookingDoc[],
+  seriesBookings: readonly BookingDoc[],
   userId: string,
 ): void {
-  const [first, last] = [made[0], made.at(-1)];
+  const [first, last] = [seriesBookings[0], seriesBookings.at(-1)];
   if (!first || !last) return;
   const { resourceId, resourceName, buildingId, status } = first;
-  const about = {
+  const fields = {
     seriesId,
     resourceId,
     resourceName,
     buildingId,
     userId,
     status,
-    ...spanOf(first),
+    ...formatSpan(first),
   };
   tx.publish(
     "booking_series.created",
-    { ...about, lastFrom: last.from.toISOString(), count: made.length },
+    { ...fields, lastFrom: last.from.toISOString(), count: seriesBookings.length },
     { aggregateId: seriesId, aggregateVersion: 1 },
   );
 }
@@ -102,7 +108,7 @@ export function publishOffer(
   offeredUntil: Date,
 ): void {
   const { _id, resourceId, resourceName, buildingId, userId, from, to, version } = entry;
-  const about = { waitingId: _id, resourceId, resourceName, buildingId, userId };
+  const fields = { waitingId: _id, resourceId, resourceName, buildingId, userId };
   const span = {
     from: from.toISOString(),
     to: to.toISOString(),
@@ -110,13 +116,16 @@ export function publishOffer(
   };
   tx.publish(
     "booking.offered",
-    { ...about, ...span },
+    { ...fields, ...span },
     { aggregateId: _id, aggregateVersion: version },
   );
 }
 
-/** Publishes the change of status and, if it applies, the cancellation or check-in. */
-export function publishStep(
+/**
+ * Publishes `booking.status_changed`. Depending on the new status, it also publishes `booking.cancelled`,
+ * `booking.refund_due` or `booking.checked_in`.
+ */
+export function publishStatusChange(
   tx: Tx<"booking">,
   before: BookingDoc,
   after: BookingDoc,
@@ -124,10 +133,10 @@ export function publishStep(
   isBulk = false,
 ): void {
   const { userId, reason, amount, currency } = after;
-  const about = { ...head(after), userId };
-  const step = { reason, actorId, ...(isBulk && { isBulk }) };
+  const fields = { ...toBookingFields(after), userId };
+  const changeFields = { reason, actorId, ...(isBulk && { isBulk }) };
   const isRefunded =
-    RELEASED.includes(after.status) &&
+    RELEASED_STATUSES.includes(after.status) &&
     after.status !== "cancelled" &&
     after.status !== "no_show";
   const refund = isRefunded &&
@@ -136,26 +145,28 @@ export function publishStep(
   const status = { from: before.status, to: after.status };
   tx.publish(
     "booking.status_changed",
-    { ...about, ...span, ...status, ...step, ...refund },
+    { ...fields, ...span, ...status, ...changeFields, ...refund },
     aggregateOf(after),
   );
   if (after.status === "cancelled") {
     const refundAmount = after.refundAmount ?? 0;
     tx.publish(
       "booking.cancelled",
-      { ...about, ...span, ...step, refundAmount, currency },
+      { ...fields, ...span, ...changeFields, refundAmount, currency },
       aggregateOf(after),
     );
   } else if (isRefunded) publishRefundDue(tx, after, reason ?? REASONS.endedBeforeStart);
   if (after.status === "checked_in")
     tx.publish(
       "booking.checked_in",
-      { ...about, at: tx.now.toISOString() },
+      { ...fields, at: tx.now.toISOString() },
       aggregateOf(after),
     );
 }
 
-/** Publishes a full refund if the booking was paid. */
+/**
+ * Publishes `booking.refund_due`, which makes billing refund the full price. Does nothing if the booking was not paid.
+ */
 export function publishRefundDue(
   tx: Tx<"booking">,
   booking: BookingDoc,
@@ -167,7 +178,7 @@ export function publishRefundDue(
   tx.publish(
     "booking.refund_due",
     {
-      ...head(booking),
+      ...toBookingFields(booking),
       userId,
       paymentId,
       amount,
@@ -192,8 +203,15 @@ export function publishMoved(
   };
   tx.publish(
     "booking.moved",
-    { ...head(after), userId: after.userId, ...spanOf(after), ...previous, actorId },
+    {
+      ...toBookingFields(after),
+      userId: after.userId,
+      ...formatSpan(after),
+      ...previous,
+      actorId,
+    },
     aggregateOf(after),
   );
-  if (after.status !== before.status) publishStep(tx, before, after, actorId, true);
+  if (after.status !== before.status)
+    publishStatusChange(tx, before, after, actorId, true);
 }

@@ -1,15 +1,15 @@
-/** Names of the people and places in bookings. */
+/** Loads the display names of the people, units and buildings that bookings refer to. */
 
 import type { Actor } from "#shared/actor";
 import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import type { BookingDoc } from "./model.ts";
 import { findBooking } from "./repository.ts";
 
-type Named = Pick<BookingDoc, "userId" | "unitId" | "buildingId" | "bookedBy">;
+type BookingRefs = Pick<BookingDoc, "userId" | "unitId" | "buildingId" | "bookedBy">;
 
-export const namesOfBookings = (
+export const loadBookingNames = (
   context: Asking,
-  bookings: readonly Named[],
+  bookings: readonly BookingRefs[],
 ): Promise<Names> =>
   namesOf(context, {
     people: bookings.flatMap(({ userId, bookedBy }) => [userId, bookedBy]),
@@ -17,12 +17,16 @@ export const namesOfBookings = (
     buildings: bookings.map(({ buildingId }) => buildingId),
   });
 
-/** Loads the names before a command's transaction, in which no other service may be called. @throws NotFoundError */
-export async function namesBefore(
+/**
+ * Loads the display names for one booking. Call it before the transaction starts, because it may call other services,
+ * which a transaction must not do.
+ * @throws NotFoundError if the booking doesn't exist, or the actor may not see it
+ */
+export async function loadNamesByBookingId(
   context: Asking & { readonly actor: Actor },
   id: string,
 ): Promise<Names> {
-  return namesOfBookings(context, [
+  return loadBookingNames(context, [
     await findBooking(context.store.db, id, context.actor),
   ]);
 }

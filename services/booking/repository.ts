@@ -7,9 +7,9 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { ClaimDoc } from "./bookings/claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
 import type { FeedDoc } from "./feeds/feed.ts";
-import { type BookingDoc, canSee, RELEASED } from "./model.ts";
+import { type BookingDoc, canSee, RELEASED_STATUSES } from "./model.ts";
 import type { BookableDoc } from "./resources/resource.ts";
-import { offerFreed, waiting } from "./waiting/freed.ts";
+import { offerFreedTime, waiting } from "./waiting/freed.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";
@@ -49,32 +49,40 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { userId: 1, _id: -1 } },
     ]),
     makeIndexes(claims(db), [
-      // Ensures that no period of a place is claimed twice.
+      // This index prevents double bookings. Each number in `slots` stands for one place of the resource during five
+      // minutes.
       { key: { resourceId: 1, slots: 1 }, unique: true },
       { key: { resourceId: 1, to: 1 } },
-      // Deletes claims of past bookings.
+      // This TTL index deletes a booking's claims a day after the reserved time has ended.
       { key: { to: 1 }, expireAfterSeconds: DAY_S },
     ]),
   ]);
 }
 
-/** Residents and staff of the building. */
-export const seesResources = (actor: Actor, buildingId: string): boolean =>
+/** Returns whether the actor may see the building's resources, which its residents and staff may. */
+export const canSeeResources = (actor: Actor, buildingId: string): boolean =>
   belongsTo(actor, buildingId);
 
-/** @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads a resource that the actor may see.
+ * @throws NotFoundError if the resource doesn't exist, or the actor may not see it
+ */
 export async function findResource(
   db: Db,
   id: string,
   actor: Actor,
 ): Promise<BookableDoc> {
   const resource = await resources(db).findOne({ _id: id });
-  if (!resource || !seesResources(actor, resource.buildingId))
+  if (!resource || !canSeeResources(actor, resource.buildingId))
     throw new NotFoundError("The resource");
   return resource;
 }
 
-/** @throws NotFoundError, also if the actor may not see it; ResourceInactiveError */
+/**
+ * Loads a resource that the actor may see and that can currently be booked.
+ * @throws NotFoundError if the resource doesn't exist, or the actor may not see it
+ * @throws ResourceInactiveError if the resource is inactive
+ */
 export async function findBookable(
   db: Db,
   id: string,
@@ -85,31 +93,40 @@ export async function findBookable(
   return resource;
 }
 
-/** @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads a booking that the actor may see.
+ * @throws NotFoundError if the booking doesn't exist, or the actor may not see it
+ */
 export async function findBooking(db: Db, id: string, actor: Actor): Promise<BookingDoc> {
   const booking = await bookings(db).findOne({ _id: id });
   if (!booking || !canSee(actor, booking)) throw new NotFoundError("The booking");
   return booking;
 }
 
-/** Call it in the transaction that writes the resource. @throws CurrencyDiffersError */
+/**
+ * Checks that a resource with a price has the same currency as the building's other resources with a price. Call it in
+ * the transaction that writes the resource.
+ * @throws CurrencyDiffersError
+ */
 export async function checkCurrency(
   tx: Tx<"booking">,
   { _id, buildingId, price, currency }: BookableDoc,
 ): Promise<void> {
   if (price === 0) return;
-  const others = {
+  const otherCurrencyFilter = {
     buildingId,
     price: { $gt: 0 },
     currency: { $ne: currency },
     _id: { $ne: _id },
   };
-  const other = await resources(tx).findOne(others, { projection: { currency: 1 } });
-  if (other) throw new CurrencyDiffersError(other.currency);
+  const otherResource = await resources(tx).findOne(otherCurrencyFilter, {
+    projection: { currency: 1 },
+  });
+  if (otherResource) throw new CurrencyDiffersError(otherResource.currency);
 }
 
-/** Claims that overlap the period. */
-export const claimsWithin = (
+/** Builds the filter for the resource's claims (reserved times) that overlap the period. */
+export const buildOverlapFilter = (
   resourceId: string,
   from: Date,
   to: Date,
@@ -119,33 +136,39 @@ export const claimsWithin = (
   from: { $lt: to },
 });
 
-/** Saves a booking. If it has ended, its time is released and offered to the waiting list. */
+/**
+ * Saves a booking. If it was cancelled, rejected, has expired or is a no-show, its time is freed and offered to the
+ * waiting list.
+ */
 export async function saveBooking(
   tx: Tx<"booking">,
   { _id, ...fields }: BookingDoc,
 ): Promise<void> {
-  const freed = fields.quota === undefined && { $unset: { quota: "" as const } };
-  await bookings(tx).updateOne({ _id }, { $set: fields, ...freed });
-  if (!RELEASED.includes(fields.status)) return;
+  const unsetQuota = fields.quota === undefined && { $unset: { quota: "" as const } };
+  await bookings(tx).updateOne({ _id }, { $set: fields, ...unsetQuota });
+  if (!RELEASED_STATUSES.includes(fields.status)) return;
   await claims(tx).deleteOne({ _id });
-  await offerFreed(tx, fields, `${_id}/${fields.version}`);
+  await offerFreedTime(tx, fields, `${_id}/${fields.version}`);
 }
 
 export interface ChangeRequest {
   id: string;
   actor: Actor;
-  /** From `If-Match`. */
+  /** The version that the client expects, from the `If-Match` header. */
   ifMatch: number | undefined;
 }
 
-/** @throws NotFoundError, VersionMismatchError */
-export async function readForChange(
+/**
+ * Loads a booking in the transaction that changes it, and checks the actor's permission and the expected version.
+ * @throws NotFoundError, VersionMismatchError
+ */
+export async function loadForChange(
   tx: Tx<"booking">,
   { id, actor, ifMatch }: ChangeRequest,
-  allowed: (booking: BookingDoc) => boolean = (booking) => canSee(actor, booking),
+  isAllowed: (booking: BookingDoc) => boolean = (booking) => canSee(actor, booking),
 ): Promise<BookingDoc> {
   const booking = await bookings(tx).findOne({ _id: id });
-  if (!booking || !allowed(booking)) throw new NotFoundError("The booking");
+  if (!booking || !isAllowed(booking)) throw new NotFoundError("The booking");
   checkVersion(booking, ifMatch);
   return booking;
 }

@@ -1,4 +1,4 @@
-/** Schemas for what booking returns. */
+/** The schemas of the booking service's requests and responses. */
 import Type, { type Static } from "typebox";
 import {
   closed,
@@ -15,7 +15,10 @@ import {
   text,
 } from "#shared/fields";
 
-/** All times in rules are multiples of this, so that claims can be counted. Minutes. */
+/**
+ * Opening times, slot lengths and buffers are multiples of this many minutes, because bookings reserve time in steps of
+ * this length.
+ */
 export const GRID_MINUTES = 5;
 
 export const KindSchema = oneOf("room", "court", "desk", "workspace", "other");
@@ -33,20 +36,20 @@ export const BookingStatusSchema = oneOf(
   "no_show",
 );
 
-const WALL = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
-const CLOCK =
+const DATE_PATTERN = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
+const TIME_PATTERN =
   "T([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?(Z|[+-]([01]\\d|2[0-3]):[0-5]\\d)?";
-/** ISO 8601. */
+/** The start or end of a booking in a request, in ISO 8601 format with an optional offset. */
 export const BookingTime = patterned(
-  `^${WALL}${CLOCK}$`,
+  `^${DATE_PATTERN}${TIME_PATTERN}$`,
   "must be a date and time, such as 2026-01-31T18:00",
   {
     examples: ["2026-01-31T18:00"],
     description: "Date and time. Without an offset, in the building's time zone.",
   },
 );
-export const RangeEnd = patterned(
-  `^${WALL}(${CLOCK})?$`,
+export const RangeBoundary = patterned(
+  `^${DATE_PATTERN}(${TIME_PATTERN})?$`,
   "must be a date or a date and time, such as 2026-01-31 or 2026-01-31T18:00",
   {
     examples: ["2026-01-31"],
@@ -54,7 +57,7 @@ export const RangeEnd = patterned(
   },
 );
 
-export const ForWhom = Type.Optional(
+export const ResidentIdParam = Type.Optional(
   described(Id, "For staff: the resident for whom they book."),
 );
 
@@ -131,7 +134,7 @@ const CurrencySchema = Type.String({
 });
 const minutes = (maximum: number, description: string) =>
   Type.Integer({ minimum: 0, maximum, description });
-const onGrid = (maximum: number, description: string) =>
+const gridMinutes = (maximum: number, description: string) =>
   Type.Integer({ minimum: 0, maximum, multipleOf: GRID_MINUTES, description });
 
 /** The rules of a resource, set by a manager. */
@@ -162,8 +165,8 @@ export const rules = {
     maximum: 400,
     description: "How many calendar days ahead a booking can be.",
   }),
-  bufferBeforeMinutes: onGrid(720, "Time kept free before every booking."),
-  bufferAfterMinutes: onGrid(720, "Time kept free after every booking."),
+  bufferBeforeMinutes: gridMinutes(720, "Time kept free before every booking."),
+  bufferAfterMinutes: gridMinutes(720, "Time kept free after every booking."),
   capacity: Type.Integer({
     minimum: 1,
     maximum: 500,
@@ -262,7 +265,9 @@ export const NextBookingSchema = Type.Object({
   status: BookingStatusSchema,
 });
 
-/** What happens to bookings affected by a change of their resource. */
+/**
+ * A manager's choice for the bookings that don't fit a changed resource: keep them, or cancel them with a full refund.
+ */
 export const AffectedSchema = oneOf("keep", "cancel");
 
 export const ResourceSchema = Type.Object({

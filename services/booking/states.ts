@@ -1,6 +1,9 @@
 import { stateMachine } from "#shared/states";
 
-/** `offered`: the time is held for the first person for a while. */
+/**
+ * The allowed status changes of a waiting-list entry. While an entry is `offered`, the time is reserved for its person.
+ * The entry becomes `lapsed` if the offer expires or the time starts.
+ */
 export const waitingStates = stateMachine(["waiting"], {
   waiting: ["offered", "lapsed", "left"],
   offered: ["booked", "lapsed", "left"],
@@ -9,7 +12,7 @@ export const waitingStates = stateMachine(["waiting"], {
   left: [],
 });
 
-/** Free bookings that need no approval start as confirmed. */
+/** The allowed status changes of a booking. A booking starts as `confirmed` if it is free and needs no approval. */
 export const bookingStates = stateMachine(
   ["pending_payment", "pending_approval", "confirmed"],
   {

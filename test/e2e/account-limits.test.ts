@@ -1,7 +1,7 @@
 /** What an account is refused: too many passkeys or feeds, an address in use, and unsafe deputies and webhooks. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { MOST_FEEDS } from "../../services/booking/feeds/feed.ts";
+import { MAX_FEEDS_PER_USER } from "../../services/booking/feeds/feed.ts";
 import { FEEDS } from "../../services/booking/repository.ts";
 import { MAX_PASSKEYS } from "../../services/iam/passkeys/passkeys.ts";
 import { Authenticator } from "../support/authenticator.ts";
@@ -43,9 +43,15 @@ it("a passkey above the limit is refused, even if it was begun while there was r
 it("a calendar feed above the limit is refused until one is deleted", async () => {
   const add = (by = ann) => rest.as(by).post("/calendar-feeds");
   const { id } = (await rest.ok(201, add())).body;
-  await copyUpTo(world, ["booking", FEEDS], { userId: ann.id }, MOST_FEEDS, () => ({
-    tokenHash: newId(),
-  }));
+  await copyUpTo(
+    world,
+    ["booking", FEEDS],
+    { userId: ann.id },
+    MAX_FEEDS_PER_USER,
+    () => ({
+      tokenHash: newId(),
+    }),
+  );
   expect((await rest.ok(409, add())).body.code).toBe("TOO_MANY_FEEDS");
   await rest.ok(201, add(admin));
   await rest.ok(204, rest.as(ann).delete(`/calendar-feeds/${id}`));

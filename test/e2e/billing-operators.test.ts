@@ -7,7 +7,7 @@ import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { billing } from "../../repl/billing.ts";
-import { signatureOf } from "../../sandbox/webhooks.ts";
+import { signWebhook } from "../../sandbox/webhooks.ts";
 import { MAX_DECLINES } from "../../services/billing/card-payments/decisions.ts";
 import { createDeps } from "../../services/billing/card-payments/deps.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
@@ -73,7 +73,7 @@ describe("from the node's start", () => {
     const createdAt = new Date(Date.now() - 100_000);
     const body = JSON.stringify({ ...JSON.parse(eventOf("pay_1")), createdAt });
     for (const secret of [SECRET, SECRET, SECRET, "another secret"])
-      await webhook(body, signatureOf(body, secret, new Date()));
+      await webhook(body, signWebhook(body, secret, new Date()));
     expect(
       await byOutcome("webhooks_total", "received", "repeated", "forged", "old"),
     ).toEqual([1, 2, 1, 0]);

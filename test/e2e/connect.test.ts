@@ -4,9 +4,9 @@ import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { PAYOUT_TEXT } from "../../sandbox/funds.ts";
+import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
 import { ProviderRefusedError } from "../../services/billing/card-payments/errors.ts";
-import { sendTransfer } from "../../services/billing/payouts/send-transfer.ts";
+import { sendTransferJob } from "../../services/billing/payouts/send-transfer.ts";
 import { entry, message, payee, payment } from "../support/bank-files.ts";
 import { camt } from "../support/camt.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
@@ -110,7 +110,7 @@ describe("without connected accounts", () => {
       { amount: 19_800, status: "in_transit" },
       { amount: 19_800, status: "failed" },
     ]);
-    await arrives(30_500, PAYOUT_TEXT);
+    await arrives(30_500, PAYOUT_STATEMENT_TEXT);
     expect([await both(`bank:${buildingId}`), await both(TRANSIT)]).toEqual([
       [30_500, 0],
       [-19_800, 19_800],
@@ -158,7 +158,7 @@ describe("a building's connected account", () => {
     await press("payOut", account);
     const [payout] = await payouts();
     expect(await arrives(34_000, "From a neighbour")).toMatchObject({ status: "open" });
-    const transfer = await arrives(34_000, `${PAYOUT_TEXT} 1`);
+    const transfer = await arrives(34_000, `${PAYOUT_STATEMENT_TEXT} 1`);
     expect(transfer).toMatchObject({ status: "ignored", payoutId: payout.id });
     const now = await balances();
     const changes = [TRANSIT, `bank:${buildingId}`, `unallocated:${buildingId}`].map(
@@ -173,7 +173,7 @@ describe("a building's connected account", () => {
     const withdrawal = `/statements/${transfer.statementId}/withdraw`;
     await rest.ok(200, rest.as(manager).post(withdrawal, { reason: "The wrong file." }));
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT) + 34_000);
-    expect(await arrives(34_000, `${PAYOUT_TEXT} 2`)).toMatchObject({
+    expect(await arrives(34_000, `${PAYOUT_STATEMENT_TEXT} 2`)).toMatchObject({
       payoutId: payout.id,
     });
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT));
@@ -184,7 +184,7 @@ describe("a building's connected account", () => {
     sandbox.webhooks.held = [];
     await press("payOut", account);
     sandbox.webhooks.held = undefined;
-    expect(await arrives(4_950, PAYOUT_TEXT)).toMatchObject({ status: "open" });
+    expect(await arrives(4_950, PAYOUT_STATEMENT_TEXT)).toMatchObject({ status: "open" });
     await wait(DAY_MS);
     expect((await payouts())[0]).toMatchObject({ amount: 4_950, status: "arrived" });
     expect((await get(`${HOUSE}/transfers`)).items[0].status).toBe("ignored");
@@ -344,7 +344,7 @@ describe("a provider", () => {
     });
     expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
     const attemptWithoutAccount = (attempts: number, lastError = null) =>
-      sendTransfer.run(
+      sendTransferJob.run(
         { data: { transferId: second.unsentTransfers[0].id }, attempts, lastError },
         {
           store: { db: world.client.db(`${world.env.DB_PREFIX}_billing`) },

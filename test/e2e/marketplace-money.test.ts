@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { publishEvents } from "../../proof/world/crowd.ts";
 import { workTime } from "../../proof/world/market.ts";
 import type { Body } from "../../proof/world/product.ts";
-import { MAX_ROWS } from "../../services/billing/payouts/model.ts";
+import { MAX_CSV_EARNINGS } from "../../services/billing/payouts/model.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { code, DAY, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
@@ -220,7 +220,7 @@ it("an export says how many entries are beyond its limit", async () => {
     world,
     ["billing", "earnings"],
     { providerUserId: pat.id },
-    MAX_ROWS + 2,
+    MAX_CSV_EARNINGS + 2,
   );
   expect(await countOmitted()).toBe("2");
 });

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import type { PaymentDoc } from "../../services/billing/card-payments/model.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
-import { returnCard } from "../../services/billing/card-settlement/payer-items.ts";
+import { recordCardReturn } from "../../services/billing/card-settlement/payer-items.ts";
 import { disputeReserve, receivable } from "../../services/billing/ledger/accounts.ts";
 import { buildCardEntry } from "../../services/billing/ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../../services/billing/ledger/postings.ts";
@@ -153,7 +153,7 @@ describe("a returned card payment", () => {
           tx,
           buildCardEntry(payment, `payment.returned/${newId()}`, lines),
         );
-        await returnCard(tx, payment, amount);
+        await recordCardReturn(tx, payment, amount);
       });
     await returned(1_300);
     expect(await get(`/invoices/${invoice.id}`)).toMatchObject({

@@ -5,7 +5,7 @@ import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { signatureOf } from "../../sandbox/webhooks.ts";
+import { signWebhook } from "../../sandbox/webhooks.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
@@ -146,9 +146,9 @@ it("a webhook without a signature, with another's, too old or changed by a space
   const old = new Date(now.getTime() - 301_000);
   const cases = [
     [body, undefined],
-    [body, signatureOf(body, "another secret", now)],
-    [body, signatureOf(body, SECRET, old)],
-    [`${body} `, signatureOf(body, SECRET, now)],
+    [body, signWebhook(body, "another secret", now)],
+    [body, signWebhook(body, SECRET, old)],
+    [`${body} `, signWebhook(body, SECRET, now)],
   ] as const;
   for (const [sent, signature] of cases)
     expect(await webhook(sent, signature)).toMatchObject({
@@ -156,7 +156,7 @@ it("a webhook without a signature, with another's, too old or changed by a space
       body: { code: "WEBHOOK_REFUSED" },
     });
   // A signed webhook about an unknown payment is stored and ignored.
-  expect(await webhook(body, signatureOf(body, SECRET, now))).toMatchObject({
+  expect(await webhook(body, signWebhook(body, SECRET, now))).toMatchObject({
     status: 200,
   });
   const state = await house.until(

@@ -6,7 +6,7 @@ import { expect, it } from "@jest/globals";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { CARD } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
-import { PAYOUT_TEXT } from "../../sandbox/funds.ts";
+import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
 import { BOB as PAULS_IBAN, ANN as SAMS_IBAN } from "../support/bank-files.ts";
 import { setUpBookkeeper } from "../support/fixtures/bookkeeper.ts";
 
@@ -90,7 +90,7 @@ it("January begins with the balances of the earlier system, and everybody pays",
     ["2090-01-04", 28_000, paul.reference, paul],
     ["2090-01-05", 28_000, fees.Sam.reference, { name: "Sam", iban: SAMS_IBAN }],
     ["2090-01-09", -12_000, "Insurance"],
-    ["2090-01-10", await payOut(), PAYOUT_TEXT],
+    ["2090-01-10", await payOut(), PAYOUT_STATEMENT_TEXT],
   ]);
 
   await on("2090-02-01");
@@ -198,7 +198,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
     ["2090-03-02", -18_000, "Your credit", { name: "Sam", iban: SAMS_IBAN }],
     ["2090-03-06", 28_000, paul.reference, paul],
     ["2090-03-23", 46_000, beas.map(({ number }) => number).join(" and ")],
-    ["2090-03-24", await payOut(), PAYOUT_TEXT],
+    ["2090-03-24", await payOut(), PAYOUT_STATEMENT_TEXT],
   ]);
 
   await on("2090-04-01");

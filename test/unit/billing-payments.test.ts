@@ -2,24 +2,30 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
-  dropped,
-  endOf,
-  isOver,
-  lookAgainAt,
+  applyRemoteState,
+  computeNextPollTime,
+  decideNextPoll,
+  endWithoutProvider,
+  findCancelReason,
+  hasFinalStatus,
   MAX_DECLINES,
-  MAX_LOOKS,
-  nextLook,
-  observe,
+  MAX_POLLS,
 } from "../../services/billing/card-payments/decisions.ts";
 import {
   newPayment,
   type PaymentDoc,
 } from "../../services/billing/card-payments/model.ts";
-import type { Seen } from "../../services/billing/card-payments/provider.ts";
+import type { RemotePayment } from "../../services/billing/card-payments/provider.ts";
 import { paymentStates } from "../../services/billing/card-payments/states.ts";
-import { divided, stepsOf } from "../../services/billing/card-settlement/dispute.ts";
-import { newRefund, restOf } from "../../services/billing/card-settlement/refund.ts";
-import { differencesOf } from "../../services/billing/ops/reconcile.ts";
+import {
+  allocateLostAmount,
+  listDisputeSteps,
+} from "../../services/billing/card-settlement/dispute.ts";
+import {
+  computeRefundableAmount,
+  newRefund,
+} from "../../services/billing/card-settlement/refund.ts";
+import { findDifferences } from "../../services/billing/ops/reconcile.ts";
 
 const MINUTE = 60_000;
 const now = new Date("2027-01-01T12:00:00Z");
@@ -41,7 +47,10 @@ const begun: PaymentDoc = {
   status: "requires_action",
 };
 const paid: PaymentDoc = { ...begun, status: "succeeded", paidAt: now };
-const seen = (status: Seen["status"], more: Partial<Seen> = {}): Seen => ({
+const seen = (
+  status: RemotePayment["status"],
+  more: Partial<RemotePayment> = {},
+): RemotePayment => ({
   ref: "pay_1",
   status,
   amount: 1_200,
@@ -68,16 +77,16 @@ describe("a payment", () => {
       fc.property(fc.array(shown, { maxLength: 12 }), fc.boolean(), (all, withdrawn) => {
         let payment: PaymentDoc = withdrawn ? { ...begun, withdrawn } : begun;
         for (const { status, declines, minutes } of all) {
-          const what = seen(status as Seen["status"], {
+          const what = seen(status as RemotePayment["status"], {
             declines,
             declined: declines > 0 ? "No." : null,
           });
-          const end = endOf(payment, what, later(minutes));
+          const end = findCancelReason(payment, what, later(minutes));
           const last = end ? { ...what, status: "cancelled" as const } : what;
-          const next = observe(payment, last, end, later(minutes));
+          const next = applyRemoteState(payment, last, end, later(minutes));
           if (next.status !== payment.status)
             expect(paymentStates.steps[payment.status]).toContain(next.status);
-          if (isOver(payment)) expect(next).toBe(payment);
+          if (hasFinalStatus(payment)) expect(next).toBe(payment);
           expect([next.amount, next.currency, next.payerId]).toEqual([
             1_200,
             "EUR",
@@ -91,29 +100,37 @@ describe("a payment", () => {
 
   it("is cancelled at the provider when it has expired, was withdrawn, or was declined too often; else it waits", () => {
     const waits = seen("requires_action");
-    expect(endOf(begun, waits, later(14))).toBeUndefined();
-    expect(endOf(begun, waits, later(15))).toBe("expired");
-    expect(endOf({ ...begun, withdrawn: true }, waits, now)).toBe("cancelled");
-    expect(endOf(begun, { ...waits, declines: MAX_DECLINES - 1 }, now)).toBeUndefined();
-    expect(endOf(begun, { ...waits, declines: MAX_DECLINES }, now)).toBe("declined");
-    expect(endOf({ ...begun, status: "processing" }, waits, now)).toBe("declined");
+    expect(findCancelReason(begun, waits, later(14))).toBeUndefined();
+    expect(findCancelReason(begun, waits, later(15))).toBe("expired");
+    expect(findCancelReason({ ...begun, withdrawn: true }, waits, now)).toBe("cancelled");
+    expect(
+      findCancelReason(begun, { ...waits, declines: MAX_DECLINES - 1 }, now),
+    ).toBeUndefined();
+    expect(findCancelReason(begun, { ...waits, declines: MAX_DECLINES }, now)).toBe(
+      "declined",
+    );
+    expect(findCancelReason({ ...begun, status: "processing" }, waits, now)).toBe(
+      "declined",
+    );
     for (const over of ["processing", "succeeded"] as const)
-      expect(endOf(begun, seen(over), later(60))).toBeUndefined();
+      expect(findCancelReason(begun, seen(over), later(60))).toBeUndefined();
     // Who had it cancelled may have died, or another look came first: the reason is found again.
     const cancelled = seen("cancelled", { declines: MAX_DECLINES });
-    expect(endOf(begun, cancelled, now)).toBe("declined");
-    expect(endOf(begun, seen("cancelled"), now)).toBeUndefined();
+    expect(findCancelReason(begun, cancelled, now)).toBe("declined");
+    expect(findCancelReason(begun, seen("cancelled"), now)).toBeUndefined();
   });
 
   it("that was paid in the moment of its end is paid", () => {
-    expect(observe(begun, seen("succeeded"), "expired", later(15))).toMatchObject({
+    expect(
+      applyRemoteState(begun, seen("succeeded"), "expired", later(15)),
+    ).toMatchObject({
       status: "succeeded",
       failure: null,
     });
-    expect(observe(begun, seen("cancelled"), "expired", later(15)).failure?.code).toBe(
-      "expired",
-    );
-    expect(dropped(fresh, later(15))).toMatchObject({
+    expect(
+      applyRemoteState(begun, seen("cancelled"), "expired", later(15)).failure?.code,
+    ).toBe("expired");
+    expect(endWithoutProvider(fresh, later(15))).toMatchObject({
       status: "cancelled",
       failure: { code: "expired" },
       version: 2,
@@ -122,30 +139,30 @@ describe("a payment", () => {
 
   it("is looked at after 1, 5 and 30 minutes, then hourly, and before and when it expires", () => {
     const endless = { expiresAt: null };
-    expect([0, 1, 2, 3, 9].map((looks) => nextLook(endless, looks, now))).toEqual(
-      [1, 5, 30, 60, 60].map(later),
-    );
-    expect([0, 1, 2].map((looks) => nextLook(begun, looks, now))).toEqual(
+    expect(
+      [0, 1, 2, 3, 9].map((looks) => computeNextPollTime(endless, looks, now)),
+    ).toEqual([1, 5, 30, 60, 60].map(later));
+    expect([0, 1, 2].map((looks) => computeNextPollTime(begun, looks, now))).toEqual(
       [1, 5, 14.5].map(later),
     );
-    expect(nextLook(begun, 3, later(14.5))).toEqual(later(15));
-    expect(nextLook(begun, 0, later(15))).toEqual(later(16));
+    expect(computeNextPollTime(begun, 3, later(14.5))).toEqual(later(15));
+    expect(computeNextPollTime(begun, 0, later(15))).toEqual(later(16));
   });
 
   it("is looked at after its end as long as a fee or the end of a dispute is to come", () => {
     const [known, unknown] = [{ fee: 12 }, { fee: null }];
-    expect(lookAgainAt(begun, unknown, 0, now)).toEqual(later(1));
-    expect(lookAgainAt(paid, known, 0, now)).toBeUndefined();
-    expect([0, 3, 4].map((looks) => lookAgainAt(paid, unknown, looks, now))).toEqual([
+    expect(decideNextPoll(begun, unknown, 0, now)).toEqual(later(1));
+    expect(decideNextPoll(paid, known, 0, now)).toBeUndefined();
+    expect([0, 3, 4].map((looks) => decideNextPoll(paid, unknown, looks, now))).toEqual([
       later(1),
       later(60),
       undefined,
     ]);
-    expect(lookAgainAt({ ...paid, dispute: "opened" }, known, 9, now)).toEqual(
+    expect(decideNextPoll({ ...paid, dispute: "opened" }, known, 9, now)).toEqual(
       later(24 * 60),
     );
     expect(
-      lookAgainAt({ ...begun, status: "cancelled" }, unknown, 0, now),
+      decideNextPoll({ ...begun, status: "cancelled" }, unknown, 0, now),
     ).toBeUndefined();
   });
 });
@@ -155,15 +172,19 @@ describe("polling", () => {
 
   it("is daily after the first day, and ends", () => {
     const onItsWay: PaymentDoc = { ...open, status: "processing" };
-    expect(lookAgainAt(onItsWay, { fee: null }, 27, now)).toEqual(later(day));
+    expect(decideNextPoll(onItsWay, { fee: null }, 27, now)).toEqual(later(day));
     for (const payment of [onItsWay, { ...paid, dispute: "opened" as const }])
-      expect(lookAgainAt(payment, { fee: 12 }, MAX_LOOKS, now)).toBeUndefined();
+      expect(decideNextPoll(payment, { fee: 12 }, MAX_POLLS, now)).toBeUndefined();
   });
 
   it("gives up a payment without a deadline after two weeks, unless it is on its way", () => {
-    expect(endOf(open, seen("requires_action"), later(14 * day - 1))).toBeUndefined();
-    expect(endOf(open, seen("requires_action"), later(14 * day))).toBe("cancelled");
-    expect(endOf(open, seen("processing"), later(14 * day))).toBeUndefined();
+    expect(
+      findCancelReason(open, seen("requires_action"), later(14 * day - 1)),
+    ).toBeUndefined();
+    expect(findCancelReason(open, seen("requires_action"), later(14 * day))).toBe(
+      "cancelled",
+    );
+    expect(findCancelReason(open, seen("processing"), later(14 * day))).toBeUndefined();
   });
 });
 
@@ -185,17 +206,17 @@ describe("a refund", () => {
     ];
     for (const [payment, amount, code] of refusals)
       expect(() => ask(payment, amount)).toThrow(expect.objectContaining({ code }));
-    expect(restOf({ ...paid, refundedAmount: 900 })).toBe(300);
+    expect(computeRefundableAmount({ ...paid, refundedAmount: 900 })).toBe(300);
   });
 });
 
 describe("a dispute", () => {
   it("goes through the states that were missed, once, and follows a revised decision", () => {
-    expect(stepsOf(null, "lost")).toEqual(["opened", "lost"]);
-    expect(stepsOf("opened", "won")).toEqual(["won"]);
-    expect(stepsOf("opened", "opened")).toEqual([]);
-    expect(stepsOf("lost", "won")).toEqual(["won"]);
-    expect(stepsOf("won", "opened")).toEqual(["opened"]);
+    expect(listDisputeSteps(null, "lost")).toEqual(["opened", "lost"]);
+    expect(listDisputeSteps("opened", "won")).toEqual(["won"]);
+    expect(listDisputeSteps("opened", "opened")).toEqual([]);
+    expect(listDisputeSteps("lost", "won")).toEqual(["won"]);
+    expect(listDisputeSteps("won", "opened")).toEqual(["opened"]);
   });
 });
 
@@ -205,11 +226,16 @@ describe("what a bank keeps", () => {
     fc.assert(
       fc.property(sum, sum, (refundedAmount, kept) => {
         const chargeback = { kind: "chargeback" as const, offset: 0, writtenOff: 0 };
-        const after = divided({ ...paid, refundedAmount, chargeback }, kept);
+        const after = allocateLostAmount({ ...paid, refundedAmount, chargeback }, kept);
         expect((after.returnedAmount ?? 0) + after.chargeback.writtenOff).toBe(kept);
-        expect(restOf(after)).toBe(Math.max(0, 1_200 - refundedAmount - kept));
-        expect(divided(after, kept)).toEqual(after);
-        expect(divided(after, 0)).toMatchObject({ returnedAmount: 0, chargeback });
+        expect(computeRefundableAmount(after)).toBe(
+          Math.max(0, 1_200 - refundedAmount - kept),
+        );
+        expect(allocateLostAmount(after, kept)).toEqual(after);
+        expect(allocateLostAmount(after, 0)).toMatchObject({
+          returnedAmount: 0,
+          chargeback,
+        });
       }),
     );
   });
@@ -217,9 +243,9 @@ describe("what a bank keeps", () => {
 
 describe("the reconciliation", () => {
   it("names each field that differs, with both values", () => {
-    expect(differencesOf(paid, 0, seen("succeeded"))).toEqual([]);
+    expect(findDifferences(paid, 0, seen("succeeded"))).toEqual([]);
     const theirs = seen("requires_action", { amount: 1_300, refundedAmount: 5 });
-    expect(differencesOf(paid, 0, theirs)).toEqual([
+    expect(findDifferences(paid, 0, theirs)).toEqual([
       { field: "status", ours: "succeeded", theirs: "requires_action" },
       { field: "amount", ours: "1200", theirs: "1300" },
       { field: "refundedAmount", ours: "0", theirs: "5" },

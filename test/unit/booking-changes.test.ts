@@ -8,11 +8,11 @@ import {
   move,
   previewCancel,
 } from "../../services/booking/bookings/decisions.ts";
-import { pay } from "../../services/booking/bookings/payment.ts";
+import { applyPayment } from "../../services/booking/bookings/payment.ts";
 import {
-  nextDrop,
-  refundOf,
-  refundPercent,
+  computeRefund,
+  findNextRefundDrop,
+  findRefundPercent,
 } from "../../services/booking/bookings/policy.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
@@ -103,14 +103,17 @@ describe("cancellation", () => {
           refundPercent: Math.min(100, tier.hoursBefore),
         }));
         const moment = new Date(span.from.getTime() - minutes * MINUTE);
-        const refund = refundOf(amount, refundPercent(falling, span.from, moment));
+        const refund = computeRefund(
+          amount,
+          findRefundPercent(falling, span.from, moment),
+        );
         expect(refund).toBeGreaterThanOrEqual(0);
         expect(refund).toBeLessThanOrEqual(amount);
-        const drop = nextDrop(falling, span.from, moment);
+        const drop = findNextRefundDrop(falling, span.from, moment);
         if (drop)
           expect(
-            refundPercent(falling, span.from, new Date(drop.getTime() + 1)),
-          ).toBeLessThanOrEqual(refundPercent(falling, span.from, moment));
+            findRefundPercent(falling, span.from, new Date(drop.getTime() + 1)),
+          ).toBeLessThanOrEqual(findRefundPercent(falling, span.from, moment));
       }),
     );
   });
@@ -162,7 +165,7 @@ describe("a move", () => {
     const asks = bookable({ needsApproval: true });
     const held = booking({ status: "pending_payment", needsApproval: false });
     const statusWhenPaid = (actor) =>
-      pay(move(held, asks, other, actor, now), "p", now).booking.status;
+      applyPayment(move(held, asks, other, actor, now), "p", now).booking.status;
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });

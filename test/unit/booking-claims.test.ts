@@ -1,12 +1,16 @@
 /** Claims and availability: what they say is the same, and it is what a count by hand says. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { blockOf, claimBlock, newClaim } from "../../services/booking/bookings/claims.ts";
 import {
-  availabilityOf,
-  rangeOf,
-  type Taken,
-  widened,
+  addBuffers,
+  chooseFreePlaces,
+  newClaim,
+} from "../../services/booking/bookings/claims.ts";
+import {
+  computeAvailability,
+  parseRange,
+  type Reservation,
+  widenRange,
 } from "../../services/booking/resources/availability.ts";
 import type {
   BookableDoc,
@@ -29,8 +33,8 @@ function book(
 ): (Booked | undefined)[] {
   const made: Booked[] = [];
   return spans.map((span) => {
-    const slots = claimBlock(
-      blockOf(resource, span),
+    const slots = chooseFreePlaces(
+      addBuffers(resource, span),
       resource.capacity,
       made.flatMap((one) => one.slots),
     );
@@ -43,8 +47,8 @@ function book(
 const taken = (
   resource: BookableDoc,
   spans: readonly { from: Date; to: Date }[],
-): Taken[] =>
-  spans.map((span) => newClaim("id", resource._id, span, blockOf(resource, span), []));
+): Reservation[] =>
+  spans.map((span) => newClaim("id", resource._id, span, addBuffers(resource, span), []));
 
 describe("claims", () => {
   const hours = fc
@@ -69,7 +73,7 @@ describe("claims", () => {
         expect(new Set(slots).size).toBe(slots.length);
         for (const one of made)
           expect(one.slots).toEqual(one.slots.toSorted((a, b) => a - b));
-        const blocks = made.map(({ span }) => blockOf(resource, span));
+        const blocks = made.map(({ span }) => addBuffers(resource, span));
         const at = (time: number) =>
           blocks.filter(({ from, to }) => +from <= time && time < +to).length;
         for (const { from } of blocks)
@@ -77,7 +81,7 @@ describe("claims", () => {
         // Who was refused met a moment at which all places are taken.
         all.forEach((one, index) => {
           if (one) return;
-          const block = blockOf(resource, spans[index] as { from: Date; to: Date });
+          const block = addBuffers(resource, spans[index] as { from: Date; to: Date });
           const moments = [+block.from, ...blocks.map(({ from }) => +from)];
           const full = moments.some(
             (time) =>
@@ -94,11 +98,11 @@ describe("claims", () => {
     const span = { from: utc("2027-03-02T10:00"), to: utc("2027-03-02T11:00") };
     const three = bookable({ capacity: 3 });
     const there = book(three, [span, span]).flatMap((one) => one?.slots ?? []);
-    expect(claimBlock(span, 2, there)).toBeUndefined();
-    expect(claimBlock(span, 3, there)).toHaveLength(12);
+    expect(chooseFreePlaces(span, 2, there)).toBeUndefined();
+    expect(chooseFreePlaces(span, 3, there)).toHaveLength(12);
     // Those who are left sit in the second place: still they are one.
     const second = there.filter((claim) => claim % 1_024 === 1);
-    expect(claimBlock(span, 1, second)).toBeUndefined();
+    expect(chooseFreePlaces(span, 1, second)).toBeUndefined();
   });
 
   it("what availability calls free can be claimed, and what it calls taken or kept free can't", () => {
@@ -111,7 +115,7 @@ describe("claims", () => {
           resource,
           made.map(({ span }) => span),
         );
-        const days = availabilityOf(resource, {
+        const days = computeAvailability(resource, {
           ...range,
           now,
           taken: there,
@@ -126,7 +130,8 @@ describe("claims", () => {
         for (const slot of days.flatMap((day) => day.slots)) {
           const span = { from: new Date(slot.from), to: new Date(slot.to) };
           const can =
-            claimBlock(blockOf(resource, span), rule.capacity, claimed) !== undefined;
+            chooseFreePlaces(addBuffers(resource, span), rule.capacity, claimed) !==
+            undefined;
           expect([slot.from, slot.reason === null]).toEqual([slot.from, can]);
           if (slot.reason !== null) expect(["taken", "buffer"]).toContain(slot.reason);
         }
@@ -143,12 +148,12 @@ describe("availability", () => {
     spans: [string, string][] = [],
   ) => {
     const resource = bookable(rules);
-    const range = rangeOf(asked, resource.timeZone, now);
+    const range = parseRange(asked, resource.timeZone, now);
     const there = taken(
       resource,
       spans.map(([from, to]) => ({ from: utc(from), to: utc(to) })),
     );
-    return availabilityOf(resource, {
+    return computeAvailability(resource, {
       ...range,
       now,
       taken: there,
@@ -222,7 +227,7 @@ describe("availability", () => {
   it("looks as far over the edge as something is kept free", () => {
     const hour = 3_600_000;
     const range = { from: +utc("2027-03-02T01:00"), to: +utc("2027-03-02T23:00") };
-    const { from, to } = widened(
+    const { from, to } = widenRange(
       bookable({ bufferBeforeMinutes: 720, bufferAfterMinutes: 60 }, "UTC"),
       range,
     );
@@ -233,7 +238,7 @@ describe("availability", () => {
   it("is asked for at most 31 days, from an earlier to a later time", () => {
     const code = (asked: { from?: string; to?: string }) => {
       try {
-        rangeOf(asked, "Europe/Berlin", now);
+        parseRange(asked, "Europe/Berlin", now);
         return "";
       } catch (error) {
         return (error as { code: string }).code;
@@ -249,13 +254,13 @@ describe("availability", () => {
 
   it("of an inactive resource says so", () => {
     const resource: BookableDoc = { ...bookable(short), status: "inactive" };
-    const range = rangeOf(
+    const range = parseRange(
       { from: "2027-03-02", to: "2027-03-02" },
       resource.timeZone,
       now,
     );
-    expect(widened(resource, range).from).toBeLessThan(range.from);
-    const [day] = availabilityOf(resource, {
+    expect(widenRange(resource, range).from).toBeLessThan(range.from);
+    const [day] = computeAvailability(resource, {
       ...range,
       now,
       taken: [],

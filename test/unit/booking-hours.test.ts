@@ -3,9 +3,9 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DateTime } from "luxon";
-import { checkSpan, readTime } from "../../services/booking/bookings/period.ts";
-import { availabilityOf } from "../../services/booking/resources/availability.ts";
-import { dayOf } from "../../services/booking/resources/calendar.ts";
+import { checkSpan, parseTime } from "../../services/booking/bookings/period.ts";
+import { computeAvailability } from "../../services/booking/resources/availability.ts";
+import { computeDay } from "../../services/booking/resources/calendar.ts";
 import type {
   BookableDoc,
   RulesParams,
@@ -52,7 +52,7 @@ describe("slots", () => {
           const start = DateTime.fromISO("2027-03-02", { zone: timeZone }).plus({
             days: ahead,
           });
-          const found = dayOf(resource, start);
+          const found = computeDay(resource, start);
           let last = 0;
           for (const slot of found.slots) {
             expect(slot.start).toBeGreaterThanOrEqual(last);
@@ -89,7 +89,7 @@ describe("slots", () => {
           "yyyy-MM-dd'T'HH:mm",
         );
         const refused = codeOf(() => {
-          const read = readTime(text, timeZone, "from");
+          const read = parseTime(text, timeZone, "from");
           expect(
             DateTime.fromJSDate(read, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm"),
           ).toBe(text);
@@ -178,7 +178,7 @@ describe("hours over midnight", () => {
       exceptions: [{ date: "2027-03-05", hours: [{ from: "20:00", to: "04:00" }] }],
     };
     const resource = bookable({ openingHours: [always], ...party });
-    const friday = dayOf(
+    const friday = computeDay(
       resource,
       DateTime.fromISO("2027-03-05", { zone: "Europe/Berlin" }),
     );
@@ -196,14 +196,14 @@ describe("hours over midnight", () => {
       taken: [],
       isQuotaUsed: () => false,
     };
-    const [saturday, ...more] = availabilityOf(bookable(alone), asked);
+    const [saturday, ...more] = computeAvailability(bookable(alone), asked);
     expect(more).toEqual([]);
     expect(saturday).toMatchObject({
       date: "2027-03-06",
       closed: null,
       slots: [{ from: "2027-03-05T23:30:00.000Z" }],
     });
-    const sunday = availabilityOf(bookable(alone), {
+    const sunday = computeAvailability(bookable(alone), {
       ...asked,
       from: at("2027-03-07"),
       to: at("2027-03-08"),

@@ -6,14 +6,14 @@ import {
   decideApproval,
   newBooking,
 } from "../../services/booking/bookings/decisions.ts";
-import { icsOf } from "../../services/booking/feeds/ics.ts";
+import { renderIcs } from "../../services/booking/feeds/ics.ts";
 import {
   type BookingStatus,
-  bookerOf,
-  dueOf,
-  quotaWeek,
-  RELEASED,
-  step,
+  changeStatus,
+  computeQuotaWeek,
+  getNextTransition,
+  RELEASED_STATUSES,
+  toBooker,
 } from "../../services/booking/model.ts";
 import { bookingStates } from "../../services/booking/states.ts";
 import { bookable } from "../support/bookable.ts";
@@ -36,7 +36,7 @@ describe("a new booking", () => {
       newBooking("id", bookable(rules), by, span, now).status;
     expect(status({})).toBe("confirmed");
     expect(status({ needsApproval: true })).toBe("pending_approval");
-    expect(status({ needsApproval: true }, bookerOf(manager, "house"))).toBe("confirmed");
+    expect(status({ needsApproval: true }, toBooker(manager, "house"))).toBe("confirmed");
     expect(status({ price: 500, needsApproval: true })).toBe("pending_payment");
   });
   it("costs what its hours, half-days or days do, and is held for 15 minutes, but not into its own time", () => {
@@ -58,7 +58,7 @@ describe("the state machine", () => {
   it("takes every step of the table, refuses every other one with the legal ones, and ends", () => {
     for (const from of all)
       for (const to of all) {
-        const take = () => step(booking({ status: from }), to, null, now);
+        const take = () => changeStatus(booking({ status: from }), to, null, now);
         if (TRANSITIONS[from].includes(to))
           expect(take()).toMatchObject({ status: to, version: 2 });
         else
@@ -71,26 +71,26 @@ describe("the state machine", () => {
       }
     const final = all.filter((status) => TRANSITIONS[status].length === 0);
     expect(final).toEqual(["completed", "cancelled", "rejected", "expired", "no_show"]);
-    for (const status of RELEASED) expect(final).toContain(status);
+    for (const status of RELEASED_STATUSES) expect(final).toContain(status);
   });
   it("what goes by itself is a step of the table, and everything that is not final goes by itself", () => {
     for (const status of all)
       for (const window of [null, { opensAt: now, closesAt: span.to }]) {
-        const due = dueOf(booking({ status, checkIn: window }));
+        const due = getNextTransition(booking({ status, checkIn: window }));
         expect(due !== undefined).toBe(TRANSITIONS[status].length > 0);
         if (due) expect(TRANSITIONS[status]).toContain(due.to);
       }
   });
   it("a quota is given back by what did not take place", () => {
     const counted = (to: BookingStatus, from: BookingStatus) =>
-      step(booking({ status: from, quota: "q" }), to, null, now).quota;
+      changeStatus(booking({ status: from, quota: "q" }), to, null, now).quota;
     expect(counted("cancelled", "confirmed")).toBeUndefined();
     expect(counted("rejected", "pending_approval")).toBeUndefined();
     expect(counted("expired", "pending_payment")).toBeUndefined();
     expect(counted("no_show", "confirmed")).toBe("q");
     expect(counted("completed", "checked_in")).toBe("q");
     const week = (text: string) =>
-      quotaWeek(bookable(), { userId: "ann", unitId: "A1" }, new Date(text));
+      computeQuotaWeek(bookable(), { userId: "ann", unitId: "A1" }, new Date(text));
     const [last, first] = [week("2027-01-03T22:59:00Z"), week("2027-01-03T23:00:00Z")];
     expect([last.week, first.week, last.prefix]).toEqual([
       "2026-W53",
@@ -100,8 +100,11 @@ describe("the state machine", () => {
   });
   it("a quota of the household counts by the flat; who lives in none there has one of their own", () => {
     const prefix = (unitId: string | null) =>
-      quotaWeek(bookable({ quotaPer: "household" }), { userId: "ann", unitId }, now)
-        .prefix;
+      computeQuotaWeek(
+        bookable({ quotaPer: "household" }),
+        { userId: "ann", unitId },
+        now,
+      ).prefix;
     expect([prefix("A1"), prefix(null)]).toEqual([
       "sauna/A1/2027-W09/",
       "sauna/ann/2027-W09/",
@@ -142,15 +145,18 @@ describe("check-in", () => {
     expect(newBooking("id", long, booker, span, now).checkIn?.closesAt).toEqual(span.to);
   });
   it("that does not come gives the time to others", () => {
-    expect(dueOf(booked)).toMatchObject({ to: "no_show", at: at(20) });
-    expect(dueOf(checkIn(booked, at(0)))).toMatchObject({ to: "completed", at: span.to });
-    expect(dueOf(booking())).toMatchObject({ to: "completed", at: span.to });
+    expect(getNextTransition(booked)).toMatchObject({ to: "no_show", at: at(20) });
+    expect(getNextTransition(checkIn(booked, at(0)))).toMatchObject({
+      to: "completed",
+      at: span.to,
+    });
+    expect(getNextTransition(booking())).toMatchObject({ to: "completed", at: span.to });
   });
 });
 
 describe("the calendar file", () => {
   it("is RFC 5545: CRLF, lines of 75 octets, escaped text, UTC", () => {
-    const text = icsOf(
+    const text = renderIcs(
       booking({ resourceName: `Sauna; with, ${"ä".repeat(80)}`, version: 3 }),
     );
     expect(
@@ -166,7 +172,9 @@ describe("the calendar file", () => {
     );
     expect(unfolded).toContain(`SUMMARY:Sauna\\; with\\, ${"ä".repeat(80)}`);
     expect(unfolded).toContain("STATUS:CONFIRMED");
-    expect(icsOf(booking({ status: "no_show" }))).toContain("STATUS:CANCELLED");
-    expect(icsOf(booking({ status: "pending_approval" }))).toContain("STATUS:TENTATIVE");
+    expect(renderIcs(booking({ status: "no_show" }))).toContain("STATUS:CANCELLED");
+    expect(renderIcs(booking({ status: "pending_approval" }))).toContain(
+      "STATUS:TENTATIVE",
+    );
   });
 });

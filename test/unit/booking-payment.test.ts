@@ -2,12 +2,15 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
-import { pay, payFailed } from "../../services/booking/bookings/payment.ts";
-import { publishStep } from "../../services/booking/events.ts";
+import {
+  applyPayment,
+  applyPaymentFailure,
+} from "../../services/booking/bookings/payment.ts";
+import { publishStatusChange } from "../../services/booking/events.ts";
 import {
   type BookingDoc,
   type BookingStatus,
-  step,
+  changeStatus,
 } from "../../services/booking/model.ts";
 import { bookable } from "../support/bookable.ts";
 
@@ -28,18 +31,19 @@ const paid = (status: BookingStatus): BookingDoc => ({
 
 describe("a payment", () => {
   it("confirms the booking that it was held for, or lets managers decide", () => {
-    expect(pay(held(), "p", now)).toMatchObject({
+    expect(applyPayment(held(), "p", now)).toMatchObject({
       late: false,
       booking: { status: "confirmed", paymentId: "p" },
     });
-    const waits = pay(held({ needsApproval: true }), "p", now);
+    const waits = applyPayment(held({ needsApproval: true }), "p", now);
     expect(waits).toMatchObject({ late: false, booking: { status: "pending_approval" } });
   });
 
   it("that is handled after a pause confirms only what can still be used", () => {
     const checkIn = { opensMinutesBefore: 10, closesMinutesAfter: 15 };
     const paidAfter = (minutes, rules) =>
-      pay(held(rules), "p", new Date(span.from.getTime() + minutes * 60_000)).booking;
+      applyPayment(held(rules), "p", new Date(span.from.getTime() + minutes * 60_000))
+        .booking;
     expect(paidAfter(14, { checkIn }).status).toBe("confirmed");
     expect(paidAfter(15, { checkIn })).toMatchObject({
       status: "expired",
@@ -51,19 +55,19 @@ describe("a payment", () => {
 
   it("that comes when the booking has ended is late, and is told once", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
-      const late = pay({ ...held(), status }, "p", now);
+      const late = applyPayment({ ...held(), status }, "p", now);
       expect(late).toMatchObject({ late: true, booking: { status, paymentId: "p" } });
-      expect(late && pay(late.booking, "p", now)).toBeUndefined();
+      expect(late && applyPayment(late.booking, "p", now)).toBeUndefined();
     }
-    expect(pay(paid("confirmed"), "another", now)).toMatchObject({ late: true });
+    expect(applyPayment(paid("confirmed"), "another", now)).toMatchObject({ late: true });
   });
 
   it("that has failed frees the time, unless somebody has paid by then", () => {
-    expect(payFailed(held(), "No.", now)).toMatchObject({
+    expect(applyPaymentFailure(held(), "No.", now)).toMatchObject({
       status: "expired",
       reason: "No.",
     });
-    expect(payFailed(paid("confirmed"), "No.", now)).toBeUndefined();
+    expect(applyPaymentFailure(paid("confirmed"), "No.", now)).toBeUndefined();
   });
 });
 
@@ -79,10 +83,10 @@ describe("the end of a booking", () => {
       if (type === "booking.cancelled") told.push(["by its policy", refundAmount]);
     };
     const after = {
-      ...step(before, to, null, now),
+      ...changeStatus(before, to, null, now),
       ...(to === "cancelled" && { refundAmount: 250 }),
     };
-    publishStep(
+    publishStatusChange(
       { publish, now } as unknown as Tx<"booking">,
       before,
       after,

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
-import { readTime } from "../../services/booking/bookings/period.ts";
-import { dayOf } from "../../services/booking/resources/calendar.ts";
+import { parseTime } from "../../services/booking/bookings/period.ts";
+import { computeDay } from "../../services/booking/resources/calendar.ts";
 import type { RulesParams } from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { verdict } from "../support/fixtures/booking-period.ts";
@@ -193,7 +193,8 @@ describe("a time of a booking", () => {
 describe("a day on which the clock changes", () => {
   const hours = (date: string, rules: Partial<RulesParams> = {}): number => {
     const start = DateTime.fromISO(date, { zone: "Europe/Berlin" });
-    return dayOf(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots.length;
+    return computeDay(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots
+      .length;
   };
   it("has as many slots as hours", () => {
     expect([hours("2027-03-27"), hours("2027-03-28"), hours("2027-10-31")]).toEqual([
@@ -201,7 +202,7 @@ describe("a day on which the clock changes", () => {
     ]);
   });
   it("opens as usual by the clock", () => {
-    const open = readTime("2027-03-28T08:00", "Europe/Berlin", "from");
+    const open = parseTime("2027-03-28T08:00", "Europe/Berlin", "from");
     expect(open.toISOString()).toBe("2027-03-28T06:00:00.000Z");
     expect(verdict(bookable(), "2027-03-28T08:00", "2027-03-28T09:00")).toBe(1);
   });

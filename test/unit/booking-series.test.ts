@@ -2,22 +2,26 @@
 import { describe, expect, it } from "@jest/globals";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
 import {
-  addressesOf,
-  feedOf,
-  hashOf,
+  buildFeedUrls,
+  hashToken,
   newToken,
+  renderFeed,
 } from "../../services/booking/feeds/feed.ts";
 import type { Booker, BookingDoc } from "../../services/booking/model.ts";
-import { isShutOut } from "../../services/booking/resources/closing.ts";
+import { isAffectedByChange } from "../../services/booking/resources/closing.ts";
 import {
   changeBookable,
   type RulesParams,
 } from "../../services/booking/resources/resource.ts";
-import { type DateOf, datesOf, judge } from "../../services/booking/series/series.ts";
+import {
+  checkSeriesDate,
+  listSeriesDates,
+  type SeriesDate,
+} from "../../services/booking/series/series.ts";
 import {
   accept,
-  lapse,
-  lapsesAt,
+  expireEntry,
+  getExpiryTime,
   leave,
   newWaiting,
   offer,
@@ -38,13 +42,13 @@ describe("a series", () => {
     count: 3,
   };
   it("keeps to the clock when that is put forward or back", () => {
-    expect(datesOf(weekly, "Europe/Berlin")).toEqual([
+    expect(listSeriesDates(weekly, "Europe/Berlin")).toEqual([
       { from: "2027-03-21T19:00", to: "2027-03-21T21:00" },
       { from: "2027-03-28T19:00", to: "2027-03-28T21:00" },
       { from: "2027-04-04T19:00", to: "2027-04-04T21:00" },
     ]);
-    const verdicts = datesOf(weekly, "Europe/Berlin").map((date) =>
-      judge(bookable({ openingHours: ALWAYS_OPEN }), date, now),
+    const verdicts = listSeriesDates(weekly, "Europe/Berlin").map((date) =>
+      checkSeriesDate(bookable({ openingHours: ALWAYS_OPEN }), date, now),
     );
     expect(verdicts.map(({ from }) => (from as Date).toISOString())).toEqual([
       "2027-03-21T18:00:00.000Z",
@@ -53,14 +57,14 @@ describe("a series", () => {
     ]);
   });
   it("by an offset means the time that the building's clock shows then", () => {
-    const [first] = datesOf(
+    const [first] = listSeriesDates(
       { ...weekly, from: "2027-03-21T18:00Z", to: "2027-03-21T20:00Z" },
       "Europe/Berlin",
     );
     expect(first).toEqual({ from: "2027-03-21T19:00", to: "2027-03-21T21:00" });
   });
   it("over midnight ends on the day after each date", () => {
-    const nights = datesOf(
+    const nights = listSeriesDates(
       {
         from: "2027-03-26T22:00",
         to: "2027-03-27T01:00",
@@ -79,7 +83,7 @@ describe("a series", () => {
     "until 2 at night ends with the opening hours when the clock is %s",
     (_, day, end) => {
       const saturdays = [{ days: [6], from: "22:00", to: "02:00" }];
-      const [, second] = datesOf(
+      const [, second] = listSeriesDates(
         {
           from: `${day}T22:00`,
           to: `${day.slice(0, 8)}${Number(day.slice(8)) + 1}T02:00`,
@@ -88,7 +92,11 @@ describe("a series", () => {
         },
         "Europe/Berlin",
       );
-      const verdict = judge(bookable({ openingHours: saturdays }), second as DateOf, now);
+      const verdict = checkSeriesDate(
+        bookable({ openingHours: saturdays }),
+        second as SeriesDate,
+        now,
+      );
       expect(verdict).toMatchObject({ to: new Date(end), slots: 4 });
     },
   );
@@ -98,17 +106,19 @@ describe("a series", () => {
       daysAhead: 30,
       exceptions: [{ date: "2027-03-21", hours: [] }],
     });
-    const dates = datesOf(
+    const dates = listSeriesDates(
       { ...weekly, from: "2027-03-14T02:30", to: "2027-03-14T03:30", count: 4 },
       "Europe/Berlin",
     );
-    const half = judge(
+    const half = checkSeriesDate(
       { ...resource, slotMinutes: 30 },
       dates[0] as (typeof dates)[0],
       now,
     );
     expect("code" in half).toBe(false);
-    const codes = dates.map((date) => judge({ ...resource, slotMinutes: 30 }, date, now));
+    const codes = dates.map((date) =>
+      checkSeriesDate({ ...resource, slotMinutes: 30 }, date, now),
+    );
     expect(codes.map((one) => ("code" in one ? one.code : "ok"))).toEqual([
       "ok",
       "CLOSED_THAT_DAY",
@@ -125,7 +135,7 @@ describe("a change of the hours", () => {
     from = "10:00",
     to = "12:00",
   ): boolean =>
-    isShutOut(
+    isAffectedByChange(
       before,
       changeBookable(before, changes, now),
       span(`2027-03-05T${from}:00Z`, `2027-03-05T${to}:00Z`),
@@ -145,11 +155,19 @@ describe("a change of the hours", () => {
   it("says nothing of what was closed before: that has been decided", () => {
     const night = span("2027-03-05T22:00:00Z", "2027-03-05T23:00:00Z");
     expect(
-      isShutOut(before, changeBookable(before, hours("08:00", "12:00"), now), night),
+      isAffectedByChange(
+        before,
+        changeBookable(before, hours("08:00", "12:00"), now),
+        night,
+      ),
     ).toBe(false);
     const closed = { ...before, status: "inactive" as const };
     expect(
-      isShutOut(closed, changeBookable(closed, hours("08:00", "12:00"), now), night),
+      isAffectedByChange(
+        closed,
+        changeBookable(closed, hours("08:00", "12:00"), now),
+        night,
+      ),
     ).toBe(false);
   });
 });
@@ -175,11 +193,11 @@ describe("a place on the waiting list", () => {
   });
   it("ends when its time begins, or the offer has run out; then nobody accepts it", () => {
     const offered = offer(entry, now);
-    expect([lapsesAt(entry), lapsesAt(offered), lapsesAt(lapse(offered, now))]).toEqual([
-      entry.from,
-      at(2),
-      undefined,
-    ]);
+    expect([
+      getExpiryTime(entry),
+      getExpiryTime(offered),
+      getExpiryTime(expireEntry(offered, now)),
+    ]).toEqual([entry.from, at(2), undefined]);
     expect(accept(offered, "b", at(1))).toMatchObject({
       status: "booked",
       bookingId: "b",
@@ -189,7 +207,7 @@ describe("a place on the waiting list", () => {
     expect(codeOf(() => accept(offered, "b", at(2)))).toBe("NOT_OFFERED");
     expect(codeOf(() => accept(entry, "b", now))).toBe("NOT_OFFERED");
     expect(leave(offered, now).status).toBe("left");
-    expect(codeOf(() => leave(lapse(entry, now), now))).toBe("WAITING_OVER");
+    expect(codeOf(() => leave(expireEntry(entry, now), now))).toBe("WAITING_OVER");
   });
 });
 
@@ -202,7 +220,7 @@ describe("a calendar to subscribe to", () => {
     now,
   );
   it("tells times that no clock change moves, and asks to be read again each hour", () => {
-    const lines = feedOf([booking], null).split("\r\n");
+    const lines = renderFeed([booking], null).split("\r\n");
     for (const line of [
       "UID:b1",
       "DTSTART:20270327T220000Z",
@@ -212,15 +230,15 @@ describe("a calendar to subscribe to", () => {
       expect(lines).toContain(line);
   });
   it("of a resource names the resource, and nobody", () => {
-    const text = feedOf([booking], bookable());
+    const text = renderFeed([booking], bookable());
     expect(text).toContain("X-WR-CALNAME:Sauna");
     expect(text).not.toContain("ann");
   });
   it("has an address that can't be guessed, of which only a digest is kept", () => {
     const token = newToken();
     expect(token).toMatch(/^[\w-]{32}$/);
-    expect(hashOf(token)).toMatch(/^[0-9a-f]{64}$/);
-    expect(addressesOf("https://home.example", token)).toEqual({
+    expect(hashToken(token)).toMatch(/^[0-9a-f]{64}$/);
+    expect(buildFeedUrls("https://home.example", token)).toEqual({
       url: `https://home.example/api/v1/calendars/${token}.ics`,
       webcalUrl: `webcal://home.example/api/v1/calendars/${token}.ics`,
     });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { type Deals, findDealErrors } from "../../proof/faults/lib/deals.ts";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
-import { earningAfter } from "../../services/billing/payouts/model.ts";
+import { applyJobEventToEarning } from "../../services/billing/payouts/model.ts";
 import type { JobDoc } from "../../services/marketplace/jobs/model.ts";
 
 const now = new Date("2027-01-01T12:00:00Z");
@@ -65,7 +65,7 @@ const step = {
   ticketId: null,
   version: 2,
 };
-const earning = earningAfter(
+const earning = applyJobEventToEarning(
   null,
   { ...step, from: "payment_pending", to: "booked" },
   now,

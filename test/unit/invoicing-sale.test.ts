@@ -1,7 +1,10 @@
 /** Invoices of jobs: who sells, to whom, with which tax, and what is left where a part has gone back. */
 import { describe, expect, it } from "@jest/globals";
 import { content, NOW } from "../../proof/world/invoice.ts";
-import { linesOf, saleOfJob } from "../../services/billing/card-settlement/sale.ts";
+import {
+  buildInvoiceLines,
+  buildJobSale,
+} from "../../services/billing/card-settlement/sale.ts";
 import { applyPayment, issue, newDraft } from "../../services/billing/invoices/model.ts";
 import { newSettings } from "../../services/billing/invoices/settings.ts";
 import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
@@ -37,10 +40,15 @@ const job = {
 const untaxed = [{ text: "Six windows", amount: 100, taxRate: 0 }];
 
 describe("the invoice of a job", () => {
-  const { lines, ...sale } = saleOfJob(job, "Olga", settings);
+  const { lines, ...sale } = buildJobSale(job, "Olga", settings);
   const made = newDraft(
     "id",
-    { ...content([]), ...sale, lines: linesOf({ lines }, 10_000), paymentDays: null },
+    {
+      ...content([]),
+      ...sale,
+      lines: buildInvoiceLines({ lines }, 10_000),
+      paymentDays: null,
+    },
     NOW,
   );
   const invoice = applyPayment(issue(made, "INV-JOB-2026-1", NOW, "UTC"), 10_000, NOW);
@@ -52,7 +60,7 @@ describe("the invoice of a job", () => {
       period: { from: "2027-01-02", to: "2027-01-02" },
       note: "Issued by Lime in the name and on behalf of Bright Windows.",
     });
-    expect(saleOfJob({ ...job, isForHouse: true }, "Stan", settings).buyer).toEqual({
+    expect(buildJobSale({ ...job, isForHouse: true }, "Stan", settings).buyer).toEqual({
       name: "Lime",
       address: "Lime 1",
       country: "DE",
@@ -69,7 +77,7 @@ describe("the invoice of a job", () => {
   it("is outside of the scope of tax for who has no tax id, and has no XML where tax is told without one", () => {
     const nobody = { ...seller, taxId: null };
     const categories = (more: object) =>
-      saleOfJob({ ...job, ...more }, "Olga", settings).lines.map(
+      buildJobSale({ ...job, ...more }, "Olga", settings).lines.map(
         (one) => one.taxCategory,
       );
     expect(categories({})).toEqual(["S", "E"]);
@@ -81,9 +89,9 @@ describe("the invoice of a job", () => {
   });
 
   it("is about what has not gone back, line by line, and says so of work that was cancelled", () => {
-    const cancelled = saleOfJob({ ...job, isCancelled: true }, "Olga", settings);
+    const cancelled = buildJobSale({ ...job, isCancelled: true }, "Olga", settings);
     expect(cancelled.lines[0]?.text).toBe("Cancellation fee: Six windows");
-    const left = linesOf({ lines }, 3_333).map(({ unitPrice }) => unitPrice);
+    const left = buildInvoiceLines({ lines }, 3_333).map(({ unitPrice }) => unitPrice);
     expect(left).toEqual([3_000, 333]);
   });
 });

@@ -1,18 +1,18 @@
 /** What providers earn, and the run that pays them. */
 import { describe, expect, it } from "@jest/globals";
 import {
-  afterRefunds,
+  applyJobEventToEarning,
+  computeAmountsAfterRefund,
+  deductRefunds,
   type EarningDoc,
-  earningAfter,
-  type JobStep,
-  keptOf,
+  type JobEvent,
 } from "../../services/billing/payouts/model.ts";
-import { painOf } from "../../services/billing/payouts/pain.ts";
+import { renderSepaTransferFile } from "../../services/billing/payouts/pain.ts";
 import { type AccountDoc, newRun } from "../../services/billing/payouts/run.ts";
 import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");
-const step = (changes: Partial<JobStep> = {}): JobStep => ({
+const step = (changes: Partial<JobEvent> = {}): JobEvent => ({
   jobId: "job",
   quoteId: "quote",
   title: "Windows",
@@ -31,9 +31,9 @@ const step = (changes: Partial<JobStep> = {}): JobStep => ({
   version: 2,
   ...changes,
 });
-const earned = (...steps: Partial<JobStep>[]): EarningDoc | null =>
+const earned = (...steps: Partial<JobEvent>[]): EarningDoc | null =>
   steps.reduce<EarningDoc | null>(
-    (before, changes) => earningAfter(before, step(changes), now) ?? before,
+    (before, changes) => applyJobEventToEarning(before, step(changes), now) ?? before,
     null,
   );
 
@@ -53,7 +53,9 @@ describe("what a provider earns", () => {
   });
 
   it("is what the customer does not get back, with its part of the commission", () => {
-    expect(keptOf({ amount: 999, commission: 100, refundAmount: 500 })).toEqual({
+    expect(
+      computeAmountsAfterRefund({ amount: 999, commission: 100, refundAmount: 500 }),
+    ).toEqual({
       amount: 499,
       commission: 50,
     });
@@ -66,7 +68,7 @@ describe("what a provider earns", () => {
   it("gives its part of a refund, with the commission on it, and ends with the last of it", () => {
     const done = earned({}, { from: "delivered", to: "completed", version: 5 });
     const left = (refundedAmount: number) =>
-      afterRefunds(done as EarningDoc, { amount: 1_000, refundedAmount }, now);
+      deductRefunds(done as EarningDoc, { amount: 1_000, refundedAmount }, now);
     expect(left(0)).toBe(done);
     expect(left(250)).toMatchObject({ status: "payable", amount: 750, commission: 75 });
     expect(left(1_000)).toMatchObject({ status: "returned", amount: 0, commission: 0 });
@@ -122,13 +124,13 @@ describe("a payout run", () => {
       [account],
       now,
     );
-    const xml = painOf(run, "2027-03-01");
+    const xml = renderSepaTransferFile(run, "2027-03-01");
     expect(xml).toContain("<Nm>Pat &amp; Sons Ltd</Nm>");
     expect(xml).toContain('<InstdAmt Ccy="EUR">13.50</InstdAmt>');
     expect(xml).toContain("<MsgId>0197b5c4000070008000000000000001</MsgId>");
-    expect(codeOf(() => painOf({ ...run, currency: "USD" }, "2027-03-01"))).toBe(
-      "PAYOUT_NOT_SEPA",
-    );
+    expect(
+      codeOf(() => renderSepaTransferFile({ ...run, currency: "USD" }, "2027-03-01")),
+    ).toBe("PAYOUT_NOT_SEPA");
   });
 
   it.each([
@@ -142,7 +144,7 @@ describe("a payout run", () => {
   ])("the file for a bank in %s spells the name %s as %s", (country, name, spelled) => {
     const payer = { ...house, name, iban: `${country}00` };
     const run = newRun("run", payer, jobs, [{ ...account, holder: name }], now);
-    const names = painOf(run, "2027-03-01").match(/(?<=<Nm>)[^<]*/g);
+    const names = renderSepaTransferFile(run, "2027-03-01").match(/(?<=<Nm>)[^<]*/g);
     expect(names).toEqual([spelled, spelled, spelled]);
   });
 });

@@ -1,7 +1,10 @@
 /** The statement that a provider of services prints. */
 import { describe, expect, it } from "@jest/globals";
 import type { EarningDoc } from "../../services/billing/payouts/model.ts";
-import { renderStatement, totalsOf } from "../../services/billing/payouts/statement.ts";
+import {
+  computeTotals,
+  renderStatement,
+} from "../../services/billing/payouts/statement.ts";
 import { textOfPdf } from "../support/documents.ts";
 
 const at = new Date("2027-03-01T09:00:00Z");
@@ -33,7 +36,7 @@ describe("a provider's statement", () => {
       earning({ status: "returned" }),
       earning({ amount: 1, commission: 0, currency: "JPY" }),
     ];
-    expect(totalsOf(all)).toEqual([
+    expect(computeTotals(all)).toEqual([
       { currency: "EUR", amount: 8_000, commission: 800, net: 7_200 },
       { currency: "JPY", amount: 1, commission: 0, net: 1 },
     ]);

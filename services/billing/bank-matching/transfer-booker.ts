@@ -10,7 +10,7 @@ import {
   updateSharedCopies,
 } from "../bank-files/shared-account.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { isBankDebit, pairJob } from "../job-bills/debits.ts";
+import { buildMatchBillsJob, isBankDebit } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
@@ -333,7 +333,9 @@ export class TransferBooker {
       isBankDebit(buildingId, lines),
     );
     if (debitEntry)
-      await this.#tx.schedule(pairJob(debitEntry.buildingId, debitEntry.cause));
+      await this.#tx.schedule(
+        buildMatchBillsJob(debitEntry.buildingId, debitEntry.cause),
+      );
   }
 
   async #updateOtherBuildings(): Promise<void> {

@@ -1,4 +1,4 @@
-/** Payments' part of billing's contract. */
+/** The events, schemas and actions that online payments add to billing's contract. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -15,7 +15,6 @@ import {
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { Amount, Currency, PayerId } from "../basics/schemas.ts";
 import {
-  BegunPaymentSchema,
   DisputeKindSchema,
   DisputeStatusSchema,
   FailureCodeSchema,
@@ -24,11 +23,12 @@ import {
   ProviderNameSchema,
   RefundReasonSchema,
   RefundSchema,
+  StartedPaymentSchema,
   SubjectSchema,
 } from "./schemas.ts";
 import { disputeStates, paymentStates, refundStates } from "./states.ts";
 
-const head = {
+const paymentFields = {
   paymentId: Id,
   subject: SubjectSchema,
   payerId: PayerId,
@@ -39,14 +39,14 @@ const head = {
 
 export const paymentEvents = {
   "payment.initiated": event({
-    ...head,
+    ...paymentFields,
     expiresAt: Type.Union([Time, Type.Null()], {
       description: "null: it does not expire.",
     }),
   }),
-  "payment.succeeded": event({ ...head, paidAt: Time }),
+  "payment.succeeded": event({ ...paymentFields, paidAt: Time }),
   "payment.failed": event({
-    ...head,
+    ...paymentFields,
     code: FailureCodeSchema,
     reason: Type.String({ description: "A human-readable explanation." }),
     wasProcessing: Type.Optional(
@@ -55,14 +55,24 @@ export const paymentEvents = {
     expiresAt: Type.Optional(described(Time, "As in payment.initiated, if it has one.")),
   }),
   "payment.disputed": event(
-    { ...head, status: DisputeStatusSchema, kind: Type.Optional(DisputeKindSchema) },
+    {
+      ...paymentFields,
+      status: DisputeStatusSchema,
+      kind: Type.Optional(DisputeKindSchema),
+    },
     {},
   ),
-  /** A bounced debit or a lost dispute has taken `amount` back, and the payer owes it again. */
-  "payment.returned": event({ ...head, kind: DisputeKindSchema }),
-  /** A lost dispute was won after all: `amount` is paid again. */
-  "payment.reinstated": event(head),
-  /** Internal to billing: a payment provider has reported a change, so the payment is polled. */
+  /**
+   * The payer's bank has taken `amount` back, because a direct debit bounced or a dispute was lost. The payer owes that
+   * amount again.
+   */
+  "payment.returned": event({ ...paymentFields, kind: DisputeKindSchema }),
+  /** The bank has reversed a lost dispute in the building's favour, so `amount` counts as paid again. */
+  "payment.reinstated": event(paymentFields),
+  /**
+   * A payment provider has sent a webhook. Only billing handles this event, by fetching the current state of the
+   * payment or account from the provider.
+   */
   "webhook.received": event({
     webhookId: Type.String(),
     provider: ProviderNameSchema,
@@ -75,7 +85,7 @@ export const paymentEvents = {
     createdAt: described(Time, "When the event was created, by the provider's clock."),
   }),
   "refund.issued": event({
-    ...head,
+    ...paymentFields,
     refundId: Id,
     reason: RefundReasonSchema,
     isPromised: Type.Optional(
@@ -88,7 +98,7 @@ export const paymentEvents = {
 
 export const paymentSchemas = {
   Payment: PaymentSchema,
-  BegunPayment: BegunPaymentSchema,
+  BegunPayment: StartedPaymentSchema,
   Refund: RefundSchema,
 };
 
@@ -106,7 +116,7 @@ export const paymentConsumes = [
   "webhook.received",
 ] as const;
 
-const webhook = (provider: string, header: string) =>
+const webhookAction = (provider: string, header: string) =>
   action({
     summary: `Receive a webhook from the payment provider (${provider})`,
     access: "public",
@@ -148,7 +158,7 @@ export const paymentActions = {
       "Start paying: the response says where to pay. Card details go only to the payment provider",
     access: "user",
     params: byId,
-    result: BegunPaymentSchema,
+    result: StartedPaymentSchema,
     rest: command("/payments/{id}/confirm"),
   }),
   createRefund: action({
@@ -191,6 +201,6 @@ export const paymentActions = {
     result: pageOf(RefundSchema),
     rest: { method: "GET", path: "/payments/{id}/refunds" },
   }),
-  receiveStripeWebhook: webhook("stripe", "stripe-signature"),
-  receiveSandboxWebhook: webhook("sandbox", "sandbox-signature"),
+  receiveStripeWebhook: webhookAction("stripe", "stripe-signature"),
+  receiveSandboxWebhook: webhookAction("sandbox", "sandbox-signature"),
 };

@@ -1,22 +1,25 @@
-/** Derives a payment's next state from its state at the provider. Pure. */
+/**
+ * Pure functions that derive a payment's next state from its state at the payment provider, and decide when to poll the
+ * provider again.
+ */
 
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import { REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import type { FailureCode, PaymentDoc } from "./model.ts";
-import type { Seen } from "./provider.ts";
+import type { RemotePayment } from "./provider.ts";
 import { paymentStates } from "./states.ts";
 
-/** Limits card testing. */
+/** A payment fails after this many declined attempts, so that nobody can use it to try out stolen cards. */
 export const MAX_DECLINES = 5;
 
-const FAILURES: Readonly<Record<FailureCode, string>> = {
+const FAILURE_REASONS: Readonly<Record<FailureCode, string>> = {
   declined: REASONS.cardDeclined,
   expired: REASONS.notPaidInTime,
   cancelled: REASONS.paymentCancelled,
 };
 
-export const isOver = ({ status }: Pick<PaymentDoc, "status">): boolean =>
+export const hasFinalStatus = ({ status }: Pick<PaymentDoc, "status">): boolean =>
   paymentStates.steps[status].length === 0;
 
 export const isExpired = (
@@ -24,119 +27,161 @@ export const isExpired = (
   now: Date,
 ): boolean => expiresAt !== null && expiresAt <= now;
 
-/** A payment without a deadline is given up after this long. Verifying a bank account can take ten days. */
-const ABANDONED_MS = 14 * DAY_MS;
+/**
+ * An unpaid payment without a deadline is cancelled after this long without a change. The time is generous because
+ * verifying a payer's bank account can take ten days.
+ */
+const ABANDON_AFTER_MS = 14 * DAY_MS;
 
 /**
- * The reason to cancel a pending payment at the provider, or undefined if there is none. It also applies to a payment
- * already cancelled there, since an earlier run may have crashed before recording that.
+ * Returns the reason why a pending payment must be cancelled at the payment provider, or undefined if it may continue.
+ * The reason is also returned if the provider has already cancelled the payment, because an earlier poll may have
+ * crashed before storing the reason.
  */
-export function endOf(
+export function findCancelReason(
   payment: PaymentDoc,
-  seen: Pick<Seen, "status" | "declines">,
+  remote: Pick<RemotePayment, "status" | "declines">,
   now: Date,
 ): FailureCode | undefined {
-  if (isOver(payment) || seen.status === "succeeded" || seen.status === "processing")
+  if (
+    hasFinalStatus(payment) ||
+    remote.status === "succeeded" ||
+    remote.status === "processing"
+  )
     return undefined;
   if (payment.withdrawn) return "cancelled";
-  // A payment that falls back from `processing` was declined late by the bank. It fails without waiting for another
-  // card.
-  if (seen.declines >= MAX_DECLINES || payment.status === "processing") return "declined";
+  // If our status is `processing` but the provider's is not, the bank has declined a slow payment such as a direct
+  // debit. The payment then fails without a second try.
+  if (remote.declines >= MAX_DECLINES || payment.status === "processing")
+    return "declined";
   if (isExpired(payment, now)) return "expired";
   const isAbandoned =
-    payment.expiresAt === null && later(payment.updatedAt, ABANDONED_MS) <= now;
+    payment.expiresAt === null && later(payment.updatedAt, ABANDON_AFTER_MS) <= now;
   return isAbandoned ? "cancelled" : undefined;
 }
 
 /**
- * Applies the provider's state; a final status never changes.
- * @param end the result of `endOf`
+ * Returns the payment updated to the state that the payment provider reports. A payment with a final status is never
+ * changed.
+ * @param cancelReason why billing has cancelled the payment, if it has
  * @returns the same object if nothing has changed
  */
-export function observe(
+export function applyRemoteState(
   payment: PaymentDoc,
-  seen: Seen,
-  end: FailureCode | undefined,
+  remote: RemotePayment,
+  cancelReason: FailureCode | undefined,
   now: Date,
 ): PaymentDoc {
-  if (isOver(payment)) return payment;
+  if (hasFinalStatus(payment)) return payment;
   const next = revise(payment, now);
-  const wasSlow = payment.status === "processing";
-  if (seen.status === "succeeded")
+  const wasProcessing = payment.status === "processing";
+  if (remote.status === "succeeded")
     return {
       ...next,
       status: "succeeded",
-      paidAt: paidAtOf(seen, wasSlow, now),
+      paidAt: choosePaidAt(remote, wasProcessing, now),
       failure: null,
     };
-  if (seen.status === "cancelled")
-    return wasSlow && end === "declined"
-      ? ended(next, end, seen.declined ?? REASONS.paymentRefused)
-      : ended(next, end ?? "cancelled");
+  if (remote.status === "cancelled")
+    return wasProcessing && cancelReason === "declined"
+      ? endAsUnpaid(next, cancelReason, remote.declined ?? REASONS.paymentRefused)
+      : endAsUnpaid(next, cancelReason ?? "cancelled");
   const failure =
-    seen.declined === null ? null : { code: "declined" as const, reason: seen.declined };
+    remote.declined === null
+      ? null
+      : { code: "declined" as const, reason: remote.declined };
   const status =
-    seen.status === "processing" || wasSlow ? "processing" : "requires_action";
+    remote.status === "processing" || wasProcessing ? "processing" : "requires_action";
   return status === payment.status && failure?.reason === payment.failure?.reason
     ? payment
     : { ...next, status, failure };
 }
 
-/** The provider's time of a slow payment is when it began. */
-const paidAtOf = ({ paidAt }: Seen, wasSlow: boolean, now: Date): Date =>
-  !wasSlow && paidAt && paidAt < now ? paidAt : now;
+/**
+ * Returns when the payment was paid. A payment that was `processing`, such as a direct debit, gets the current time,
+ * because the provider reports only when it began.
+ */
+const choosePaidAt = (
+  { paidAt }: RemotePayment,
+  wasProcessing: boolean,
+  now: Date,
+): Date => (!wasProcessing && paidAt && paidAt < now ? paidAt : now);
 
-/** Ends a payment that was never started at a provider, or that the provider does not know. */
-export const dropped = (payment: PaymentDoc, now: Date): PaymentDoc =>
-  ended(revise(payment, now), payment.withdrawn ? "cancelled" : "expired");
+/**
+ * Cancels a payment without asking the payment provider. Use it for a payment that was never started there, or that the
+ * provider doesn't know.
+ */
+export const endWithoutProvider = (payment: PaymentDoc, now: Date): PaymentDoc =>
+  endAsUnpaid(revise(payment, now), payment.withdrawn ? "cancelled" : "expired");
 
-export const ended = (
+export const endAsUnpaid = (
   payment: PaymentDoc,
   code: FailureCode,
-  reason = FAILURES[code],
+  reason = FAILURE_REASONS[code],
 ): PaymentDoc => ({
   ...payment,
   status: code === "declined" ? "failed" : "cancelled",
   failure: { code, reason },
 });
 
-const LOOKS_MINUTES = [1, 5, 30];
-/** After this many polls, which take a day, there is one a day. */
-export const FIRST_DAY_LOOKS = 27;
-/** Polling ends after about half a year, which is longer than a dispute takes. A webhook starts it again. */
-export const MAX_LOOKS = 210;
-/** A poll this long before a payment expires is in time for the timer that ends the hold of its booking or job. */
-const LAST_LOOK_MS = 30_000;
+const FIRST_POLL_DELAYS_MINUTES = [1, 5, 30];
+/** The number of polls in about the first day: three quick polls, then 24 hourly polls. Later polls are daily. */
+export const FIRST_DAY_POLLS = 27;
+/**
+ * Polling ends after this many polls. They take about half a year, which is longer than a dispute lasts. A webhook
+ * restarts the count.
+ */
+export const MAX_POLLS = 210;
+/**
+ * A payment is also polled this long before it expires. If its webhook was lost, billing then still notices the payment
+ * before the booking or job is released as unpaid.
+ */
+const POLL_BEFORE_EXPIRY_MS = 30_000;
 
-/** When to poll a payment next, in case a webhook was lost. */
-export function nextLook(
+/**
+ * Returns when to poll a pending payment next, in case a webhook was lost. The delays are 1, 5 and 30 minutes, then an
+ * hour, and a day after the first day. The payment is also polled just before and at its deadline.
+ */
+export function computeNextPollTime(
   { expiresAt }: Pick<PaymentDoc, "expiresAt">,
-  looks: number,
+  pollCount: number,
   now: Date,
 ): Date {
-  const minutes = LOOKS_MINUTES[looks] ?? (looks < FIRST_DAY_LOOKS ? 60 : 24 * 60);
+  const minutes =
+    FIRST_POLL_DELAYS_MINUTES[pollCount] ?? (pollCount < FIRST_DAY_POLLS ? 60 : 24 * 60);
   const next = now.getTime() + minutes * MINUTE_MS;
-  const end = expiresAt?.getTime() ?? 0;
-  const lastLooks = [end - LAST_LOOK_MS, end].filter((at) => at > now.getTime());
-  return new Date(Math.min(next, ...lastLooks));
+  const deadline = expiresAt?.getTime() ?? 0;
+  const deadlinePolls = [deadline - POLL_BEFORE_EXPIRY_MS, deadline].filter(
+    (time) => time > now.getTime(),
+  );
+  return new Date(Math.min(next, ...deadlinePolls));
 }
 
-/** A fee still unknown after this many polls is assumed to be in another currency. */
-const FEE_LOOKS = 4;
+/**
+ * After this many polls, billing stops waiting for the provider's fee. It assumes that the fee is in another currency,
+ * in which case the adapter never reports it.
+ */
+const MAX_FEE_POLLS = 4;
 
-/** When to poll again, or undefined if no further change is expected. */
-export function lookAgainAt(
+/**
+ * Returns when to poll the payment again, or undefined if no further change is expected. A successful payment is still
+ * polled while a dispute or refund is open, or its fee is unknown.
+ */
+export function decideNextPoll(
   payment: PaymentDoc,
-  { fee, refunds = [] }: Pick<Seen, "fee"> & Partial<Pick<Seen, "refunds">>,
-  looks: number,
+  {
+    fee,
+    refunds = [],
+  }: Pick<RemotePayment, "fee"> & Partial<Pick<RemotePayment, "refunds">>,
+  pollCount: number,
   now: Date,
 ): Date | undefined {
-  if (looks >= MAX_LOOKS) return undefined;
-  if (!isOver(payment)) return nextLook(payment, looks, now);
+  if (pollCount >= MAX_POLLS) return undefined;
+  if (!hasFinalStatus(payment)) return computeNextPollTime(payment, pollCount, now);
   if (payment.status !== "succeeded") return undefined;
   if (payment.dispute === "opened" || refunds.some(({ status }) => status === "pending"))
     return later(now, DAY_MS);
-  return fee === null && looks < FEE_LOOKS
-    ? nextLook({ expiresAt: null }, looks, now)
+  return fee === null && pollCount < MAX_FEE_POLLS
+    ? computeNextPollTime({ expiresAt: null }, pollCount, now)
     : undefined;
 }

@@ -1,4 +1,4 @@
-/** Dependencies shared by the parts of billing. */
+/** The dependencies that billing's actions, handlers and jobs receive as `deps`. */
 import type { ServiceBroker } from "moleculer";
 import type { EventMeta, Store } from "#backbone";
 import type { Clock } from "#backbone/basics";
@@ -11,20 +11,27 @@ import { sandboxProvider } from "./providers/sandbox.ts";
 import { stripeProvider } from "./providers/stripe.ts";
 
 export interface BillingDeps {
-  /** Stripe or a sandbox is set up. */
+  /** Whether a payment provider (Stripe or the sandbox) is configured. */
   hasProvider: boolean;
-  /** The provider for new payments. @throws PaymentsOffError */
+  /**
+   * Returns the payment provider for new payments. Stripe is preferred to the sandbox.
+   * @throws PaymentsOffError if no provider is configured
+   */
   provider: () => PaymentProvider;
-  /** The provider with which a payment was begun. @throws PaymentsOffError */
+  /**
+   * Returns the payment provider with this name, such as the one at which a payment was started.
+   * @throws PaymentsOffError if that provider is not configured
+   */
   providerOf: (name: ProviderName) => PaymentProvider;
   /**
-   * For a command that needs several transactions and is safe to repeat. The first transaction of an action's own store
-   * would take the `Idempotency-Key` and store its result as the answer.
+   * Returns a store that ignores the request's `Idempotency-Key`. Use it in an action that needs several transactions
+   * and is safe to repeat. An action's normal store would save the first transaction's result as the response for that
+   * key.
    */
   storeWithoutKey: (cause: EventMeta) => Store<"billing">;
-  /** Where people return to from a provider's pages, unless their client names an address. */
+  /** The URL to which the payment provider's pages send people back, unless the client passes its own URL. */
   homeUrl: string;
-  /** Who signs letters. Empty: not set. */
+  /** The name of the management firm, with which letters are signed. Empty if it is not configured. */
   firmName: string;
   clock: Clock;
   metrics: Metrics;
@@ -39,13 +46,13 @@ declare module "#shared/contract" {
 export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): BillingDeps {
   const { env, clock, metrics } = backbone;
   const providers: PaymentProvider[] = [];
-  const returnUrlOf = (id: string): string => `${appUrl(env)}/payments/${id}`;
+  const buildReturnUrl = (id: string): string => `${appUrl(env)}/payments/${id}`;
   if (env.SANDBOX_PAYMENTS_URL !== "")
     providers.push(
       sandboxProvider({
         url: env.SANDBOX_PAYMENTS_URL,
         secret: env.SANDBOX_PAYMENTS_SECRET,
-        returnUrlOf,
+        returnUrlOf: buildReturnUrl,
       }),
     );
   if (env.STRIPE_SECRET_KEY !== "")
@@ -57,14 +64,15 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
         url: env.STRIPE_URL,
       }),
     );
-  const known = (provider: PaymentProvider | undefined): PaymentProvider => {
+  const requireProvider = (provider: PaymentProvider | undefined): PaymentProvider => {
     if (!provider) throw new PaymentsOffError();
     return provider;
   };
   return {
     hasProvider: providers.length > 0,
-    provider: () => known(providers[0]),
-    providerOf: (name) => known(providers.find((one) => one.name === name)),
+    provider: () => requireProvider(providers[0]),
+    providerOf: (name) =>
+      requireProvider(providers.find((provider) => provider.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),
     homeUrl: appUrl(env),
     firmName: env.FIRM_NAME,

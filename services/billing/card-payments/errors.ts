@@ -57,29 +57,33 @@ export const RefundNotFailedError = conflict(
 
 export const AmountTooSmallError = invalid(
   "AMOUNT_TOO_SMALL",
-  (least: Money) =>
-    fillReason(REASONS.amountTooSmall, `${decimal(least)} ${least.currency}`),
+  (minimum: Money) =>
+    fillReason(REASONS.amountTooSmall, `${decimal(minimum)} ${minimum.currency}`),
   ({ amount }) => ({ minimum: amount }),
 );
 
-/** The provider understood the request and rejected it. `isUnknown`: it does not have what was asked for. */
+/**
+ * The payment provider understood the request and rejected it. `isUnknown` is set if the provider doesn't know the
+ * requested object, such as a payment.
+ */
 export const ProviderRefusedError = conflict(
   "PROVIDER_REFUSED",
   (reason: string, _isUnknown?: boolean) =>
     `The payment provider has refused it: ${reason}`,
   (_reason: string, isUnknown?: boolean) => (isUnknown ? { isUnknown } : {}),
 );
-export const isUnknownThere = (error: unknown): boolean =>
+export const isUnknownAtProvider = (error: unknown): boolean =>
   error instanceof ProviderRefusedError && error.data.isUnknown === true;
-/** Neither Stripe nor a sandbox is set up. */
+/** Thrown if the needed payment provider (Stripe or the sandbox) is not configured. */
 export const PaymentsOffError = unavailable(
   "PAYMENTS_OFF",
   "Nothing can be paid here at the moment: no payment provider is set up (STRIPE_SECRET_KEY).",
   { tellReason: true },
 );
 /**
- * There was no usable response, so the outcome is unknown. Retry with the same idempotency key.
- * @param isKeySpent the provider will give this answer for as long as it remembers the key
+ * Creates the error for a request that got no usable response from the payment provider. The request may have been
+ * carried out, so retry it with the same idempotency key.
+ * @param isKeySpent true if the provider will repeat this failure for as long as it remembers the idempotency key
  */
 export const providerUnavailable = (provider: string, isKeySpent = false) =>
   new UnavailableError(
@@ -90,17 +94,17 @@ export const providerUnavailable = (provider: string, isKeySpent = false) =>
     },
   );
 
-export type Refusal = "unsigned" | "old" | "forged" | "malformed" | "unexpected";
-const REFUSALS: Readonly<Record<Refusal, string>> = {
+export type RefusalReason = "unsigned" | "old" | "forged" | "malformed" | "unexpected";
+const REFUSAL_MESSAGES: Readonly<Record<RefusalReason, string>> = {
   unsigned: "The webhook has no signature that can be read.",
   old: "The webhook was signed more than five minutes ago, or in the future: check the clocks.",
   forged: "The signature does not belong to this body: check the signing secret.",
   malformed: "The webhook is signed, and is no event.",
   unexpected: "No payments go to this provider here, so nothing is expected of it.",
 };
-/** The webhook is not authentic, or is too old. */
+/** Rejects a webhook with status 400, for example because its signature is wrong or too old. */
 export const WebhookRefusedError = errorsOf(400)(
   "WEBHOOK_REFUSED",
-  (why: Refusal) => REFUSALS[why],
+  (why: RefusalReason) => REFUSAL_MESSAGES[why],
   (why) => ({ why }),
 );

@@ -10,7 +10,14 @@ import type {
   RefundDoc,
 } from "./model.ts";
 
-const head = ({ _id, subject, payerId, buildingId, amount, currency }: PaymentDoc) => ({
+const toPaymentFields = ({
+  _id,
+  subject,
+  payerId,
+  buildingId,
+  amount,
+  currency,
+}: PaymentDoc) => ({
   paymentId: _id,
   subject,
   payerId,
@@ -22,14 +29,14 @@ const head = ({ _id, subject, payerId, buildingId, amount, currency }: PaymentDo
 export const publishInitiated = (tx: Tx<"billing">, payment: PaymentDoc) =>
   tx.publish(
     "payment.initiated",
-    { ...head(payment), expiresAt: payment.expiresAt?.toISOString() ?? null },
+    { ...toPaymentFields(payment), expiresAt: payment.expiresAt?.toISOString() ?? null },
     aggregateOf(payment),
   );
 
 export const publishSucceeded = (tx: Tx<"billing">, payment: PaymentDoc, paidAt: Date) =>
   tx.publish(
     "payment.succeeded",
-    { ...head(payment), paidAt: paidAt.toISOString() },
+    { ...toPaymentFields(payment), paidAt: paidAt.toISOString() },
     aggregateOf(payment),
   );
 
@@ -41,7 +48,7 @@ export const publishFailed = (
   tx.publish(
     "payment.failed",
     {
-      ...head(payment),
+      ...toPaymentFields(payment),
       ...failure,
       ...(payment.expiresAt && { expiresAt: payment.expiresAt.toISOString() }),
     },
@@ -57,26 +64,31 @@ export const publishDisputed = (
 ) =>
   tx.publish(
     "payment.disputed",
-    { ...head(payment), amount, status, kind },
+    { ...toPaymentFields(payment), amount, status, kind },
     aggregateOf(payment),
   );
 
-/** @param amount by how much the payer's debt has grown, or shrunk */
+/**
+ * Publishes `payment.returned` if the payer's bank has taken money back, or `payment.reinstated` if the bank has undone
+ * that.
+ * @param amount positive for money taken back, negative for money given back to the building
+ */
 export function publishReturned(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   amount: number,
   kind: DisputeKind,
 ): void {
-  const told = { ...head(payment), amount: Math.abs(amount) };
-  if (amount > 0) tx.publish("payment.returned", { ...told, kind }, aggregateOf(payment));
-  if (amount < 0) tx.publish("payment.reinstated", told, aggregateOf(payment));
+  const payload = { ...toPaymentFields(payment), amount: Math.abs(amount) };
+  if (amount > 0)
+    tx.publish("payment.returned", { ...payload, kind }, aggregateOf(payment));
+  if (amount < 0) tx.publish("payment.reinstated", payload, aggregateOf(payment));
 }
 
-/** How the keys of refunds begin that the end of a booking or job has caused. */
-const PROMISES = ["booking/", "job/"];
+/** A refund whose key has one of these prefixes was promised by the cancellation of a booking or job. */
+const PROMISED_KEY_PREFIXES = ["booking/", "job/"];
 
-/** The event's `amount` is the refund's, not the payment's. */
+/** Publishes `refund.issued`. The event's `amount` is the amount of the refund, not of the payment. */
 export const publishRefunded = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
@@ -85,11 +97,13 @@ export const publishRefunded = (
   tx.publish(
     "refund.issued",
     {
-      ...head(payment),
+      ...toPaymentFields(payment),
       refundId: _id,
       amount,
       reason,
-      ...(PROMISES.some((start) => key.startsWith(start)) && { isPromised: true }),
+      ...(PROMISED_KEY_PREFIXES.some((prefix) => key.startsWith(prefix)) && {
+        isPromised: true,
+      }),
     },
     aggregateOf(payment),
   );

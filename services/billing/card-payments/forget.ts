@@ -1,16 +1,20 @@
-/** A payer has deleted their account. */
+/** Removes a deleted user's personal data from their payments and refunds. */
 import type { Tx } from "#backbone";
 import { payments, refunds } from "./repository.ts";
 import { withdrawPayment } from "./withdraw.ts";
 
-/** Withdraws their pending payments. Refunds still go through, because the provider holds the card details, not we. */
+/**
+ * Withdraws the user's pending payments, and removes the user's id from all their payments. Refunds still work
+ * afterwards, because the payment provider stores the card details.
+ */
 export async function forgetPayer(tx: Tx<"billing">, userId: string): Promise<void> {
-  const own = await payments(tx)
+  const ownPayments = await payments(tx)
     .find({ payerId: userId }, { projection: { holds: 1 } })
     .toArray();
-  for (const { holds } of own) if (holds !== undefined) await withdrawPayment(tx, holds);
+  for (const { holds } of ownPayments)
+    if (holds !== undefined) await withdrawPayment(tx, holds);
   await payments(tx).updateMany({ payerId: userId }, { $set: { payerId: null } });
-  const ids = own.map(({ _id }) => _id);
-  // Managers' notes may contain personal data.
+  const ids = ownPayments.map(({ _id }) => _id);
+  // The managers' notes on refunds are erased too, because they may contain personal data.
   await refunds(tx).updateMany({ paymentId: { $in: ids } }, { $set: { note: null } });
 }

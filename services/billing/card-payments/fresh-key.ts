@@ -1,8 +1,9 @@
 import { newId, UnavailableError } from "#backbone/basics";
 
 /**
- * A provider repeats a failure for as long as it remembers the idempotency key: Stripe for a day. This asks once more
- * with another key, so use it only where a spare object at the provider does no harm.
+ * Calls `create` with the idempotency key. If the payment provider has stored a failure for that key, which Stripe
+ * repeats for a day, `create` is called once more with a new key. That may create the object twice, so use this only
+ * where an unused duplicate is harmless.
  */
 export async function withFreshKey<T>(
   key: string,

@@ -1,33 +1,42 @@
-/** Schedules the job that polls a payment. */
+/** Builds the background job that polls the payment provider for a payment's state. */
 import type { NewJob } from "#backbone";
 import type { PaymentDoc } from "./model.ts";
 
-/** Provider calls have their own job lane, so a slow provider doesn't delay other jobs. */
+/**
+ * The job queue ("lane") for calls to the payment provider. It is separate, so that a slow provider doesn't delay other
+ * jobs.
+ */
 export const PROVIDER_LANE = "provider";
-export const FOLLOW = "follow-payment";
+export const POLL_JOB_KIND = "follow-payment";
 
-export interface FollowData {
+export interface PollJobData {
   paymentId: string;
-  /** The number of polls since the last notification about the payment. */
+  /** The number of polls so far, which determines the delay until the next poll. A webhook resets it to 0. */
   looks: number;
 }
 
-/** Correlates the job's effects with the request that created the payment. */
-export const causeOf = ({ correlationId }: Pick<PaymentDoc, "correlationId">) => ({
+/**
+ * Returns the `cause` of a job for this payment, so that the job's events have the correlation id of the request that
+ * created the payment.
+ */
+export const buildJobCause = ({ correlationId }: Pick<PaymentDoc, "correlationId">) => ({
   actorId: "system:billing",
   ...(correlationId !== null && { correlationId }),
 });
 
-/** Pass this to `reschedule`, which keeps a run in progress from committing its result. */
-export const lookAt = (
+/**
+ * Builds the job that polls the payment at `dueAt`. Pass it to `tx.reschedule`, so that a poll that is already running
+ * can't commit its outdated result.
+ */
+export const buildPollJob = (
   payment: PaymentDoc,
   dueAt: Date,
-  looks = 0,
-): NewJob<FollowData> => ({
-  kind: FOLLOW,
+  pollCount = 0,
+): NewJob<PollJobData> => ({
+  kind: POLL_JOB_KIND,
   key: payment._id,
   lane: PROVIDER_LANE,
   dueAt,
-  data: { paymentId: payment._id, looks },
-  cause: causeOf(payment),
+  data: { paymentId: payment._id, looks: pollCount },
+  cause: buildJobCause(payment),
 });

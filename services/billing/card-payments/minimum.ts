@@ -1,9 +1,10 @@
-/** The smallest amounts that can be charged. Pure. */
+/** The smallest amounts that can be paid online. */
 import type { Money } from "#shared/money";
 
 /**
- * Minor units, for the currencies in which Stripe pays out. In any other the limit follows an exchange rate, and
- * Stripe decides: https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
+ * Stripe's minimum charge in minor units, for the currencies in which Stripe pays out. For other currencies the minimum
+ * depends on an exchange rate, so only Stripe checks it:
+ * https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
  */
 const MINIMUMS: Readonly<Record<string, number>> = {
   AED: 200,
@@ -31,8 +32,8 @@ const MINIMUMS: Readonly<Record<string, number>> = {
   USD: 50,
 };
 
-/** The minimum that the amount is below, if it is. */
-export function missedMinimum({ amount, currency }: Money): Money | undefined {
-  const least = MINIMUMS[currency] ?? 1;
-  return amount < least ? { amount: least, currency } : undefined;
+/** Returns the currency's minimum charge if the amount is below it, and otherwise undefined. */
+export function findUnmetMinimum({ amount, currency }: Money): Money | undefined {
+  const minimum = MINIMUMS[currency] ?? 1;
+  return amount < minimum ? { amount: minimum, currency } : undefined;
 }

@@ -1,4 +1,4 @@
-/** Payments: types and decisions. Pure. */
+/** The stored types of online payments and refunds, and pure functions for them. */
 import type { Static } from "typebox";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
@@ -16,7 +16,7 @@ import {
   type SubjectSchema,
 } from "./schemas.ts";
 
-export type Subject = Static<typeof SubjectSchema>;
+export type PaymentSubject = Static<typeof SubjectSchema>;
 export type PaymentStatus = Static<typeof PaymentStatusSchema>;
 export type RefundStatus = Static<typeof RefundStatusSchema>;
 export type RefundReason = Static<typeof RefundReasonSchema>;
@@ -26,8 +26,11 @@ export type ProviderName = Static<typeof ProviderNameSchema>;
 
 export type FailureCode = Static<typeof FailureCodeSchema>;
 
-/** An account at a payment provider: a connected one or, without `account`, the installation's own. */
-export interface Purse {
+/**
+ * Identifies an account at a payment provider. `account` is the id of a connected account (Stripe Connect), and is
+ * absent for the installation's own account.
+ */
+export interface ProviderAccount {
   name: ProviderName;
   account?: string | undefined;
 }
@@ -37,82 +40,118 @@ export interface Failure {
   reason: string;
 }
 
-/** Where the money that a payer's bank has taken is booked, beside `returnedAmount`. Minor units. */
+/**
+ * How the money that the payer's bank has taken back is booked, apart from the payment's `returnedAmount`. Amounts are
+ * in minor units.
+ */
 export interface Chargeback {
   kind: DisputeKind;
-  /** It stands in for refunds that were promised. */
+  /**
+   * The part that replaces refunds that the payer was promised. Billing doesn't send those refunds, because the bank
+   * has already returned the money.
+   */
   offset: number;
-  /** The payer had it refunded before, so it is the building's loss. */
+  /**
+   * The part that billing had refunded before the bank took it back. The payer has got it twice, so it is booked as the
+   * building's loss.
+   */
   writtenOff: number;
 }
 
 export interface PaymentDoc extends ResourceDoc {
-  subject: Subject;
-  /** null: a former resident. */
+  subject: PaymentSubject;
+  /** The payer's user id, or null if the payer has deleted their user account. */
   payerId: string | null;
-  /** The payer's ledger account. It is kept after the user is deleted, but no longer identifies anyone. */
+  /** The id of the payer's ledger account. It is kept after the user is deleted, but then identifies nobody. */
   account: string;
   buildingId: string;
   amount: number;
   currency: string;
   status: PaymentStatus;
-  /** The subject's `{type}/{id}`. While it is set, a unique index prevents another payment for that subject. */
+  /**
+   * The key of what is paid for, such as `booking/<id>`. While it is set, a unique index prevents a second payment for
+   * the same booking, quote or invoice.
+   */
   holds?: string;
-  /** Minor units reserved by refunds, whether sent or not. It never exceeds `amount`. */
+  /** The sum of all refunds in minor units, including refunds that are not sent yet. It never exceeds `amount`. */
   refundedAmount: number;
   dispute: DisputeStatus | null;
-  /** What the payer's bank disputes, minor units. */
+  /** The amount that the payer's bank disputes, in minor units. */
   disputedAmount?: number;
-  /** What it has taken for good, and the payer owes again. With `refundedAmount` it never exceeds `amount`. */
+  /**
+   * The amount that the payer's bank has taken back in a lost dispute, and that the payer owes again. Together with
+   * `refundedAmount`, it never exceeds `amount`.
+   */
   returnedAmount?: number;
-  /** Absent in disputes from earlier releases, which booked a lost one as a refund. */
+  /** How a dispute is booked. Absent for disputes of earlier releases, which booked a lost dispute as a refund. */
   chargeback?: Chargeback;
-  /** A refund that waits for the end of the dispute: its key, and minor units. */
+  /** A promised refund that waits until the dispute is decided: its idempotency key, and its amount in minor units. */
   promised?: { key: string; amount: number };
   failure: Failure | null;
   expiresAt: Date | null;
   paidAt: Date | null;
-  /** The provider and its id for the payment; null until the payer starts paying. */
-  provider: (Purse & { ref: string }) | null;
-  /** The money goes on to a service provider's connected account, so the installation's own account takes it. */
+  /**
+   * The payment provider's account that receives the money, and the provider's id for the payment (`ref`). Null until
+   * the payer starts paying.
+   */
+  provider: (ProviderAccount & { ref: string }) | null;
+  /**
+   * Set if the money will be transferred to a service provider's connected account. The payment then goes to the
+   * installation's own account, from which transfers are made.
+   */
   isForTransfer?: true;
-  /** The request for payment was withdrawn. */
+  /**
+   * Set when billing has stopped asking for this payment, for example because the booking was cancelled. The next poll
+   * then cancels the payment.
+   */
   withdrawn?: true;
-  /** A successful payment for a booking or job that is not known to have bought it or to be refunded. */
+  /**
+   * Marks a successful payment that may be stuck, for example because its booking is neither confirmed nor refunded.
+   * After two minutes, operators see the payment in their list of stuck payments.
+   */
   unhonoured?: { since: Date; reason: string };
-  /** Its use is final, or an operator has decided to keep the money, so it is not checked any more. */
+  /**
+   * Set when the job `check-payments` can stop checking this payment: either no further refund can become due, or an
+   * operator has decided to keep the money.
+   */
   isAccountedFor?: true;
   /** An operator has decided to keep the money, so no promised refund is sent. Release 1.6.0 sets only `isAccountedFor`. */
   isKept?: true;
-  /** Links later steps to the originating request in the event log. */
+  /** The correlation id of the request that created the payment. Later events of the payment carry it too. */
   correlationId: string | null;
 }
 
 export interface RefundDoc extends ResourceDoc {
   paymentId: string;
-  /** The unique idempotency key, which names what caused the refund. */
+  /** The unique idempotency key. It names the refund's cause, such as `job/<job id>` for a cancelled job. */
   key: string;
-  subject: Subject;
+  subject: PaymentSubject;
   buildingId: string;
   amount: number;
   currency: string;
   status: RefundStatus;
   /** The attempt number, which is part of the idempotency key sent to the provider. */
   attempt: number;
-  /** The provider's id for the refund. */
+  /** The payment provider's id for the refund. Null if the provider has not accepted the refund. */
   ref: string | null;
   reason: RefundReason;
   note: string | null;
   failure: string | null;
-  /** When the refund was promised by a cancellation, or made in the provider's dashboard. Absent: at `createdAt`. */
+  /**
+   * When the refund was promised by a cancellation, or made in the payment provider's dashboard. If it is absent,
+   * `createdAt` applies.
+   */
   decidedAt?: Date;
-  /** The refund from which this part was split off, because the part was paid in the provider's dashboard. */
+  /**
+   * The id of the original refund, if this refund was split off from it. That happens when a refund in the payment
+   * provider's dashboard covers only a part of an unsent refund.
+   */
   splitFrom?: string;
 }
 
-/** Who is asked to pay, for what, and until when. */
+/** A request for payment: who must pay which amount, for what, and until when. */
 export interface Charge {
-  subject: Subject;
+  subject: PaymentSubject;
   payerId: string;
   buildingId: string;
   amount: number;
@@ -121,7 +160,7 @@ export interface Charge {
   isForTransfer?: true;
 }
 
-export const holdOf = ({ type, id }: Subject): string => `${type}/${id}`;
+export const toSubjectKey = ({ type, id }: PaymentSubject): string => `${type}/${id}`;
 
 export const newPayment = (
   id: string,
@@ -133,7 +172,7 @@ export const newPayment = (
   ...charge,
   account: charge.payerId,
   status: "initiated",
-  holds: holdOf(charge.subject),
+  holds: toSubjectKey(charge.subject),
   refundedAmount: 0,
   dispute: null,
   failure: null,
@@ -145,7 +184,10 @@ export const newPayment = (
   updatedAt: now,
 });
 
-/** Payers see their own payments, managers those of their buildings. The staff role gives no access to financial data. */
+/**
+ * Returns whether the actor may see the payment. Payers see their own payments, and managers see those of their
+ * buildings. Other staff have no access to financial data.
+ */
 export const canSee = (
   actor: Actor,
   { payerId, buildingId }: Pick<PaymentDoc, "payerId" | "buildingId">,

@@ -1,60 +1,75 @@
-/** The interface to a payment provider. Only the adapters know a provider's API. */
+/**
+ * The interface between billing and a payment provider. Only its adapters (for Stripe and for the sandbox) know a
+ * provider's API.
+ */
 import type { DisputeKind, DisputeStatus, ProviderName } from "./model.ts";
 
-/** The provider's id of a connected account. undefined: the installation's own account. */
+/** The payment provider's id for a connected account, or undefined for the installation's own account. */
 export type AccountRef = string | undefined;
 
-/** A payment's state at the provider. It is authoritative, whichever webhooks arrived and in whatever order. */
-export interface Seen {
+/**
+ * A payment's current state at the payment provider. Billing relies on this state, not on the content or order of
+ * webhooks.
+ */
+export interface RemotePayment {
   /** The provider's id for the payment. */
   ref: string;
   status: "requires_action" | "processing" | "succeeded" | "cancelled";
   amount: number;
   currency: string;
-  /** The number of declined attempts, and the reason for the last one. */
+  /** The number of declined attempts to pay. `declined` holds the reason for the last of them. */
   declines: number;
   declined: string | null;
-  /** When the payer was charged, if the provider tells. */
+  /** When the payer was charged, if the provider reports that. */
   paidAt?: Date | undefined;
   /** The provider's fee in minor units; null if not yet known. */
   fee: number | null;
-  dispute: SeenDispute | null;
+  dispute: RemoteDispute | null;
   /** The amount refunded so far, in minor units. */
   refundedAmount: number;
-  refunds: readonly SeenRefund[];
-  /** The checkout URL and client secret that the payer needs. Never stored or logged. */
+  refunds: readonly RemoteRefund[];
+  /** The URL of the payment page. Like `clientSecret`, it allows anybody to pay, so it is never stored or logged. */
   payUrl: string | null;
   clientSecret: string | null;
 }
 
-/** A change of the money that the provider holds, in minor units. It grows by `amount` less `fee`. */
-export interface Change {
+/**
+ * A change of an account's balance at the payment provider. The balance changes by `amount` minus `fee`, both in minor
+ * units.
+ */
+export interface BalanceChange {
   ref: string;
   amount: number;
   fee: number;
   at: Date;
 }
 
-/** All disputes of a payment, taken together. */
-export interface SeenDispute {
+/** The combined state of all disputes about one payment. */
+export interface RemoteDispute {
   amount: number;
   status: DisputeStatus;
   kind: DisputeKind;
-  /** What was taken and given back for them. An inquiry has none. */
-  changes: readonly Change[];
+  /**
+   * The amounts that the provider has withdrawn or given back because of the disputes. Empty for an inquiry, which
+   * moves no money.
+   */
+  changes: readonly BalanceChange[];
 }
 
 export interface RefundOutcome {
   ref: string;
   status: "pending" | "succeeded" | "failed";
   failure: string | null;
-  /** When the provider made it. */
+  /** When the provider created the refund. */
   at?: Date | undefined;
 }
 
-export interface SeenRefund extends RefundOutcome {
+export interface RemoteRefund extends RefundOutcome {
   amount: number;
-  /** What we have sent with it. null: it was made in the provider's dashboard. */
+  /**
+   * Billing's id for the refund, which billing sent with its request. Null if the refund was made in the provider's
+   * dashboard.
+   */
   refundId: string | null;
   attempt: number | null;
 }
@@ -67,7 +82,7 @@ export interface StartRequest {
   currency: string;
   subject: { type: string; id: string };
   account?: AccountRef;
-  /** Methods that take days may be offered, such as a direct debit. */
+  /** Whether the payer may use payment methods that take days, such as a direct debit. */
   canWait?: boolean;
 }
 
@@ -83,45 +98,56 @@ export interface RefundRequest {
   attempt: number;
 }
 
-/** An entry in the history of an account at the provider: Stripe's balance transaction. */
-export interface Movement extends Change {
+/** One entry in the balance history of an account at the payment provider. Stripe calls it a balance transaction. */
+export interface Movement extends BalanceChange {
   kind: "charge" | "refund" | "dispute" | "transfer" | "payout" | "fee" | "other";
   currency: string;
-  /** The provider's id of the payment that it belongs to. */
+  /** The provider's id for the payment that caused this movement, if a payment did. */
   paymentRef: string | null;
-  /** Our id of the transfer that it belongs to. */
+  /** Billing's id for the transfer that caused this movement, if a transfer did. */
   transferId: string | null;
-  /** The payout that it makes or, with a positive amount, takes back. */
-  payout: SeenPayout | null;
+  /**
+   * Set if the movement is a payout to the bank. With a positive `amount`, the payout has failed and the money has come
+   * back.
+   */
+  payout: RemotePayout | null;
 }
 
-export interface SeenPayout {
+export interface RemotePayout {
   ref: string;
   arrivesAt: Date;
-  /** Texts by which a bank statement may name it. */
+  /** The texts by which a bank statement may name the payout, such as "Stripe". */
   marks: string[];
-  /** Whether the provider lists the movements that it pays out. It does not for one that was made by hand. */
+  /**
+   * Whether the provider can list the movements that the payout contains: now (`listed`), later (`coming`), or not at
+   * all (`unknown`), as for a manual payout.
+   */
   items: "listed" | "coming" | "unknown";
 }
 
 export interface MovementsRequest {
   account?: AccountRef;
-  /** Those since then, or those that this payout has paid out. */
+  /** Selects either the movements since a time, or the movements that one payout contains. */
   of: { since: Date } | { payout: string };
-  /** The `next` of the page before. */
+  /** The cursor for the next page, which the previous page returned as `next`. */
   after?: string | undefined;
 }
 
 export type AccountKind = "building" | "provider";
 
-export interface SeenAccount {
+export interface RemoteAccount {
   ref: string;
-  /** Its holder has completed the provider's form. */
+  /** Whether the account's holder has completed the provider's onboarding form. */
   isSubmitted: boolean;
-  /** It takes what it is meant for: payments for a building, transfers for a service provider. */
+  /**
+   * Whether the account can receive money: payments if it belongs to a building, or transfers if it belongs to a
+   * service provider.
+   */
   canReceive: boolean;
   canPayOut: boolean;
-  /** What the provider still needs, in its own terms. */
+  /**
+   * The information that the provider still needs from the holder, by the provider's names, such as `external_account`.
+   */
   missing: string[];
 }
 
@@ -131,7 +157,7 @@ export interface AccountRequest {
   kind: AccountKind;
   ownerId: string;
   country?: string | undefined;
-  /** Of the person who opens it. */
+  /** The e-mail address of the person who opens the account. */
   email?: string | null;
 }
 
@@ -142,7 +168,7 @@ export interface LinkRequest {
 }
 
 export interface TransferRequest {
-  /** It is also the idempotency key. */
+  /** Billing's id for the transfer, which also serves as the idempotency key. */
   transferId: string;
   /** The provider's id of the payment from which the money comes. */
   paymentRef: string;
@@ -151,53 +177,72 @@ export interface TransferRequest {
   currency: string;
 }
 
-/** A verified webhook. It only identifies a payment or an account, whose state is then fetched. */
-export interface Notice {
+/**
+ * The content of a verified webhook. It only identifies a payment or an account, whose current state billing then
+ * fetches from the provider.
+ */
+export interface WebhookEvent {
   id: string;
   type: string;
   createdAt: Date;
-  /** Our id and the provider's id for the payment. Both are null for an unrelated event. */
+  /**
+   * Billing's id for the payment, while `ref` is the provider's id for it. Both are null if the event is not about a
+   * payment.
+   */
   paymentId: string | null;
   ref: string | null;
   account?: AccountRef;
 }
 
 /**
- * Every method except `notice` calls the provider and is idempotent.
- * @throws UnavailableError, ProviderRefusedError
+ * An adapter for one payment provider. Every method except `parseWebhook` calls the provider, and is safe to repeat.
+ * @throws UnavailableError if the provider gives no usable response
+ * @throws ProviderRefusedError if the provider rejects the request
  */
 export interface PaymentProvider {
   readonly name: ProviderName;
-  /** What a browser needs for the provider's own form. */
+  /** The public key with which a browser shows the provider's payment form. Null if there is none. */
   readonly publishableKey: string | null;
-  start(request: StartRequest): Promise<Seen>;
-  read(ref: string, account?: AccountRef): Promise<Seen>;
-  /** A payment that has already succeeded stays paid, so check the returned status. */
-  cancel(ref: string, account?: AccountRef): Promise<Seen>;
-  /** Idempotent even after the provider has forgotten the key. */
-  refund(request: RefundRequest): Promise<SeenRefund>;
-  /** One page, newest first. */
+  start(request: StartRequest): Promise<RemotePayment>;
+  read(ref: string, account?: AccountRef): Promise<RemotePayment>;
+  /** Tries to cancel the payment. A payment that has already succeeded stays paid, so check the returned status. */
+  cancel(ref: string, account?: AccountRef): Promise<RemotePayment>;
+  /**
+   * Refunds all or part of a payment. A repeated request never refunds twice, even after the provider has forgotten the
+   * idempotency key.
+   */
+  refund(request: RefundRequest): Promise<RemoteRefund>;
+  /** Returns one page of an account's balance history, newest first. */
   movements(
     request: MovementsRequest,
   ): Promise<{ items: Movement[]; next?: string | undefined }>;
-  openAccount(request: AccountRequest): Promise<SeenAccount>;
-  readAccount(ref: string, kind: AccountKind): Promise<SeenAccount>;
-  /** A link to the provider's form for the account's holder. It works once. */
+  openAccount(request: AccountRequest): Promise<RemoteAccount>;
+  readAccount(ref: string, kind: AccountKind): Promise<RemoteAccount>;
+  /** Creates a single-use link to the provider's onboarding form for the account's holder. */
   onboardingLink(request: LinkRequest): Promise<{ url: string; expiresAt: Date }>;
-  /** Idempotent even after the provider has forgotten the key. */
+  /**
+   * Transfers money to a connected account. A repeated request never transfers twice, even after the provider has
+   * forgotten the idempotency key.
+   */
   transfer(request: TransferRequest): Promise<{ ref: string; at: Date }>;
-  /** @throws WebhookRefusedError */
-  notice(body: string, signature: string, now: Date): Notice;
+  /**
+   * Verifies a webhook's signature, and parses its body.
+   * @throws WebhookRefusedError if the signature or the body is invalid
+   */
+  notice(body: string, signature: string, now: Date): WebhookEvent;
 }
 
-/** The refund that an earlier request has made, although its answer was lost. Pure. */
-export const madeBefore = (
-  refunds: readonly SeenRefund[],
+/**
+ * Finds the refund that an earlier request, whose response was lost, has already created at the provider. A failed
+ * refund counts only if it belongs to the same attempt, so that a new attempt is still sent.
+ */
+export const findEarlierRefund = (
+  refunds: readonly RemoteRefund[],
   { refundId, attempt }: Pick<RefundRequest, "refundId" | "attempt">,
-): SeenRefund | undefined => {
-  const ours = refunds.filter((one) => one.refundId === refundId);
+): RemoteRefund | undefined => {
+  const matchingRefunds = refunds.filter((refund) => refund.refundId === refundId);
   return (
-    ours.find(({ status }) => status !== "failed") ??
-    ours.find((one) => one.attempt === attempt)
+    matchingRefunds.find(({ status }) => status !== "failed") ??
+    matchingRefunds.find((refund) => refund.attempt === attempt)
   );
 };

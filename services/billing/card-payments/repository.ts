@@ -16,12 +16,14 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
       { key: { payerId: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { status: 1, _id: -1 } },
-      // For the reconciliation, which skips the many payments that were never begun.
+      // This index serves the comparison with the payment provider's records. It is partial, because many payments are
+      // never started at the provider.
       {
         key: { status: 1, _id: -1, "provider.ref": 1 },
         partialFilterExpression: { "provider.ref": { $exists: true } },
       },
-      // For the check of what successful payments have bought, and for its findings.
+      // This index serves the job `check-payments`, which checks successful payments. The next index finds the payments
+      // that the job has marked as stuck (`unhonoured`).
       {
         key: { status: 1, "subject.type": 1, isAccountedFor: 1, _id: -1 },
         partialFilterExpression: { status: "succeeded" },
@@ -40,15 +42,21 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError, also if the actor may not see it */
+/**
+ * Loads a payment that the actor may see.
+ * @throws NotFoundError if the payment doesn't exist, or the actor may not see it
+ */
 export async function findPayment(db: Db, id: string, actor: Actor): Promise<PaymentDoc> {
   const payment = await payments(db).findOne({ _id: id });
   if (!payment || !canSee(actor, payment)) throw new NotFoundError("The payment");
   return payment;
 }
 
-/** The query filter for what the caller may see. @throws NotFoundError if they don't manage the given building */
-export function visiblePayments(
+/**
+ * Returns the query filter for the payments that the actor may see.
+ * @throws NotFoundError if `buildingId` is given and the actor doesn't manage that building
+ */
+export function buildVisibilityFilter(
   actor: Actor,
   buildingId: string | undefined,
 ): Filter<PaymentDoc> {
@@ -57,9 +65,11 @@ export function visiblePayments(
     return { buildingId };
   }
   if (isAdmin(actor)) return {};
-  const own = { payerId: actor.userId };
-  const managed = actor.roles.flatMap(({ role, buildingId: id }) =>
+  const ownFilter = { payerId: actor.userId };
+  const managedBuildingIds = actor.roles.flatMap(({ role, buildingId: id }) =>
     role === "manager" && id ? [id] : [],
   );
-  return managed.length === 0 ? own : { $or: [own, { buildingId: { $in: managed } }] };
+  return managedBuildingIds.length === 0
+    ? ownFilter
+    : { $or: [ownFilter, { buildingId: { $in: managedBuildingIds } }] };
 }

@@ -4,7 +4,7 @@ import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 import { Amount, Currency, PayerId } from "../basics/schemas.ts";
 
 export const SubjectTypeSchema = oneOf("booking", "quote", "invoice");
-/** What is paid for. */
+/** The booking, quote or invoice that a payment is for. */
 export const SubjectSchema = Type.Object(
   { type: SubjectTypeSchema, id: Id },
   { description: "What is paid for." },
@@ -20,7 +20,10 @@ export const PaymentStatusSchema = oneOf(
 );
 export const RefundStatusSchema = oneOf("pending", "succeeded", "failed");
 export const DisputeStatusSchema = oneOf("opened", "won", "lost");
-/** `inquiry`: the bank only asks, and takes no money. `bounce`: a direct debit has come back unpaid. */
+/**
+ * The kind of a dispute. In an `inquiry`, the payer's bank only asks about the payment. In a `chargeback`, it takes a
+ * card payment back. A `bounce` is a direct debit that was returned unpaid.
+ */
 export const DisputeKindSchema = oneOf("inquiry", "chargeback", "bounce");
 export const RefundReasonSchema = oneOf(
   "cancellation",
@@ -64,7 +67,7 @@ export const PaymentSchema = Type.Object({
 });
 
 /** A payment with the checkout URL or client secret needed to pay it. */
-export const BegunPaymentSchema = Type.Object({
+export const StartedPaymentSchema = Type.Object({
   ...PaymentSchema.properties,
   payUrl: nullable(
     Type.String({

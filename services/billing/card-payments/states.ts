@@ -1,8 +1,8 @@
 import { stateMachine } from "#shared/states";
 
 /**
- * A payment only moves forwards, and its provider decides the outcome. A declined card is not final: the payer may try
- * another until the payment expires.
+ * The allowed status changes of a payment. A payment never returns to an earlier status. A declined card doesn't end
+ * the payment, because the payer may try another card until the payment expires.
  */
 export const paymentStates = stateMachine(["initiated"], {
   initiated: ["requires_action", "processing", "succeeded", "failed", "cancelled"],
@@ -14,8 +14,9 @@ export const paymentStates = stateMachine(["initiated"], {
 });
 
 /**
- * A failed refund is sent again by an operator, or paid in another way. One for which a lost dispute stood in is sent
- * when that is won after all.
+ * The allowed status changes of a refund. An operator can retry a failed refund, or record that it was paid in another
+ * way. A refund that a lost dispute has replaced counts as `succeeded`, and becomes `pending` if the dispute is later
+ * won.
  */
 export const refundStates = stateMachine(["pending"], {
   pending: ["succeeded", "failed"],
@@ -23,7 +24,10 @@ export const refundStates = stateMachine(["pending"], {
   failed: ["pending", "succeeded"],
 });
 
-/** Banks revise their decisions, and a closed inquiry can be followed by a chargeback. */
+/**
+ * The allowed status changes of a dispute. No status is final, because banks revise their decisions, and a chargeback
+ * can follow a closed inquiry.
+ */
 export const disputeStates = stateMachine(["opened"], {
   opened: ["won", "lost"],
   won: ["opened", "lost"],

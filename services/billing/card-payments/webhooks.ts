@@ -5,36 +5,42 @@ import { newId } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import { toUtcDay } from "../basics/days.ts";
 import type { ProviderName } from "./model.ts";
-import type { Notice } from "./provider.ts";
+import type { WebhookEvent } from "./provider.ts";
 
 export const WEBHOOKS = "webhooks";
 
 export interface WebhookDoc {
-  /** `{provider}/{provider's event id}`. It deduplicates, since providers redeliver until they get a response. */
+  /**
+   * `{provider}/{provider's event id}`. This id detects duplicates, which occur because providers resend a webhook
+   * until they get a response.
+   */
   _id: string;
-  /** Our own id, used in listings. */
+  /** Billing's own id for the webhook, which the operators' list shows and sorts by. */
   id: string;
   provider: ProviderName;
   type: string;
   paymentId: string | null;
   ref: string | null;
-  /** `ignored`: it concerns none of our payments or accounts. */
+  /** The status is `ignored` if the webhook is not about any payment or account that billing knows. */
   status: "received" | "handled" | "ignored";
   createdAt: Date;
-  /** This field has a TTL index. */
+  /** When the webhook arrived. A TTL index deletes the document 90 days later. */
   receivedAt: Date;
 }
 
-const KEPT_S = 90 * 24 * 3600;
+const RETENTION_S = 90 * 24 * 3600;
 
-/** Rejected webhooks are only counted, by provider, reason and day, so that forgeries can't fill the database. */
+/**
+ * A counter of rejected webhooks for one provider, reason and day. The webhooks themselves are not stored, so that
+ * forged requests can't fill the database.
+ */
 interface RefusalDoc {
-  /** `{provider}/{why}/{day}` */
+  /** `{provider}/{why}/{day}`, where `why` is the reason for the rejection, such as `forged`. */
   _id: string;
   day: string;
   why: string;
   count: number;
-  /** This field has a TTL index. */
+  /** When the last webhook was counted. A TTL index deletes the counter 90 days later. */
   at: Date;
 }
 const refusals = declareCollection<RefusalDoc>("webhook_refusals");
@@ -43,13 +49,13 @@ export const webhooks = declareCollection<WebhookDoc>(WEBHOOKS);
 export async function ensureWebhookIndexes(db: Db): Promise<void> {
   await Promise.all([
     webhooks(db).createIndexes([
-      { key: { receivedAt: 1 }, expireAfterSeconds: KEPT_S },
+      { key: { receivedAt: 1 }, expireAfterSeconds: RETENTION_S },
       { key: { id: 1 }, unique: true },
       { key: { status: 1, id: 1 } },
     ]),
     refusals(db).createIndexes([
       { key: { day: 1 } },
-      { key: { at: 1 }, expireAfterSeconds: KEPT_S },
+      { key: { at: 1 }, expireAfterSeconds: RETENTION_S },
     ]),
   ]);
 }
@@ -67,23 +73,26 @@ export async function countRefusal(
   });
 }
 
-export async function refusalsOf(
+export async function loadRefusalCounts(
   db: Db,
   now: Date,
 ): Promise<{ status: string; count: number }[]> {
-  const today = await refusals(db)
+  const todaysRefusals = await refusals(db)
     .find({ day: toUtcDay(now) })
     .toArray();
-  return today.map(({ why, count }) => ({ status: `refused: ${why}`, count }));
+  return todaysRefusals.map(({ why, count }) => ({ status: `refused: ${why}`, count }));
 }
 
-/** @returns false for a duplicate */
-export async function keepWebhook(
+/**
+ * Stores a verified webhook, and publishes `webhook.received` for it.
+ * @returns false if the webhook was already stored, in which case nothing is published
+ */
+export async function storeWebhook(
   tx: Tx<"billing">,
   provider: ProviderName,
-  notice: Notice,
+  webhookEvent: WebhookEvent,
 ): Promise<boolean> {
-  const { id, type, createdAt, paymentId, ref, account } = notice;
+  const { id, type, createdAt, paymentId, ref, account } = webhookEvent;
   const _id = `${provider}/${id}`;
   const webhook = {
     _id,

@@ -1,16 +1,22 @@
-/** Withdraws a request for payment. A payment in flight may still succeed; it is then refunded or kept as credit. */
+/**
+ * Withdraws a request for payment, so that the next poll cancels the payment. If the payer is paying at that moment,
+ * the payment may still succeed. The money is then refunded, or kept as the payer's credit.
+ */
 import type { Tx } from "#backbone";
-import { isOver } from "./decisions.ts";
-import { lookAt } from "./look.ts";
+import { hasFinalStatus } from "./decisions.ts";
+import { buildPollJob } from "./look.ts";
 import type { PaymentDoc } from "./model.ts";
 import { payments } from "./repository.ts";
 
-export async function withdrawPayment(tx: Tx<"billing">, holds: string): Promise<void> {
-  const payment = await payments(tx).findOne({ holds });
-  if (payment && !isOver(payment)) await withdraw(tx, payment);
+export async function withdrawPayment(
+  tx: Tx<"billing">,
+  subjectKey: string,
+): Promise<void> {
+  const payment = await payments(tx).findOne({ holds: subjectKey });
+  if (payment && !hasFinalStatus(payment)) await withdraw(tx, payment);
 }
 
 export async function withdraw(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
   await payments(tx).updateOne({ _id: payment._id }, { $set: { withdrawn: true } });
-  await tx.reschedule(lookAt(payment, tx.now));
+  await tx.reschedule(buildPollJob(payment, tx.now));
 }

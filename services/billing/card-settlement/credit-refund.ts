@@ -13,91 +13,100 @@ import { issueAll } from "../issuing/issue.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { commitBook } from "../payers/close.ts";
 import { loadBookWithInvoice } from "../payers/open.ts";
-import { invoiceJob, sourceOfPayment } from "./invoice-payment.ts";
-import { addReturn, loadCard } from "./payer-items.ts";
+import { buildInvoiceJob, toInvoiceSource } from "./invoice-payment.ts";
+import { addReturn, loadCardItems } from "./payer-items.ts";
 
-const KIND = "credit-refund";
+const JOB_KIND = "credit-refund";
 
-export interface RefundJob {
+export interface CreditJobData {
   refundId: string;
   paymentId: string;
   amount: number;
-  /** Set if the payment was for an existing invoice; null if the invoice is created from the payment. */
+  /**
+   * The id of the invoice that the payment paid. Null for a booking or job, whose invoice is created after the payment.
+   */
   invoiceId: string | null;
 }
 
-export const creditJob = (payment: PaymentDoc, { _id: refundId, amount }: RefundDoc) => {
+export const buildCreditJob = (
+  payment: PaymentDoc,
+  { _id: refundId, amount }: RefundDoc,
+) => {
   const invoiceId = payment.subject.type === "invoice" ? payment.subject.id : null;
   return {
-    kind: KIND,
+    kind: JOB_KIND,
     key: refundId,
     data: { refundId, paymentId: payment._id, amount, invoiceId },
   };
 };
 
 /**
- * Takes a refund out of the payment's receipt: first what is credit or pays other invoices, which needs no credit note.
- * @returns the part to credit against the invoice
+ * Deducts a refund from the payment's receipt on the payer's account. Money that is unallocated or pays other invoices
+ * is deducted first, because refunding that money needs no credit note.
+ * @returns the amount of the credit note that the invoice needs
  */
-async function takeRefund(
+async function deductRefund(
   tx: Tx<"billing">,
   book: AccountBook,
   invoice: InvoiceDoc,
-  { refundId, paymentId, amount }: RefundJob,
+  { refundId, paymentId, amount }: CreditJobData,
 ): Promise<number> {
   const { _id, soldBy, total, credited, paid } = invoice;
-  const { receipt } = await loadCard(tx, book, paymentId);
-  // The first payment of a provider's sale is on no account.
+  const { receipt } = await loadCardItems(tx, book, paymentId);
+  // The original payment for a service provider's invoice has no receipt on a payer account, so the refund is deducted
+  // directly from the invoice.
   if (soldBy && !receipt) {
     book.invoices.put(applyPayment(invoice, -amount, tx.now));
-    const tooMuch = Math.max(0, -computeOutstanding(invoice));
-    return Math.min(Math.max(0, amount - tooMuch), total - credited);
+    const overpaidAmount = Math.max(0, -computeOutstanding(invoice));
+    return Math.min(Math.max(0, amount - overpaidAmount), total - credited);
   }
-  const taken = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
+  const deductedAmount = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
   const payment = await payments(tx).findOne({ _id: paymentId });
-  if (payment) await addReturn(tx, book, payment, amount - taken);
+  if (payment) await addReturn(tx, book, payment, amount - deductedAmount);
   const refund = await refunds(tx).findOne({ _id: refundId });
-  // A cancelled booking is not owed, whichever money has paid its invoice by now.
+  // The payer doesn't owe a cancelled booking, so the whole refund is credited, even if other money has paid the
+  // invoice by now.
   if (refund?.subject.type === "booking" && refund.reason === "cancellation")
     return Math.min(amount, total - credited);
-  // The invoice is still owed, and the other payment pays it, whenever that is entered.
+  // A refund of a duplicate payment gets no credit note. The invoice is still owed, and the other payment pays it, even
+  // if that payment is recorded later.
   if (refund?.subject.type === "invoice" && refund.reason === "duplicate") return 0;
   return paid - book.invoices.get(_id).paid;
 }
 
-export const creditRefund: JobKind<"billing", RefundJob> = {
-  kind: KIND,
+export const creditRefundJob: JobKind<"billing", CreditJobData> = {
+  kind: JOB_KIND,
   run:
     async ({ data }): Promise<Settle<"billing">> =>
     (tx) =>
-      creditOnce(tx, data),
+      issueCreditNote(tx, data),
   ...untilDone,
 };
 
-async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
+async function issueCreditNote(tx: Tx<"billing">, job: CreditJobData): Promise<void> {
   const { refundId, paymentId, invoiceId } = job;
   const source = `refund/${refundId}`;
-  const stored = await invoices(tx).findOne(
-    invoiceId ? { _id: invoiceId } : { source: sourceOfPayment(paymentId) },
+  const storedInvoice = await invoices(tx).findOne(
+    invoiceId ? { _id: invoiceId } : { source: toInvoiceSource(paymentId) },
   );
-  if (!stored) {
-    const { kind, key } = invoiceJob(paymentId);
+  if (!storedInvoice) {
+    const { kind, key } = buildInvoiceJob(paymentId);
     if (await tx.collection<JobDoc>(JOBS).findOne({ _id: `${kind}/${key}` }))
       throw new InvoiceComingError();
     return;
   }
-  if (stored.refundIds?.includes(refundId)) return;
+  if (storedInvoice.refundIds?.includes(refundId)) return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
-  const { book, invoice } = await loadBookWithInvoice(tx, stored);
-  const back = await takeRefund(tx, book, invoice, job);
-  if (back > 0) book.credit(invoice._id, back);
+  const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
+  const creditAmount = await deductRefund(tx, book, invoice, job);
+  if (creditAmount > 0) book.credit(invoice._id, creditAmount);
   await commitBook(tx, book);
-  if (back === 0) return;
+  if (creditAmount === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = invoiceWords(invoice.language).refund;
   const note = newCreditNote(
     invoice,
-    { id: newId(), amount: back, text, source },
+    { id: newId(), amount: creditAmount, text, source },
     tx.now,
   );
   await issueAll(tx, { settings, kind: "credit_note", drafts: [note] });

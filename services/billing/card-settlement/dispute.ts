@@ -1,26 +1,34 @@
 /**
- * Disputes. What the provider takes and gives back for one goes through `dispute_reserve`. What stays taken is a
- * return: the payer owes it again.
+ * Books payment disputes. While a dispute is open, the ledger account `dispute_reserve` holds the money that the
+ * payment provider has withdrawn. If the dispute is lost, the payment counts as returned, and the payer owes the money
+ * again.
  */
 
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
 import { publishDisputed, publishReturned } from "../card-payments/events.ts";
-import type { Chargeback, PaymentDoc, Purse } from "../card-payments/model.ts";
-import type { SeenDispute } from "../card-payments/provider.ts";
+import type { Chargeback, PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
+import type { RemoteDispute } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { disputeReserve, fees, receivable, refundsPending } from "../ledger/accounts.ts";
 import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries, postEntry } from "../ledger/postings.ts";
-import { returnCard } from "./payer-items.ts";
-import { OFFSET, refundAsPromised, restOf } from "./refund.ts";
+import { recordCardReturn } from "./payer-items.ts";
+import {
+  computeRefundableAmount,
+  OFFSET_KEY_SUFFIX,
+  refundAsPromised,
+} from "./refund.ts";
 import { savePayment } from "./settle.ts";
-import { refundJob } from "./settle-refund.ts";
+import { buildRefundJob } from "./settle-refund.ts";
 
-type Disputed = PaymentDoc & { chargeback: Chargeback };
+type DisputedPayment = PaymentDoc & { chargeback: Chargeback };
 
-/** The transitions from one dispute status to another, including the first one if its webhook was lost. Pure. */
-export function stepsOf(
+/**
+ * Returns the statuses that a dispute passes through from `from` to `to`. If billing first learns of a dispute after
+ * its decision, `opened` is included, as in `["opened", "lost"]`.
+ */
+export function listDisputeSteps(
   from: PaymentDoc["dispute"],
   to: NonNullable<PaymentDoc["dispute"]>,
 ): (typeof to)[] {
@@ -29,62 +37,89 @@ export function stepsOf(
 }
 
 /**
- * Divides what the bank keeps. Offsets are undone only all at once, since each is a whole refund. Pure.
- * @param kept minor units
+ * Splits the amount of a lost dispute into three parts: promised refunds that it replaces (`offset`), what the payer
+ * owes again (`returnedAmount`), and the building's loss (`writtenOff`). For example, if €80 is lost after a refund of
+ * €30, the payer owes €50, and €30 is written off.
+ * `offset` consists of whole refunds, so it is never reduced in part, only reset when nothing is lost.
+ * @param lostAmount what the payer's bank keeps, in minor units
  */
-export function divided(payment: Disputed, kept: number): Disputed {
-  const offset = kept === 0 ? 0 : payment.chargeback.offset;
-  const left = Math.max(0, kept - offset);
-  const returnedAmount = Math.min(left, restOf({ ...payment, returnedAmount: 0 }));
-  const chargeback = { ...payment.chargeback, offset, writtenOff: left - returnedAmount };
+export function allocateLostAmount(
+  payment: DisputedPayment,
+  lostAmount: number,
+): DisputedPayment {
+  const offset = lostAmount === 0 ? 0 : payment.chargeback.offset;
+  const remainder = Math.max(0, lostAmount - offset);
+  const returnedAmount = Math.min(
+    remainder,
+    computeRefundableAmount({ ...payment, returnedAmount: 0 }),
+  );
+  const chargeback = {
+    ...payment.chargeback,
+    offset,
+    writtenOff: remainder - returnedAmount,
+  };
   return { ...payment, returnedAmount, chargeback };
 }
 
-/** @returns the updated payment */
+/**
+ * Updates a payment to the dispute state that the payment provider reports, with its ledger entries and events.
+ * @returns the updated payment
+ */
 export async function settleDispute(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  seen: SeenDispute | null,
+  remote: RemoteDispute | null,
 ): Promise<PaymentDoc> {
-  const { _id, provider, dispute, chargeback, returnedAmount: owed = 0 } = payment;
-  if (!seen || payment.status !== "succeeded" || !provider) return payment;
-  await postFees(tx, payment, provider, seen);
-  // An earlier release has booked it as a refund, which stands.
+  const {
+    _id,
+    provider,
+    dispute,
+    chargeback,
+    returnedAmount: returnedBefore = 0,
+  } = payment;
+  if (!remote || payment.status !== "succeeded" || !provider) return payment;
+  await postFees(tx, payment, provider, remote);
+  // An earlier release has booked this lost dispute as a refund, so it is not booked again.
   if (!chargeback && dispute === "lost") return payment;
-  await postChanges(tx, payment, provider, seen);
-  const { kind, status } = seen;
-  let now: Disputed = {
+  await postChanges(tx, payment, provider, remote);
+  const { kind, status } = remote;
+  let current: DisputedPayment = {
     ...payment,
     chargeback: { offset: 0, writtenOff: 0, ...chargeback, kind },
   };
   const isEscalated = chargeback?.kind === "inquiry" && kind !== "inquiry";
-  const steps = isEscalated && status === "opened" ? [status] : stepsOf(dispute, status);
+  const steps =
+    isEscalated && status === "opened" ? [status] : listDisputeSteps(dispute, status);
   for (const step of steps) {
-    now = { ...revise(now, tx.now), dispute: step, disputedAmount: seen.amount };
-    publishDisputed(tx, now, seen.amount, step, kind);
+    current = {
+      ...revise(current, tx.now),
+      dispute: step,
+      disputedAmount: remote.amount,
+    };
+    publishDisputed(tx, current, remote.amount, step, kind);
   }
-  if (steps.length > 0 || !chargeback) await savePayment(tx, now);
-  if (status === "opened") return now;
-  now = await decide(tx, now, seen);
-  if (now.promised)
-    await refundAsPromised(tx, now, now.promised.key, now.promised.amount);
-  const after = (await payments(tx).findOne({ _id })) ?? now;
-  publishReturned(tx, after, (after.returnedAmount ?? 0) - owed, kind);
+  if (steps.length > 0 || !chargeback) await savePayment(tx, current);
+  if (status === "opened") return current;
+  current = await bookDecision(tx, current, remote);
+  if (current.promised)
+    await refundAsPromised(tx, current, current.promised.key, current.promised.amount);
+  const after = (await payments(tx).findOne({ _id })) ?? current;
+  publishReturned(tx, after, (after.returnedAmount ?? 0) - returnedBefore, kind);
   return after;
 }
 
 const postFees = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  purse: Purse,
-  { changes }: SeenDispute,
+  providerAccount: ProviderAccount,
+  { changes }: RemoteDispute,
 ) =>
   postEntries(
     tx,
     changes.map(({ ref, fee, at }) => {
       const lines = [
-        debit(fees(purse.name), fee),
-        credit(getClearingAccount(purse), fee),
+        debit(fees(providerAccount.name), fee),
+        credit(getClearingAccount(providerAccount), fee),
       ];
       return buildCardEntry(payment, `dispute.fee/${ref}`, lines, at);
     }),
@@ -93,71 +128,81 @@ const postFees = (
 function postChanges(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  purse: Purse,
-  { changes }: SeenDispute,
+  providerAccount: ProviderAccount,
+  { changes }: RemoteDispute,
 ) {
   const { _id, dispute, chargeback, disputedAmount = 0 } = payment;
-  const reserved = !chargeback && dispute === "opened" ? disputedAmount : 0;
-  const back = (amount: number) => [
-    debit(getClearingAccount(purse), amount),
+  const reservedAmount = !chargeback && dispute === "opened" ? disputedAmount : 0;
+  const buildReleaseLines = (amount: number) => [
+    debit(getClearingAccount(providerAccount), amount),
     credit(disputeReserve, amount),
   ];
   return postEntries(tx, [
-    // An earlier release has reserved an amount of its own, which the provider's figures replace.
-    buildCardEntry(payment, `dispute.restated/${_id}`, back(reserved)),
+    // An earlier release reserved the disputed amount without the provider's balance changes. That reserve is released
+    // here, because the next entries replace it.
+    buildCardEntry(payment, `dispute.restated/${_id}`, buildReleaseLines(reservedAmount)),
     ...changes.map(({ ref, amount, at }) =>
       buildCardEntry(
         payment,
         `dispute.${amount < 0 ? "taken" : "given_back"}/${ref}`,
-        back(amount),
+        buildReleaseLines(amount),
         at,
       ),
     ),
   ]);
 }
 
-/** Moves the reserve to where the decision puts it, or back. */
-async function decide(
+/**
+ * Books the decision of a dispute. For a lost dispute, the money moves from `dispute_reserve` to the payer's debt or
+ * the building's loss. If the dispute is later won, this is reversed.
+ */
+async function bookDecision(
   tx: Tx<"billing">,
-  before: Disputed,
-  { status, changes }: SeenDispute,
-): Promise<Disputed> {
-  const taken = changes.reduce((sum, { amount }) => sum - amount, 0);
+  before: DisputedPayment,
+  { status, changes }: RemoteDispute,
+): Promise<DisputedPayment> {
+  const withdrawnAmount = changes.reduce((sum, { amount }) => sum - amount, 0);
   const after = revise(
-    divided(before, status === "lost" ? Math.max(0, taken) : 0),
+    allocateLostAmount(before, status === "lost" ? Math.max(0, withdrawnAmount) : 0),
     tx.now,
   );
-  const returned = (after.returnedAmount ?? 0) - (before.returnedAmount ?? 0);
-  const writtenOff = after.chargeback.writtenOff - before.chargeback.writtenOff;
-  const toSend = before.chargeback.offset - after.chargeback.offset;
-  if (returned === 0 && writtenOff === 0 && toSend === 0) return before;
+  const returnedChange = (after.returnedAmount ?? 0) - (before.returnedAmount ?? 0);
+  const writtenOffChange = after.chargeback.writtenOff - before.chargeback.writtenOff;
+  const amountToRefund = before.chargeback.offset - after.chargeback.offset;
+  if (returnedChange === 0 && writtenOffChange === 0 && amountToRefund === 0)
+    return before;
   await savePayment(tx, after);
   const lines = [
-    debit(receivable(after.account), returned),
-    debit(fees(after.provider?.name ?? ""), writtenOff),
-    credit(refundsPending, toSend),
-    credit(disputeReserve, returned + writtenOff - toSend),
+    debit(receivable(after.account), returnedChange),
+    debit(fees(after.provider?.name ?? ""), writtenOffChange),
+    credit(refundsPending, amountToRefund),
+    credit(disputeReserve, returnedChange + writtenOffChange - amountToRefund),
   ];
-  const what = returned + writtenOff > 0 ? "returned" : "reinstated";
+  const entryKind = returnedChange + writtenOffChange > 0 ? "returned" : "reinstated";
   await postEntry(
     tx,
-    buildCardEntry(after, `payment.${what}/${after._id}/${after.version}`, lines),
+    buildCardEntry(after, `payment.${entryKind}/${after._id}/${after.version}`, lines),
   );
-  if (returned !== 0) await returnCard(tx, after, returned);
-  if (toSend > 0) await sendOffsets(tx, after);
+  if (returnedChange !== 0) await recordCardReturn(tx, after, returnedChange);
+  if (amountToRefund > 0) await sendOffsetRefunds(tx, after);
   return after;
 }
 
-/** The money is back, so the refunds for which the dispute stood in are due. */
-async function sendOffsets(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
-  const unsent = await refunds(tx)
+/**
+ * Sends the promised refunds that a lost dispute had replaced. They are due again, because the bank has given the money
+ * back to the building.
+ */
+async function sendOffsetRefunds(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
+  const unsentRefunds = await refunds(tx)
     .find({ paymentId: payment._id, status: "succeeded", ref: null })
     .toArray();
-  for (const refund of unsent.filter(({ key }) => key.endsWith(OFFSET))) {
+  for (const refund of unsentRefunds.filter(({ key }) =>
+    key.endsWith(OFFSET_KEY_SUFFIX),
+  )) {
     await refunds(tx).updateOne(
       { _id: refund._id },
       { $set: { status: "pending", updatedAt: tx.now }, $inc: { version: 1 } },
     );
-    await tx.schedule(refundJob(payment, refund));
+    await tx.schedule(buildRefundJob(payment, refund));
   }
 }

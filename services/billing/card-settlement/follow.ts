@@ -1,89 +1,102 @@
 /**
- * One job per payment polls the provider until the payment is final. It runs immediately after a webhook and otherwise
- * on a timer, and it cancels an expired payment.
+ * The background job that polls the payment provider for a payment's state, and books the changes. It runs immediately
+ * after a webhook, and otherwise on a timer. It also cancels a payment that has expired.
  */
 import type { JobKind, Settle, Tx } from "#backbone";
 import {
-  dropped,
-  endOf,
+  applyRemoteState,
+  decideNextPoll,
+  endWithoutProvider,
+  findCancelReason,
+  hasFinalStatus,
   isExpired,
-  isOver,
-  lookAgainAt,
-  observe,
 } from "../card-payments/decisions.ts";
 import type { BillingDeps } from "../card-payments/deps.ts";
-import { isUnknownThere } from "../card-payments/errors.ts";
-import { FOLLOW, type FollowData, lookAt } from "../card-payments/look.ts";
+import { isUnknownAtProvider } from "../card-payments/errors.ts";
+import { buildPollJob, POLL_JOB_KIND, type PollJobData } from "../card-payments/look.ts";
 import { payments } from "../card-payments/repository.ts";
-import { untilRefused } from "../card-payments/retries.ts";
+import { retryUntilRefused } from "../card-payments/retries.ts";
 import { watchBalance } from "../connected-accounts/read-balance.ts";
 import { settleDispute } from "./dispute.ts";
-import { settleRefunds } from "./seen-refunds.ts";
-import { settle, settleFee } from "./settle.ts";
+import { syncRefunds } from "./seen-refunds.ts";
+import { postProviderFee, savePaymentChange } from "./settle.ts";
 
-const read = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
+const findPaymentById = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
-export const followPayment: JobKind<"billing", FollowData> = {
-  kind: FOLLOW,
+export const pollPaymentJob: JobKind<"billing", PollJobData> = {
+  kind: POLL_JOB_KIND,
   whilePaused:
     "Card payments are not noticed, so bookings and jobs that are paid meanwhile expire, and are refunded afterwards.",
   run: async (
-    { data: { paymentId, looks } },
+    { data: { paymentId, looks: pollCount } },
     { store, deps },
   ): Promise<Settle<"billing">> => {
     const payment = await payments(store.db).findOne({ _id: paymentId });
-    if (!payment?.provider) return (tx) => settleUnbegun(tx, deps, paymentId);
-    const purse = payment.provider;
-    const { name, ref, account } = purse;
+    if (!payment?.provider) return (tx) => checkUnstartedPayment(tx, deps, paymentId);
+    const providerAccount = payment.provider;
+    const { name, ref, account } = providerAccount;
     const provider = deps.providerOf(name);
-    const seen = await provider.read(ref, account).catch((error: unknown) => {
-      if (payment.withdrawn && isUnknownThere(error)) return undefined;
+    const remote = await provider.read(ref, account).catch((error: unknown) => {
+      if (payment.withdrawn && isUnknownAtProvider(error)) return undefined;
       throw error;
     });
-    if (!seen) return (tx) => settleUnknown(tx, deps, paymentId);
-    const end = endOf(payment, seen, deps.clock());
-    // The response to `cancel` is authoritative: a last-moment payment still counts.
-    const last =
-      end && seen.status !== "cancelled" ? await provider.cancel(ref, account) : seen;
-    // Cancelling clears the reason of the last decline.
-    const declined = last.declined ?? seen.declined;
+    if (!remote) return (tx) => endUnknownPayment(tx, deps, paymentId);
+    const cancelReason = findCancelReason(payment, remote, deps.clock());
+    // The state that `cancel` returns is used, because the payer may have paid at the last moment.
+    const latest =
+      cancelReason && remote.status !== "cancelled"
+        ? await provider.cancel(ref, account)
+        : remote;
+    // The provider clears the reason for the last decline when it cancels a payment, so the reason from the first read
+    // is the fallback.
+    const declineReason = latest.declined ?? remote.declined;
     return async (tx) => {
-      const before = await read(tx, paymentId);
+      const before = await findPaymentById(tx, paymentId);
       if (!before) return;
-      const after = observe(before, { ...last, declined }, end, tx.now);
-      await settle(tx, deps, before, after);
-      await settleFee(tx, after, last.fee);
-      if (after.status === "succeeded") await watchBalance(tx, purse);
-      const refunded = await settleRefunds(tx, after, last.refunds);
-      const settled = await settleDispute(tx, refunded, last.dispute);
-      const again = lookAgainAt(settled, last, looks, tx.now);
-      if (again) await tx.reschedule(lookAt(settled, again, looks + 1));
+      const after = applyRemoteState(
+        before,
+        { ...latest, declined: declineReason },
+        cancelReason,
+        tx.now,
+      );
+      await savePaymentChange(tx, deps, before, after);
+      await postProviderFee(tx, after, latest.fee);
+      if (after.status === "succeeded") await watchBalance(tx, providerAccount);
+      const afterRefunds = await syncRefunds(tx, after, latest.refunds);
+      const afterDispute = await settleDispute(tx, afterRefunds, latest.dispute);
+      const nextPollAt = decideNextPoll(afterDispute, latest, pollCount, tx.now);
+      if (nextPollAt)
+        await tx.reschedule(buildPollJob(afterDispute, nextPollAt, pollCount + 1));
     };
   },
-  ...untilRefused,
+  ...retryUntilRefused,
 };
 
-/** Ends a withdrawn payment that the provider does not know, so that its subject can be paid anew. */
-async function settleUnknown(
+/**
+ * Cancels a withdrawn payment that the payment provider doesn't know, so that a new payment can be created for its
+ * booking, quote or invoice.
+ */
+async function endUnknownPayment(
   tx: Tx<"billing">,
   deps: BillingDeps,
   paymentId: string,
 ): Promise<void> {
-  const payment = await read(tx, paymentId);
-  if (payment && !isOver(payment))
-    await settle(tx, deps, payment, dropped(payment, tx.now));
+  const payment = await findPaymentById(tx, paymentId);
+  if (payment && !hasFinalStatus(payment))
+    await savePaymentChange(tx, deps, payment, endWithoutProvider(payment, tx.now));
 }
 
-async function settleUnbegun(
+async function checkUnstartedPayment(
   tx: Tx<"billing">,
   deps: BillingDeps,
   paymentId: string,
 ): Promise<void> {
-  const payment = await read(tx, paymentId);
-  if (!payment || isOver(payment)) return;
-  // The payer has started paying since the job read the payment.
-  if (payment.provider) return tx.reschedule(lookAt(payment, tx.now));
-  const isToEnd = payment.withdrawn || isExpired(payment, tx.now);
-  if (isToEnd) return settle(tx, deps, payment, dropped(payment, tx.now));
-  if (payment.expiresAt) await tx.reschedule(lookAt(payment, payment.expiresAt));
+  const payment = await findPaymentById(tx, paymentId);
+  if (!payment || hasFinalStatus(payment)) return;
+  // The payer has started paying since this job read the payment, so the job runs again and asks the provider.
+  if (payment.provider) return tx.reschedule(buildPollJob(payment, tx.now));
+  const shouldEnd = payment.withdrawn || isExpired(payment, tx.now);
+  if (shouldEnd)
+    return savePaymentChange(tx, deps, payment, endWithoutProvider(payment, tx.now));
+  if (payment.expiresAt) await tx.reschedule(buildPollJob(payment, payment.expiresAt));
 }

@@ -1,4 +1,7 @@
-/** Issues an invoice, already paid, for a successful payment. For a marketplace job, this happens on completion. */
+/**
+ * Issues the invoice for a successful payment, and marks it as paid. A booking is invoiced right after its payment, and
+ * a marketplace job when it has ended.
+ */
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { PaymentDoc } from "../card-payments/model.ts";
@@ -10,24 +13,27 @@ import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
 import { loadUnpaidReturnAmount } from "../payers/sales.ts";
-import { reopenAsReturned } from "./payer-items.ts";
-import { linesOf, type Sale, saleOfBooking, saleOfJob } from "./sale.ts";
+import { moveReturnsToInvoice } from "./payer-items.ts";
+import { buildBookingSale, buildInvoiceLines, buildJobSale, type Sale } from "./sale.ts";
 
-const KIND = "invoice-payment";
+const JOB_KIND = "invoice-payment";
 
-export interface PaymentJob {
+export interface InvoiceJobData {
   paymentId: string;
 }
 
-/** The idempotency key that ensures one invoice per payment. */
-export const sourceOfPayment = (paymentId: string): string => `payment/${paymentId}`;
-export const invoiceJob = (paymentId: string) => ({
-  kind: KIND,
+/**
+ * Returns the `source` of the invoice for a payment. It serves as an idempotency key, so that each payment gets only
+ * one invoice.
+ */
+export const toInvoiceSource = (paymentId: string): string => `payment/${paymentId}`;
+export const buildInvoiceJob = (paymentId: string) => ({
+  kind: JOB_KIND,
   key: paymentId,
   data: { paymentId },
 });
 
-async function saleOf(
+async function loadSale(
   { call }: JobTools<"billing">,
   { subject, payerId, amount }: PaymentDoc,
   settings: SettingsDoc,
@@ -37,12 +43,12 @@ async function saleOf(
   const name = payer?.displayName || invoiceWords(settings.language).formerResident;
   const { id } = subject;
   return subject.type === "quote"
-    ? saleOfJob(await call("marketplace.receipt", { id }), name, settings)
-    : saleOfBooking(await call("booking.receipt", { id }), amount, name, settings);
+    ? buildJobSale(await call("marketplace.receipt", { id }), name, settings)
+    : buildBookingSale(await call("booking.receipt", { id }), amount, name, settings);
 }
 
-export const invoicePayment: JobKind<"billing", PaymentJob> = {
-  kind: KIND,
+export const invoicePaymentJob: JobKind<"billing", InvoiceJobData> = {
+  kind: JOB_KIND,
   async run({ data: { paymentId } }, tools): Promise<Settle<"billing">> {
     const { db } = tools.store;
     const payment = await payments(db).findOne({ _id: paymentId });
@@ -51,29 +57,32 @@ export const invoicePayment: JobKind<"billing", PaymentJob> = {
       { db, call: tools.call, now: tools.deps.clock() },
       payment.buildingId,
     );
-    const sale = await saleOf(tools, payment, settings);
-    // This commits separately from the job; the invoice's `source` makes a retry idempotent.
-    const issued = (tx: Tx<"billing">) => issuePaid(tx, payment._id, settings, sale);
-    await tools.store.inTransaction(issued, issuingGroup(payment.buildingId));
+    const sale = await loadSale(tools, payment, settings);
+    // This transaction commits before the job is marked as done. A retry issues no second invoice, because it finds the
+    // first by its `source`.
+    const issue = (tx: Tx<"billing">) =>
+      issuePaidInvoice(tx, payment._id, settings, sale);
+    await tools.store.inTransaction(issue, issuingGroup(payment.buildingId));
     return async () => {};
   },
   ...untilDone,
 };
 
-async function issuePaid(
+async function issuePaidInvoice(
   tx: Tx<"billing">,
   paymentId: string,
   settings: SettingsDoc,
   { lines, ...sale }: Sale,
 ): Promise<void> {
-  const source = sourceOfPayment(paymentId);
+  const source = toInvoiceSource(paymentId);
   const payment = await payments(tx).findOne({ _id: paymentId });
   if (!payment) return;
-  const left = payment.amount - payment.refundedAmount;
-  // The payment was fully refunded meanwhile, for example after an expired hold, so nothing was sold.
-  if (left === 0) return;
+  const netAmount = payment.amount - payment.refundedAmount;
+  // No invoice is issued if the payment has been fully refunded in the meantime, for example because it arrived after
+  // the booking had expired.
+  if (netAmount === 0) return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
-  const found = await refunds(tx)
+  const existingRefunds = await refunds(tx)
     .find({ paymentId }, { projection: { _id: 1 } })
     .toArray();
   const { payerId, account, buildingId, subject, currency } = payment;
@@ -87,21 +96,23 @@ async function issuePaid(
       source,
       currency,
       ...sale,
-      refundIds: found.map(({ _id }) => _id),
+      refundIds: existingRefunds.map(({ _id }) => _id),
       language: settings.language,
-      lines: linesOf({ lines }, left),
+      lines: buildInvoiceLines({ lines }, netAmount),
       paymentDays: null,
     },
     tx.now,
   );
-  const kept =
-    left - (payment.returnedAmount ? await loadUnpaidReturnAmount(tx, paymentId) : 0);
-  const settle = (invoice: InvoiceDoc) => applyPayment(invoice, kept, tx.now);
-  const [issued] = await issueAll(tx, {
+  const paidAmount =
+    netAmount -
+    (payment.returnedAmount ? await loadUnpaidReturnAmount(tx, paymentId) : 0);
+  const settle = (invoice: InvoiceDoc) => applyPayment(invoice, paidAmount, tx.now);
+  const [issuedInvoice] = await issueAll(tx, {
     settings,
     kind: "invoice",
     drafts: [draft],
     settle,
   });
-  if (issued && payment.returnedAmount) await reopenAsReturned(tx, issued, paymentId);
+  if (issuedInvoice && payment.returnedAmount)
+    await moveReturnsToInvoice(tx, issuedInvoice, paymentId);
 }

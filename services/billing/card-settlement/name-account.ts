@@ -1,26 +1,29 @@
-/** Names an account that a returned payment has opened. A transaction can't ask who the payer is. */
+/**
+ * Sets the payer's name on a payer account that was created for a returned payment. A background job does this, because
+ * the transaction that creates the account can't call the `iam` service for the name.
+ */
 import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
 import { withAccountChanges } from "../payers/account.ts";
 import { toReplaceOperation } from "../payers/load.ts";
 import { accounts } from "../payers/repository.ts";
 
-const KIND = "name-account";
+const JOB_KIND = "name-account";
 
-interface Data {
+interface JobData {
   accountId: string;
   userId: string;
-  /** What it is called until then. */
+  /** The account's temporary name. The job replaces the name only if it is still this placeholder. */
   placeholder: string;
 }
 
-export const nameJob = (data: Data): NewJob<Data> => ({
-  kind: KIND,
+export const buildNameAccountJob = (data: JobData): NewJob<JobData> => ({
+  kind: JOB_KIND,
   key: data.accountId,
   data,
 });
 
-export const nameAccount: JobKind<"billing", Data> = {
-  kind: KIND,
+export const nameAccountJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
   async run({ data }, { call }): Promise<Settle<"billing">> {
     const { accountId: _id, userId, placeholder } = data;
     const { displayName: name } = await call("iam.userExists", { userId });

@@ -1,4 +1,7 @@
-/** What card payments, their refunds and their returns do to an account. The ledger has each of them already. */
+/**
+ * Records card payments, refunds and returns (money that the payer's bank takes back) on payer accounts. The callers
+ * post the ledger entries.
+ */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -15,60 +18,77 @@ import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
 import { loadBookWithInvoice } from "../payers/open.ts";
 import { accounts } from "../payers/repository.ts";
 import { loadInvoiceDebts } from "../payers/sales.ts";
-import { nameJob } from "./name-account.ts";
+import { buildNameAccountJob } from "./name-account.ts";
 
 const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
   billingSettings(tx).findOne({ _id: buildingId });
 
-const invoiceOf = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
+const findPaymentInvoice = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
   invoices(tx).findOne(
     subject.type === "invoice" ? { _id: subject.id } : { source: `payment/${_id}` },
   );
 
-/** Pays the invoice. If that was paid in another way meanwhile, the money is credit. */
-export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
+/**
+ * Records a card payment on the payer's account, and uses it to pay its invoice. If the invoice was paid in another way
+ * meanwhile, the money becomes the payer's credit.
+ */
+export async function recordCardReceipt(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+): Promise<void> {
   const { _id, buildingId, currency, amount, paidAt } = payment;
-  const stored = await invoiceOf(tx, payment);
-  if (!stored) return;
-  const { book, invoice } = await loadBookWithInvoice(tx, stored);
-  const { accountId: charged, debtIds } = await loadInvoiceDebts(tx, book, invoice);
-  if (!charged) return;
-  // The login may have lost the invoice's account while the payment was under way.
-  const [own] = !book.accounts.get(charged).ledgers.includes(payment.account)
+  const storedInvoice = await findPaymentInvoice(tx, payment);
+  if (!storedInvoice) return;
+  const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
+  const { accountId: invoiceAccountId, debtIds } = await loadInvoiceDebts(
+    tx,
+    book,
+    invoice,
+  );
+  if (!invoiceAccountId) return;
+  // The user may have been unlinked from the invoice's payer account while paying. The money then goes to the user's
+  // own payer account, if there is one.
+  const [payerAccount] = !book.accounts
+    .get(invoiceAccountId)
+    .ledgers.includes(payment.account)
     ? await loadInto(tx, accounts, book.accounts, {
         buildingId,
         ledgers: payment.account,
       })
     : [];
-  const accountId = own?._id ?? charged;
+  const accountId = payerAccount?._id ?? invoiceAccountId;
   const timeZone = (await loadSettings(tx, payment))?.house.timeZone ?? "UTC";
   const day = toLocalDay(paidAt ?? tx.now, timeZone);
-  const about = { buildingId, accountId, currency, amount, day };
-  book.add(newItem({ _id, way: "card", paymentId: _id, ...about }, tx.now), debtIds);
+  const fields = { buildingId, accountId, currency, amount, day };
+  book.add(newItem({ _id, way: "card", paymentId: _id, ...fields }, tx.now), debtIds);
   await commitBook(tx, book);
 }
 
-/** Loads a payment's receipt and its returns, with their allocations. */
-export async function loadCard(
+/**
+ * Loads a card payment's receipt and its returns (amounts that the payer's bank took back) into `book`, together with
+ * their allocations.
+ */
+export async function loadCardItems(
   tx: Tx<"billing">,
   book: AccountBook,
   paymentId: string,
 ): Promise<{ receipt: ItemDoc | undefined; returns: ItemDoc[] }> {
-  const found = await loadItems(tx, book, { paymentId });
+  const items = await loadItems(tx, book, { paymentId });
   await loadAllocations(
     tx,
     book,
-    found.map(({ _id }) => _id),
+    items.map(({ _id }) => _id),
   );
   return {
-    receipt: found.find(({ side }) => side === "credit"),
-    returns: found.filter(({ side }) => side === "debt"),
+    receipt: items.find(({ side }) => side === "credit"),
+    returns: items.filter(({ side }) => side === "debt"),
   };
 }
 
 /**
- * Adds the debt for money that has left and reopens no invoice of the account: that of a job, of a booking that is not
- * invoiced yet, or more than was left of a receipt.
+ * Adds a debt to the payer's account for money that went back to the payer and that reopens no invoice there. This
+ * happens for a marketplace job, for a booking that has no invoice yet, and for an amount that exceeds the rest of the
+ * payment's receipt.
  */
 export async function addReturn(
   tx: Tx<"billing">,
@@ -81,54 +101,66 @@ export async function addReturn(
   const settings = await loadSettings(tx, payment);
   const placeholder = invoiceWords(settings?.language ?? "en").formerResident;
   const { name = placeholder, address = "" } =
-    (await invoiceOf(tx, payment))?.buyer ?? {};
+    (await findPaymentInvoice(tx, payment))?.buyer ?? {};
   const payer = { payerId, ledger, name, address, email: null, unitId: null };
   await loadPayers(tx, book, buildingId, [payer]);
-  const { _id: accountId, name: known } = findOrOpenAccount(book, buildingId, payer);
-  if (payerId && known === placeholder)
-    await tx.schedule(nameJob({ accountId, userId: payerId, placeholder }));
+  const { _id: accountId, name: accountName } = findOrOpenAccount(
+    book,
+    buildingId,
+    payer,
+  );
+  if (payerId && accountName === placeholder)
+    await tx.schedule(buildNameAccountJob({ accountId, userId: payerId, placeholder }));
   const day = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
-  const about = { buildingId, accountId, currency, amount, day, paymentId };
+  const fields = { buildingId, accountId, currency, amount, day, paymentId };
   book.add(
     newItem(
-      { _id: newId(), kind: "return", side: "debt", way: "card", ...about },
+      { _id: newId(), kind: "return", side: "debt", way: "card", ...fields },
       tx.now,
     ),
   );
 }
 
-/** For a booking that was just invoiced: what was returned before is open on its invoice, and no longer beside it. */
-export async function reopenAsReturned(
+/**
+ * Handles a payment that the payer's bank took back before its booking was invoiced. The separate debt for that return
+ * is removed, and the amount becomes unpaid on the new invoice instead.
+ */
+export async function moveReturnsToInvoice(
   tx: Tx<"billing">,
   invoice: InvoiceDoc,
   paymentId: string,
 ): Promise<void> {
   const { book } = await loadBookWithInvoice(tx, invoice);
-  const { receipt, returns } = await loadCard(tx, book, paymentId);
+  const { receipt, returns } = await loadCardItems(tx, book, paymentId);
   if (!receipt) return;
   for (const { _id } of returns) book.takeBack(receipt._id, book.takeBack(_id));
   await commitBook(tx, book);
 }
 
-/** @param amount below 0 if returned money has come back */
-export async function returnCard(
+/**
+ * Records on the payer's account that their bank has taken back all or part of a card payment.
+ * @param amount in minor units; negative if the bank has given the money back to the building
+ */
+export async function recordCardReturn(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   amount: number,
 ): Promise<void> {
-  const stored = await invoiceOf(tx, payment);
-  const book = stored
-    ? (await loadBookWithInvoice(tx, stored)).book
+  const storedInvoice = await findPaymentInvoice(tx, payment);
+  const book = storedInvoice
+    ? (await loadBookWithInvoice(tx, storedInvoice)).book
     : new AccountBook(tx.now);
-  const { receipt, returns } = await loadCard(tx, book, payment._id);
+  const { receipt, returns } = await loadCardItems(tx, book, payment._id);
   if (amount > 0) {
-    const taken = receipt ? book.takeBack(receipt._id, amount, stored?._id) : 0;
-    await addReturn(tx, book, payment, amount - taken);
+    const deductedAmount = receipt
+      ? book.takeBack(receipt._id, amount, storedInvoice?._id)
+      : 0;
+    await addReturn(tx, book, payment, amount - deductedAmount);
   } else {
-    let left = -amount;
-    for (const { _id } of returns) left -= book.takeBack(_id, left);
-    if (receipt && book.restore(receipt._id, left) > 0 && stored)
-      book.allocate(receipt._id, stored._id);
+    let remainder = -amount;
+    for (const { _id } of returns) remainder -= book.takeBack(_id, remainder);
+    if (receipt && book.restore(receipt._id, remainder) > 0 && storedInvoice)
+      book.allocate(receipt._id, storedInvoice._id);
   }
   await commitBook(tx, book);
 }

@@ -1,4 +1,7 @@
-/** A refund first reserves its amount on the payment document, so that the same money can't be refunded twice. */
+/**
+ * Creates refunds. A refund reserves its amount on the payment document before it is sent, so that the same money can't
+ * be refunded twice.
+ */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -14,47 +17,58 @@ import { receivable, refundsPending } from "../ledger/accounts.ts";
 import { buildCardEntry } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { reduceEarning } from "../payouts/reduce-earning.ts";
-import { creditJob } from "./credit-refund.ts";
-import { returnCard } from "./payer-items.ts";
+import { buildCreditJob } from "./credit-refund.ts";
+import { recordCardReturn } from "./payer-items.ts";
 import { savePayment } from "./settle.ts";
-import { refundJob } from "./settle-refund.ts";
+import { buildRefundJob } from "./settle-refund.ts";
 
 export interface RefundParams {
-  /** The idempotency key, which names what caused the refund. */
+  /** The idempotency key. It names the refund's cause, such as `job/<job id>` for a cancelled job. */
   key: string;
-  /** Minor units; default: all that is left. */
+  /** The amount in minor units. Default: everything that can still be refunded. */
   amount?: number | undefined;
   reason: RefundReason;
   note?: string | undefined;
   decidedAt?: Date | undefined;
 }
 
-/** What has neither been claimed by a refund nor taken back by the payer's bank, minor units. Pure. */
-export const restOf = ({
+/**
+ * Returns how much of a payment can still be refunded, in minor units. This excludes earlier refunds, and money that
+ * the payer's bank has taken back.
+ */
+export const computeRefundableAmount = ({
   amount,
   refundedAmount,
   returnedAmount = 0,
 }: Pick<PaymentDoc, "amount" | "refundedAmount" | "returnedAmount">): number =>
   amount - refundedAmount - returnedAmount;
 
-/** The payer's bank holds the money. It does not during an inquiry, which a refund can settle. */
+/**
+ * Returns whether an open dispute is withholding the payment's money, which blocks refunds. An inquiry withholds
+ * nothing, so a refund is still possible.
+ */
 const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
   dispute === "opened" && chargeback?.kind !== "inquiry";
 
-/** Pure. @throws NothingToRefundError, PaymentDisputedError, RefundTooHighError */
+/**
+ * Builds the document of a pending refund.
+ * @throws NothingToRefundError if the payment has not succeeded
+ * @throws PaymentDisputedError if an open dispute is withholding the money
+ * @throws RefundTooHighError if the amount exceeds what can still be refunded
+ */
 export function newRefund(
   id: string,
   payment: PaymentDoc,
-  asked: RefundParams,
+  params: RefundParams,
   now: Date,
 ): RefundDoc {
   const { _id: paymentId, status, subject, buildingId, currency } = payment;
   if (status !== "succeeded") throw new NothingToRefundError(status);
   if (isWithheld(payment)) throw new PaymentDisputedError();
-  const rest = restOf(payment);
-  const { key, amount = rest, reason, note = null, decidedAt } = asked;
-  if (amount > rest || rest === 0)
-    throw new RefundTooHighError({ amount: rest, currency });
+  const refundableAmount = computeRefundableAmount(payment);
+  const { key, amount = refundableAmount, reason, note = null, decidedAt } = params;
+  if (amount > refundableAmount || refundableAmount === 0)
+    throw new RefundTooHighError({ amount: refundableAmount, currency });
   return {
     _id: id,
     paymentId,
@@ -76,21 +90,28 @@ export function newRefund(
   };
 }
 
-/** @returns the new refund, or the existing one with the same key @throws the errors of `newRefund` */
-export async function claimRefund(
+/**
+ * Creates a refund, and schedules the job that sends it.
+ * @returns the new refund, or the existing refund with the same key
+ * @throws NothingToRefundError, PaymentDisputedError, RefundTooHighError
+ */
+export async function requestRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  asked: RefundParams,
+  params: RefundParams,
 ): Promise<RefundDoc> {
-  const known = await refunds(tx).findOne({ key: asked.key });
-  if (known) return known;
-  const refund = newRefund(newId(), payment, asked, tx.now);
+  const existingRefund = await refunds(tx).findOne({ key: params.key });
+  if (existingRefund) return existingRefund;
+  const refund = newRefund(newId(), payment, params, tx.now);
   await acceptRefund(tx, payment, refund);
-  await tx.schedule(refundJob(payment, refund));
+  await tx.schedule(buildRefundJob(payment, refund));
   return refund;
 }
 
-/** Reserves the refund's amount and posts it as a liability. */
+/**
+ * Stores the refund, reserves its amount on the payment, and posts it in the ledger as a liability. It also schedules
+ * the credit note, and reduces the service provider's earning if there is one.
+ */
 export async function acceptRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
@@ -107,29 +128,35 @@ export async function acceptRefund(
     credit(refundsPending, amount),
   ];
   await postEntry(tx, buildCardEntry(payment, `refund.accepted/${_id}`, lines));
-  await tx.schedule(creditJob(after, refund));
+  await tx.schedule(buildCreditJob(after, refund));
   await reduceEarning(tx, after, refund);
   return after;
 }
 
-/** Records a refund that needs no sending, which is possible during a dispute too. */
+/**
+ * Records a refund that billing doesn't have to send, such as one made in the payment provider's dashboard. Unlike
+ * other refunds, it is allowed during a dispute.
+ */
 export async function recordRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  asked: RefundParams,
+  params: RefundParams,
   status: RefundDoc["status"],
 ): Promise<{ payment: PaymentDoc; refund: RefundDoc }> {
   const refund = {
-    ...newRefund(newId(), { ...payment, dispute: null }, asked, tx.now),
+    ...newRefund(newId(), { ...payment, dispute: null }, params, tx.now),
     status,
   };
   return { payment: await acceptRefund(tx, payment, refund), refund };
 }
 
-/** How the keys of refunds end for which a lost dispute stands in. */
-export const OFFSET = "/offset";
+/** The key suffix of a refund that is not sent, because the payer has already got the money through a lost dispute. */
+export const OFFSET_KEY_SUFFIX = "/offset";
 
-/** The payer has the money from their bank already, so the refund only cancels what they owe for it. */
+/**
+ * Offsets a promised refund against a lost dispute. The payer already has the money from their bank, so nothing is
+ * sent, and the payer's debt is reduced instead.
+ */
 async function offsetRefund(
   tx: Tx<"billing">,
   before: PaymentDoc,
@@ -138,7 +165,7 @@ async function offsetRefund(
 ): Promise<PaymentDoc> {
   const { chargeback, returnedAmount = 0 } = before;
   if (!chargeback || amount === 0) return before;
-  const freed = {
+  const updatedPayment = {
     ...before,
     returnedAmount: returnedAmount - amount,
     chargeback: { ...chargeback, offset: chargeback.offset + amount },
@@ -147,26 +174,30 @@ async function offsetRefund(
     debit(refundsPending, amount),
     credit(receivable(before.account), amount),
   ];
-  await postEntry(tx, buildCardEntry(freed, `refund.offset/${key}`, lines));
-  await returnCard(tx, freed, -amount);
-  const asked = { key: key + OFFSET, amount, reason: "cancellation" as const };
-  return (await recordRefund(tx, freed, asked, "succeeded")).payment;
+  await postEntry(tx, buildCardEntry(updatedPayment, `refund.offset/${key}`, lines));
+  await recordCardReturn(tx, updatedPayment, -amount);
+  const params = {
+    key: key + OFFSET_KEY_SUFFIX,
+    amount,
+    reason: "cancellation" as const,
+  };
+  return (await recordRefund(tx, updatedPayment, params, "succeeded")).payment;
 }
 
 /**
- * Refunds a promised amount, capped at what has not been refunded yet. During a dispute the payer already has the
- * money, so the refund waits for the decision.
+ * Refunds a promised amount, capped at what has not been refunded yet. If an open dispute is withholding the money, the
+ * refund is stored as `promised` and waits for the decision.
  */
 export async function refundAsPromised(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   key: string,
-  promised: number,
+  promisedAmount: number,
   decidedAt?: Date,
 ): Promise<void> {
-  const amount = Math.min(promised, payment.amount - payment.refundedAmount);
-  const keys = { key: { $in: [key, key + OFFSET] } };
-  if (amount === 0 || (await refunds(tx).findOne(keys))) return;
+  const amount = Math.min(promisedAmount, payment.amount - payment.refundedAmount);
+  const keyFilter = { key: { $in: [key, key + OFFSET_KEY_SUFFIX] } };
+  if (amount === 0 || (await refunds(tx).findOne(keyFilter))) return;
   if (isWithheld(payment)) {
     await payments(tx).updateOne(
       { _id: payment._id },
@@ -177,7 +208,7 @@ export async function refundAsPromised(
   const offset = Math.min(amount, payment.returnedAmount ?? 0);
   const after = await offsetRefund(tx, payment, key, offset);
   if (amount > offset)
-    await claimRefund(tx, after, {
+    await requestRefund(tx, after, {
       key,
       amount: amount - offset,
       reason: "cancellation",

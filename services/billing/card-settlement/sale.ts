@@ -1,4 +1,7 @@
-/** Describes a sale for its invoice: the building sells bookings, and service providers sell their work. Pure. */
+/**
+ * Pure functions that build the seller, buyer and lines of an invoice. The seller of a booking is the building, and the
+ * seller of a job is the service provider.
+ */
 import { DateTime } from "luxon";
 import type { ResultOf } from "#shared/contract";
 import { splitByWeights } from "../basics/money.ts";
@@ -7,7 +10,7 @@ import { invoiceWords } from "../invoices/pdf/words.ts";
 import { type SettingsDoc, toResidentBuyer, toSeller } from "../invoices/settings.ts";
 import { QUANTITY_ONE, type TaxCategory } from "../invoices/tax.ts";
 
-interface Sold {
+interface SaleLine {
   text: string;
   amount: number;
   taxRate: number;
@@ -16,14 +19,14 @@ interface Sold {
 
 export interface Sale
   extends Pick<DraftContent, "seller" | "buyer" | "soldBy" | "period" | "note"> {
-  lines: readonly Sold[];
+  lines: readonly SaleLine[];
 }
 
-/** Describes a booking in the building's language. */
-export function saleOfBooking(
+/** Builds the invoice content for a booking, in the building's language. */
+export function buildBookingSale(
   { resourceName, from, to }: ResultOf<"booking.receipt">,
   amount: number,
-  payer: string,
+  payerName: string,
   settings: SettingsDoc,
 ): Sale {
   const { taxRate, taxCategory, language, house } = settings;
@@ -32,19 +35,24 @@ export function saleOfBooking(
       invoiceWords(language).locale,
     ),
   ) as [DateTime, DateTime];
-  const last = end.hasSame(start, "day") ? DateTime.TIME_SIMPLE : DateTime.DATETIME_MED;
-  const hours = `${start.toLocaleString(DateTime.DATETIME_MED)} – ${end.toLocaleString(last)}`;
+  const endFormat = end.hasSame(start, "day")
+    ? DateTime.TIME_SIMPLE
+    : DateTime.DATETIME_MED;
+  const timeRange = `${start.toLocaleString(DateTime.DATETIME_MED)} – ${end.toLocaleString(endFormat)}`;
   return {
     seller: toSeller(settings),
-    buyer: toResidentBuyer(settings, payer),
-    lines: [{ text: `${resourceName}, ${hours}`, amount, taxRate, taxCategory }],
+    buyer: toResidentBuyer(settings, payerName),
+    lines: [{ text: `${resourceName}, ${timeRange}`, amount, taxRate, taxCategory }],
   };
 }
 
-/** The lines that the customer has accepted. The building writes it in the provider's name (directive 2006/112/EC, article 220). */
-export function saleOfJob(
+/**
+ * Builds the invoice content for a marketplace job, from the lines that the customer has accepted. The building issues
+ * this invoice on behalf of the service provider (EU directive 2006/112/EC, article 220).
+ */
+export function buildJobSale(
   { lines, seller, isForHouse, isCancelled, from, to }: ResultOf<"marketplace.receipt">,
-  payer: string,
+  payerName: string,
   settings: SettingsDoc,
 ): Sale {
   const words = invoiceWords(settings.language);
@@ -53,25 +61,32 @@ export function saleOfJob(
   const { iban: _, ...house } = toSeller(settings);
   const isTaxed = lines.some(({ taxRate }) => taxRate > 0);
   // A line without tax is exempt (E) if the seller is liable for tax, and otherwise out of scope (O).
-  const untaxed = isTaxed || party.taxId !== null ? "E" : "O";
-  const day = (time: string): string =>
+  const zeroRateCategory = isTaxed || party.taxId !== null ? "E" : "O";
+  const toLocalDate = (time: string): string =>
     DateTime.fromISO(time, { zone: settings.house.timeZone }).toFormat("yyyy-MM-dd");
   return {
     seller: { ...party, name, iban: null },
-    buyer: isForHouse ? house : toResidentBuyer(settings, payer),
+    buyer: isForHouse ? house : toResidentBuyer(settings, payerName),
     soldBy: { providerId, userId },
-    period: { from: day(from), to: day(to) },
+    period: { from: toLocalDate(from), to: toLocalDate(to) },
     note: words.onBehalf({ house: house.name, provider: name }),
     lines: lines.map((line) => ({
       ...line,
       text: isCancelled ? words.cancellationFee({ work: line.text }) : line.text,
-      taxCategory: line.taxRate > 0 ? "S" : untaxed,
+      taxCategory: line.taxRate > 0 ? "S" : zeroRateCategory,
     })),
   };
 }
 
-/** @param amount the total after refunds, which is split proportionally over the lines */
-export function linesOf({ lines }: Pick<Sale, "lines">, amount: number): Line[] {
+/**
+ * Converts the sale's lines to invoice lines that add up to `amount`. For example, if `amount` is €50, lines of €60 and
+ * €40 become €30 and €20.
+ * @param amount the payment minus its refunds, in minor units
+ */
+export function buildInvoiceLines(
+  { lines }: Pick<Sale, "lines">,
+  amount: number,
+): Line[] {
   const parts = splitByWeights(
     amount,
     lines.map((line) => line.amount),

@@ -1,15 +1,15 @@
-/** Sends a refund through the provider. */
+/** The background job that sends a refund through the payment provider. */
 import { type JobKind, type Settle, untilDone } from "#backbone";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
-import { lookAt } from "../card-payments/look.ts";
+import { buildPollJob } from "../card-payments/look.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
-import { settleRefunds } from "./seen-refunds.ts";
+import { syncRefunds } from "./seen-refunds.ts";
 import {
-  refundJob,
-  SEND_REFUND,
+  buildRefundJob,
+  recordRefundOutcome,
+  SEND_REFUND_JOB_KIND,
   type SendRefundData,
-  settleRefund,
 } from "./settle-refund.ts";
 
 function toFailure(error: unknown): RefundOutcome {
@@ -17,34 +17,38 @@ function toFailure(error: unknown): RefundOutcome {
   return { ref: "", status: "failed", failure: error.message };
 }
 
-export const sendRefund: JobKind<"billing", SendRefundData> = {
-  kind: SEND_REFUND,
+export const sendRefundJob: JobKind<"billing", SendRefundData> = {
+  kind: SEND_REFUND_JOB_KIND,
   run: async ({ data: { refundId } }, { store, deps }): Promise<Settle<"billing">> => {
-    const pending = { _id: refundId, status: "pending" as const, ref: null };
-    const queued = await refunds(store.db).findOne(pending);
+    const pendingFilter = { _id: refundId, status: "pending" as const, ref: null };
+    const queuedRefund = await refunds(store.db).findOne(pendingFilter);
     const payment =
-      queued && (await payments(store.db).findOne({ _id: queued.paymentId }));
+      queuedRefund && (await payments(store.db).findOne({ _id: queuedRefund.paymentId }));
     if (!payment?.provider) return async () => {};
     const { name, ref, account } = payment.provider;
     const provider = deps.providerOf(name);
-    // A refund from the dashboard may pay a part of this one. Its webhook can still be queued, so the provider is asked.
-    const seen = await provider.read(ref, account).catch(toFailure);
-    if ("refunds" in seen && seen.refunds.some(({ refundId }) => refundId === null))
-      await store.inTransaction((tx) => settleRefunds(tx, payment, seen.refunds));
-    const refund = await refunds(store.db).findOne(pending);
+    // A refund made in the provider's dashboard may already cover a part of this refund. Its webhook may not be
+    // processed yet, so the provider's refunds are fetched and booked first.
+    const remote = await provider.read(ref, account).catch(toFailure);
+    if ("refunds" in remote && remote.refunds.some(({ refundId }) => refundId === null))
+      await store.inTransaction((tx) => syncRefunds(tx, payment, remote.refunds));
+    const refund = await refunds(store.db).findOne(pendingFilter);
     if (!refund) return async () => {};
     const { amount, currency, attempt } = refund;
     const key = `refund/${refundId}/${attempt}`;
-    const sent = await provider
+    const outcome = await provider
       .refund({ ref, account, amount, currency, key, refundId, attempt })
       .catch(toFailure);
     return async (tx) => {
-      // If a refund from the dashboard has changed this one during the request, the response is about an earlier amount.
+      // `attempt` changes if a dashboard refund has reduced this refund during the request. The response is then about
+      // the old amount, so the job is rescheduled instead of storing it.
       const isCurrent = await refunds(tx).findOne({ _id: refundId, attempt });
-      if (isCurrent) await settleRefund(tx, refundId, sent);
-      else await tx.reschedule(refundJob(payment, refund));
-      // It may have been refused because somebody was faster in the provider's dashboard.
-      if (!isCurrent || sent.ref === "") await tx.reschedule(lookAt(payment, tx.now));
+      if (isCurrent) await recordRefundOutcome(tx, refundId, outcome);
+      else await tx.reschedule(buildRefundJob(payment, refund));
+      // The payment is also polled after a rejection (an empty `ref`), because somebody may just have refunded the
+      // money in the provider's dashboard.
+      if (!isCurrent || outcome.ref === "")
+        await tx.reschedule(buildPollJob(payment, tx.now));
     };
   },
   ...untilDone,

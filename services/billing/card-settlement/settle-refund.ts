@@ -1,8 +1,8 @@
-/** Schedules the sending of a refund, and records the result. */
+/** Builds the job that sends a refund, and records the result that the payment provider reports. */
 import type { NewJob, Tx } from "#backbone";
 import { later } from "#backbone/basics";
 import { publishRefunded } from "../card-payments/events.ts";
-import { causeOf, lookAt, PROVIDER_LANE } from "../card-payments/look.ts";
+import { buildJobCause, buildPollJob, PROVIDER_LANE } from "../card-payments/look.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
@@ -13,50 +13,53 @@ import { credit, debit, postEntry } from "../ledger/postings.ts";
 export interface SendRefundData {
   refundId: string;
 }
-export const SEND_REFUND = "send-refund";
+export const SEND_REFUND_JOB_KIND = "send-refund";
 
-export const refundJob = (
+export const buildRefundJob = (
   payment: PaymentDoc,
   { _id }: RefundDoc,
 ): NewJob<SendRefundData> => ({
-  kind: SEND_REFUND,
+  kind: SEND_REFUND_JOB_KIND,
   key: _id,
   lane: PROVIDER_LANE,
   data: { refundId: _id },
-  cause: causeOf(payment),
+  cause: buildJobCause(payment),
 });
 
-/** Records a refund's status. This can also happen after success, because banks may return a refund. */
-export async function settleRefund(
+/**
+ * Stores the status that the payment provider reports for a refund, and posts it in the ledger. A successful refund can
+ * still change to failed, because the payer's bank may return the money.
+ */
+export async function recordRefundOutcome(
   tx: Tx<"billing">,
   refundId: string,
-  sent: RefundOutcome,
+  outcome: RefundOutcome,
 ): Promise<void> {
   const before = await refunds(tx).findOne({ _id: refundId });
   const payment = before && (await payments(tx).findOne({ _id: before.paymentId }));
   if (!payment?.provider || !before) return;
   const { _id, amount, attempt, version, status } = before;
-  const hasChanged = sent.status !== status && status !== "failed";
+  const hasChanged = outcome.status !== status && status !== "failed";
   const changes = {
-    ref: sent.ref || before.ref,
-    status: sent.status,
-    failure: sent.failure,
+    ref: outcome.ref || before.ref,
+    status: outcome.status,
+    failure: outcome.failure,
     updatedAt: tx.now,
   };
   if (hasChanged || before.ref === null)
     await refunds(tx).updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
-  // Poll later, since no webhook may announce its completion.
-  if (sent.status === "pending")
-    return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));
+  // A pending refund is polled in an hour, in case no webhook reports its completion.
+  if (outcome.status === "pending")
+    return tx.schedule(buildPollJob(payment, later(tx.now, 3_600_000)));
   if (!hasChanged) return;
-  const clearing = getClearingAccount(payment.provider);
-  if (sent.status === "succeeded") {
-    const lines = [debit(refundsPending, amount), credit(clearing, amount)];
+  const clearingAccount = getClearingAccount(payment.provider);
+  if (outcome.status === "succeeded") {
+    const lines = [debit(refundsPending, amount), credit(clearingAccount, amount)];
     const cause = `refund.succeeded/${_id}/${attempt}`;
-    await postEntry(tx, buildCardEntry(payment, cause, lines, sent.at));
+    await postEntry(tx, buildCardEntry(payment, cause, lines, outcome.at));
     publishRefunded(tx, payment, before);
   } else if (status === "succeeded") {
-    const lines = [debit(clearing, amount), credit(refundsPending, amount)];
+    const lines = [debit(clearingAccount, amount), credit(refundsPending, amount)];
     await postEntry(
       tx,
       buildCardEntry(payment, `refund.returned/${_id}/${attempt}`, lines),

@@ -1,6 +1,6 @@
-/** Saves a payment's new state and all its effects in one transaction. */
+/** Saves a payment's new state together with its ledger entries, jobs and events in one transaction. */
 import type { Tx } from "#backbone";
-import { isOver } from "../card-payments/decisions.ts";
+import { hasFinalStatus } from "../card-payments/decisions.ts";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { publishFailed, publishSucceeded } from "../card-payments/events.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
@@ -8,40 +8,50 @@ import { payments } from "../card-payments/repository.ts";
 import { fees, receivable } from "../ledger/accounts.ts";
 import { buildCardEntry, feeCause, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
-import { invoiceJob } from "./invoice-payment.ts";
-import { receiveCard } from "./payer-items.ts";
+import { buildInvoiceJob } from "./invoice-payment.ts";
+import { recordCardReceipt } from "./payer-items.ts";
 
-const UNCHECKED =
+const UNCHECKED_REASON =
   "Paid, but not checked yet: the job check-payments, or the service of the booking or job, does not run.";
 
 /**
- * Whether a payment blocks others for its subject: while it is pending, or paid and not fully refunded. A successful
- * invoice payment doesn't, since the invoice tracks its own outstanding amount.
+ * Returns whether a payment prevents another payment for the same booking, quote or invoice. It does while it is
+ * pending, and after its success until it is fully refunded. A successful payment for an invoice blocks nothing,
+ * because the invoice tracks its own unpaid amount.
  */
-const holds = ({ status, subject, amount, refundedAmount }: PaymentDoc): boolean =>
+const blocksOtherPayments = ({
+  status,
+  subject,
+  amount,
+  refundedAmount,
+}: PaymentDoc): boolean =>
   status === "succeeded"
     ? subject.type !== "invoice" && refundedAmount < amount
-    : !isOver({ status });
+    : !hasFinalStatus({ status });
 
 export async function savePayment(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
-  const { _id, holds: held, ...fields } = payment;
-  const freed = held !== undefined &&
-    !holds(payment) && { $unset: { holds: "" as const } };
-  await payments(tx).updateOne({ _id }, { $set: fields, ...freed });
+  const { _id, holds: subjectKey, ...fields } = payment;
+  const unsetKey = subjectKey !== undefined &&
+    !blocksOtherPayments(payment) && { $unset: { holds: "" as const } };
+  await payments(tx).updateOne({ _id }, { $set: fields, ...unsetKey });
 }
 
-/** @param after the new state of `before` */
-export async function settle(
+/**
+ * Saves the change of a payment from `before` to `after`. If the payment has succeeded or failed, this also books and
+ * publishes the result.
+ */
+export async function savePaymentChange(
   tx: Tx<"billing">,
   { metrics }: Pick<BillingDeps, "metrics">,
   before: PaymentDoc,
   after: PaymentDoc,
 ): Promise<void> {
   if (after === before) return;
-  // It counts as stuck until the check has seen its use, so that a check that does not run hides nothing.
-  const awaitsUse = after.status === "succeeded" && after.subject.type !== "invoice";
-  const unhonoured = { since: tx.now, reason: UNCHECKED };
-  await savePayment(tx, awaitsUse ? { ...after, unhonoured } : after);
+  // A payment for a booking or job is marked as possibly stuck (`unhonoured`) until the job `check-payments` has
+  // checked it. So operators also notice if that job doesn't run.
+  const needsCheck = after.status === "succeeded" && after.subject.type !== "invoice";
+  const unhonoured = { since: tx.now, reason: UNCHECKED_REASON };
+  await savePayment(tx, needsCheck ? { ...after, unhonoured } : after);
   if (after.status === before.status) return;
   const { _id, status, amount, account, provider, failure, paidAt } = after;
   if (status === "succeeded" && provider && paidAt) {
@@ -50,22 +60,22 @@ export async function settle(
       credit(receivable(account), amount),
     ];
     await postEntry(tx, buildCardEntry(after, `payment.succeeded/${_id}`, lines, paidAt));
-    // A marketplace job is invoiced on completion instead.
-    if (after.subject.type === "booking") await tx.schedule(invoiceJob(_id));
-    if (after.subject.type === "invoice") await receiveCard(tx, after);
+    // Only a booking is invoiced now. A marketplace job is invoiced when it has ended.
+    if (after.subject.type === "booking") await tx.schedule(buildInvoiceJob(_id));
+    if (after.subject.type === "invoice") await recordCardReceipt(tx, after);
     publishSucceeded(tx, after, paidAt);
   }
-  if (isOver(after) && failure)
+  if (hasFinalStatus(after) && failure)
     publishFailed(tx, after, {
       ...failure,
       ...(before.status === "processing" && { wasProcessing: true }),
     });
-  if (isOver(after))
+  if (hasFinalStatus(after))
     tx.afterCommit(() => metrics.increment("payments.total", { outcome: status }));
 }
 
 /** Posts the provider's fee once, whenever it becomes known. */
-export async function settleFee(
+export async function postProviderFee(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   fee: number | null,

@@ -1,33 +1,34 @@
-/** Decides which account at the payment provider takes a payment. */
+/** Decides which account at the payment provider receives a payment. */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import type { PaymentDoc, ProviderName } from "../card-payments/model.ts";
 import type { AccountRef } from "../card-payments/provider.ts";
 import { AccountRestrictedError } from "./errors.ts";
-import type { ConnectedDoc } from "./model.ts";
-import { connected } from "./repository.ts";
+import type { ConnectedAccountDoc } from "./model.ts";
+import { connectedAccounts } from "./repository.ts";
 
 /**
- * Once a building has had an active account, its money never goes to the installation's, where it would be pooled with
- * that of other owners.
- * @throws AccountRestrictedError
+ * Returns the building's connected account if it should receive the payment, or undefined for the installation's own
+ * account.
+ * @throws AccountRestrictedError if the building's account is restricted. The installation's account is no fallback
+ * then, because the building's money would be mixed with that of other owners.
  */
-export async function accountToCharge(
+export async function findReceivingAccount(
   db: Db,
   provider: ProviderName,
   { buildingId, isForTransfer }: PaymentDoc,
 ): Promise<AccountRef> {
   if (isForTransfer) return undefined;
-  const account = await connected(db).findOne({ _id: buildingId, provider });
+  const account = await connectedAccounts(db).findOne({ _id: buildingId, provider });
   if (account?.status === "restricted") throw new AccountRestrictedError();
   return account?.status === "active" ? account.ref : undefined;
 }
 
-/** The accounts of these service providers' users that take transfers. */
-export const activeAccounts = (
+/** Loads the active connected accounts of the service providers with these user ids. */
+export const findActiveAccounts = (
   tx: Tx<"billing">,
   userIds: readonly (string | null)[],
-): Promise<ConnectedDoc[]> =>
-  connected(tx)
+): Promise<ConnectedAccountDoc[]> =>
+  connectedAccounts(tx)
     .find({ _id: { $in: userIds.flatMap((id) => id ?? []) }, status: "active" })
     .toArray();

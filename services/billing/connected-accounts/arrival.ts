@@ -1,28 +1,34 @@
-/** Looks for a payout on the bank statements that were imported before it was known. */
+/**
+ * The background job that searches the imported bank statements for a payout from the payment provider. It is needed if
+ * the statement was imported before the provider reported the payout.
+ */
 import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
 import { later, MINUTE_MS } from "#backbone/basics";
 import { transfers } from "../bank-files/repository.ts";
-import { bookPayoutsOnStatement, daysOf } from "./on-statement.ts";
+import { bookPayoutsOnStatement, computeArrivalWindow } from "./on-statement.ts";
 import { providerPayouts } from "./repository.ts";
 
-const KIND = "find-payout";
-/** A statement that is being booked at the same moment sees no payout and is not seen, so there is a second look. */
-const AGAIN_MS = 10 * MINUTE_MS;
+const JOB_KIND = "find-payout";
+/**
+ * The job searches a second time after this delay. If a statement and the payout are stored at the same moment, neither
+ * transaction sees the other's data.
+ */
+const SECOND_SEARCH_DELAY_MS = 10 * MINUTE_MS;
 
-interface Data {
+interface JobData {
   payoutId: string;
   isLast: boolean;
 }
 
-export const arrivalJob = (payoutId: string, dueAt?: Date): NewJob<Data> => ({
-  kind: KIND,
+export const buildArrivalJob = (payoutId: string, dueAt?: Date): NewJob<JobData> => ({
+  kind: JOB_KIND,
   key: payoutId,
   data: { payoutId, isLast: dueAt !== undefined },
   ...(dueAt && { dueAt }),
 });
 
-export const findPayout: JobKind<"billing", Data> = {
-  kind: KIND,
+export const findPayoutJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
   run: async (
     { data: { payoutId, isLast } },
     { store: { db } },
@@ -35,27 +41,30 @@ export const findPayout: JobKind<"billing", Data> = {
     const { buildingId, amount } = payout;
     const buildings =
       buildingId === null ? await transfers(db).distinct("buildingId") : [buildingId];
-    const [first, last] = daysOf(payout);
+    const [firstDay, lastDay] = computeArrivalWindow(payout);
     return async (tx) => {
-      const known = transfers(tx);
-      const undecided = await known
+      const bankTransfers = transfers(tx);
+      const candidates = await bankTransfers
         .find({
           buildingId: { $in: buildings },
-          day: { $gte: first, $lte: last },
+          day: { $gte: firstDay, $lte: lastDay },
           amount,
           status: { $in: ["open", "ignored"] },
           payoutId: { $exists: false },
         })
         .toArray();
-      for (const [_id, id] of await bookPayoutsOnStatement(tx, undecided))
-        await known.updateOne(
+      for (const [_id, id] of await bookPayoutsOnStatement(tx, candidates))
+        await bankTransfers.updateOne(
           { _id },
           {
             $set: { status: "ignored", payoutId: id, updatedAt: tx.now },
             $inc: { version: 1 },
           },
         );
-      if (!isLast) await tx.reschedule(arrivalJob(payoutId, later(tx.now, AGAIN_MS)));
+      if (!isLast)
+        await tx.reschedule(
+          buildArrivalJob(payoutId, later(tx.now, SECOND_SEARCH_DELAY_MS)),
+        );
     };
   },
   ...untilDone,

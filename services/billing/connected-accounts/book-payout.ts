@@ -1,128 +1,157 @@
 /**
- * Books a payout of the provider, or its failure, between the clearing account and `payouts_in_transit`. Only a bank
- * statement moves the bank account. A payout of the installation's own account is divided by the movements in it.
+ * Books a payout from the payment provider to the bank. The money moves from the provider's clearing account to
+ * `payouts_in_transit`, and back if the payout fails. It reaches the ledger's bank account only when a bank statement
+ * is imported.
+ * A payout from the installation's own account is divided among the buildings whose payments it contains.
  */
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
-import type { Purse } from "../card-payments/model.ts";
-import type { Movement, SeenPayout } from "../card-payments/provider.ts";
-import { untilRefused } from "../card-payments/retries.ts";
+import type { ProviderAccount } from "../card-payments/model.ts";
+import type { Movement, RemotePayout } from "../card-payments/provider.ts";
+import { retryUntilRefused } from "../card-payments/retries.ts";
 import { payoutsInTransit } from "../ledger/accounts.ts";
 import { getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries } from "../ledger/postings.ts";
-import { arrivalJob } from "./arrival.ts";
+import { buildArrivalJob } from "./arrival.ts";
 import type { Share } from "./model.ts";
-import { withOwners } from "./movements.ts";
+import { linkMovements } from "./movements.ts";
 import { providerPayouts } from "./repository.ts";
 
-const KIND = "book-payout";
+const JOB_KIND = "book-payout";
 
-interface Data {
-  purse: Purse;
-  /** The building for what belongs to no payment. */
+interface JobData {
+  /** The account at the payment provider from which the money is paid out. */
+  purse: ProviderAccount;
+  /** The id of the building that gets the amounts that belong to no payment, such as general fees. */
   home: string;
   movement: Movement;
-  payout: SeenPayout;
-  /** From the pages that were read so far. */
+  payout: RemotePayout;
+  /** Each building's part of the payout, summed over the pages of movements that were read so far. */
   shares: Share[];
   after?: string;
 }
 
-const jobOf = (data: Data): NewJob<Data> => ({
-  kind: KIND,
+const buildJob = (data: JobData): NewJob<JobData> => ({
+  kind: JOB_KIND,
   key: data.movement.ref,
   lane: PROVIDER_LANE,
   data,
 });
 
-/** No job for a movement that is no payout. */
-export const payoutJob = (
-  purse: Purse,
-  home: string,
+/** Returns a list with the job that books the movement's payout, or an empty list if the movement is not a payout. */
+export const buildPayoutJobs = (
+  providerAccount: ProviderAccount,
+  defaultBuildingId: string,
   movement: Movement,
-): NewJob<Data>[] =>
+): NewJob<JobData>[] =>
   movement.payout
-    ? [jobOf({ purse, home, movement, payout: movement.payout, shares: [] })]
+    ? [
+        buildJob({
+          purse: providerAccount,
+          home: defaultBuildingId,
+          movement,
+          payout: movement.payout,
+          shares: [],
+        }),
+      ]
     : [];
 
-const sumOf = (shares: readonly Share[]): number =>
+const sumShares = (shares: readonly Share[]): number =>
   shares.reduce((sum, { amount }) => sum + amount, 0);
-const negated = (shares: readonly Share[]): Share[] =>
+const negateShares = (shares: readonly Share[]): Share[] =>
   shares.map(({ buildingId, amount }) => ({ buildingId, amount: -amount }));
-const merged = (shares: readonly Share[]): Share[] =>
+const mergeShares = (shares: readonly Share[]): Share[] =>
   [...Map.groupBy(shares, ({ buildingId }) => buildingId)]
-    .map(([buildingId, parts]) => ({ buildingId, amount: sumOf(parts) }))
+    .map(([buildingId, parts]) => ({ buildingId, amount: sumShares(parts) }))
     .filter(({ amount }) => amount !== 0);
 
-export const bookPayout: JobKind<"billing", Data> = {
-  kind: KIND,
+export const bookPayoutJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
   run: async ({ data }, { deps }): Promise<Settle<"billing">> => {
-    const { purse, payout, after } = data;
-    if (purse.account !== undefined || payout.items !== "listed")
-      return (tx) => book(tx, data);
+    const { purse: providerAccount, payout, after } = data;
+    if (providerAccount.account !== undefined || payout.items !== "listed")
+      return (tx) => recordPayout(tx, data);
     const page = await deps
-      .providerOf(purse.name)
+      .providerOf(providerAccount.name)
       .movements({ of: { payout: payout.ref }, after })
       .catch((error: unknown) => {
         if (error instanceof ProviderRefusedError) return { items: [], next: undefined };
         throw error;
       });
     return async (tx) => {
-      const items = page.items.filter((one) => one.payout?.ref !== payout.ref);
-      const shares = merged([...data.shares, ...(await sharesOf(tx, items))]);
-      if (page.next === undefined) return book(tx, { ...data, shares });
-      await tx.reschedule(jobOf({ ...data, shares, after: page.next }));
+      const items = page.items.filter((movement) => movement.payout?.ref !== payout.ref);
+      const shares = mergeShares([...data.shares, ...(await loadShares(tx, items))]);
+      if (page.next === undefined) return recordPayout(tx, { ...data, shares });
+      await tx.reschedule(buildJob({ ...data, shares, after: page.next }));
     };
   },
-  ...untilRefused,
+  ...retryUntilRefused,
 };
 
-async function sharesOf(tx: Tx<"billing">, items: readonly Movement[]): Promise<Share[]> {
-  const failed = await providerPayouts(tx)
+async function loadShares(
+  tx: Tx<"billing">,
+  items: readonly Movement[],
+): Promise<Share[]> {
+  const failedPayouts = await providerPayouts(tx)
     .find({
       ref: {
         $in: items.flatMap(({ payout, amount }) => (amount > 0 && payout?.ref) || []),
       },
     })
     .toArray();
-  const owned = (await withOwners(tx, items)).flatMap(
+  const directShares = (await linkMovements(tx, items)).flatMap(
     ({ movement, payment, transfer }) => {
       const buildingId = (payment ?? transfer)?.buildingId;
       return buildingId ? [{ buildingId, amount: movement.amount - movement.fee }] : [];
     },
   );
-  return [...owned, ...failed.flatMap(({ shares }) => shares)];
+  return [...directShares, ...failedPayouts.flatMap(({ shares }) => shares)];
 }
 
-/** A payout's two movements, the second being its failure, may be booked in either order. */
-async function book(
+/**
+ * Stores and books a payout (a negative movement) or its failure (a positive movement). The two can be processed in
+ * either order.
+ */
+async function recordPayout(
   tx: Tx<"billing">,
-  { purse, home, movement, payout, shares: found }: Data,
+  {
+    purse: providerAccount,
+    home: defaultBuildingId,
+    movement,
+    payout,
+    shares: listedShares,
+  }: JobData,
 ): Promise<void> {
   const payouts = providerPayouts(tx);
   const { ref, arrivesAt, marks } = payout;
   const { currency, at } = movement;
-  const known = await payouts.findOne({ ref });
+  const storedPayout = await payouts.findOne({ ref });
   const amount = Math.abs(movement.amount);
   const shares =
-    known?.shares ??
-    merged([...found, { buildingId: home, amount: amount - sumOf(found) }]);
-  const isBack = movement.amount > 0;
+    storedPayout?.shares ??
+    mergeShares([
+      ...listedShares,
+      { buildingId: defaultBuildingId, amount: amount - sumShares(listedShares) },
+    ]);
+  const hasFailed = movement.amount > 0;
   await postEntries(
     tx,
-    (isBack ? negated(shares) : shares).map(({ buildingId, amount: part }) => ({
-      cause: `provider.${isBack ? "payout_failed" : "payout"}/${ref}/${buildingId}`,
-      lines: [debit(payoutsInTransit, part), credit(getClearingAccount(purse), part)],
+    (hasFailed ? negateShares(shares) : shares).map(({ buildingId, amount: part }) => ({
+      cause: `provider.${hasFailed ? "payout_failed" : "payout"}/${ref}/${buildingId}`,
+      lines: [
+        debit(payoutsInTransit, part),
+        credit(getClearingAccount(providerAccount), part),
+      ],
       subject: { type: "provider" as const, id: buildingId },
       currency,
       buildingId,
       movedOn: at,
     })),
   );
-  if (known) {
-    if (isBack && known.status !== "failed")
+  if (storedPayout) {
+    if (hasFailed && storedPayout.status !== "failed")
       await payouts.updateOne(
         { ref },
         { $set: { status: "failed", updatedAt: tx.now }, $inc: { version: 1 } },
@@ -132,18 +161,18 @@ async function book(
   const _id = newId();
   await payouts.insertOne({
     _id,
-    provider: purse.name,
+    provider: providerAccount.name,
     ref,
-    buildingId: purse.account === undefined ? null : home,
+    buildingId: providerAccount.account === undefined ? null : defaultBuildingId,
     amount,
     currency,
     shares,
-    status: isBack ? "failed" : "in_transit",
+    status: hasFailed ? "failed" : "in_transit",
     arrivesAt,
     marks,
     version: 1,
     createdAt: tx.now,
     updatedAt: tx.now,
   });
-  if (!isBack) await tx.schedule(arrivalJob(_id));
+  if (!hasFailed) await tx.schedule(buildArrivalJob(_id));
 }

@@ -1,11 +1,14 @@
-/** The part of billing's contract for connected accounts, payouts of the payment provider, and transfers. */
+/**
+ * The part of billing's contract for connected accounts (Stripe Connect), for the payment provider's payouts to the
+ * bank, and for transfers to service providers.
+ */
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, Id } from "#shared/fields";
 import {
-  askedOnboarding,
   ConnectedAccountSchema,
   OnboardingSchema,
+  onboardingParams,
   ProviderPayoutSchema,
   ProviderTransferSchema,
 } from "./schemas.ts";
@@ -28,7 +31,7 @@ export const connectActions = {
     summary:
       "Open a building's own account at the payment provider, or continue: returns a link to its form",
     access: "manager",
-    params: { id: Id, ...askedOnboarding },
+    params: { id: Id, ...onboardingParams },
     result: OnboardingSchema,
     rest: { ...command("/buildings/{id}/connected-account/onboarding"), shownOnce: true },
   }),
@@ -44,7 +47,7 @@ export const connectActions = {
     summary:
       "Open a verified service provider's account at the payment provider, or continue: returns a link to its form",
     access: "user",
-    params: askedOnboarding,
+    params: onboardingParams,
     result: OnboardingSchema,
     rest: { ...command("/connected-account/onboarding"), shownOnce: true },
   }),

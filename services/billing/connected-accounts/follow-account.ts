@@ -1,54 +1,77 @@
-/** Reads a connected account's status: after a webhook, and for a day after its holder was sent to the form. */
+/**
+ * The background job that polls the payment provider for a connected account's status. It starts after a webhook, or
+ * when the holder gets the onboarding link. It repeats for up to a day while the account is not active.
+ */
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
-import { FIRST_DAY_LOOKS, nextLook } from "../card-payments/decisions.ts";
+import { computeNextPollTime, FIRST_DAY_POLLS } from "../card-payments/decisions.ts";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
-import type { Purse } from "../card-payments/model.ts";
-import type { SeenAccount } from "../card-payments/provider.ts";
-import { untilRefused } from "../card-payments/retries.ts";
-import { observed } from "./model.ts";
-import { connected } from "./repository.ts";
+import type { ProviderAccount } from "../card-payments/model.ts";
+import type { RemoteAccount } from "../card-payments/provider.ts";
+import { retryUntilRefused } from "../card-payments/retries.ts";
+import { applyRemoteAccount } from "./model.ts";
+import { connectedAccounts } from "./repository.ts";
 
-const KIND = "follow-account";
+const JOB_KIND = "follow-account";
 
-interface Data {
+interface JobData {
   ref: string;
+  /** The number of polls so far, which determines the delay until the next poll. */
   looks: number;
 }
 
-const lookAtAccount = (ref: string, dueAt: Date, looks: number): NewJob<Data> => ({
-  kind: KIND,
+const buildAccountPollJob = (
+  ref: string,
+  dueAt: Date,
+  pollCount: number,
+): NewJob<JobData> => ({
+  kind: JOB_KIND,
   key: ref,
   lane: PROVIDER_LANE,
   dueAt,
-  data: { ref, looks },
+  data: { ref, looks: pollCount },
 });
 
-export const lookLater = (ref: string, looks: number, now: Date): NewJob<Data> =>
-  lookAtAccount(ref, nextLook({ expiresAt: null }, looks, now), looks + 1);
+export const buildNextAccountPoll = (
+  ref: string,
+  pollCount: number,
+  now: Date,
+): NewJob<JobData> =>
+  buildAccountPollJob(
+    ref,
+    computeNextPollTime({ expiresAt: null }, pollCount, now),
+    pollCount + 1,
+  );
 
-/** @returns whether the account is one of ours */
-export async function noticeAccount(
+/**
+ * Schedules an immediate poll of a connected account.
+ * @returns false if billing doesn't know the account
+ */
+export async function pollAccountNow(
   tx: Tx<"billing">,
-  { name: provider, account: ref }: Purse,
+  { name: provider, account: ref }: ProviderAccount,
 ): Promise<boolean> {
-  if (ref === undefined || !(await connected(tx).findOne({ ref, provider })))
+  if (ref === undefined || !(await connectedAccounts(tx).findOne({ ref, provider })))
     return false;
-  await tx.reschedule(lookAtAccount(ref, tx.now, 0));
+  await tx.reschedule(buildAccountPollJob(ref, tx.now, 0));
   return true;
 }
 
-export const followAccount: JobKind<"billing", Data> = {
-  kind: KIND,
-  run: async ({ data: { ref, looks } }, { store, deps }): Promise<Settle<"billing">> => {
-    const known = await connected(store.db).findOne({ ref });
-    if (!known) return async () => {};
-    const seen = await deps
-      .providerOf(known.provider)
-      .readAccount(ref, known.kind)
-      .catch((error: unknown): SeenAccount => {
+export const pollAccountJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
+  run: async (
+    { data: { ref, looks: pollCount } },
+    { store, deps },
+  ): Promise<Settle<"billing">> => {
+    const storedAccount = await connectedAccounts(store.db).findOne({ ref });
+    if (!storedAccount) return async () => {};
+    const remote = await deps
+      .providerOf(storedAccount.provider)
+      .readAccount(ref, storedAccount.kind)
+      .catch((error: unknown): RemoteAccount => {
         if (!(error instanceof ProviderRefusedError)) throw error;
-        // Its holder has closed or disconnected it.
+        // The provider rejects the request if the holder has closed or disconnected the account, so the account is
+        // treated as unable to receive money.
         return {
           ref,
           isSubmitted: false,
@@ -58,15 +81,15 @@ export const followAccount: JobKind<"billing", Data> = {
         };
       });
     return async (tx) => {
-      const accounts = connected(tx);
+      const accounts = connectedAccounts(tx);
       const before = await accounts.findOne({ ref });
       if (!before) return;
-      const after = observed(before, seen, tx.now);
+      const after = applyRemoteAccount(before, remote, tx.now);
       const { _id, ...fields } = after;
       if (after !== before) await accounts.updateOne({ _id }, { $set: fields });
-      if (after.status !== "active" && looks < FIRST_DAY_LOOKS)
-        await tx.reschedule(lookLater(ref, looks, tx.now));
+      if (after.status !== "active" && pollCount < FIRST_DAY_POLLS)
+        await tx.reschedule(buildNextAccountPoll(ref, pollCount, tx.now));
     };
   },
-  ...untilRefused,
+  ...retryUntilRefused,
 };

@@ -1,32 +1,43 @@
-/** Connected accounts, and the money that leaves a payment provider. Pure. */
+/**
+ * The stored types for connected accounts, for the payment provider's payouts to the bank, and for transfers to service
+ * providers.
+ */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
-import type { ProviderName, Purse } from "../card-payments/model.ts";
-import type { AccountKind, SeenAccount } from "../card-payments/provider.ts";
+import type { ProviderAccount, ProviderName } from "../card-payments/model.ts";
+import type { AccountKind, RemoteAccount } from "../card-payments/provider.ts";
 import {
   ConnectedAccountSchema,
   ProviderPayoutSchema,
   ProviderTransferSchema,
 } from "./schemas.ts";
 
-/** `_id` is the id of the building, or of the service provider's user. */
-export interface ConnectedDoc extends ResourceDoc, Omit<SeenAccount, "canReceive"> {
+/**
+ * The account of a building or a service provider at the payment provider. `_id` is the building's id, or the service
+ * provider's user id.
+ */
+export interface ConnectedAccountDoc
+  extends ResourceDoc,
+    Omit<RemoteAccount, "canReceive"> {
   kind: AccountKind;
   provider: ProviderName;
   status: Static<typeof ConnectedAccountSchema>["status"];
 }
 
-/** @returns the same object if nothing has changed */
-export function observed(
-  before: ConnectedDoc,
-  seen: SeenAccount,
+/**
+ * Returns the connected account updated to the state that the payment provider reports.
+ * @returns the same object if nothing has changed
+ */
+export function applyRemoteAccount(
+  before: ConnectedAccountDoc,
+  remote: RemoteAccount,
   now: Date,
-): ConnectedDoc {
-  const { canReceive, isSubmitted, canPayOut, missing } = seen;
-  const idle = before.status === "onboarding" ? "onboarding" : "restricted";
-  const status = canReceive ? "active" : idle;
+): ConnectedAccountDoc {
+  const { canReceive, isSubmitted, canPayOut, missing } = remote;
+  const inactiveStatus = before.status === "onboarding" ? "onboarding" : "restricted";
+  const status = canReceive ? "active" : inactiveStatus;
   const isSame =
     status === before.status &&
     isSubmitted === before.isSubmitted &&
@@ -37,20 +48,27 @@ export function observed(
     : revise(before, now, { status, isSubmitted, canPayOut, missing });
 }
 
-/** How far the history of an account at the provider is booked. */
-export interface HistoryDoc {
-  /** `keyOf` its account. */
+/**
+ * Records up to which time (`since`) billing has read and booked the balance history of an account at the payment
+ * provider.
+ */
+export interface BalanceHistoryDoc {
+  /** The account's key, such as `stripe/acct_123`, or `stripe/own` for the installation's own account. */
   _id: string;
-  /** It gets what belongs to no payment. For the installation's own account: the building that was paid first. */
+  /**
+   * The building that gets the amounts that belong to no payment, such as general fees. For the installation's own
+   * account, it is the building of the first payment.
+   */
   buildingId: string;
   since: Date;
-  /** When something last moved, or was expected to. */
+  /** When the balance last changed, or when a payment or webhook last started the reading of the history. */
   movedAt: Date;
-  /** A job reads it daily. */
+  /** Whether a daily job reads this account's history. */
   isWatched: boolean;
 }
 
-export const keyOf = ({ name, account = "own" }: Purse): string => `${name}/${account}`;
+export const toAccountKey = ({ name, account = "own" }: ProviderAccount): string =>
+  `${name}/${account}`;
 
 export interface Share {
   buildingId: string;
@@ -60,18 +78,22 @@ export interface Share {
 export interface ProviderPayoutDoc extends ResourceDoc {
   provider: ProviderName;
   ref: string;
-  /** The building to whose bank it goes. null: it is from the installation's own account, and may reach any. */
+  /**
+   * The building whose bank account receives the payout. Null for a payout from the installation's own account, which
+   * may arrive in any building's bank account.
+   */
   buildingId: string | null;
   amount: number;
   currency: string;
-  /** They add up to `amount`. */
+  /** Each building's part of the payout. The parts add up to `amount`. */
   shares: Share[];
   status: Static<typeof ProviderPayoutSchema>["status"];
   arrivesAt: Date;
+  /** The texts by which a bank statement may name the payout, such as "Stripe". */
   marks: string[];
 }
 
-/** The payment of one job to its provider's connected account. */
+/** A transfer of one job's earning to the service provider's connected account. */
 export interface ProviderTransferDoc extends ResourceDoc {
   runId: string;
   jobId: string;
@@ -86,7 +108,7 @@ export interface ProviderTransferDoc extends ResourceDoc {
   failure: string | null;
 }
 
-export const viewConnected = viewOf(ConnectedAccountSchema);
+export const viewConnectedAccount = viewOf(ConnectedAccountSchema);
 export const viewProviderTransfer = viewOf(ProviderTransferSchema);
 export const viewProviderPayout = viewOf(
   ProviderPayoutSchema,

@@ -1,7 +1,10 @@
-/** Books the movements of an account at the provider, as far as no payment or transfer of ours does that. */
+/**
+ * Books the balance movements of an account at the payment provider that billing's payments and transfers don't book
+ * themselves, such as fees.
+ */
 import type { Tx } from "#backbone";
-import { lookAt } from "../card-payments/look.ts";
-import type { PaymentDoc, Purse } from "../card-payments/model.ts";
+import { buildPollJob } from "../card-payments/look.ts";
+import type { PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
 import type { Movement } from "../card-payments/provider.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";
@@ -10,18 +13,18 @@ import { credit, debit, type Entry, postEntries } from "../ledger/postings.ts";
 import type { ProviderTransferDoc } from "./model.ts";
 import { providerTransfers } from "./repository.ts";
 
-export interface Owned {
+export interface LinkedMovement {
   movement: Movement;
   payment: PaymentDoc | undefined;
   transfer: ProviderTransferDoc | undefined;
 }
 
-/** Adds to each movement the payment or transfer that it belongs to. */
-export async function withOwners(
+/** Loads for each movement the payment or transfer that caused it, if billing knows one. */
+export async function linkMovements(
   tx: Tx<"billing">,
   movements: readonly Movement[],
-): Promise<Owned[]> {
-  const found = await payments(tx)
+): Promise<LinkedMovement[]> {
+  const linkedPayments = await payments(tx)
     .find({
       "provider.ref": { $in: movements.flatMap(({ paymentRef }) => paymentRef ?? []) },
     })
@@ -31,59 +34,84 @@ export async function withOwners(
     .toArray();
   return movements.map((movement) => ({
     movement,
-    payment: found.find(({ provider }) => provider?.ref === movement.paymentRef),
+    payment: linkedPayments.find(({ provider }) => provider?.ref === movement.paymentRef),
     transfer: transfers.find(({ _id }) => _id === movement.transferId),
   }));
 }
 
-const OF_A_PAYMENT: readonly Movement["kind"][] = ["charge", "refund", "dispute"];
+const PAYMENT_MOVEMENT_KINDS: readonly Movement["kind"][] = [
+  "charge",
+  "refund",
+  "dispute",
+];
 
-/** A payment in another currency than the account's is booked in its own, which is not what has moved here. */
-const isPaymentsOwn = ({ movement, payment }: Owned): boolean =>
-  payment?.currency === movement.currency && OF_A_PAYMENT.includes(movement.kind);
+/**
+ * Returns whether the movement's amount is already booked with its payment, as a charge, refund or dispute. That is not
+ * so if the provider has converted the currency, because a payment is booked in its original currency.
+ */
+const isBookedWithPayment = ({ movement, payment }: LinkedMovement): boolean =>
+  payment?.currency === movement.currency &&
+  PAYMENT_MOVEMENT_KINDS.includes(movement.kind);
 
-/** Pure. @param home the building for what belongs to no payment */
-export function entriesOf(purse: Purse, home: string, owned: Owned): Entry[] {
-  const { movement, payment, transfer } = owned;
+/**
+ * Builds the ledger entries for one balance movement.
+ * @param defaultBuildingId the building that gets a movement that belongs to no payment or transfer
+ */
+export function buildMovementEntries(
+  providerAccount: ProviderAccount,
+  defaultBuildingId: string,
+  linked: LinkedMovement,
+): Entry[] {
+  const { movement, payment, transfer } = linked;
   const { ref, kind, amount, fee, currency, at } = movement;
-  const buildingId = (payment ?? transfer)?.buildingId ?? home;
+  const buildingId = (payment ?? transfer)?.buildingId ?? defaultBuildingId;
   const subject = payment?.subject ?? { type: "provider" as const, id: buildingId };
-  const taken = (cause: string, to: Account, sum: number): Entry => ({
+  const buildEntry = (cause: string, debitAccount: Account, sum: number): Entry => ({
     cause,
-    lines: [debit(to, sum), credit(getClearingAccount(purse), sum)],
+    lines: [debit(debitAccount, sum), credit(getClearingAccount(providerAccount), sum)],
     subject,
     currency,
     buildingId,
     payer: payment?.account,
     movedOn: at,
   });
-  const feeAs = (cause: string): Entry => taken(cause, fees(purse.name), fee);
-  const ownFee = feeAs(`provider.fee/${ref}`);
-  // The payment's job books these fees too, under the same causes.
-  if (payment && isPaymentsOwn(owned) && kind === "charge")
-    return [feeAs(feeCause(payment._id))];
-  if (isPaymentsOwn(owned))
-    return [kind === "dispute" ? feeAs(`dispute.fee/${ref}`) : ownFee];
-  if (movement.payout || (transfer && kind === "transfer")) return [ownFee];
+  const buildFeeEntry = (cause: string): Entry =>
+    buildEntry(cause, fees(providerAccount.name), fee);
+  const feeEntry = buildFeeEntry(`provider.fee/${ref}`);
+  // The job that polls the payment also posts the fees of charges and disputes. Both use the same `cause`, so the
+  // ledger accepts each fee only once.
+  if (payment && isBookedWithPayment(linked) && kind === "charge")
+    return [buildFeeEntry(feeCause(payment._id))];
+  if (isBookedWithPayment(linked))
+    return [kind === "dispute" ? buildFeeEntry(`dispute.fee/${ref}`) : feeEntry];
+  if (movement.payout || (transfer && kind === "transfer")) return [feeEntry];
   return kind === "fee"
-    ? [taken(`provider.fee/${ref}`, fees(purse.name), fee - amount)]
-    : [ownFee, taken(`provider.other/${ref}`, providerOther(purse.name), -amount)];
+    ? [buildEntry(`provider.fee/${ref}`, fees(providerAccount.name), fee - amount)]
+    : [
+        feeEntry,
+        buildEntry(`provider.other/${ref}`, providerOther(providerAccount.name), -amount),
+      ];
 }
 
 export async function bookMovements(
   tx: Tx<"billing">,
-  purse: Purse,
-  home: string,
+  providerAccount: ProviderAccount,
+  defaultBuildingId: string,
   movements: readonly Movement[],
 ): Promise<void> {
-  const owned = await withOwners(tx, movements);
-  const entries = owned.flatMap((one) => entriesOf(purse, home, one));
+  const linkedMovements = await linkMovements(tx, movements);
+  const entries = linkedMovements.flatMap((linked) =>
+    buildMovementEntries(providerAccount, defaultBuildingId, linked),
+  );
   await postEntries(tx, [
     ...new Map(entries.map((entry) => [entry.cause, entry])).values(),
   ]);
-  // This finds the refunds and disputes whose webhooks were lost.
-  const changed = owned.flatMap(
+  // Payments with a movement other than their charge are polled, so that refunds and disputes are noticed even if their
+  // webhooks were lost.
+  const changedPayments = linkedMovements.flatMap(
     ({ movement, payment }) => (movement.kind !== "charge" && payment) || [],
   );
-  await tx.schedule(...[...new Set(changed)].map((payment) => lookAt(payment, tx.now)));
+  await tx.schedule(
+    ...[...new Set(changedPayments)].map((payment) => buildPollJob(payment, tx.now)),
+  );
 }

@@ -1,4 +1,7 @@
-/** Recognises the provider's payouts among the credits of a bank statement, so that no payer is credited with one. */
+/**
+ * Recognises the payment provider's payouts among the incoming transfers of a bank statement, so that they are not
+ * mistaken for a payer's money.
+ */
 import type { Tx } from "#backbone";
 import { DAY_MS, earlier, later } from "#backbone/basics";
 import { payoutsInTransit, unallocated } from "../ledger/accounts.ts";
@@ -16,8 +19,11 @@ export interface BankCredit {
   text: string;
 }
 
-/** The first and last day on which a bank may book a payout. */
-export const daysOf = ({
+/**
+ * Returns the first and last day on which a payout may appear on a bank statement: from 4 days before its announced
+ * arrival to 10 days after.
+ */
+export const computeArrivalWindow = ({
   arrivesAt,
 }: Pick<ProviderPayoutDoc, "arrivesAt">): [string, string] => [
   earlier(arrivesAt, 4 * DAY_MS)
@@ -28,17 +34,20 @@ export const daysOf = ({
     .slice(0, 10),
 ];
 
-/** The amount alone is not enough, since a resident may send the same. Pure. */
-export function isPayout(payout: ProviderPayoutDoc, entry: BankCredit): boolean {
-  const [first, last] = daysOf(payout);
-  const words = `${entry.name ?? ""} ${entry.text}`.toLowerCase();
+/**
+ * Returns whether an incoming bank transfer is this payout. Besides the amount and the day, its sender or text must
+ * contain one of the payout's `marks`, such as "Stripe", because a resident may send the same amount.
+ */
+export function matchesPayout(payout: ProviderPayoutDoc, entry: BankCredit): boolean {
+  const [firstDay, lastDay] = computeArrivalWindow(payout);
+  const searchText = `${entry.name ?? ""} ${entry.text}`.toLowerCase();
   return (
     (payout.buildingId ?? entry.buildingId) === entry.buildingId &&
     payout.amount === entry.amount &&
     payout.currency === entry.currency &&
-    entry.day >= first &&
-    entry.day <= last &&
-    payout.marks.some((mark) => words.includes(mark.toLowerCase()))
+    entry.day >= firstDay &&
+    entry.day <= lastDay &&
+    payout.marks.some((mark) => searchText.includes(mark.toLowerCase()))
   );
 }
 
@@ -57,36 +66,43 @@ const postPayout = (
   });
 
 /**
- * Books the credits that are payouts from `unallocated`, where the caller posts every credit, to `payouts_in_transit`.
- * A batch without one costs a single query.
- * @returns the id of the payout, by the id of its credit
+ * Finds the payouts among incoming bank transfers, and marks them as arrived. The caller posts every incoming transfer
+ * to `unallocated`, so this function moves a payout's amount on to `payouts_in_transit`. If no transfer is a payout, it
+ * costs only one query.
+ * @returns a map from a bank transfer's id to the id of its payout
  */
 export async function bookPayoutsOnStatement(
   tx: Tx<"billing">,
   entries: readonly BankCredit[],
 ): Promise<Map<string, string>> {
   const payouts = providerPayouts(tx);
-  const waiting = await payouts
+  const payoutsUnderWay = await payouts
     .find(
       { status: "in_transit", amount: { $in: entries.map(({ amount }) => amount) } },
       { sort: { arrivesAt: 1 } },
     )
     .toArray();
-  const found = new Map<string, string>();
-  for (const payout of waiting) {
-    const entry = entries.find((one) => !found.has(one._id) && isPayout(payout, one));
+  const payoutIdByCredit = new Map<string, string>();
+  for (const payout of payoutsUnderWay) {
+    const entry = entries.find(
+      (candidate) =>
+        !payoutIdByCredit.has(candidate._id) && matchesPayout(payout, candidate),
+    );
     if (!entry) continue;
-    found.set(entry._id, payout._id);
+    payoutIdByCredit.set(entry._id, payout._id);
     await payouts.updateOne(
       { _id: payout._id },
       { $set: { status: "arrived", updatedAt: tx.now }, $inc: { version: 1 } },
     );
     await postPayout(tx, `provider.payout_arrived/${payout._id}`, entry);
   }
-  return found;
+  return payoutIdByCredit;
 }
 
-/** The credit is withdrawn, so its payout is in transit until another statement shows it. */
+/**
+ * Undoes the arrival of a payout, because its bank transfer was withdrawn. The payout is then in transit until another
+ * statement shows it.
+ */
 export async function releasePayout(
   tx: Tx<"billing">,
   payoutId: string,

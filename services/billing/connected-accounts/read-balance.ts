@@ -1,44 +1,61 @@
-/** Reads the history of an account at the provider, a page in each run: daily, and after a webhook about a payout. */
+/**
+ * The background job that reads and books the balance history of an account at the payment provider, one page per run.
+ * It starts daily, and after a webhook about a payout.
+ */
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { DAY_MS, earlier, HOUR_MS, later } from "#backbone/basics";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
-import type { Purse } from "../card-payments/model.ts";
+import type { ProviderAccount } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
-import { untilRefused } from "../card-payments/retries.ts";
-import { payoutJob } from "./book-payout.ts";
-import { type HistoryDoc, keyOf } from "./model.ts";
+import { retryUntilRefused } from "../card-payments/retries.ts";
+import { buildPayoutJobs } from "./book-payout.ts";
+import { type BalanceHistoryDoc, toAccountKey } from "./model.ts";
 import { bookMovements } from "./movements.ts";
-import { connected, histories } from "./repository.ts";
+import { balanceHistories, connectedAccounts } from "./repository.ts";
 
-const KIND = "read-balance";
-/** Readings overlap by this much, since clocks differ and a provider may list a movement late. */
+const JOB_KIND = "read-balance";
+/**
+ * Each reading of the history overlaps the previous reading by this much, because clocks differ and the provider may
+ * list a movement late.
+ */
 const OVERLAP_MS = HOUR_MS;
-/** After this long without a movement, even a monthly payout has been made. The next payment starts the reading again. */
-const QUIET_MS = 45 * DAY_MS;
+/**
+ * The daily reading stops after this long without a balance movement, since even a monthly payout has been made by
+ * then. The next payment starts the reading again.
+ */
+const STOP_AFTER_IDLE_MS = 45 * DAY_MS;
 
-interface Data {
-  purse: Purse;
-  /** Both are set from the second page on. `upTo`: the time up to which this reading will have booked everything. */
+interface JobData {
+  /** The account at the payment provider whose history is read. */
+  purse: ProviderAccount;
+  /** The cursor of the page to read. Absent for the first page. */
   after?: string;
+  /** The time up to which all movements will be booked once the last page is read. Absent for the first page. */
   upTo?: Date;
 }
 
-const readAt = (
+const buildReadJob = (
   dueAt: Date,
-  { purse: { name, account }, ...page }: Data,
-): NewJob<Data> => ({
-  kind: KIND,
-  key: keyOf({ name, account }),
+  { purse: { name, account }, ...page }: JobData,
+): NewJob<JobData> => ({
+  kind: JOB_KIND,
+  key: toAccountKey({ name, account }),
   lane: PROVIDER_LANE,
   dueAt,
   data: { purse: { name, ...(account && { account }) }, ...page },
   cause: { actorId: "system:billing" },
 });
 
-/** undefined for an account that holds no money of a building. */
-async function beginningOf(tx: Tx<"billing">, { name, account: ref }: Purse) {
+/**
+ * Returns when the account's history begins, and which building gets its movements that belong to no payment. Returns
+ * undefined if the account holds no building's money, such as a service provider's account.
+ */
+async function findHistoryStart(
+  tx: Tx<"billing">,
+  { name, account: ref }: ProviderAccount,
+) {
   if (ref !== undefined) {
-    const account = await connected(tx).findOne({
+    const account = await connectedAccounts(tx).findOne({
       ref,
       provider: name,
       kind: "building",
@@ -47,82 +64,119 @@ async function beginningOf(tx: Tx<"billing">, { name, account: ref }: Purse) {
       ? { buildingId: account._id, createdAt: account.createdAt }
       : undefined;
   }
-  const own = { "provider.account": null, "provider.name": name };
-  return (await payments(tx).findOne(own, { sort: { _id: 1 } })) ?? undefined;
+  const ownAccountFilter = { "provider.account": null, "provider.name": name };
+  return (
+    (await payments(tx).findOne(ownAccountFilter, { sort: { _id: 1 } })) ?? undefined
+  );
 }
 
-async function watch(tx: Tx<"billing">, purse: Purse, dueAt: Date): Promise<boolean> {
-  const first = await beginningOf(tx, purse);
-  if (!first) return false;
-  await histories(tx).updateOne(
-    { _id: keyOf(purse) },
+async function startWatching(
+  tx: Tx<"billing">,
+  providerAccount: ProviderAccount,
+  dueAt: Date,
+): Promise<boolean> {
+  const start = await findHistoryStart(tx, providerAccount);
+  if (!start) return false;
+  await balanceHistories(tx).updateOne(
+    { _id: toAccountKey(providerAccount) },
     {
       $set: { isWatched: true, movedAt: tx.now },
       $setOnInsert: {
-        buildingId: first.buildingId,
-        since: earlier(first.createdAt, OVERLAP_MS),
+        buildingId: start.buildingId,
+        since: earlier(start.createdAt, OVERLAP_MS),
       },
     },
     { upsert: true },
   );
-  await tx.reschedule(readAt(dueAt, { purse }));
+  await tx.reschedule(buildReadJob(dueAt, { purse: providerAccount }));
   return true;
 }
 
-/** Starts the daily reading. If that runs already, nothing is written, so payments don't contend. */
-export async function watchBalance(tx: Tx<"billing">, purse: Purse): Promise<void> {
-  const history = await histories(tx).findOne({ _id: keyOf(purse) });
-  if (!history?.isWatched) await watch(tx, purse, later(tx.now, DAY_MS));
+/**
+ * Starts the daily reading of the account's history. If the reading is already active, nothing is written, so that
+ * concurrent payments don't conflict on the history document.
+ */
+export async function watchBalance(
+  tx: Tx<"billing">,
+  providerAccount: ProviderAccount,
+): Promise<void> {
+  const history = await balanceHistories(tx).findOne({
+    _id: toAccountKey(providerAccount),
+  });
+  if (!history?.isWatched)
+    await startWatching(tx, providerAccount, later(tx.now, DAY_MS));
 }
 
-/** @returns whether the account holds money of a building */
-export const noticeBalance = (tx: Tx<"billing">, purse: Purse): Promise<boolean> =>
-  watch(tx, purse, tx.now);
-
-const change = async (
+/**
+ * Schedules an immediate reading of the account's history.
+ * @returns false if the account holds no building's money, in which case nothing is scheduled
+ */
+export const readBalanceNow = (
   tx: Tx<"billing">,
-  purse: Purse,
-  fields: Partial<HistoryDoc>,
+  providerAccount: ProviderAccount,
+): Promise<boolean> => startWatching(tx, providerAccount, tx.now);
+
+const updateHistory = async (
+  tx: Tx<"billing">,
+  providerAccount: ProviderAccount,
+  fields: Partial<BalanceHistoryDoc>,
 ): Promise<void> => {
-  await histories(tx).updateOne({ _id: keyOf(purse) }, { $set: fields });
+  await balanceHistories(tx).updateOne(
+    { _id: toAccountKey(providerAccount) },
+    { $set: fields },
+  );
 };
 
-export const readBalance: JobKind<"billing", Data> = {
-  kind: KIND,
+export const readBalanceJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
   run: async ({ data }, { store, deps }): Promise<Settle<"billing">> => {
-    const { purse, after, upTo: asked = deps.clock() } = data;
-    const history = await histories(store.db).findOne({ _id: keyOf(purse) });
+    const { purse: providerAccount, after, upTo: bookedUntil = deps.clock() } = data;
+    const history = await balanceHistories(store.db).findOne({
+      _id: toAccountKey(providerAccount),
+    });
     if (!history) return async () => {};
     const { buildingId, since } = history;
     const { items, next } = await deps
-      .providerOf(purse.name)
-      .movements({ account: purse.account, of: { since }, after });
-    // A payout whose items the provider is still listing is left to the next reading.
-    const isEarly = ({ payout }: (typeof items)[number]) =>
-      purse.account === undefined && payout?.items === "coming";
+      .providerOf(providerAccount.name)
+      .movements({ account: providerAccount.account, of: { since }, after });
+    // A payout can't be divided among the buildings until the provider has listed its movements. `upTo` stops at such a
+    // payout, so that the next reading sees it again.
+    const isPayoutIncomplete = ({ payout }: (typeof items)[number]) =>
+      providerAccount.account === undefined && payout?.items === "coming";
     const upTo = new Date(
-      Math.min(+asked, ...items.filter(isEarly).map(({ at }) => +at)),
+      Math.min(+bookedUntil, ...items.filter(isPayoutIncomplete).map(({ at }) => +at)),
     );
     const movedAt = new Date(Math.max(+history.movedAt, ...items.map(({ at }) => +at)));
     return async (tx) => {
-      await bookMovements(tx, purse, buildingId, items);
+      await bookMovements(tx, providerAccount, buildingId, items);
       await tx.schedule(
-        ...items.flatMap((one) =>
-          isEarly(one) ? [] : payoutJob(purse, buildingId, one),
+        ...items.flatMap((movement) =>
+          isPayoutIncomplete(movement)
+            ? []
+            : buildPayoutJobs(providerAccount, buildingId, movement),
         ),
       );
       if (next !== undefined) {
-        await change(tx, purse, { movedAt });
-        return tx.reschedule(readAt(tx.now, { purse, after: next, upTo }));
+        await updateHistory(tx, providerAccount, { movedAt });
+        return tx.reschedule(
+          buildReadJob(tx.now, { purse: providerAccount, after: next, upTo }),
+        );
       }
-      const isWatched = later(movedAt, QUIET_MS) > tx.now;
-      await change(tx, purse, { movedAt, isWatched, since: earlier(upTo, OVERLAP_MS) });
-      if (isWatched) await tx.reschedule(readAt(later(tx.now, DAY_MS), { purse }));
+      const isWatched = later(movedAt, STOP_AFTER_IDLE_MS) > tx.now;
+      await updateHistory(tx, providerAccount, {
+        movedAt,
+        isWatched,
+        since: earlier(upTo, OVERLAP_MS),
+      });
+      if (isWatched)
+        await tx.reschedule(
+          buildReadJob(later(tx.now, DAY_MS), { purse: providerAccount }),
+        );
     };
   },
-  retryAfter: untilRefused.retryAfter,
+  retryAfter: retryUntilRefused.retryAfter,
   giveUp:
     ({ data }) =>
     (tx) =>
-      change(tx, data.purse, { isWatched: false }),
+      updateHistory(tx, data.purse, { isWatched: false }),
 };

@@ -1,21 +1,23 @@
 import type { Db } from "mongodb";
 import { declareCollection } from "#shared/mongo/collection";
 import type {
-  ConnectedDoc,
-  HistoryDoc,
+  BalanceHistoryDoc,
+  ConnectedAccountDoc,
   ProviderPayoutDoc,
   ProviderTransferDoc,
 } from "./model.ts";
 
-export const connected = declareCollection<ConnectedDoc>("connected_accounts");
-export const histories = declareCollection<HistoryDoc>("provider_histories");
+export const connectedAccounts =
+  declareCollection<ConnectedAccountDoc>("connected_accounts");
+export const balanceHistories =
+  declareCollection<BalanceHistoryDoc>("provider_histories");
 export const providerPayouts = declareCollection<ProviderPayoutDoc>("provider_payouts");
 export const providerTransfers =
   declareCollection<ProviderTransferDoc>("provider_transfers");
 
 export async function ensureConnectIndexes(db: Db): Promise<void> {
   await Promise.all([
-    connected(db).createIndex({ ref: 1 }),
+    connectedAccounts(db).createIndex({ ref: 1 }),
     providerPayouts(db).createIndexes([
       { key: { ref: 1 }, unique: true },
       { key: { status: 1, amount: 1 } },

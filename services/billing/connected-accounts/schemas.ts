@@ -1,4 +1,7 @@
-/** Schemas of connected accounts, and of the money that leaves a payment provider. */
+/**
+ * The API schemas of connected accounts, of the payment provider's payouts to the bank, and of transfers to service
+ * providers.
+ */
 import Type from "typebox";
 import {
   Country,
@@ -32,7 +35,7 @@ export const ConnectedAccountSchema = Type.Object({
   }),
 });
 
-const address = (description: string) =>
+const optionalUrl = (description: string) =>
   Type.Optional(
     patterned("^https?://[^\\s@]+$", "must be a URL without a user name", {
       maxLength: 1_000,
@@ -41,15 +44,15 @@ const address = (description: string) =>
     }),
   );
 
-export const askedOnboarding = {
+export const onboardingParams = {
   country: Type.Optional(
     described(
       Country,
       "The holder's country, for a new account. Default: the building's, or else the installation's.",
     ),
   ),
-  returnUrl: address("Where the holder is sent after the form. Default: the app."),
-  refreshUrl: address(
+  returnUrl: optionalUrl("Where the holder is sent after the form. Default: the app."),
+  refreshUrl: optionalUrl(
     "Where the holder is sent if the link is used up. Default: `returnUrl`.",
   ),
 };

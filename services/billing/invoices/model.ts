@@ -7,7 +7,7 @@ import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
 import { endOfDayAfter } from "../basics/days.ts";
 import { MAX_AMOUNT } from "../basics/money.ts";
-import type { Subject } from "../card-payments/model.ts";
+import type { PaymentSubject } from "../card-payments/model.ts";
 import {
   AmountTooLargeError,
   CreditAboveRestError,
@@ -118,7 +118,7 @@ export interface InvoiceDoc extends ResourceDoc {
   allocated?: number;
   /** The payer's balance just before this invoice was issued, in minor units. It is negative if the payer had credit. */
   previousBalance?: number;
-  subject: Subject;
+  subject: PaymentSubject;
   /**
    * An idempotency key that names what caused the invoice, and that has a unique index. Manually written invoices have
    * none.

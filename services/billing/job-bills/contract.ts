@@ -1,4 +1,7 @@
-/** The part of billing's contract for jobs that a building has ordered on account. */
+/**
+ * The part of billing's contract for jobs that a building has ordered on account, which means that it pays later by
+ * bank transfer.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -6,7 +9,10 @@ import { byId, command, Id, oneOf, resource } from "#shared/fields";
 import { stateMachine } from "#shared/states";
 import { Currency } from "../basics/schemas.ts";
 
-/** Events may overtake each other, so a bill can begin in any status but `paid`. */
+/**
+ * The allowed status changes of a job's bill. A bill can start in any status except `paid`, because the job's events
+ * may arrive out of order.
+ */
 export const billStates = stateMachine(["ordered", "open", "void"], {
   ordered: ["open", "void"],
   open: ["paid", "void"],

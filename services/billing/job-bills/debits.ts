@@ -1,27 +1,42 @@
-/** Has a bank debit compared with the open bills. Pure. */
+/** Pure helpers for matching the debits of a building's bank account with its open job bills. */
 import { type Line, outgoing } from "../ledger/accounts.ts";
 
-export const PAIR = "pair-bills";
+export const MATCH_BILLS_JOB_KIND = "pair-bills";
 
-/** Outgoing money that is not the cost of a bill. */
+/**
+ * Returns whether these ledger lines record money that has left the building's bank account. The cost of a job bill is
+ * posted to `outgoing` too, but is excluded by its line on a `payable:` account.
+ */
 export const isBankDebit = (buildingId: string, lines: readonly Line[]): boolean =>
   lines.some(({ account, amount }) => account === outgoing(buildingId) && amount > 0) &&
   !lines.some(({ account }) => account.startsWith("payable:"));
 
-/** @param key names what has changed */
-export const pairJob = (buildingId: string, key: string) => ({
-  kind: PAIR,
+/**
+ * Builds the job that matches the building's open bills with its bank debits.
+ * @param key identifies the change that triggers the job, so that each change creates only one job
+ */
+export const buildMatchBillsJob = (buildingId: string, key: string) => ({
+  kind: MATCH_BILLS_JOB_KIND,
   key,
   data: { buildingId },
 });
 
-/** Of a payment in more parts than this, only the whole is recognised. */
+/**
+ * At most this many debits are combined freely, because the number of combinations doubles with each. Any further debit
+ * is compared with the amount only by itself.
+ */
 const MAX_PARTS = 12;
 
-/** Whether some of the debits make up the amount. */
-export function addsUpTo(debits: readonly { amount: number }[], amount: number): boolean {
+/**
+ * Returns whether any combination of the debits adds up to exactly `amount`. For example, debits of 30, 50 and 70 can
+ * make 100.
+ */
+export function hasSubsetWithSum(
+  debits: readonly { amount: number }[],
+  amount: number,
+): boolean {
   const sums = new Set([0]);
-  for (const [at, debit] of debits.entries())
-    for (const sum of at < MAX_PARTS ? [...sums] : [0]) sums.add(sum + debit.amount);
+  for (const [index, debit] of debits.entries())
+    for (const sum of index < MAX_PARTS ? [...sums] : [0]) sums.add(sum + debit.amount);
   return sums.has(amount);
 }

@@ -3,24 +3,27 @@ import type { PayloadOf } from "#shared/contract";
 import { billingSettings } from "../invoices/repository.ts";
 import { toLocalDay } from "../ledger/calendar.ts";
 import { postEntry } from "../ledger/postings.ts";
-import { pairJob } from "./debits.ts";
-import { billAfter, entryOfCost } from "./model.ts";
+import { buildMatchBillsJob } from "./debits.ts";
+import { applyJobEventToBill, buildCostEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
 
-/** Books the cost of a job on account when it ends, and corrects it when a dispute is decided. */
-export async function followBill(
+/**
+ * Updates the bill of a job that the building pays later by bank transfer. The cost is booked when the job ends, and
+ * corrected when a dispute about the job is decided.
+ */
+export async function updateJobBill(
   tx: Tx<"billing">,
-  step: PayloadOf<"job.status_changed">,
+  jobEvent: PayloadOf<"job.status_changed">,
 ): Promise<void> {
-  const { jobId, buildingId, version } = step;
+  const { jobId, buildingId, version } = jobEvent;
   const before = await jobBills(tx).findOne({ _id: jobId });
   const settings = await billingSettings(tx).findOne({ _id: buildingId });
   const today = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
-  const bill = billAfter(before, step, tx.now, today);
+  const bill = applyJobEventToBill(before, jobEvent, tx.now, today);
   if (!bill) return;
   await saveBill(tx, bill);
-  await postEntry(tx, entryOfCost(bill, before?.amount ?? 0));
-  // It may have been paid in advance.
+  await postEntry(tx, buildCostEntry(bill, before?.amount ?? 0));
+  // The building may have paid in advance, so a job searches the existing bank debits for the payment.
   if (bill.status === "open")
-    await tx.schedule(pairJob(buildingId, `${jobId}/${version}`));
+    await tx.schedule(buildMatchBillsJob(buildingId, `${jobId}/${version}`));
 }

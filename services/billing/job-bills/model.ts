@@ -1,6 +1,7 @@
 /**
- * What a building owes for a job on account. The cost is outgoing money from the day on which the job ends. A statement
- * books the payment as outgoing money too, so settling the bill takes the cost out again. Pure.
+ * A job bill is what a building owes for a job that it pays later by bank transfer. The cost is posted to the ledger
+ * account `outgoing` when the job ends. Importing the bank statement posts the payment there too, so settling the bill
+ * reverses the cost to avoid counting it twice.
  */
 import type { PayloadOf } from "#shared/contract";
 import type { ResourceDoc } from "#shared/fields";
@@ -11,47 +12,57 @@ import { outgoing, payable } from "../ledger/accounts.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
 import { BillSchema, type billStates } from "./contract.ts";
 
-/** `_id` is the job's id. */
+/** The bill for a job that the building pays by bank transfer. `_id` is the job's id. */
 export interface BillDoc extends ResourceDoc {
   quoteId: string;
   buildingId: string;
   providerId: string;
-  /** null: the provider has deleted their account. */
+  /** The service provider's user id, or null if they have deleted their user account. */
   providerUserId: string | null;
   title: string;
   status: StateOf<typeof billStates>;
   amount: number;
   currency: string;
   reference: string;
-  /** Days of the building: of the order, and of the last change of the cost. */
+  /** The day on which the job was ordered, in the building's time zone. */
   orderedOn: string;
+  /** The day on which the cost was last set, in the building's time zone. */
   costOn: string;
-  /** Used to ignore stale events. */
+  /** The job's version in the last applied event. Events without a higher version are ignored. */
   jobVersion: number;
-  /** The ledger entry of the bank debit that has settled it. */
+  /**
+   * The id of the ledger entry for the bank debit that paid the bill. Absent if the bill is unpaid, or a manager has
+   * settled it manually.
+   */
   paidBy?: string;
-  /** Those of which a manager has said that they are not its payment. */
+  /**
+   * The ledger entries of bank debits that a manager has rejected as this bill's payment. They are not matched with the
+   * bill again.
+   */
   notPaidBy?: string[];
 }
 
-type Step = PayloadOf<"job.status_changed">;
+type JobEvent = PayloadOf<"job.status_changed">;
 
-/** @returns undefined while the job is not over, or is disputed */
-function costOf({ to, amount, refundAmount }: Step): number | undefined {
+/** Returns what the job costs the building, or undefined if the job is neither completed nor cancelled. */
+function computeCost({ to, amount, refundAmount }: JobEvent): number | undefined {
   if (to === "completed") return amount;
   return to === "cancelled" ? amount - (refundAmount ?? 0) : undefined;
 }
 
-/** @returns undefined for a stale event */
-export function billAfter(
+/**
+ * Creates or updates the bill for a change of its job's status.
+ * @returns undefined if the event is outdated
+ */
+export function applyJobEventToBill(
   before: BillDoc | null,
-  step: Step,
+  jobEvent: JobEvent,
   now: Date,
   today: string,
 ): BillDoc | undefined {
-  if (before && before.jobVersion >= step.version) return undefined;
+  if (before && before.jobVersion >= jobEvent.version) return undefined;
   const { jobId, quoteId, buildingId, providerId, providerUserId, title, currency } =
-    step;
+    jobEvent;
   const bill: BillDoc = before ?? {
     _id: jobId,
     quoteId,
@@ -70,18 +81,18 @@ export function billAfter(
     createdAt: now,
     updatedAt: now,
   };
-  const amount = costOf(step);
-  const next = revise(bill, now, { jobVersion: step.version });
+  const amount = computeCost(jobEvent);
+  const next = revise(bill, now, { jobVersion: jobEvent.version });
   if (amount === undefined) return next;
   const status = bill.status === "paid" ? "paid" : amount > 0 ? "open" : "void";
   return { ...next, amount, status, costOn: today };
 }
 
-const entry = (bill: BillDoc, cause: string, spent: number): Entry => ({
+const buildBillEntry = (bill: BillDoc, cause: string, amount: number): Entry => ({
   cause,
   lines: [
-    debit(outgoing(bill.buildingId), spent),
-    credit(payable(bill.providerId), spent),
+    debit(outgoing(bill.buildingId), amount),
+    credit(payable(bill.providerId), amount),
   ],
   subject: { type: "quote", id: bill.quoteId },
   currency: bill.currency,
@@ -89,17 +100,25 @@ const entry = (bill: BillDoc, cause: string, spent: number): Entry => ({
   caption: { document: bill.reference, text: bill.title },
 });
 
-/** @param before the cost that is posted already */
-export const entryOfCost = (bill: BillDoc, before: number): Entry =>
-  entry(bill, `job.cost/${bill._id}/${bill.jobVersion}`, bill.amount - before);
+/** Builds the ledger entry for the difference between the bill's amount and the cost that was already posted. */
+export const buildCostEntry = (bill: BillDoc, postedCost: number): Entry =>
+  buildBillEntry(
+    bill,
+    `job.cost/${bill._id}/${bill.jobVersion}`,
+    bill.amount - postedCost,
+  );
 
-/** @param debitedOn default: today */
-export const entryOfSettling = (bill: BillDoc, debitedOn?: string): Entry => ({
-  ...entry(bill, `job.settled/${bill._id}/${bill.version}`, -bill.amount),
+/**
+ * Builds the ledger entry that settles the bill.
+ * @param debitedOn the day of the bank debit. The entry gets this day or the day of the cost, whichever is later.
+ * Without it, the entry is dated today.
+ */
+export const buildSettlementEntry = (bill: BillDoc, debitedOn?: string): Entry => ({
+  ...buildBillEntry(bill, `job.settled/${bill._id}/${bill.version}`, -bill.amount),
   ...(debitedOn && { movedOn: debitedOn > bill.costOn ? debitedOn : bill.costOn }),
 });
 
-export const entryOfReopening = (bill: BillDoc): Entry =>
-  entry(bill, `job.reopened/${bill._id}/${bill.version}`, bill.amount);
+export const buildReopeningEntry = (bill: BillDoc): Entry =>
+  buildBillEntry(bill, `job.reopened/${bill._id}/${bill.version}`, bill.amount);
 
 export const viewBill = viewOf(BillSchema);

@@ -17,5 +17,5 @@ export async function ensureBillIndexes(db: Db): Promise<void> {
 export const saveBill = (tx: Tx<"billing">, { _id, ...fields }: BillDoc) =>
   jobBills(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
 
-export const forgetInBills = (tx: Tx<"billing">, userId: string) =>
+export const removeUserFromBills = (tx: Tx<"billing">, userId: string) =>
   jobBills(tx).updateMany({ providerUserId: userId }, { $set: { providerUserId: null } });

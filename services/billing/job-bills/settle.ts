@@ -1,4 +1,4 @@
-/** Finds the payment of a bill among the debits of the building's bank account. */
+/** Finds the payment of a job bill among the debits of the building's bank account, and settles or reopens the bill. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { revise } from "#shared/revise";
 import { sumAmounts } from "../bank-files/parsed-statement.ts";
@@ -7,27 +7,30 @@ import { outgoing } from "../ledger/accounts.ts";
 import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
 import { toReplaceOperation } from "../payers/load.ts";
 import { accounts } from "../payouts/repository.ts";
-import { addsUpTo, PAIR, pairJob } from "./debits.ts";
+import { buildMatchBillsJob, hasSubsetWithSum, MATCH_BILLS_JOB_KIND } from "./debits.ts";
 import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
-import { type BillDoc, entryOfReopening, entryOfSettling } from "./model.ts";
+import { type BillDoc, buildReopeningEntry, buildSettlementEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
 
-/** Outgoing money since the order, without the costs of bills. Settled bills have taken theirs out. */
-const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
+/**
+ * Builds the filter for the postings of outgoing money since the bill's job was ordered. The costs of bills are
+ * excluded. Settlements are included as negative amounts, so the sum is the money that no bill has used yet.
+ */
+const buildDebitFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
   account: outgoing(buildingId),
   currency,
   day: { $gte: orderedOn },
   cause: { $not: /^job\.cost\// },
 });
 
-const sumSpent = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
+const sumUnmatchedDebits = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
   sumAmounts(
     await postings(tx)
-      .find(spentSince(bill), { projection: { amount: 1 } })
+      .find(buildDebitFilter(bill), { projection: { amount: 1 } })
       .toArray(),
   );
 
-async function settle(
+async function settleBill(
   tx: Tx<"billing">,
   bill: BillDoc,
   debit?: PostingDoc,
@@ -37,35 +40,47 @@ async function settle(
     ...(debit && { paidBy: debit.entryId }),
   });
   await saveBill(tx, after);
-  await postEntry(tx, entryOfSettling(after, debit?.day));
+  await postEntry(tx, buildSettlementEntry(after, debit?.day));
   return after;
 }
 
-/** For a payment in parts, with others, or without a clue. @throws BillNotOpenError, BillNotDebitedError */
-export async function settleByHand(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+/**
+ * Settles a bill whose payment was not recognised automatically, for example because it was paid in parts, together
+ * with other bills, or without the reference.
+ * @throws BillNotOpenError if the bill is not open
+ * @throws BillNotDebitedError if the unmatched bank debits since the order are less than the bill's amount
+ */
+export async function settleManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
   if (bill.status !== "open") throw new BillNotOpenError(bill.status);
-  if ((await sumSpent(tx, bill)) < bill.amount) throw new BillNotDebitedError();
-  return settle(tx, bill);
+  if ((await sumUnmatchedDebits(tx, bill)) < bill.amount) throw new BillNotDebitedError();
+  return settleBill(tx, bill);
 }
 
-/** A bill that was settled by hand names no debit. It has lost its payment if some to one payee made up its amount, or too little is left. */
+/**
+ * Estimates whether the withdrawn bank debits included the payment of a manually settled bill, which is not linked to a
+ * debit. This is assumed in two cases: withdrawn debits to one payee add up to the bill's amount, or the remaining
+ * debits don't cover the settled bills.
+ */
 async function hasLostPayment(
   tx: Tx<"billing">,
   bill: BillDoc,
-  withdrawn: readonly PostingDoc[],
+  withdrawnDebits: readonly PostingDoc[],
 ): Promise<boolean> {
-  const possible = withdrawn.filter(
+  const candidates = withdrawnDebits.filter(
     ({ day = "", at }) => day >= bill.orderedOn && at <= bill.updatedAt,
   );
   return (
-    [...Map.groupBy(possible, ({ name }) => name).values()].some((some) =>
-      addsUpTo(some, bill.amount),
+    [...Map.groupBy(candidates, ({ name }) => name).values()].some((payeeDebits) =>
+      hasSubsetWithSum(payeeDebits, bill.amount),
     ) ||
-    (possible.length > 0 && (await sumSpent(tx, bill)) < 0)
+    (candidates.length > 0 && (await sumUnmatchedDebits(tx, bill)) < 0)
   );
 }
 
-/** Opens the bills that these transfers have settled. Call it after they have ceased to be outgoing money. */
+/**
+ * Reopens the bills that were paid by these bank transfers. Call it after the transfers' postings to the ledger account
+ * `outgoing` have been reversed.
+ */
 export async function reopenBills(
   tx: Tx<"billing">,
   buildingId: string,
@@ -83,55 +98,64 @@ export async function reopenBills(
     { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
     { paidBy: { $exists: false } },
   ];
-  const paid = await jobBills(tx)
+  const paidBills = await jobBills(tx)
     .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
     .toArray();
-  const unpaired = debits.filter(
-    ({ entryId }) => !paid.some(({ paidBy }) => paidBy === entryId),
+  const unmatchedDebits = debits.filter(
+    ({ entryId }) => !paidBills.some(({ paidBy }) => paidBy === entryId),
   );
-  for (const bill of paid) {
-    if (bill.paidBy || (await hasLostPayment(tx, bill, unpaired))) await reopen(tx, bill);
+  for (const bill of paidBills) {
+    if (bill.paidBy || (await hasLostPayment(tx, bill, unmatchedDebits)))
+      await reopen(tx, bill);
   }
 }
 
-/** A debit that has settled it does not do so again. @throws BillNotPaidError */
-export function reopenByHand(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+/**
+ * Reopens a paid bill at a manager's request. The bank debit that had settled the bill is remembered, so that it is not
+ * matched again.
+ * @throws BillNotPaidError if the bill is not paid
+ */
+export function reopenManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
   const { status, paidBy, notPaidBy = [] } = bill;
   if (status !== "paid") throw new BillNotPaidError(status);
   return reopen(tx, { ...bill, ...(paidBy && { notPaidBy: [...notPaidBy, paidBy] }) });
 }
 
 async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
-  const { paidBy: _, ...unpaid } = bill;
+  const { paidBy: _, ...fields } = bill;
   const { _id, buildingId, quoteId, version } = bill;
   const after: BillDoc = {
-    ...unpaid,
+    ...fields,
     status: "open",
     version: version + 1,
     updatedAt: tx.now,
   };
   await jobBills(tx).bulkWrite([toReplaceOperation(after)]);
-  const settled = await postings(tx).findOne(
+  const settlementPosting = await postings(tx).findOne(
     { "subject.id": quoteId, cause: /^job\.settled\// },
     { sort: { _id: -1 } },
   );
   await postEntry(tx, {
-    ...entryOfReopening(bill),
-    ...(settled && { undoes: settled.cause }),
+    ...buildReopeningEntry(bill),
+    ...(settlementPosting && { undoes: settlementPosting.cause }),
   });
-  await tx.schedule(pairJob(buildingId, `${_id}/reopened/${version}`));
+  await tx.schedule(buildMatchBillsJob(buildingId, `${_id}/reopened/${version}`));
   return after;
 }
 
-/** The amount alone is no proof: a provider would go unpaid because of a standing order to somebody else. */
-async function debitOf(
+/**
+ * Finds the bank debit that paid the bill. Besides the amount, the debit must have the bill's reference or the service
+ * provider's IBAN. Otherwise an unrelated debit of the same amount would settle the bill, and the provider would stay
+ * unpaid.
+ */
+async function findMatchingDebit(
   tx: Tx<"billing">,
   bill: BillDoc,
 ): Promise<PostingDoc | undefined> {
   const debits = await postings(tx)
     .find(
       {
-        ...spentSince(bill),
+        ...buildDebitFilter(bill),
         amount: bill.amount,
         entryId: { $nin: bill.notPaidBy ?? [] },
       },
@@ -144,27 +168,32 @@ async function debitOf(
     const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
     if (transfer?.status !== "outgoing") continue;
     const text = transfer.text.replace(/\s/g, "").toUpperCase();
-    // The provider's account proves nothing for a transfer that names another job.
-    const isNamed = /JOB[0-9A-F]{8}/.test(text)
+    // If the transfer's text contains any job's reference, only that reference decides. The IBAN is compared only for a
+    // transfer without a reference.
+    const isForThisBill = /JOB[0-9A-F]{8}/.test(text)
       ? text.includes(bill.reference)
       : payee !== null && transfer.iban === payee.iban;
-    if (isNamed && !(await jobBills(tx).findOne({ paidBy: debit.entryId }))) return debit;
+    if (isForThisBill && !(await jobBills(tx).findOne({ paidBy: debit.entryId })))
+      return debit;
   }
   return undefined;
 }
 
-/** Runs after each new cost and after each new debit, so their order does not matter. */
-export const pairBills: JobKind<"billing", { buildingId: string }> = {
-  kind: PAIR,
+/**
+ * The background job that settles a building's open bills for which a matching bank debit exists. It runs after each
+ * new cost and after each new debit, so either may come first.
+ */
+export const matchBillsJob: JobKind<"billing", { buildingId: string }> = {
+  kind: MATCH_BILLS_JOB_KIND,
   run:
     async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      const open = await jobBills(tx)
+      const openBills = await jobBills(tx)
         .find({ buildingId, status: "open" }, { sort: { _id: 1 } })
         .toArray();
-      for (const bill of open) {
-        const debit = await debitOf(tx, bill);
-        if (debit) await settle(tx, bill, debit);
+      for (const bill of openBills) {
+        const debit = await findMatchingDebit(tx, bill);
+        if (debit) await settleBill(tx, bill, debit);
       }
     },
   ...untilDone,

@@ -1,6 +1,6 @@
 /** Helpers for building the ledger entries of card payments. The functions are pure. */
 
-import type { PaymentDoc, Purse } from "../card-payments/model.ts";
+import type { PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
 import { type Account, providerClearing } from "./accounts.ts";
 import type { Entry } from "./postings.ts";
 
@@ -8,7 +8,7 @@ import type { Entry } from "./postings.ts";
  * Returns the ledger account for the money that a payment provider holds. Money in a building's own (connected) account
  * at the provider is kept separate from money in the platform's account.
  */
-export const getClearingAccount = ({ name, account }: Purse): Account =>
+export const getClearingAccount = ({ name, account }: ProviderAccount): Account =>
   providerClearing(account === undefined ? name : `${name}:connected`);
 
 export const buildCardEntry = (

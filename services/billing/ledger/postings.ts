@@ -9,7 +9,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
-import type { Subject } from "../card-payments/model.ts";
+import type { PaymentSubject } from "../card-payments/model.ts";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, pickSlot } from "./balances.ts";
 import { choosePostingDays, type PostingDays } from "./calendar.ts";
@@ -24,7 +24,7 @@ export const postings = declareCollection<PostingDoc>(POSTINGS);
  * an invoice, it is the transfer itself.
  */
 export interface EntrySubject {
-  type: Subject["type"] | "transfer" | "provider" | "account";
+  type: PaymentSubject["type"] | "transfer" | "provider" | "account";
   id: string;
 }
 

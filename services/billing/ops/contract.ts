@@ -18,27 +18,30 @@ export const opsConsumes = ["saga.resumed", "saga.compensated"] as const;
 
 const admin = { access: "admin" } as const;
 const observer = { access: "observer" } as const;
-const OPS = "/ops/billing";
+const BASE_PATH = "/ops/billing";
 
 const Reason = text(500);
-/** The reason is recorded with the intervention in the building's audit log. */
+/** The parameters of an operator's action that needs a reason. The reason is stored in the building's audit log. */
 const withReason = { id: Id, reason: Reason };
-const mayHaveReason = { id: Id, reason: Type.Optional(Reason) };
+const withOptionalReason = { id: Id, reason: Type.Optional(Reason) };
 
 const Outcome = oneOf("refunded", "kept");
 
-const day = (description: string) =>
+const optionalDay = (description: string) =>
   Type.Optional(Type.String({ format: "date", description }));
-const byDays = {
-  from: day("Created on this day or later, in UTC."),
-  to: day("Created on this day or earlier, in UTC."),
+const dayFilters = {
+  from: optionalDay("Created on this day or later, in UTC."),
+  to: optionalDay("Created on this day or earlier, in UTC."),
   ...pagingParams,
 };
-const byBuilding = { buildingId: Type.Optional(Id), ...byDays };
-const ofPayments = { status: Type.Optional(PaymentStatusSchema), ...byBuilding };
+const buildingFilters = { buildingId: Type.Optional(Id), ...dayFilters };
+const paymentFilters = { status: Type.Optional(PaymentStatusSchema), ...buildingFilters };
 
 export const opsEvents = {
-  /** An operator has stepped in. */
+  /**
+   * An operator has manually acted on a payment or refund, for example by cancelling the payment. The event feeds the
+   * building's audit log.
+   */
   "intervention.made": event({
     step: oneOf(
       "payment_looked_at",
@@ -89,7 +92,7 @@ export const opsActions = {
         description: "Currencies whose accounts do not add up to 0: there must be none.",
       }),
     }),
-    rest: { method: "GET", path: `${OPS}/state` },
+    rest: { method: "GET", path: `${BASE_PATH}/state` },
   }),
   trialBalance: action({
     ...observer,
@@ -102,7 +105,7 @@ export const opsActions = {
       lines: Type.Array(AccountBalanceSchema),
       balanced: Type.Boolean({ description: "Each currency adds up to 0." }),
     }),
-    rest: { method: "GET", path: `${OPS}/trial-balance` },
+    rest: { method: "GET", path: `${BASE_PATH}/trial-balance` },
   }),
   rebuildBalances: action({
     ...admin,
@@ -119,13 +122,13 @@ export const opsActions = {
         }),
       ),
     }),
-    rest: command(`${OPS}/trial-balance/rebuild`),
+    rest: command(`${BASE_PATH}/trial-balance/rebuild`),
   }),
   reconcile: action({
     ...observer,
     summary:
       "Reconcile payments with their provider, newest first; returns only those that differ",
-    params: ofPayments,
+    params: paymentFilters,
     result: Type.Object({
       checked: Type.Integer(),
       items: Type.Array(
@@ -144,13 +147,13 @@ export const opsActions = {
       ),
       nextCursor: nullable(Type.String()),
     }),
-    rest: { method: "GET", path: `${OPS}/reconciliation` },
+    rest: { method: "GET", path: `${BASE_PATH}/reconciliation` },
   }),
   listStuckPayments: action({
     ...observer,
     summary:
       "Payments that should have ended by now, or have neither bought anything nor been refunded, with the reason",
-    params: ofPayments,
+    params: paymentFilters,
     result: pageOf(
       Type.Object({
         payment: PaymentSchema,
@@ -158,21 +161,21 @@ export const opsActions = {
         nextLookAt: nullable(described(Time, "When the provider is polled next.")),
       }),
     ),
-    rest: { method: "GET", path: `${OPS}/stuck-payments` },
+    rest: { method: "GET", path: `${BASE_PATH}/stuck-payments` },
   }),
   lookAtPayment: action({
     ...admin,
     summary: "Refresh a payment's status from its provider",
-    params: mayHaveReason,
+    params: withOptionalReason,
     result: PaymentSchema,
-    rest: command(`${OPS}/payments/{id}/look`),
+    rest: command(`${BASE_PATH}/payments/{id}/look`),
   }),
   cancelPayment: action({
     ...admin,
     summary: "Cancel a pending payment at its provider, unless it has been paid by then",
     params: withReason,
     result: PaymentSchema,
-    rest: command(`${OPS}/payments/{id}/cancel`),
+    rest: command(`${BASE_PATH}/payments/{id}/cancel`),
   }),
   resolvePayment: action({
     ...admin,
@@ -180,33 +183,36 @@ export const opsActions = {
       "Refund what a stuck successful payment owes its payer, or record that the money is kept",
     params: { ...withReason, outcome: Outcome },
     result: PaymentSchema,
-    rest: command(`${OPS}/payments/{id}/resolve`),
+    rest: command(`${BASE_PATH}/payments/{id}/resolve`),
   }),
   listAllRefunds: action({
     ...observer,
     summary: "Refunds of all payments, for instance those that have failed",
-    params: { status: Type.Optional(RefundStatusSchema), ...byBuilding },
+    params: { status: Type.Optional(RefundStatusSchema), ...buildingFilters },
     result: pageOf(RefundSchema),
-    rest: { method: "GET", path: `${OPS}/refunds` },
+    rest: { method: "GET", path: `${BASE_PATH}/refunds` },
   }),
   retryRefund: action({
     ...admin,
     summary: "Retry a failed refund",
-    params: mayHaveReason,
+    params: withOptionalReason,
     result: RefundSchema,
-    rest: command(`${OPS}/refunds/{id}/retry`),
+    rest: command(`${BASE_PATH}/refunds/{id}/retry`),
   }),
   settleRefund: action({
     ...admin,
     summary: "Record that a failed refund was paid from the building's bank account",
     params: withReason,
     result: RefundSchema,
-    rest: command(`${OPS}/refunds/{id}/settle`),
+    rest: command(`${BASE_PATH}/refunds/{id}/settle`),
   }),
   listWebhooks: action({
     ...observer,
     summary: "Webhooks of payment providers, newest first, and what they led to",
-    params: { status: Type.Optional(oneOf("received", "handled", "ignored")), ...byDays },
+    params: {
+      status: Type.Optional(oneOf("received", "handled", "ignored")),
+      ...dayFilters,
+    },
     result: pageOf(
       Type.Object({
         id: Id,
@@ -218,6 +224,6 @@ export const opsActions = {
         receivedAt: Time,
       }),
     ),
-    rest: { method: "GET", path: `${OPS}/webhooks` },
+    rest: { method: "GET", path: `${BASE_PATH}/webhooks` },
   }),
 };

@@ -1,25 +1,29 @@
-/** The filters that the operators' lists share. Pure. */
+/** Builds the query filter that the operators' lists share. */
 import { DAY_MS, firstIdAt, later } from "#backbone/basics";
 
-interface DeadLetterParams<S> {
+interface ListFilters<S> {
   buildingId?: string;
   status?: S;
   from?: string;
   to?: string;
 }
 
-/** Ids begin with their time of creation, so their index serves the days. @param key the field with the id */
-export function filterOf<S extends string>(
-  { buildingId, status, from, to }: DeadLetterParams<S>,
+/**
+ * Builds a query filter by building, status and day of creation. Ids begin with their creation time, so the days become
+ * a range of ids, which needs no further index.
+ * @param key the name of the field that holds the id
+ */
+export function buildListFilter<S extends string>(
+  { buildingId, status, from, to }: ListFilters<S>,
   key = "_id",
 ) {
-  const days = {
+  const idRange = {
     ...(from !== undefined && { $gte: firstIdAt(new Date(from)) }),
     ...(to !== undefined && { $lt: firstIdAt(later(new Date(to), DAY_MS)) }),
   };
   return {
     ...(buildingId !== undefined && { buildingId }),
     ...(status !== undefined && { status }),
-    ...((from ?? to) !== undefined && { [key]: days }),
+    ...((from ?? to) !== undefined && { [key]: idRange }),
   };
 }

@@ -1,30 +1,39 @@
-/** Handles an operator's intervention in a stuck booking, job or invoice, which may be waiting on a payment or refund. */
+/**
+ * Handles an operator's decision to resume or undo a stuck booking, job or invoice, which may be waiting for a payment
+ * or refund.
+ */
 import type { HandlersOf, Tx } from "#backbone";
 import { scheduleRefundsDue } from "../bookings-and-jobs/refund-due.ts";
-import { isOver } from "../card-payments/decisions.ts";
-import { lookAt } from "../card-payments/look.ts";
-import { holdOf, type Subject } from "../card-payments/model.ts";
+import { hasFinalStatus } from "../card-payments/decisions.ts";
+import { buildPollJob } from "../card-payments/look.ts";
+import { type PaymentSubject, toSubjectKey } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
-import { sendAgain } from "./refunds.ts";
+import { resendRefund } from "./refunds.ts";
 
-/** Polls pending payments immediately, retries failed refunds, and makes those whose event was lost. */
-async function moveMoney(tx: Tx<"billing">, subject: Subject): Promise<void> {
+/**
+ * Restarts everything that may be stuck for this booking, quote or invoice. It schedules refunds that a lost event
+ * didn't trigger, polls pending payments immediately, and retries failed refunds.
+ */
+async function resumePayments(tx: Tx<"billing">, subject: PaymentSubject): Promise<void> {
   await scheduleRefundsDue(tx, subject);
   for (const payment of await payments(tx).find({ "subject.id": subject.id }).toArray()) {
-    if (!isOver(payment)) await tx.reschedule(lookAt(payment, tx.now));
+    if (!hasFinalStatus(payment)) await tx.reschedule(buildPollJob(payment, tx.now));
     for (const refund of await refunds(tx)
       .find({ paymentId: payment._id, status: "failed" })
       .toArray())
-      await sendAgain(tx, payment, refund);
+      await resendRefund(tx, payment, refund);
   }
 }
 
 export const onSaga = {
-  "saga.resumed": ({ payload }, tx) => moveMoney(tx, payload.subject),
-  /** The service that owns the booking or job decides on refunds. An invoice stays open, to be paid another way. */
+  "saga.resumed": ({ payload }, tx) => resumePayments(tx, payload.subject),
+  /**
+   * An operator has undone the process. For a booking or job, its own service decides on the refund. For an invoice,
+   * the pending payment is withdrawn, so that the invoice can be paid in another way.
+   */
   "saga.compensated": async ({ payload: { subject } }, tx) => {
-    await moveMoney(tx, subject);
-    if (subject.type === "invoice") await withdrawPayment(tx, holdOf(subject));
+    await resumePayments(tx, subject);
+    if (subject.type === "invoice") await withdrawPayment(tx, toSubjectKey(subject));
   },
 } satisfies HandlersOf<"billing">;

@@ -4,11 +4,11 @@ import pLimit from "p-limit";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { PaymentsOffError, ProviderRefusedError } from "../card-payments/errors.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
-import type { Seen } from "../card-payments/provider.ts";
+import type { RemotePayment } from "../card-payments/provider.ts";
 import { refunds } from "../card-payments/repository.ts";
 
 /** The maximum number of concurrent requests to the provider. */
-const AT_A_TIME = 5;
+const MAX_CONCURRENT_REQUESTS = 5;
 
 export interface Difference {
   field: string;
@@ -16,20 +16,23 @@ export interface Difference {
   theirs: string;
 }
 
-/** Pure. @param refunded the refunded amount according to our records, in minor units */
-export function differencesOf(
+/**
+ * Compares a payment with its state at the payment provider, and returns the fields that differ.
+ * @param refunded the refunded amount according to billing's records, in minor units
+ */
+export function findDifferences(
   payment: PaymentDoc,
   refunded: number,
-  seen: Seen | null,
+  remote: RemotePayment | null,
 ): Difference[] {
-  if (!seen) return [{ field: "status", ours: payment.status, theirs: "unknown" }];
+  if (!remote) return [{ field: "status", ours: payment.status, theirs: "unknown" }];
   const status = payment.status === "failed" ? "cancelled" : payment.status;
   const pairs: [string, string | number, string | number][] = [
-    ["status", status, seen.status],
-    ["amount", payment.amount, seen.amount],
-    ["currency", payment.currency, seen.currency],
-    ["refundedAmount", refunded, seen.refundedAmount],
-    ["dispute", payment.dispute ?? "none", seen.dispute?.status ?? "none"],
+    ["status", status, remote.status],
+    ["amount", payment.amount, remote.amount],
+    ["currency", payment.currency, remote.currency],
+    ["refundedAmount", refunded, remote.refundedAmount],
+    ["dispute", payment.dispute ?? "none", remote.dispute?.status ?? "none"],
   ];
   return pairs.flatMap(([field, ours, theirs]) =>
     ours === theirs ? [] : [{ field, ours: String(ours), theirs: String(theirs) }],
@@ -37,10 +40,13 @@ export function differencesOf(
 }
 
 /**
- * Sums refunds per payment. Chargebacks and manual refunds are excluded, since the provider doesn't count them as
- * refunds.
+ * Sums each payment's refunds that were made through the payment provider. Refunds that were paid by bank transfer or
+ * replaced by a chargeback are excluded, because the provider doesn't list them as refunds.
  */
-async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, number>> {
+async function sumProviderRefunds(
+  db: Db,
+  ids: readonly string[],
+): Promise<Map<string, number>> {
   const sums = await refunds(db)
     .aggregate<{ _id: string; sum: number }>([
       { $match: { paymentId: { $in: ids }, status: "succeeded", ref: { $ne: null } } },
@@ -50,16 +56,19 @@ async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, num
   return new Map(sums.map(({ _id, sum }) => [_id, sum]));
 }
 
-/** Selects the payments that a provider knows. */
-export const BEGUN = { "provider.ref": { $exists: true } };
+/** Selects the payments that have been started at a payment provider. */
+export const STARTED_PAYMENTS_FILTER = { "provider.ref": { $exists: true } };
 
-/** null: the provider refuses to show the payment, or is no longer set up. */
-async function seenAt(
-  { providerOf }: BillingDeps,
+/**
+ * Fetches a payment's state from the payment provider. Returns null if the provider rejects the request or is not
+ * configured.
+ */
+async function fetchRemotePayment(
+  { providerOf: getProvider }: BillingDeps,
   { name, ref, account }: NonNullable<PaymentDoc["provider"]>,
-): Promise<Seen | null> {
+): Promise<RemotePayment | null> {
   try {
-    return await providerOf(name).read(ref, account);
+    return await getProvider(name).read(ref, account);
   } catch (error) {
     if (error instanceof ProviderRefusedError || error instanceof PaymentsOffError)
       return null;
@@ -67,26 +76,26 @@ async function seenAt(
   }
 }
 
-/** Adds to each payment what we have refunded of it, and its state at the provider. */
-export async function withProviderState(
+/** Loads for each payment the amount that billing has refunded, and the payment's state at the payment provider. */
+export async function loadProviderStates(
   db: Db,
   deps: BillingDeps,
-  begun: readonly PaymentDoc[],
+  startedPayments: readonly PaymentDoc[],
 ) {
-  const refunded = await sentBack(
+  const refunded = await sumProviderRefunds(
     db,
-    begun.map(({ _id }) => _id),
+    startedPayments.map(({ _id }) => _id),
   );
-  const inTurn = pLimit(AT_A_TIME);
+  const limit = pLimit(MAX_CONCURRENT_REQUESTS);
   return Promise.all(
-    begun.flatMap((payment) => {
+    startedPayments.flatMap((payment) => {
       const { _id, provider } = payment;
       if (!provider) return [];
-      return inTurn(async () => ({
+      return limit(async () => ({
         payment,
         provider,
         refunded: refunded.get(_id) ?? 0,
-        seen: await seenAt(deps, provider),
+        seen: await fetchRemotePayment(deps, provider),
       }));
     }),
   );

@@ -1,12 +1,12 @@
-/** The next step of a refund that has failed. */
+/** Retries or updates a refund that has failed. */
 import type { Tx } from "#backbone";
 import { save } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { refunds } from "../card-payments/repository.ts";
-import { refundJob } from "../card-settlement/settle-refund.ts";
+import { buildRefundJob } from "../card-settlement/settle-refund.ts";
 
 /** Updates a refund, clearing the provider's reference and error from the failed attempt. */
-export async function changed(
+export async function updateFailedRefund(
   tx: Tx<"billing">,
   before: RefundDoc,
   changes: Pick<RefundDoc, "status"> & Partial<RefundDoc>,
@@ -14,16 +14,19 @@ export async function changed(
   return save(tx, refunds, before, { ...changes, failure: null, ref: null });
 }
 
-/** Starts a new attempt, which has a new idempotency key at the provider. */
-export async function sendAgain(
+/**
+ * Schedules a new attempt to send a failed refund. The attempt has a new idempotency key, so the payment provider
+ * doesn't repeat the old failure.
+ */
+export async function resendRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  failed: RefundDoc,
+  failedRefund: RefundDoc,
 ): Promise<RefundDoc> {
-  const after = await changed(tx, failed, {
+  const after = await updateFailedRefund(tx, failedRefund, {
     status: "pending",
-    attempt: failed.attempt + 1,
+    attempt: failedRefund.attempt + 1,
   });
-  await tx.reschedule(refundJob(payment, after));
+  await tx.reschedule(buildRefundJob(payment, after));
   return after;
 }

@@ -5,27 +5,32 @@ import type { BillingDeps } from "../card-payments/deps.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { unallocated } from "../ledger/accounts.ts";
 import { findImbalances, loadTrialBalance } from "../ledger/trial-balance.ts";
-import { stuckAt } from "./stuck.ts";
+import { buildStuckFilter } from "./stuck.ts";
 import { sampleUnreconciled } from "./unreconciled.ts";
 
-const EVERY_MS = 60_000;
+const SAMPLE_INTERVAL_MS = 60_000;
 
 export function sampleBilling(db: Db, deps: BillingDeps): void {
   const { metrics, clock } = deps;
   sampleUnreconciled(db, deps);
-  metrics.sampleEvery(EVERY_MS, async () => {
+  metrics.sampleEvery(SAMPLE_INTERVAL_MS, async () => {
     const lines = await readSnapshot(db, loadTrialBalance);
     const imbalance = findImbalances(lines).reduce(
       (sum, { amount }) => sum + Math.abs(amount),
       0,
     );
     metrics.set("ledger.imbalance", imbalance, {});
-    const unknown = lines.filter(({ account }) => account.startsWith(unallocated("")));
-    const waiting = unknown.reduce((sum, { balance }) => sum - balance, 0);
-    metrics.set("ledger.unallocated", waiting, {});
+    const unallocatedLines = lines.filter(({ account }) =>
+      account.startsWith(unallocated("")),
+    );
+    const unallocatedAmount = unallocatedLines.reduce(
+      (sum, { balance }) => sum - balance,
+      0,
+    );
+    metrics.set("ledger.unallocated", unallocatedAmount, {});
     metrics.set(
       "payments.stuck",
-      await payments(db).countDocuments(stuckAt(clock())),
+      await payments(db).countDocuments(buildStuckFilter(clock())),
       {},
     );
     metrics.set(

@@ -1,47 +1,59 @@
-/** Payments that should have ended by now, and successful ones that have neither bought anything nor been refunded. */
+/**
+ * Finds stuck payments. A payment is stuck if it should have ended by now, or if it has succeeded and the payer got
+ * neither a booking or job nor a refund.
+ */
 import type { Db, Filter } from "mongodb";
 import { DAY_MS, earlier, MINUTE_MS } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { FOLLOW } from "../card-payments/look.ts";
+import { POLL_JOB_KIND } from "../card-payments/look.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 
-/** For cancelling an expired payment or using a successful one, which take seconds, and for the check that sees the use. */
+/**
+ * An expired or unconfirmed payment counts as stuck only after this time. Cancelling a payment or confirming a booking
+ * takes seconds, and the job that checks payments runs once a minute.
+ */
 const GRACE_MS = 2 * MINUTE_MS;
-/** A direct debit takes up to 14 working days. Only payments without a deadline are offered such methods. */
-const LONGEST_MS = 21 * DAY_MS;
+/**
+ * A payment counts as stuck if it has been `processing` for this long. The slowest case, a direct debit, takes up to 14
+ * working days.
+ */
+const MAX_PROCESSING_MS = 21 * DAY_MS;
 
-export const stuckAt = (now: Date): Filter<PaymentDoc> => ({
+export const buildStuckFilter = (now: Date): Filter<PaymentDoc> => ({
   $or: [
     {
       status: { $in: ["initiated", "requires_action", "processing"] },
       expiresAt: { $lt: earlier(now, GRACE_MS) },
     },
     { "unhonoured.since": { $lt: earlier(now, GRACE_MS) } },
-    { status: "processing", updatedAt: { $lt: earlier(now, LONGEST_MS) } },
+    { status: "processing", updatedAt: { $lt: earlier(now, MAX_PROCESSING_MS) } },
   ],
 });
 
-/** Loads each payment's polling job, which shows why it is stuck. */
-export async function looksOf(
+/**
+ * Loads the background job that polls each payment, by payment id. The job's last error can explain why the payment is
+ * stuck.
+ */
+export async function loadPollJobs(
   db: Db,
   payments: readonly PaymentDoc[],
 ): Promise<Map<string, JobDoc>> {
-  const ids = payments.map(({ _id }) => `${FOLLOW}/${_id}`);
+  const ids = payments.map(({ _id }) => `${POLL_JOB_KIND}/${_id}`);
   const jobs = await db
     .collection<JobDoc>(JOBS)
     .find({ _id: { $in: ids } })
     .toArray();
-  return new Map(jobs.map((job) => [job._id.slice(FOLLOW.length + 1), job]));
+  return new Map(jobs.map((job) => [job._id.slice(POLL_JOB_KIND.length + 1), job]));
 }
 
-/** Pure. */
-export function reasonOf(
+/** Returns the text that tells an operator why the payment is stuck. */
+export function describeWhyStuck(
   { status, unhonoured }: PaymentDoc,
-  look: JobDoc | undefined,
+  pollJob: JobDoc | undefined,
 ): string {
   if (unhonoured) return unhonoured.reason;
-  if (!look) return "Nobody looks at it any more: look at it now.";
-  if (look.lastError) return `${look.lastError.code}: ${look.lastError.message}`;
+  if (!pollJob) return "Nobody looks at it any more: look at it now.";
+  if (pollJob.lastError) return `${pollJob.lastError.code}: ${pollJob.lastError.message}`;
   return status === "processing"
     ? "The provider says that it is still on its way."
     : "It is about to be looked at.";

@@ -1,30 +1,40 @@
-/** Samples the money on which we and the provider disagree. It is rare and bounded, since providers limit requests. */
+/**
+ * Measures the amount on which billing and the payment provider disagree. Providers limit requests, so it compares only
+ * the newest 100 payments of the last day, once an hour.
+ */
 import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt, HOUR_MS } from "#backbone/basics";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { payments } from "../card-payments/repository.ts";
-import { BEGUN, withProviderState } from "./reconcile.ts";
+import { loadProviderStates, STARTED_PAYMENTS_FILTER } from "./reconcile.ts";
 
-const MOST_PAYMENTS = 100;
+const MAX_SAMPLED_PAYMENTS = 100;
 
-const netOf = (
+const computeNetAmount = (
   { status, amount }: { status: string; amount: number },
   refunded: number,
 ): number => (status === "succeeded" ? amount - refunded : 0);
 
-/** If the provider is unavailable, the last value stays until the next hour. */
+/**
+ * Updates the metric `payments.unreconciled` every hour. If the payment provider is unavailable, the metric keeps its
+ * last value.
+ */
 export function sampleUnreconciled(db: Db, deps: BillingDeps): void {
   deps.metrics.sampleEvery(HOUR_MS, async () => {
-    const recent = await payments(db)
-      .find({ ...BEGUN, _id: { $gte: firstIdAt(earlier(deps.clock(), DAY_MS)) } })
+    const recentPayments = await payments(db)
+      .find({
+        ...STARTED_PAYMENTS_FILTER,
+        _id: { $gte: firstIdAt(earlier(deps.clock(), DAY_MS)) },
+      })
       .sort({ _id: -1 })
-      .limit(MOST_PAYMENTS)
+      .limit(MAX_SAMPLED_PAYMENTS)
       .toArray();
-    const amount = (await withProviderState(db, deps, recent)).reduce(
-      (sum, { payment, refunded, seen }) =>
+    const amount = (await loadProviderStates(db, deps, recentPayments)).reduce(
+      (sum, { payment, refunded, seen: remote }) =>
         sum +
         Math.abs(
-          netOf(payment, refunded) - (seen ? netOf(seen, seen.refundedAmount) : 0),
+          computeNetAmount(payment, refunded) -
+            (remote ? computeNetAmount(remote, remote.refundedAmount) : 0),
         ),
       0,
     );

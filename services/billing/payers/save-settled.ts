@@ -1,6 +1,6 @@
 /** Saves invoices after a payment or a credit note, and cancels pending card payments whose amount is now wrong. */
 import type { Tx } from "#backbone";
-import { holdOf } from "../card-payments/model.ts";
+import { toSubjectKey } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
 import { withdraw } from "../card-payments/withdraw.ts";
 import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
@@ -35,7 +35,7 @@ async function cancelOutdatedPayments(
 ): Promise<void> {
   const outstandingByKey = new Map(
     invoices.map((invoice) => [
-      holdOf({ type: "invoice", id: invoice._id }),
+      toSubjectKey({ type: "invoice", id: invoice._id }),
       computeOutstanding(invoice),
     ]),
   );

@@ -1,4 +1,4 @@
-/** Payouts' part of billing's contract: what providers of services are owed and paid. */
+/** The part of billing's contract for what service providers earn in the marketplace, and how it is paid out. */
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -9,16 +9,16 @@ import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Amount, Currency } from "../basics/schemas.ts";
 import {
   AccountSchema,
-  askedAccount,
   EarningSchema,
   EarningStatusSchema,
-  MAX_JOBS,
+  MAX_JOBS_PER_RUN,
+  payoutAccountParams,
   RunSchema,
 } from "./schemas.ts";
 import { earningStates } from "./states.ts";
 
 export const payoutEvents = {
-  /** One provider's part of a payout run. */
+  /** A payout run has paid one service provider. */
   "payout.created": event({
     runId: Id,
     providerId: Id,
@@ -30,7 +30,7 @@ export const payoutEvents = {
   }),
 };
 export const payoutStateMachines = { "what a provider earns": earningStates };
-/** The marketplace bindings from the guide, plus the other events that affect a job's money. */
+/** The events that billing consumes to follow the money of a marketplace job. */
 export const payoutConsumes = [
   "job.booked",
   "quote.accepted",
@@ -52,7 +52,7 @@ export const payoutActions = {
   putPayoutAccount: action({
     summary: "Set the caller's bank account for payouts",
     access: "user",
-    params: askedAccount,
+    params: payoutAccountParams,
     result: AccountSchema,
     rest: { method: "PUT", path: "/payout-account" },
   }),
@@ -96,7 +96,7 @@ export const payoutActions = {
       bankJobIds: Type.Optional(
         Type.Array(Id, {
           minItems: 1,
-          maxItems: MAX_JOBS,
+          maxItems: MAX_JOBS_PER_RUN,
           description:
             "Pay only these jobs, and pay them by bank transfer. Each must have `canPayByBank` in the payout preview.",
         }),

@@ -4,7 +4,7 @@ import type { Tx } from "#backbone";
 import { providerTransfers } from "../connected-accounts/repository.ts";
 import type { EarningDoc } from "./model.ts";
 import { earnings } from "./repository.ts";
-import { MAX_JOBS } from "./schemas.ts";
+import { MAX_JOBS_PER_RUN } from "./schemas.ts";
 
 const dueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
   ...(jobIds && { _id: { $in: jobIds } }),
@@ -14,33 +14,38 @@ const dueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
   dispute: { $ne: "opened" as const },
 });
 
-/** Returns due earnings in one currency, which a building can only change before anything is paid. */
-export async function loadDue(
+/**
+ * Loads the earnings that are due for payout, oldest first. A run has one currency, so only earnings in the currency of
+ * the oldest are returned. Normally that is all of them, because a building can't change its currency after its first
+ * payment.
+ */
+export async function loadDueEarnings(
   tx: Tx<"billing">,
   buildingId: string,
   jobIds?: string[],
 ): Promise<EarningDoc[]> {
-  const due = await earnings(tx)
+  const dueEarnings = await earnings(tx)
     .find(dueFilter(buildingId, tx.now, jobIds))
     .sort({ dueAt: 1 })
-    .limit(MAX_JOBS)
+    .limit(MAX_JOBS_PER_RUN)
     .toArray();
-  return due.filter(({ currency }) => currency === due[0]?.currency);
+  return dueEarnings.filter(({ currency }) => currency === dueEarnings[0]?.currency);
 }
 
 /**
- * Returns the payment provider's latest reason for rejecting a job's transfer, by job id. If such a job is due, no
- * other transfer can be under way for it, because an earning is `paid_out` while its transfer is pending.
+ * Returns the payment provider's latest reason for rejecting a job's transfer, by job id.
+ * If one of these jobs is due, it can safely be paid again. A job with a pending transfer is never due, because its
+ * earning has the status `paid_out`.
  */
 export async function loadRejections(
   source: Db | Tx<"billing">,
   buildingId: string,
 ): Promise<Map<string, string>> {
-  const failed = await providerTransfers(source)
+  const failedTransfers = await providerTransfers(source)
     .find({ buildingId, status: "failed" })
     .sort({ _id: 1 })
     .toArray();
-  return new Map(failed.map(({ jobId, failure }) => [jobId, failure ?? ""]));
+  return new Map(failedTransfers.map(({ jobId, failure }) => [jobId, failure ?? ""]));
 }
 
 /** Counts the jobs that are still unpaid after the payment provider has rejected their transfer. */

@@ -1,39 +1,61 @@
-/** Ledger entries for jobs: a customer's payment is split between the provider and the platform. */
+/**
+ * The ledger entries for marketplace jobs. A customer's payment is split into the service provider's earning and the
+ * commission.
+ */
 import type { Tx } from "#backbone";
 import { payments } from "../card-payments/repository.ts";
 import { commission, payable, receivable } from "../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
-import { type EarningDoc, netOf } from "./model.ts";
+import { computeNetEarning, type EarningDoc } from "./model.ts";
 
-type Parts = Pick<EarningDoc, "amount" | "commission">;
+type EarningAmounts = Pick<EarningDoc, "amount" | "commission">;
 
-export const postEarned = (tx: Tx<"billing">, earning: EarningDoc) =>
-  post(tx, earning, `job.earned/${earning._id}/${earning.version}`, earning, 1);
-/** Moves the earning back to the customer's account until it is decided who gets it. */
-export const postReversed = (tx: Tx<"billing">, earning: EarningDoc) =>
-  post(tx, earning, `job.reversed/${earning._id}/${earning.version}`, earning, -1);
-/** Reverses the refunded part of an earning. If that was already paid out, the provider now owes it. */
-export const postReturned = (
+export const postEarning = (tx: Tx<"billing">, earning: EarningDoc) =>
+  postEarningEntry(
+    tx,
+    earning,
+    `job.earned/${earning._id}/${earning.version}`,
+    earning,
+    1,
+  );
+/**
+ * Reverses the ledger entry of an earning, for example when the job is disputed. The money stays on the customer's
+ * ledger account until it is decided who gets it.
+ */
+export const postEarningReversal = (tx: Tx<"billing">, earning: EarningDoc) =>
+  postEarningEntry(
+    tx,
+    earning,
+    `job.reversed/${earning._id}/${earning.version}`,
+    earning,
+    -1,
+  );
+/**
+ * Reverses the refunded part of an earning in the ledger. If that part was already paid out, the service provider now
+ * owes it.
+ */
+export const postEarningRefund = (
   tx: Tx<"billing">,
   earning: EarningDoc,
-  back: Parts,
+  refundedAmounts: EarningAmounts,
   refundId: string,
-) => post(tx, earning, `job.returned/${refundId}`, back, -1);
+) => postEarningEntry(tx, earning, `job.returned/${refundId}`, refundedAmounts, -1);
 
-async function post(
+async function postEarningEntry(
   tx: Tx<"billing">,
   { paymentId, providerId, currency, buildingId, quoteId }: EarningDoc,
   cause: string,
-  parts: Parts,
+  amounts: EarningAmounts,
   sign: 1 | -1,
 ): Promise<void> {
   const payment = await payments(tx).findOne({ _id: paymentId });
-  // An unknown payment is posted to an account under its own id, which shows up in reconciliation.
-  const customer = receivable(payment?.account ?? paymentId);
+  // If the payment is unknown, its id is used as the customer's ledger account, so that the amount shows up in a
+  // reconciliation.
+  const customerAccount = receivable(payment?.account ?? paymentId);
   const lines = [
-    debit(customer, sign * parts.amount),
-    credit(payable(providerId), sign * netOf(parts)),
-    credit(commission, sign * parts.commission),
+    debit(customerAccount, sign * amounts.amount),
+    credit(payable(providerId), sign * computeNetEarning(amounts)),
+    credit(commission, sign * amounts.commission),
   ];
   const subject = { type: "quote" as const, id: quoteId };
   await postEntry(tx, { cause, lines, currency, buildingId, subject });

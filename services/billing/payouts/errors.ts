@@ -29,5 +29,8 @@ export const NotSepaError = conflict(
   (currency: string) =>
     `Credit transfers of SEPA are in EUR, not in ${currency}: take the list as CSV.`,
 );
-/** The quote's earlier payment is still being cancelled. */
+/**
+ * Thrown while the quote's earlier payment is still being cancelled, so that the job that requests the new payment is
+ * retried.
+ */
 export class PaymentEndingError extends failure("PAYMENT_ENDING") {}

@@ -1,4 +1,4 @@
-/** Derives providers' earnings from the status of their jobs. Pure. */
+/** Pure functions that derive a service provider's earning from the events of a marketplace job. */
 import { HOUR_MS, later } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 import type { StateOf } from "#shared/states";
@@ -10,7 +10,7 @@ import type { earningStates } from "./states.ts";
 
 export type EarningStatus = StateOf<typeof earningStates>;
 /** The common payload of `job.booked` and `job.status_changed`. */
-export type JobStep = Omit<PayloadOf<"job.booked">, "from" | "to" | "paymentId"> &
+export type JobEvent = Omit<PayloadOf<"job.booked">, "from" | "to" | "paymentId"> &
   Pick<PayloadOf<"job.status_changed">, "from" | "to" | "refundAmount" | "paymentId">;
 
 export interface EarningDoc {
@@ -19,7 +19,7 @@ export interface EarningDoc {
   quoteId: string;
   paymentId: string;
   providerId: string;
-  /** null: the provider has deleted their account. */
+  /** The service provider's user id, or null if they have deleted their user account. */
   providerUserId: string | null;
   buildingId: string;
   title: string;
@@ -28,49 +28,61 @@ export interface EarningDoc {
   amount: number;
   commission: number;
   status: EarningStatus;
-  /** The status of a chargeback, if there is one. */
+  /** The status of the dispute, if the customer's bank has disputed the payment. */
   dispute: DisputeStatus | null;
-  /** When the dispute window closes and it can be paid out. */
+  /**
+   * The earliest time at which the earning can be paid out, which is after the customer's two days for disputing the
+   * job.
+   */
   dueAt: Date | null;
   runId: string | null;
-  /** The job's version, used to ignore stale events. */
+  /** The job's version in the last applied event. Events without a higher version are ignored. */
   version: number;
   createdAt: Date;
   updatedAt: Date;
 }
 
-/** A completed job can be disputed for two days; the extra hour allows for events in flight. */
-const DUE_HOURS = 2 * 24 + 1;
+/**
+ * The time from the end of a job until its earning can be paid out. The customer can dispute the job for two days, and
+ * the extra hour lets the event of a late dispute arrive.
+ */
+const PAYOUT_DELAY_HOURS = 2 * 24 + 1;
 
-/** A job's amount and commission after a refund. */
-export function keptOf({
+/**
+ * Returns a job's amount and commission after a refund. The commission shrinks in proportion: after a refund of €20,
+ * €80 with a commission of €8 becomes €60 with €6.
+ */
+export function computeAmountsAfterRefund({
   amount,
   commission,
   refundAmount,
-}: Pick<JobStep, "amount" | "commission" | "refundAmount">) {
-  const kept = amount - (refundAmount ?? 0);
+}: Pick<JobEvent, "amount" | "commission" | "refundAmount">) {
+  const remainder = amount - (refundAmount ?? 0);
   return {
-    amount: kept,
-    commission: amount === 0 ? 0 : computeShare(commission, kept, amount),
+    amount: remainder,
+    commission: amount === 0 ? 0 : computeShare(commission, remainder, amount),
   };
 }
 
-/** Job events no longer change an earning that was paid out or refunded. */
-const isOver = ({ status }: Pick<EarningDoc, "status">): boolean =>
+/** Returns whether the earning was paid out or fully refunded. Job events don't change such an earning. */
+const isFinal = ({ status }: Pick<EarningDoc, "status">): boolean =>
   status === "paid_out" || status === "returned";
 
-/** @returns undefined if nothing changes: the event is stale, or the job was never paid */
-export function earningAfter(
+/**
+ * Creates or updates the earning for an event of its job.
+ * @returns undefined if nothing changes, because the job was never paid, the event is outdated, or the earning is final
+ */
+export function applyJobEventToEarning(
   before: EarningDoc | null,
-  step: JobStep,
+  jobEvent: JobEvent,
   now: Date,
 ): EarningDoc | undefined {
   if (
-    step.paymentId === null ||
-    (step.from === "payment_pending" && step.to !== "booked")
+    jobEvent.paymentId === null ||
+    (jobEvent.from === "payment_pending" && jobEvent.to !== "booked")
   )
     return undefined;
-  if (before && (before.version >= step.version || isOver(before))) return undefined;
+  if (before && (before.version >= jobEvent.version || isFinal(before))) return undefined;
   const {
     quoteId,
     paymentId,
@@ -80,10 +92,10 @@ export function earningAfter(
     title,
     currency,
     version,
-  } = step;
-  const status = statusAfter(step);
+  } = jobEvent;
+  const status = toEarningStatus(jobEvent);
   return {
-    _id: step.jobId,
+    _id: jobEvent.jobId,
     quoteId,
     paymentId,
     providerId,
@@ -91,10 +103,10 @@ export function earningAfter(
     buildingId,
     title,
     currency,
-    ...keptOf(step),
+    ...computeAmountsAfterRefund(jobEvent),
     status,
     dispute: before?.dispute ?? null,
-    dueAt: status === "payable" ? later(now, DUE_HOURS * HOUR_MS) : null,
+    dueAt: status === "payable" ? later(now, PAYOUT_DELAY_HOURS * HOUR_MS) : null,
     runId: null,
     version,
     createdAt: before?.createdAt ?? now,
@@ -102,15 +114,18 @@ export function earningAfter(
   };
 }
 
-function statusAfter(step: JobStep): EarningStatus {
-  if (step.to === "completed") return "payable";
-  if (step.to === "disputed") return "stopped";
-  if (step.to !== "cancelled") return "held";
-  return keptOf(step).amount > 0 ? "payable" : "returned";
+function toEarningStatus(jobEvent: JobEvent): EarningStatus {
+  if (jobEvent.to === "completed") return "payable";
+  if (jobEvent.to === "disputed") return "stopped";
+  if (jobEvent.to !== "cancelled") return "held";
+  return computeAmountsAfterRefund(jobEvent).amount > 0 ? "payable" : "returned";
 }
 
-/** Deducts refunds from the earning and its commission. @returns the same object if they are already deducted */
-export function afterRefunds(
+/**
+ * Reduces the earning and its commission to what is left of the payment after its refunds.
+ * @returns the same object if the refunds are already deducted
+ */
+export function deductRefunds(
   earning: EarningDoc,
   payment: Pick<PaymentDoc, "amount" | "refundedAmount">,
   now: Date,
@@ -118,20 +133,20 @@ export function afterRefunds(
   const amount = payment.amount - payment.refundedAmount;
   if (amount >= earning.amount) return earning;
   const commission = computeShare(earning.commission, amount, earning.amount);
-  const isAll = amount === 0 && { status: "returned" as const, dueAt: null };
-  return { ...earning, amount, commission, ...isAll, updatedAt: now };
+  const fullRefundFields = amount === 0 && { status: "returned" as const, dueAt: null };
+  return { ...earning, amount, commission, ...fullRefundFields, updatedAt: now };
 }
 
-export const netOf = ({
+export const computeNetEarning = ({
   amount,
   commission,
 }: Pick<EarningDoc, "amount" | "commission">): number => amount - commission;
 
 export const viewEarning = viewOf(EarningSchema, (doc: EarningDoc) => ({
-  net: netOf(doc),
+  net: computeNetEarning(doc),
 }));
 
-/** Earnings in an export. */
-export const MAX_ROWS = 10_000;
-/** The PDF is read by people, so its limit is lower. */
-export const MAX_PRINTED = 1_000;
+/** The maximum number of earnings in the CSV export. */
+export const MAX_CSV_EARNINGS = 10_000;
+/** The maximum number of earnings in the PDF statement. It is lower than the CSV limit, because people read the PDF. */
+export const MAX_PDF_EARNINGS = 1_000;

@@ -7,47 +7,52 @@ import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
-/** References have at most 35 characters, so a UUID fits without its hyphens. */
-const reference = (id: string): string => id.replaceAll("-", "");
+/** Removes the hyphens from a UUID, because SEPA references have at most 35 characters. */
+const toSepaReference = (id: string): string => id.replaceAll("-", "");
 /** Matches a character outside the set that every SEPA bank accepts (EPC217-08). */
-const NOT_SEPA = /[^a-zA-Z0-9/?:().,'+ -]/gu;
-/** German banks accept these characters too. */
-const GERMAN = "äöüÄÖÜß&*$%";
+const NON_SEPA_CHARACTER = /[^a-zA-Z0-9/?:().,'+ -]/gu;
+/** The characters that German banks accept in addition to the basic SEPA character set. */
+const GERMAN_BANK_CHARACTERS = "äöüÄÖÜß&*$%";
 
-/** Spells a name so that the building's bank accepts it: "Şule’s" becomes "Sule's", and a name ends after 70 characters. */
-function spellName(name: string, isGermanBank: boolean): string {
-  const spelled = name
+/**
+ * Converts a name to characters that the building's bank accepts, and cuts it to 70 characters. For example, "Şule’s"
+ * becomes "Sule's".
+ */
+function toSepaName(name: string, isGermanBank: boolean): string {
+  const transliterated = name
     .normalize()
-    .replace(NOT_SEPA, (character) =>
-      isGermanBank && GERMAN.includes(character)
+    .replace(NON_SEPA_CHARACTER, (character) =>
+      isGermanBank && GERMAN_BANK_CHARACTERS.includes(character)
         ? character
-        : anyAscii(character).replace("&", "+").replace(NOT_SEPA, " "),
+        : anyAscii(character).replace("&", "+").replace(NON_SEPA_CHARACTER, " "),
     );
-  return excerpt(spelled.replace(/ +/g, " ").trim(), 70, "").trim() || "NOTPROVIDED";
+  return (
+    excerpt(transliterated.replace(/ +/g, " ").trim(), 70, "").trim() || "NOTPROVIDED"
+  );
 }
 
 /**
- * The standard prescribes the element order. Every download has the same `MsgId`, by which a bank recognises a file
- * that it has already got.
- * @param today the execution date, because banks may reject one in the past
+ * Renders a payout run as a SEPA credit transfer file. Keep the order of the elements, which the standard prescribes.
+ * Every download of a run has the same `MsgId`, so that the bank recognises a file that is uploaded twice.
+ * @param today the execution date. It is the day of the download, because banks may reject a date in the past.
  * @throws NoBankPayoutsError, NotSepaError
  */
-export function painOf(run: RunDoc, today: string): string {
+export function renderSepaTransferFile(run: RunDoc, today: string): string {
   const { _id, house, currency, amount, payouts, createdAt } = run;
   if (payouts.length === 0) throw new NoBankPayoutsError();
   if (currency !== "EUR") throw new NotSepaError(currency);
-  const nameOf = (name: string): string =>
-    spellName(name, house.iban?.startsWith("DE") === true);
+  const formatName = (name: string): string =>
+    toSepaName(name, house.iban?.startsWith("DE") === true);
   const totals = {
     NbOfTxs: String(payouts.length),
     CtrlSum: decimal({ amount, currency }),
   };
-  const transfer = (payout: Payout) => ({
-    PmtId: { EndToEndId: reference(payout.jobIds[0] ?? _id) },
+  const toTransferElement = (payout: Payout) => ({
+    PmtId: { EndToEndId: toSepaReference(payout.jobIds[0] ?? _id) },
     Amt: {
       InstdAmt: { "@Ccy": currency, "#": decimal({ amount: payout.amount, currency }) },
     },
-    Cdtr: { Nm: nameOf(payout.holder) },
+    Cdtr: { Nm: formatName(payout.holder) },
     CdtrAcct: { Id: { IBAN: payout.iban } },
     RmtInf: { Ustrd: `Payout for ${payout.jobIds.length} job(s)` },
   });
@@ -55,22 +60,22 @@ export function painOf(run: RunDoc, today: string): string {
     "@xmlns": NAMESPACE,
     CstmrCdtTrfInitn: {
       GrpHdr: {
-        MsgId: reference(_id),
+        MsgId: toSepaReference(_id),
         CreDtTm: createdAt.toISOString().slice(0, 19),
         ...totals,
-        InitgPty: { Nm: nameOf(house.name) },
+        InitgPty: { Nm: formatName(house.name) },
       },
       PmtInf: {
-        PmtInfId: reference(_id),
+        PmtInfId: toSepaReference(_id),
         PmtMtd: "TRF",
         ...totals,
         PmtTpInf: { SvcLvl: { Cd: "SEPA" } },
         ReqdExctnDt: { Dt: today },
-        Dbtr: { Nm: nameOf(house.name) },
+        Dbtr: { Nm: formatName(house.name) },
         DbtrAcct: { Id: { IBAN: house.iban } },
         DbtrAgt: { FinInstnId: { Othr: { Id: "NOTPROVIDED" } } },
         ChrgBr: "SLEV",
-        CdtTrfTxInf: payouts.map(transfer),
+        CdtTrfTxInf: payouts.map(toTransferElement),
       },
     },
   };

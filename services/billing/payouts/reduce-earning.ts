@@ -1,8 +1,8 @@
 import type { Tx } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
-import { postReturned } from "./entries.ts";
-import { afterRefunds } from "./model.ts";
+import { postEarningRefund } from "./entries.ts";
+import { deductRefunds } from "./model.ts";
 import { earnings } from "./repository.ts";
 
 export async function reduceEarning(
@@ -11,13 +11,13 @@ export async function reduceEarning(
   refund: RefundDoc,
 ): Promise<void> {
   const before = await earnings(tx).findOne({ paymentId: payment._id });
-  const after = before && afterRefunds(before, payment, tx.now);
+  const after = before && deductRefunds(before, payment, tx.now);
   if (!after || after === before) return;
   await overwrite(tx, earnings, after);
   if (before.status !== "payable" && before.status !== "paid_out") return;
-  const back = {
+  const refundedAmounts = {
     amount: before.amount - after.amount,
     commission: before.commission - after.commission,
   };
-  await postReturned(tx, before, back, refund._id);
+  await postEarningRefund(tx, before, refundedAmounts, refund._id);
 }

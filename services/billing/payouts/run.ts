@@ -1,4 +1,4 @@
-/** A payout run pays a building's providers in one batch. Pure. */
+/** Builds payout runs. A run pays the due earnings of a building's service providers in one batch. */
 
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
@@ -7,10 +7,10 @@ import {
   viewProviderTransfer,
 } from "../connected-accounts/model.ts";
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
-import { type EarningDoc, netOf } from "./model.ts";
+import { computeNetEarning, type EarningDoc } from "./model.ts";
 import { RunSchema } from "./schemas.ts";
 
-/** `_id` is the user's id. */
+/** The bank account to which a service provider is paid. `_id` is the provider's user id. */
 export interface AccountDoc extends ResourceDoc {
   holder: string;
   iban: string;
@@ -27,76 +27,89 @@ export interface Payout {
 
 export interface RunDoc extends ResourceDoc {
   buildingId: string;
-  /** A snapshot taken when the run was created. */
+  /** The building's name and IBAN at the time when the run was created. */
   house: { name: string; iban: string | null };
   currency: string;
   amount: number;
-  /** The sum of the transfers that the run has ordered, including those that have failed. */
+  /**
+   * The sum of the run's transfers to connected accounts at the payment provider, including transfers that have failed.
+   */
   transferred?: number;
   payouts: Payout[];
 }
 
-interface House {
+interface PayingBuilding {
   buildingId: string;
   name: string;
   iban: string | null;
 }
 
 /**
- * Creates one transfer per provider. Providers without a payout account are left for a later run.
- * @param due earnings in one currency, for the building's bank to pay
- * @param sent earnings in the same currency that go to connected accounts
+ * Builds a payout run with one bank transfer per service provider. Providers who have entered no bank account are left
+ * for a later run.
+ * @param bankEarnings the earnings to pay from the building's bank account, all in one currency
+ * @param transferEarnings the earnings to transfer to connected accounts, in the same currency
  * @throws NothingToPayOutError, HouseAccountMissingError
  */
 export function newRun(
   id: string,
-  { buildingId, name, iban }: House,
-  due: readonly EarningDoc[],
+  { buildingId, name, iban }: PayingBuilding,
+  bankEarnings: readonly EarningDoc[],
   accounts: readonly AccountDoc[],
   now: Date,
-  sent: readonly EarningDoc[] = [],
+  transferEarnings: readonly EarningDoc[] = [],
 ): RunDoc {
-  const known = new Map(accounts.map((account) => [account._id, account]));
-  const byProvider = Map.groupBy(due, ({ providerId }) => providerId);
+  const accountsByUserId = new Map(accounts.map((account) => [account._id, account]));
+  const byProvider = Map.groupBy(bankEarnings, ({ providerId }) => providerId);
   const payouts = [...byProvider].flatMap(([providerId, earnings]): Payout[] => {
     const providerUserId = earnings[0]?.providerUserId ?? null;
-    const account = known.get(providerUserId ?? "");
-    const amount = earnings.reduce((sum, earning) => sum + netOf(earning), 0);
+    const account = accountsByUserId.get(providerUserId ?? "");
+    const amount = earnings.reduce((sum, earning) => sum + computeNetEarning(earning), 0);
     if (!account || amount <= 0) return [];
-    const { holder, iban: to } = account;
+    const { holder, iban: payeeIban } = account;
     return [
       {
         providerId,
         providerUserId,
         holder,
-        iban: to,
+        iban: payeeIban,
         amount,
         jobIds: earnings.map(({ _id }) => _id),
       },
     ];
   });
-  if (payouts.length + sent.length === 0) throw new NothingToPayOutError(byProvider.size);
+  if (payouts.length + transferEarnings.length === 0)
+    throw new NothingToPayOutError(byProvider.size);
   if (iban === null && payouts.length > 0) throw new HouseAccountMissingError();
   const amount = payouts.reduce((sum, payout) => sum + payout.amount, 0);
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
+  const versionFields = { version: 1, createdAt: now, updatedAt: now };
   return {
     _id: id,
     buildingId,
     house: { name, iban },
-    currency: (due[0] ?? sent[0])?.currency ?? "",
+    currency: (bankEarnings[0] ?? transferEarnings[0])?.currency ?? "",
     amount,
-    ...(sent.length > 0 && {
-      transferred: sent.reduce((sum, earning) => sum + netOf(earning), 0),
+    ...(transferEarnings.length > 0 && {
+      transferred: transferEarnings.reduce(
+        (sum, earning) => sum + computeNetEarning(earning),
+        0,
+      ),
     }),
     payouts,
-    ...stamp,
+    ...versionFields,
   };
 }
 
-/** @param unsent the run's transfers that are pending or have failed */
+/**
+ * Converts a payout run for the API. Failed transfers are subtracted from `transferred`.
+ * @param unsentTransfers the run's transfers to connected accounts that are pending or have failed
+ */
 export const viewRun = viewOf(
   RunSchema,
-  ({ payouts, transferred }: RunDoc, unsent: readonly ProviderTransferDoc[]) => ({
+  (
+    { payouts, transferred }: RunDoc,
+    unsentTransfers: readonly ProviderTransferDoc[],
+  ) => ({
     payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
       providerId,
       holder,
@@ -105,10 +118,12 @@ export const viewRun = viewOf(
       jobs: jobIds.length,
     })),
     ...(transferred !== undefined && {
-      transferred: unsent
+      transferred: unsentTransfers
         .filter(({ status }) => status === "failed")
         .reduce((rest, { amount }) => rest - amount, transferred),
     }),
-    ...(unsent.length > 0 && { unsentTransfers: unsent.map(viewProviderTransfer) }),
+    ...(unsentTransfers.length > 0 && {
+      unsentTransfers: unsentTransfers.map(viewProviderTransfer),
+    }),
   }),
 );

@@ -5,7 +5,7 @@ import { Amount, Currency } from "../basics/schemas.ts";
 import { ProviderTransferSchema } from "../connected-accounts/schemas.ts";
 
 /** The maximum number of jobs per run. The rest go into the next run. */
-export const MAX_JOBS = 300;
+export const MAX_JOBS_PER_RUN = 300;
 
 export const EarningStatusSchema = oneOf(
   "held",
@@ -34,7 +34,7 @@ export const EarningSchema = Type.Object({
   updatedAt: Time,
 });
 
-export const askedAccount = {
+export const payoutAccountParams = {
   holder: line(70),
   iban: line(42),
 };

@@ -1,6 +1,9 @@
-/** Pays a job's earning to its provider's connected account, from the customer's payment. */
+/**
+ * The background job that transfers a marketplace job's earning from the customer's payment to the service provider's
+ * connected account.
+ */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
-import { isUnknownThere, ProviderRefusedError } from "../card-payments/errors.ts";
+import { isUnknownAtProvider, ProviderRefusedError } from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
 import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
@@ -10,21 +13,21 @@ import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { earnings, runs } from "./repository.ts";
 
-const KIND = "send-transfer";
+const JOB_KIND = "send-transfer";
 
-interface Data {
+interface JobData {
   transferId: string;
 }
 
-export const transferJob = ({ _id }: ProviderTransferDoc): NewJob<Data> => ({
-  kind: KIND,
+export const buildTransferJob = ({ _id }: ProviderTransferDoc): NewJob<JobData> => ({
+  kind: JOB_KIND,
   key: _id,
   lane: PROVIDER_LANE,
   data: { transferId: _id },
   hasNewKey: true,
 });
 
-const end = (tx: Tx<"billing">, _id: string, failure: string | null) =>
+const finishTransfer = (tx: Tx<"billing">, _id: string, failure: string | null) =>
   providerTransfers(tx).updateOne(
     { _id },
     {
@@ -37,8 +40,8 @@ const end = (tx: Tx<"billing">, _id: string, failure: string | null) =>
     },
   );
 
-export const sendTransfer: JobKind<"billing", Data> = {
-  kind: KIND,
+export const sendTransferJob: JobKind<"billing", JobData> = {
+  kind: JOB_KIND,
   run: async (
     { data: { transferId }, attempts, lastError },
     { store: { db }, deps },
@@ -49,43 +52,60 @@ export const sendTransfer: JobKind<"billing", Data> = {
     });
     const payment = transfer && (await payments(db).findOne({ _id: transfer.paymentId }));
     if (!payment?.provider || !transfer) return async () => {};
-    const purse = payment.provider;
+    const providerAccount = payment.provider;
     const { runId, jobId, providerId, buildingId, destination, amount, currency } =
       transfer;
-    const sent = await deps
-      .providerOf(purse.name)
-      .transfer({ transferId, paymentRef: purse.ref, destination, amount, currency })
+    const outcome = await deps
+      .providerOf(providerAccount.name)
+      .transfer({
+        transferId,
+        paymentRef: providerAccount.ref,
+        destination,
+        amount,
+        currency,
+      })
       .catch((error: unknown) => {
-        // A payment provider that no longer finds the payment or the account can't say whether an earlier attempt has
-        // sent the money. The transfer then stays pending, so that nobody pays the job a second time.
-        const mayBeSent = (attempts > 1 || lastError !== null) && isUnknownThere(error);
+        // If the payment provider can't find the payment or the account on a retry, an earlier attempt may still have
+        // sent the money. The error is then rethrown and the transfer stays pending, so that nobody pays the job a
+        // second time.
+        const mayBeSent =
+          (attempts > 1 || lastError !== null) && isUnknownAtProvider(error);
         if (error instanceof ProviderRefusedError && !mayBeSent)
           return { failure: error.message };
         throw error;
       });
     return async (tx) => {
-      // The run shows the status of its transfers, so clients that ask for changed runs must get it again.
+      // The run's version is increased because the run shows the status of its transfers. Clients that ask only for
+      // changed runs then get it again.
       await runs(tx).updateOne(
         { _id: runId },
         { $set: { updatedAt: tx.now }, $inc: { version: 1 } },
       );
-      if ("failure" in sent) {
-        await end(tx, transferId, sent.failure);
+      if ("failure" in outcome) {
+        await finishTransfer(tx, transferId, outcome.failure);
         await earnings(tx).updateOne(
           { _id: jobId, status: "paid_out" },
           { $set: { status: "payable", runId: null, updatedAt: tx.now } },
         );
         return;
       }
-      await end(tx, transferId, null);
+      await finishTransfer(tx, transferId, null);
       const lines = [
         debit(payable(providerId), amount),
-        credit(getClearingAccount(purse), amount),
+        credit(getClearingAccount(providerAccount), amount),
       ];
-      await postEntry(tx, buildCardEntry(payment, `payout/${jobId}`, lines, sent.at));
+      await postEntry(tx, buildCardEntry(payment, `payout/${jobId}`, lines, outcome.at));
       const userId = (await earnings(tx).findOne({ _id: jobId }))?.providerUserId ?? null;
-      const told = { runId, providerId, userId, buildingId, amount, currency, jobs: 1 };
-      tx.publish("payout.created", told, { aggregateId: runId });
+      const payload = {
+        runId,
+        providerId,
+        userId,
+        buildingId,
+        amount,
+        currency,
+        jobs: 1,
+      };
+      tx.publish("payout.created", payload, { aggregateId: runId });
     };
   },
   ...untilDone,

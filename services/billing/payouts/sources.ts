@@ -1,36 +1,45 @@
-/** Decides from where each earning is paid: from where the customer's money is. */
+/**
+ * Decides whether an earning is paid from the building's bank account or through the payment provider. This depends on
+ * which account received the customer's money.
+ */
 import type { Tx } from "#backbone";
 import { payments } from "../card-payments/repository.ts";
-import { activeAccounts } from "../connected-accounts/accounts.ts";
+import { findActiveAccounts } from "../connected-accounts/accounts.ts";
 import { loadUnpaidReturnAmount } from "../payers/sales.ts";
-import { type EarningDoc, netOf } from "./model.ts";
+import { computeNetEarning, type EarningDoc } from "./model.ts";
 
-export interface Sources {
+export interface PayoutSources {
   byBank: EarningDoc[];
-  /** `destination`: the payment provider's id for the connected account. */
+  /**
+   * The earnings to transfer through the payment provider. `destination` is its id for the service provider's connected
+   * account.
+   */
   byTransfer: { earning: EarningDoc; destination: string }[];
 }
 
 /**
- * An earning whose payment was taken back is in neither list until the customer has paid again.
- * Nor is one that was charged for a transfer, while the provider's account takes none: the building never got that money.
- * @param avoidsTransfers a manager has chosen to pay from the building's bank account anyway
+ * Divides the earnings into those to pay by bank and those to transfer through the payment provider. An earning is left
+ * out in two cases:
+ * - The customer's bank has taken the payment back, and the customer has not paid again.
+ * - The payment was collected for a transfer, but the service provider's connected account is not active. The
+ *   building never got that money, so it doesn't pay by bank.
+ * @param avoidsTransfers true if a manager has chosen to pay from the building's bank account instead of by transfer
  */
-export async function bySource(
+export async function groupByPayoutSource(
   tx: Tx<"billing">,
-  due: readonly EarningDoc[],
+  dueEarnings: readonly EarningDoc[],
   { avoidsTransfers = false } = {},
-): Promise<Sources> {
-  const found = await payments(tx)
-    .find({ _id: { $in: due.map(({ paymentId }) => paymentId) } })
+): Promise<PayoutSources> {
+  const customerPayments = await payments(tx)
+    .find({ _id: { $in: dueEarnings.map(({ paymentId }) => paymentId) } })
     .toArray();
-  const accounts = await activeAccounts(
+  const accounts = await findActiveAccounts(
     tx,
-    due.map(({ providerUserId }) => providerUserId),
+    dueEarnings.map(({ providerUserId }) => providerUserId),
   );
-  const sources: Sources = { byBank: [], byTransfer: [] };
-  for (const earning of due) {
-    const payment = found.find(({ _id }) => _id === earning.paymentId);
+  const sources: PayoutSources = { byBank: [], byTransfer: [] };
+  for (const earning of dueEarnings) {
+    const payment = customerPayments.find(({ _id }) => _id === earning.paymentId);
     const account = accounts.find(
       ({ _id, provider }) =>
         _id === earning.providerUserId && provider === payment?.provider?.name,
@@ -39,7 +48,11 @@ export async function bySource(
       if ((await loadUnpaidReturnAmount(tx, payment._id)) === 0)
         sources.byBank.push(earning);
     } else if (avoidsTransfers) sources.byBank.push(earning);
-    else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
+    else if (
+      account &&
+      payment?.provider?.account === undefined &&
+      computeNetEarning(earning) > 0
+    )
       sources.byTransfer.push({ earning, destination: account.ref });
     else if (!payment?.isForTransfer) sources.byBank.push(earning);
   }

@@ -1,14 +1,18 @@
-/** What is printed on a provider's statement. */
+/** The translated texts of a service provider's earnings statement. */
 import type { Language } from "#shared/languages";
 import { type Messages, messages } from "#shared/messages";
 
-export type Words = Messages["earnings"] & {
-  /** For numbers and dates (BCP 47). */
+export type StatementTexts = Messages["earnings"] & {
+  /** The locale for formatting numbers and dates, as a BCP 47 tag. */
   locale: string;
   states: Messages["earnings/states"];
 };
 
-export function earningsWords(language: Language): Words {
-  const all = messages(language);
-  return { ...all.earnings, locale: all.formats.locale, states: all["earnings/states"] };
+export function getStatementTexts(language: Language): StatementTexts {
+  const catalog = messages(language);
+  return {
+    ...catalog.earnings,
+    locale: catalog.formats.locale,
+    states: catalog["earnings/states"],
+  };
 }

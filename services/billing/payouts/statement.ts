@@ -4,14 +4,14 @@ import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import type { Language } from "#shared/languages";
 import { sumText } from "#shared/money";
-import { type EarningDoc, netOf } from "./model.ts";
-import { earningsWords, type Words } from "./statement-words.ts";
+import { computeNetEarning, type EarningDoc } from "./model.ts";
+import { getStatementTexts, type StatementTexts } from "./statement-words.ts";
 
 export interface Statement {
   earnings: readonly EarningDoc[];
   from: Date | null;
   to: Date;
-  /** How many older ones did not fit. */
+  /** The number of older earnings that are left out because of the statement's size limit. */
   omitted?: number;
   language: Language;
 }
@@ -23,23 +23,25 @@ export interface Total {
   net: number;
 }
 
-/** Totals per currency, excluding fully refunded jobs. Pure. */
-export function totalsOf(earnings: readonly EarningDoc[]): Total[] {
-  const earned = earnings.filter(({ status }) => status !== "returned");
-  return [...Map.groupBy(earned, ({ currency }) => currency)].map(([currency, some]) => {
-    const sum = (of: (one: EarningDoc) => number): number =>
-      some.reduce((all, one) => all + of(one), 0);
-    return {
-      currency,
-      amount: sum((one) => one.amount),
-      commission: sum((one) => one.commission),
-      net: sum(netOf),
-    };
-  });
+/** Returns the totals for each currency, excluding fully refunded jobs. */
+export function computeTotals(earnings: readonly EarningDoc[]): Total[] {
+  const countedEarnings = earnings.filter(({ status }) => status !== "returned");
+  return [...Map.groupBy(countedEarnings, ({ currency }) => currency)].map(
+    ([currency, group]) => {
+      const sumBy = (getAmount: (earning: EarningDoc) => number): number =>
+        group.reduce((total, earning) => total + getAmount(earning), 0);
+      return {
+        currency,
+        amount: sumBy((earning) => earning.amount),
+        commission: sumBy((earning) => earning.commission),
+        net: sumBy(computeNetEarning),
+      };
+    },
+  );
 }
 
-const WIDTHS = [68, "*", 72, 82, 72, 82];
-const RULE = "#bbbbbb";
+const COLUMN_WIDTHS = [68, "*", 72, 82, 72, 82];
+const BORDER_COLOR = "#bbbbbb";
 
 export function renderStatement({
   earnings,
@@ -48,8 +50,8 @@ export function renderStatement({
   to,
   language,
 }: Statement): Promise<Buffer> {
-  const words = earningsWords(language);
-  const day = (at: Date): string =>
+  const words = getStatementTexts(language);
+  const formatDay = (at: Date): string =>
     DateTime.fromJSDate(at, { zone: "utc" })
       .setLocale(words.locale)
       .toLocaleString(DateTime.DATE_MED);
@@ -61,34 +63,37 @@ export function renderStatement({
       .fontSize(9.5)
       .text(
         from
-          ? words.span({ from: day(from), to: day(to) })
-          : words.until({ to: day(to) }),
+          ? words.span({ from: formatDay(from), to: formatDay(to) })
+          : words.until({ to: formatDay(to) }),
       )
       .moveDown(1);
     if (omitted) pdf.text(words.omitted({ count: omitted })).moveDown(1);
     if (earnings.length === 0) pdf.text(words.none);
-    else drawTable(pdf, earnings, words, day);
+    else drawTable(pdf, earnings, words, formatDay);
   });
 }
 
 function drawTable(
   pdf: Pdf,
   earnings: readonly EarningDoc[],
-  words: Words,
-  day: (at: Date) => string,
+  words: StatementTexts,
+  formatDay: (at: Date) => string,
 ): void {
-  const sum = (amount: number, currency: string): string =>
+  const formatAmount = (amount: number, currency: string): string =>
     sumText(words.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>
     texts.map((text) => ({ text, font: { src: "bold", size: 8 } }));
-  const money = ({ amount, commission, net, currency }: Total): string[] =>
-    [amount, commission, net].map((one) => sum(one, currency));
-  const right = { align: { x: "right" } } as const;
+  const formatAmounts = ({ amount, commission, net, currency }: Total): string[] =>
+    [amount, commission, net].map((value) => formatAmount(value, currency));
+  const alignRight = { align: { x: "right" } } as const;
   pdf.fontSize(8).table({
-    columnStyles: WIDTHS.map((width, column) => ({ width, ...(column > 2 && right) })),
+    columnStyles: COLUMN_WIDTHS.map((width, column) => ({
+      width,
+      ...(column > 2 && alignRight),
+    })),
     defaultStyle: {
       border: { top: 0, left: 0, right: 0, bottom: 0.5 },
-      borderColor: RULE,
+      borderColor: BORDER_COLOR,
       padding: 4,
     },
     data: [
@@ -100,13 +105,15 @@ function drawTable(
         words.commission,
         words.net,
       ]),
-      ...earnings.map((one) => [
-        day(one.updatedAt),
-        one.title,
-        words.states[one.status],
-        ...money({ ...one, net: netOf(one) }),
+      ...earnings.map((earning) => [
+        formatDay(earning.updatedAt),
+        earning.title,
+        words.states[earning.status],
+        ...formatAmounts({ ...earning, net: computeNetEarning(earning) }),
       ]),
-      ...totalsOf(earnings).map((total) => bold([words.total, "", "", ...money(total)])),
+      ...computeTotals(earnings).map((total) =>
+        bold([words.total, "", "", ...formatAmounts(total)]),
+      ),
     ],
   });
 }

@@ -1,8 +1,8 @@
 import { stateMachine } from "#shared/states";
 
 /**
- * A provider's earning from a job. `stopped`: the job is disputed. `returned`: it was fully refunded. A
- * transfer that fails makes it payable again.
+ * The allowed status changes of a service provider's earning. It is `held` until the job ends, `stopped` while the job
+ * is disputed, and `returned` after a full refund. If its transfer fails, a `paid_out` earning becomes `payable` again.
  */
 export const earningStates = stateMachine(["held"], {
   held: ["payable", "stopped", "returned"],

@@ -1,7 +1,7 @@
 import type { HandlersOf, Tx } from "#backbone";
 import { forgetPayer } from "../card-payments/forget.ts";
-import { connected } from "../connected-accounts/repository.ts";
-import { forgetInBills } from "../job-bills/repository.ts";
+import { connectedAccounts } from "../connected-accounts/repository.ts";
+import { removeUserFromBills } from "../job-bills/repository.ts";
 import { receipts } from "../payers/receipts.ts";
 import { accounts, earnings, runs } from "../payouts/repository.ts";
 import { forgetInAccounts } from "./forget-in-accounts.ts";
@@ -15,7 +15,7 @@ export const onUserDeleted = {
     handle: async ({ payload: { userId } }, tx, { call }) => {
       const stillOwesFees = await keepPayers(tx, call, userId);
       await forgetPayer(tx, userId);
-      await forgetInBills(tx, userId);
+      await removeUserFromBills(tx, userId);
       await forgetInInvoices(tx, userId, stillOwesFees);
       await forgetInAccounts(tx, userId, stillOwesFees);
       await forgetInPayouts(tx, userId);
@@ -30,7 +30,7 @@ export const onUserDeleted = {
 /** Payout records keep the payee for accounting; their link to the user account is removed. */
 async function forgetInPayouts(tx: Tx<"billing">, userId: string): Promise<void> {
   await accounts(tx).deleteOne({ _id: userId });
-  await connected(tx).deleteOne({ _id: userId });
+  await connectedAccounts(tx).deleteOne({ _id: userId });
   await earnings(tx).updateMany(
     { providerUserId: userId },
     { $set: { providerUserId: null } },

@@ -4,7 +4,7 @@ import { transfers } from "../bank-files/repository.ts";
 import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
 import { loadStatementChain } from "../bank-matching/reconcile.ts";
 import { addDays } from "../basics/days.ts";
-import { holdOf } from "../card-payments/model.ts";
+import { toSubjectKey } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
 import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { isReminderFee } from "../invoices/reminder-fee.ts";
@@ -63,7 +63,7 @@ async function loadBankState(
 }
 
 const toInvoiceHoldKey = ({ _id: id }: InvoiceDoc): string =>
-  holdOf({ type: "invoice", id });
+  toSubjectKey({ type: "invoice", id });
 
 /**
  * Loads the overdue invoices and the other unpaid debts of a building's payers.

@@ -4,7 +4,7 @@ import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { NotAResidentError, OnlyStaffBookForOthersError } from "../errors.ts";
-import { type Booker, bookerOf } from "../model.ts";
+import { type Booker, toBooker } from "../model.ts";
 
 interface Caller {
   actor: Actor;
@@ -12,26 +12,32 @@ interface Caller {
 }
 
 /**
- * @param userId undefined: the caller
- * @throws OnlyStaffBookForOthersError, NotAResidentError, NotFoundError (the caller has moved out)
+ * Returns the person for whom the booking is made, after checking that they may book in the building.
+ * @param userId the resident for whom a member of staff books; undefined if the caller books for themselves
+ * @throws OnlyStaffBookForOthersError, NotAResidentError
+ * @throws NotFoundError if the caller has moved out
  */
-export async function bookerFor(
+export async function resolveBooker(
   { actor, call }: Caller,
   buildingId: string,
   userId?: string,
 ): Promise<Booker> {
   if (userId !== undefined && userId !== actor.userId)
-    return residentFor({ actor, call }, buildingId, userId);
-  const booker = bookerOf(actor, buildingId);
+    return resolveResidentBooker({ actor, call }, buildingId, userId);
+  const booker = toBooker(actor, buildingId);
   if (booker.staff || booker.unitId === null) return booker;
-  // Asks residency, because the event about a move may not have arrived yet.
+  // The residency service is asked directly, because the caller's memberships may not yet reflect that they have moved
+  // out.
   const { unitIds } = await call("residency.homes", { userId: actor.userId, buildingId });
   if (!unitIds.includes(booker.unitId)) throw new NotFoundError("The resource");
   return booker;
 }
 
-/** The resident's quota and price apply; approval is implied. */
-async function residentFor(
+/**
+ * Returns the booker for a booking that staff make for a resident. The resident's quota and the normal price apply, but
+ * the booking needs no approval.
+ */
+async function resolveResidentBooker(
   { actor, call }: Caller,
   buildingId: string,
   userId: string,

@@ -1,28 +1,28 @@
-/** Cancels bookings automatically. */
+/** Cancels bookings on behalf of the system, for example when a resident moves out. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
-import { publishStep } from "../events.ts";
-import { type BookingDoc, LIVE } from "../model.ts";
+import { publishStatusChange } from "../events.ts";
+import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { drop } from "./decisions.ts";
-import { SYSTEM, setTimer } from "./timers.ts";
+import { applyCancellation } from "./decisions.ts";
+import { SYSTEM_ACTOR, setTimer } from "./timers.ts";
 
 /**
- * Cancels all active bookings that match the filter, with refunds according to their policies.
- * @param byHouse the building cancels them, so everything is refunded
+ * Cancels all active bookings that match the filter. Each is refunded according to its cancellation policy.
+ * @param byBuilding true if the building is responsible for the cancellation, so that the full price is refunded
  */
 export async function cancelAll(
   tx: Tx<"booking">,
   filter: Filter<BookingDoc>,
   reason: string,
-  byHouse = false,
+  byBuilding = false,
 ): Promise<void> {
-  const live = { ...filter, status: { $in: [...LIVE] } };
-  const found = await bookings(tx).find(live).toArray();
-  for (const before of found) {
-    const after = drop(before, reason, byHouse, tx.now);
+  const activeFilter = { ...filter, status: { $in: [...ACTIVE_STATUSES] } };
+  const activeBookings = await bookings(tx).find(activeFilter).toArray();
+  for (const before of activeBookings) {
+    const after = applyCancellation(before, reason, byBuilding, tx.now);
     await saveBooking(tx, after);
-    publishStep(tx, before, after, SYSTEM, found.length > 1);
+    publishStatusChange(tx, before, after, SYSTEM_ACTOR, activeBookings.length > 1);
     await setTimer(tx, after);
   }
 }

@@ -1,12 +1,12 @@
-/** Changes a booking: reads, decides, writes and publishes. */
+/** The steps that actions share when they change a booking's status. */
 
 import type { Store, Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
 import type { Asking } from "#shared/directory/names";
-import { publishStep } from "../events.ts";
+import { publishStatusChange } from "../events.ts";
 import { type BookingDoc, viewBooking } from "../model.ts";
-import { namesBefore } from "../names.ts";
-import { readForChange, saveBooking } from "../repository.ts";
+import { loadNamesByBookingId } from "../names.ts";
+import { loadForChange, saveBooking } from "../repository.ts";
 import { retryOnConflict } from "./book.ts";
 import { setTimer } from "./timers.ts";
 
@@ -16,29 +16,35 @@ interface Caller extends Asking {
   ifMatch: number | undefined;
 }
 
-export interface Change {
+export interface BookingChange {
   id: string;
-  /** Default: everybody who can see it. For others it does not exist. */
+  /**
+   * Decides whether the caller may change the booking. If not, the response is 404. By default, everybody who can see
+   * the booking may change it.
+   */
   allowed?: (booking: BookingDoc) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
-  /** Further writes of the same transaction. */
+  /** Makes further writes in the same transaction, after the booking has been saved. */
   done?: (tx: Tx<"booking">, before: BookingDoc, after: BookingDoc) => Promise<void>;
 }
 
-/** @throws NotFoundError, VersionMismatchError, and the errors of `decide` */
+/**
+ * Loads the booking, applies `decide`, saves the result, and publishes its events in one transaction.
+ * @throws NotFoundError, VersionMismatchError, and the errors of `decide`
+ */
 export async function changeBooking(
   caller: Caller,
-  { id, allowed, decide, done }: Change,
+  { id, allowed: isAllowed, decide, done: afterSave }: BookingChange,
 ) {
   const { actor, store, ifMatch } = caller;
-  const names = await namesBefore(caller, id);
+  const names = await loadNamesByBookingId(caller, id);
   return retryOnConflict(store, async (tx) => {
-    const before = await readForChange(tx, { id, actor, ifMatch }, allowed);
+    const before = await loadForChange(tx, { id, actor, ifMatch }, isAllowed);
     const after = decide(before, tx.now);
     await saveBooking(tx, after);
-    publishStep(tx, before, after, actor.userId);
+    publishStatusChange(tx, before, after, actor.userId);
     await setTimer(tx, after);
-    await done?.(tx, before, after);
+    await afterSave?.(tx, before, after);
     return viewBooking(after, names);
   });
 }

@@ -1,38 +1,45 @@
 /**
- * Prevents double bookings. A booking claims every five minutes of its time and buffers, each as a number that
- * identifies the period and one of the `capacity` places. A unique index over (resource, number) refuses a second
- * claim, whatever was checked before.
+ * Prevents double bookings. Time is divided into steps of five minutes, and a resource has `capacity` places in each
+ * step. A booking claims one place in every step of its time and buffers. Each claim is stored as the number `step *
+ * 1024 + place`, and a unique index on resource and number rejects a second booking of the same place.
  */
 import { earlier, later, MINUTE_MS } from "#backbone/basics";
 import type { BookableDoc } from "../resources/resource.ts";
 import { GRID_MINUTES } from "../schemas.ts";
 import type { Span } from "./period.ts";
 
-export const ATOM_MS = GRID_MINUTES * MINUTE_MS;
-/** More than any capacity. The numbers remain exact for thousands of years. */
-const PLACES = 1_024;
+export const STEP_MS = GRID_MINUTES * MINUTE_MS;
+/**
+ * The factor in a claim's number, `step * PLACES_PER_STEP + place`. It exceeds the largest capacity, and keeps the
+ * numbers safe integers for thousands of years.
+ */
+const PLACES_PER_STEP = 1_024;
 
 export interface ClaimDoc {
-  /** Id of the booking. */
+  /** The id of the booking, or of the waiting-list entry for which the time is reserved. */
   _id: string;
   resourceId: string;
-  /** Start of the booking. */
+  /** The start of the booking itself. `startsAt` and `endsAt` exclude the buffers. */
   startsAt: Date;
   endsAt: Date;
-  /** Start including the buffer. */
+  /** The start of the reserved time. `from` and `to` include the buffers before and after the booking. */
   from: Date;
   to: Date;
+  /** One number for each claimed five-minute step: `step * 1024 + place`. */
   slots: number[];
 }
 
-/** Numbers of five-minute periods since the epoch: `[first, end)`. */
-export const atomsOf = (from: number, to: number): [first: number, end: number] => [
-  Math.floor(from / ATOM_MS),
-  Math.ceil(to / ATOM_MS),
+/**
+ * Returns the five-minute steps, counted from 1970, that a time range in milliseconds touches. `first` is inclusive,
+ * and `end` is exclusive.
+ */
+export const toStepRange = (from: number, to: number): [first: number, end: number] => [
+  Math.floor(from / STEP_MS),
+  Math.ceil(to / STEP_MS),
 ];
 
-/** The time of a booking including its buffers. */
-export const blockOf = (
+/** Extends a booking's time by the resource's buffers, the time that is kept free before and after each booking. */
+export const addBuffers = (
   {
     bufferBeforeMinutes,
     bufferAfterMinutes,
@@ -44,53 +51,63 @@ export const blockOf = (
 });
 
 /**
- * Selects the lowest free place in each period.
- * @param taken claims of others that may overlap
- * @returns ascending numbers, or undefined if some period is full
+ * Chooses the lowest free place in each five-minute step of the block.
+ * @param existingClaims the claim numbers of other bookings that may overlap the block
+ * @returns the new claim numbers in ascending order, or undefined if any step has no free place
  */
-export function claimBlock(
+export function chooseFreePlaces(
   block: Span,
   capacity: number,
-  taken: Iterable<number>,
+  existingClaims: Iterable<number>,
 ): number[] | undefined {
-  const [first, end] = atomsOf(block.from.getTime(), block.to.getTime());
-  const places = new Map<number, Set<number>>();
-  for (const claim of taken) {
-    const atom = Math.floor(claim / PLACES);
-    if (atom < first || atom >= end) continue;
-    places.set(atom, (places.get(atom) ?? new Set()).add(claim % PLACES));
+  const [first, end] = toStepRange(block.from.getTime(), block.to.getTime());
+  const usedPlacesByStep = new Map<number, Set<number>>();
+  for (const claim of existingClaims) {
+    const step = Math.floor(claim / PLACES_PER_STEP);
+    if (step < first || step >= end) continue;
+    usedPlacesByStep.set(
+      step,
+      (usedPlacesByStep.get(step) ?? new Set()).add(claim % PLACES_PER_STEP),
+    );
   }
   const slots: number[] = [];
-  for (let atom = first; atom < end; atom++) {
-    const used = places.get(atom);
-    // If the capacity was reduced, existing bookings remain and count.
-    if (used && used.size >= capacity) return undefined;
+  for (let step = first; step < end; step++) {
+    const usedPlaces = usedPlacesByStep.get(step);
+    // The used places are counted, so that a booking also counts if its place number is above a capacity that was later
+    // reduced.
+    if (usedPlaces && usedPlaces.size >= capacity) return undefined;
     let place = 0;
-    while (used?.has(place)) place++;
-    slots.push(atom * PLACES + place);
+    while (usedPlaces?.has(place)) place++;
+    slots.push(step * PLACES_PER_STEP + place);
   }
   return slots;
 }
 
-/** The same place at another time. @param ms a multiple of five minutes, as the differences between time zones are */
-export const movedClaim = (claim: ClaimDoc, ms: number): ClaimDoc => ({
+/**
+ * Returns the claim moved to another time, with the same places.
+ * @param ms the shift. It must be a multiple of five minutes, which differences between time zones are.
+ */
+export const shiftClaim = (claim: ClaimDoc, ms: number): ClaimDoc => ({
   ...claim,
   startsAt: later(claim.startsAt, ms),
   endsAt: later(claim.endsAt, ms),
   from: later(claim.from, ms),
   to: later(claim.to, ms),
-  slots: claim.slots.map((slot) => slot + (ms / ATOM_MS) * PLACES),
+  slots: claim.slots.map((slot) => slot + (ms / STEP_MS) * PLACES_PER_STEP),
 });
 
-/** Keeps its places and its buffer, because the resource may have stricter rules now. */
+/**
+ * Returns the claim shortened to a booking that ends at `endsAt`. The claim keeps its places and the length of its
+ * buffer, because claiming again could fail if the resource's rules have become stricter.
+ */
 export function shortenClaim(claim: ClaimDoc, endsAt: Date): ClaimDoc {
   const to = later(endsAt, claim.to.getTime() - claim.endsAt.getTime());
-  const [, end] = atomsOf(claim.from.getTime(), to.getTime());
+  const [, end] = toStepRange(claim.from.getTime(), to.getTime());
   return {
     ...claim,
     endsAt,
     to,
-    slots: claim.slots.filter((slot) => slot < end * PLACES),
+    slots: claim.slots.filter((slot) => slot < end * PLACES_PER_STEP),
   };
 }
 

@@ -1,4 +1,4 @@
-/** Creates a booking with its events and timers in the transaction that claims the time. */
+/** Creates a booking with its event and its timer, in the same transaction that reserves its time. */
 import type { Tx } from "#backbone";
 import { publishCreated } from "../events.ts";
 import type { Booker, BookingDoc } from "../model.ts";
@@ -9,7 +9,7 @@ import { newBooking } from "./decisions.ts";
 import type { BookedSpan } from "./period.ts";
 import { setTimer } from "./timers.ts";
 
-export interface Wanted {
+export interface BookingRequest {
   id: string;
   resource: BookableDoc;
   booker: Booker;
@@ -17,21 +17,24 @@ export interface Wanted {
   seriesId?: string;
 }
 
-/** @throws SlotTakenError, QuotaReachedError */
+/**
+ * Reserves the time and stores the new booking.
+ * @throws SlotTakenError, QuotaReachedError
+ */
 export async function makeBooking(
   tx: Tx<"booking">,
-  { id, resource, booker, span, seriesId }: Wanted,
+  { id, resource, booker, span, seriesId }: BookingRequest,
 ) {
-  // First, so that a conflicting request fails quickly.
+  // The time is reserved first, so that a conflicting request fails before it does any other work.
   await claimSpan(tx, id, resource, span);
-  const made = {
+  const draft = {
     ...newBooking(id, resource, booker, span, tx.now),
     ...(seriesId !== undefined && { seriesId }),
   };
-  const counts = resource.quotaPerWeek !== null && !booker.staff;
+  const countsForQuota = resource.quotaPerWeek !== null && !booker.staff;
   const booking: BookingDoc = {
-    ...made,
-    ...(counts && { quota: await takeQuota(tx, resource, made) }),
+    ...draft,
+    ...(countsForQuota && { quota: await takeQuota(tx, resource, draft) }),
   };
   await bookings(tx).insertOne(booking);
   publishCreated(tx, booking, booker.userId);

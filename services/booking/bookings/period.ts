@@ -1,4 +1,7 @@
-/** Converts requested times to a valid booking period. Every violated rule has its own error. */
+/**
+ * Parses the requested start and end of a booking, and checks them against the resource's rules. Each rule has its own
+ * error.
+ */
 import { DateTime } from "luxon";
 import { DAY_MS, MINUTE_MS } from "#backbone/basics";
 import { daysLater } from "#shared/business-time";
@@ -16,8 +19,14 @@ import {
   TooShortError,
   TooSoonError,
 } from "../errors.ts";
-import { type Day, daysOf, follows, localDay, type Slot } from "../resources/calendar.ts";
-import { type BookableDoc, unitMinutes } from "../resources/resource.ts";
+import {
+  areConsecutive,
+  computeDays,
+  type Day,
+  type Slot,
+  startOfLocalDay,
+} from "../resources/calendar.ts";
+import { type BookableDoc, getUnitMinutes } from "../resources/resource.ts";
 
 export type TimeField = "from" | "to";
 export interface Span {
@@ -25,80 +34,93 @@ export interface Span {
   to: Date;
 }
 export interface BookedSpan extends Span {
-  /** Number of slots, half-days or days. */
+  /** The booking's length as a number of slots, half-days or days, depending on the resource's unit. */
   slots: number;
 }
 
 const HAS_OFFSET = /(Z|[+-]\d{2}:\d{2})$/i;
-/** Daylight saving time skips it. luxon then returns the moment that the old clock would show in this way. */
-const isSkipped = (text: string, time: DateTime): boolean =>
+/**
+ * Returns whether `text` is a local time that doesn't exist because clocks are put forward, such as 02:30 in that
+ * night. Luxon parses it as a later time, so the parsed time differs from the text.
+ */
+const isInDstGap = (text: string, time: DateTime): boolean =>
   time.isValid &&
   !HAS_OFFSET.test(text) &&
   !time.toISO({ includeOffset: false })?.startsWith(text);
 
 /**
- * Without an offset, a time is in the building's time zone.
+ * Parses an ISO 8601 time. A time without an offset is taken to be in `timeZone`.
  * @throws TimeInvalidError, TimeInGapError, TimeAmbiguousError
  */
-export function readTime(text: string, timeZone: string, field: TimeField): Date {
+export function parseTime(text: string, timeZone: string, field: TimeField): Date {
   const time = DateTime.fromISO(text, { zone: timeZone });
   if (!time.isValid) throw new TimeInvalidError(field, text);
-  if (isSkipped(text, time)) throw new TimeInGapError(field, text, timeZone);
+  if (isInDstGap(text, time)) throw new TimeInGapError(field, text, timeZone);
   if (!HAS_OFFSET.test(text) && time.getPossibleOffsets().length > 1)
     throw new TimeAmbiguousError(field, text, timeZone);
   return time.toJSDate();
 }
 
-/** From 1 to 2 o'clock is an hour on every night, also if 2 o'clock is skipped. */
-function readEnd(text: string, timeZone: string): Date {
+/**
+ * Parses a booking's end, which may be a time that daylight saving time skips. For example, a booking from 01:00 to
+ * 02:00 is also valid in the night when clocks jump from 02:00 to 03:00.
+ */
+function parseEndTime(text: string, timeZone: string): Date {
   const time = DateTime.fromISO(text, { zone: timeZone });
-  return isSkipped(text, time) ? time.toJSDate() : readTime(text, timeZone, "to");
+  return isInDstGap(text, time) ? time.toJSDate() : parseTime(text, timeZone, "to");
 }
 
-export const readSpan = (
+export const parseSpan = (
   { from, to }: { from: string; to: string },
   timeZone: string,
 ): Span => ({
-  from: readTime(from, timeZone, "from"),
-  to: readEnd(to, timeZone),
+  from: parseTime(from, timeZone, "from"),
+  to: parseEndTime(to, timeZone),
 });
 
-/** @throws the error of the first violated rule, in the order of this function */
+/**
+ * Checks a requested time against the resource's rules, and returns it with its number of slots. Other bookings are not
+ * considered.
+ * @throws the error of the first rule that the time violates
+ */
 export function checkSpan(
   resource: BookableDoc,
   { from, to }: Span,
   now: Date,
 ): BookedSpan {
   if (to <= from) throw new EndBeforeStartError();
-  checkMoment(resource, from, now);
+  checkStartTime(resource, from, now);
   checkLength(resource, to.getTime() - from.getTime());
-  const days = daysOf(resource, from.getTime(), to.getTime());
+  const days = computeDays(resource, from.getTime(), to.getTime());
   const slots = days.flatMap((day) => day.slots);
   const first = slots.findIndex(({ start }) => start === from.getTime());
-  if (first === -1) throw misplaced(resource, days, from, "from");
+  if (first === -1) throw buildBoundaryError(resource, days, from, "from");
   const last = slots.findIndex(({ end }) => end === to.getTime());
-  if (last === -1) throw misplaced(resource, days, to, "to");
-  const booked = slots.slice(first, last + 1);
-  checkUnbroken(resource, days, booked);
-  if (booked.length < resource.minSlots) throw new TooShortError(resource);
-  if (booked.length > resource.maxSlots) throw new TooLongError(resource);
-  return { from, to, slots: booked.length };
+  if (last === -1) throw buildBoundaryError(resource, days, to, "to");
+  const bookedSlots = slots.slice(first, last + 1);
+  checkContiguous(resource, days, bookedSlots);
+  if (bookedSlots.length < resource.minSlots) throw new TooShortError(resource);
+  if (bookedSlots.length > resource.maxSlots) throw new TooLongError(resource);
+  return { from, to, slots: bookedSlots.length };
 }
 
-/** Days and half-days are counted, because their hours differ from day to day. */
+/**
+ * Returns whether two bookings of the resource have the same length. Hourly bookings are compared by duration. Other
+ * bookings are compared by their number of days or half-days, because opening hours differ from day to day.
+ */
 export function isSameLength(
   resource: BookableDoc,
-  old: Span,
+  oldSpan: Span,
   span: BookedSpan,
 ): boolean {
-  const [from, to] = [old.from.getTime(), old.to.getTime()];
+  const [from, to] = [oldSpan.from.getTime(), oldSpan.to.getTime()];
   if (resource.unit === "hour")
     return span.to.getTime() - span.from.getTime() === to - from;
-  const slots = daysOf(resource, from, to).flatMap((day) => day.slots);
+  const slots = computeDays(resource, from, to).flatMap((day) => day.slots);
   return slots.filter(({ start, end }) => start < to && end > from).length === span.slots;
 }
 
-function checkMoment(
+function checkStartTime(
   { noticeMinutes, daysAhead, timeZone }: BookableDoc,
   from: Date,
   now: Date,
@@ -106,62 +128,75 @@ function checkMoment(
   if (from <= now) throw new TimeInPastError();
   if (from.getTime() < now.getTime() + noticeMinutes * MINUTE_MS)
     throw new TooSoonError(noticeMinutes);
-  if (localDay(from, timeZone) > lastDay(now, { timeZone, daysAhead }))
+  if (
+    startOfLocalDay(from, timeZone) > computeLastBookableDay(now, { timeZone, daysAhead })
+  )
     throw new TooFarAheadError(daysAhead);
 }
 
-export const lastDay = (
+export const computeLastBookableDay = (
   now: Date,
   { timeZone, daysAhead }: Pick<BookableDoc, "timeZone" | "daysAhead">,
-): DateTime => daysLater(localDay(now, timeZone), daysAhead);
+): DateTime => daysLater(startOfLocalDay(now, timeZone), daysAhead);
 
-/** Refuses excessive lengths before each day is checked. */
+/**
+ * Rejects a length that is clearly out of range. This cheap check runs first, so that a huge range doesn't make the
+ * caller calculate the slots of all its days.
+ */
 function checkLength(resource: BookableDoc, length: number): void {
-  const unit = unitMinutes(resource) * MINUTE_MS;
-  const exact = resource.unit === "hour";
-  if (exact && length < resource.minSlots * unit) throw new TooShortError(resource);
-  if (length > resource.maxSlots * unit + (exact ? 0 : DAY_MS))
+  const unitMs = getUnitMinutes(resource) * MINUTE_MS;
+  const isHourly = resource.unit === "hour";
+  if (isHourly && length < resource.minSlots * unitMs) throw new TooShortError(resource);
+  if (length > resource.maxSlots * unitMs + (isHourly ? 0 : DAY_MS))
     throw new TooLongError(resource);
 }
 
-/** The error if a time is not the start or end of a slot: closed, or between slots. */
-function misplaced(
+/**
+ * Returns the error for a time that is not the start or end of a slot. The error says whether the resource is closed
+ * then, or the time lies within opening hours but between slot boundaries.
+ */
+function buildBoundaryError(
   resource: BookableDoc,
   days: readonly Day[],
   moment: Date,
   field: TimeField,
 ) {
   const time = moment.getTime();
-  const open = days.some(({ windows }) =>
+  const isOpen = days.some(({ windows }) =>
     windows.some(({ start, end }) =>
       field === "from" ? start <= time && time < end : start < time && time <= end,
     ),
   );
-  return open ? new NotASlotError(field, resource) : closed(resource, days, time, field);
+  return isOpen
+    ? new NotASlotError(field, resource)
+    : buildClosedError(resource, days, time, field);
 }
 
-/** An end at midnight belongs to the previous day. */
-function closed(
+/**
+ * Returns the error for a time at which the resource is closed, either for the whole day or outside its opening hours.
+ * An end at midnight belongs to the previous day.
+ */
+function buildClosedError(
   { timeZone }: BookableDoc,
   days: readonly Day[],
   time: number,
   field: TimeField,
 ) {
-  const date = localDay(field === "to" ? time - 1 : time, timeZone).toISODate();
+  const date = startOfLocalDay(field === "to" ? time - 1 : time, timeZone).toISODate();
   const exception = days.find((day) => day.date === date)?.exception;
   if (exception && exception.hours.length === 0)
     return new ClosedThatDayError(field, exception.date, exception.note);
   return new OutsideHoursError(field);
 }
 
-function checkUnbroken(
+function checkContiguous(
   resource: BookableDoc,
   days: readonly Day[],
-  booked: readonly Slot[],
+  bookedSlots: readonly Slot[],
 ): void {
-  booked.forEach((slot, index) => {
-    const next = booked[index + 1];
-    if (next && !follows(resource.unit, slot, next))
-      throw closed(resource, days, slot.end, "to");
+  bookedSlots.forEach((slot, index) => {
+    const next = bookedSlots[index + 1];
+    if (next && !areConsecutive(resource.unit, slot, next))
+      throw buildClosedError(resource, days, slot.end, "to");
   });
 }

@@ -1,58 +1,76 @@
-/** Timers of bookings, stored as jobs that run on any node. */
+/**
+ * The timers that change a booking's status automatically, for example when it isn't paid in time. Each timer is a
+ * stored background job, so any node can run it.
+ */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { DAY_MS, later } from "#backbone/basics";
 import { REASONS } from "#shared/reasons";
-import { publishStep } from "../events.ts";
-import { type BookingDoc, type Due, dueOf, step } from "../model.ts";
+import { publishStatusChange } from "../events.ts";
+import {
+  type BookingDoc,
+  changeStatus,
+  getNextTransition,
+  type TimedTransition,
+} from "../model.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { drop } from "./decisions.ts";
+import { applyCancellation } from "./decisions.ts";
 
-const KIND = "due";
-export const SYSTEM = "system:booking";
+const JOB_KIND = "due";
+export const SYSTEM_ACTOR = "system:booking";
 
-interface Data {
+interface JobData {
   bookingId: string;
 }
 
-/** Sets the timer for the booking's current state, replacing the previous one. A booking that has ended has none. */
+/**
+ * Schedules the booking's next automatic status change, and replaces its previous timer. If the booking has ended, the
+ * timer is deleted.
+ */
 export async function setTimer(tx: Tx<"booking">, booking: BookingDoc): Promise<void> {
-  const due = dueOf(booking);
-  const job = { kind: KIND, key: booking._id };
-  if (!due) return tx.unschedule(job);
-  await tx.reschedule({ ...job, data: { bookingId: booking._id }, dueAt: due.at });
+  const transition = getNextTransition(booking);
+  const job = { kind: JOB_KIND, key: booking._id };
+  if (!transition) return tx.unschedule(job);
+  await tx.reschedule({ ...job, data: { bookingId: booking._id }, dueAt: transition.at });
 }
 
-function takeDueStep(booking: BookingDoc, due: Due, now: Date): BookingDoc {
-  if (due.to !== "no_show") return step(booking, due.to, due.reason, now);
-  // The guest may have been turned away, and so gets a full refund.
+function applyTimedTransition(
+  booking: BookingDoc,
+  transition: TimedTransition,
+  now: Date,
+): BookingDoc {
+  if (transition.to !== "no_show")
+    return changeStatus(booking, transition.to, transition.reason, now);
+  // The booking was confirmed only after its start, so the resident may have been turned away. It is therefore
+  // cancelled with a full refund instead of counting as a no-show.
   if (booking.isConfirmedLate)
-    return drop(booking, REASONS.notConfirmedInTime, true, now);
-  // Nobody can check in during an outage, which is what makes a timer this late.
-  const isExcused = later(due.at, DAY_MS) < now && booking.to < now;
-  return isExcused
-    ? step(booking, "completed", null, now)
-    : step(booking, due.to, due.reason, now);
+    return applyCancellation(booking, REASONS.notConfirmedInTime, true, now);
+  // A timer that runs over a day late indicates an outage, during which nobody could check in. If the booking is over,
+  // it therefore counts as completed instead of as a no-show.
+  const wasOutage = later(transition.at, DAY_MS) < now && booking.to < now;
+  return wasOutage
+    ? changeStatus(booking, "completed", null, now)
+    : changeStatus(booking, transition.to, transition.reason, now);
 }
 
-/** Makes the automatic change of status if it is due. */
-async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
+/** Makes the booking's next automatic status change if it is due, and sets the timer again. */
+async function transitionIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
   const booking = await bookings(tx).findOne({ _id: bookingId });
-  const due = booking && dueOf(booking);
-  if (!due) return;
-  const isDue = due.at <= tx.now;
-  const after = isDue ? takeDueStep(booking, due, tx.now) : booking;
+  const transition = booking && getNextTransition(booking);
+  if (!transition) return;
+  const isDue = transition.at <= tx.now;
+  const after = isDue ? applyTimedTransition(booking, transition, tx.now) : booking;
   if (isDue) {
     await saveBooking(tx, after);
-    publishStep(tx, booking, after, SYSTEM);
+    publishStatusChange(tx, booking, after, SYSTEM_ACTOR);
   }
   await setTimer(tx, after);
 }
 
-export const dueJob: JobKind<"booking", Data> = {
-  kind: KIND,
+export const bookingTimerJob: JobKind<"booking", JobData> = {
+  kind: JOB_KIND,
   async waitsFor({ data: { bookingId } }, { store }) {
-    const unpaid = { _id: bookingId, status: "pending_payment" } as const;
-    if (!(await bookings(store.db).findOne(unpaid))) return undefined;
+    const unpaidFilter = { _id: bookingId, status: "pending_payment" } as const;
+    if (!(await bookings(store.db).findOne(unpaidFilter))) return undefined;
     return {
       eventType: "payment.succeeded",
       where: ({ subject }) => subject.id === bookingId,
@@ -61,6 +79,6 @@ export const dueJob: JobKind<"booking", Data> = {
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     (tx) =>
-      stepIfDue(tx, data.bookingId),
+      transitionIfDue(tx, data.bookingId),
   ...untilDone,
 };

@@ -4,17 +4,20 @@ import ical, {
   ICalCalendarMethod,
   ICalEventStatus,
 } from "ical-generator";
-import { type BookingDoc, RELEASED } from "../model.ts";
+import { type BookingDoc, RELEASED_STATUSES } from "../model.ts";
 
-const statusOf = ({ status }: BookingDoc): ICalEventStatus => {
-  if (RELEASED.includes(status)) return ICalEventStatus.CANCELLED;
+const toCalendarStatus = ({ status }: BookingDoc): ICalEventStatus => {
+  if (RELEASED_STATUSES.includes(status)) return ICalEventStatus.CANCELLED;
   return status.startsWith("pending")
     ? ICalEventStatus.TENTATIVE
     : ICalEventStatus.CONFIRMED;
 };
 
-/** The same UID with a higher SEQUENCE updates an existing event in a calendar. */
-export function icsOf(booking: BookingDoc): string {
+/**
+ * Renders one booking as an iCalendar file. The booking's id is the event's UID, and its version determines the
+ * SEQUENCE. So importing a newer file updates the existing event in a calendar.
+ */
+export function renderIcs(booking: BookingDoc): string {
   const calendar = ical({
     prodId: { company: "residents", product: "booking", language: "EN" },
   });
@@ -33,6 +36,6 @@ export function addBooking(calendar: ICalCalendar, booking: BookingDoc): void {
     created: booking.createdAt,
     lastModified: booking.updatedAt,
     summary: booking.resourceName,
-    status: statusOf(booking),
+    status: toCalendarStatus(booking),
   });
 }

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { followNames } from "#shared/directory/follow";
-import { shiftZone } from "../resources/time-zone.ts";
+import { buildZoneJob } from "../resources/time-zone.ts";
 
 const names = followNames<"booking">();
 
@@ -8,6 +8,6 @@ export const onBuildingUpdated = {
   "building.updated": async (event, tx, tools) => {
     await names["building.updated"].handle(event, tx, tools);
     const { buildingId, changed = [] } = event.payload;
-    if (changed.includes("timeZone")) await tx.reschedule(shiftZone(buildingId));
+    if (changed.includes("timeZone")) await tx.reschedule(buildZoneJob(buildingId));
   },
 } satisfies HandlersOf<"booking">;

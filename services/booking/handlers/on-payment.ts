@@ -1,63 +1,69 @@
 /** Updates bookings when billing reports the result of their payment. */
 import type { HandlersOf, Tx } from "#backbone";
-import { pay, payFailed } from "../bookings/payment.ts";
-import { SYSTEM, setTimer } from "../bookings/timers.ts";
-import { publishRefundDue, publishStep } from "../events.ts";
+import { applyPayment, applyPaymentFailure } from "../bookings/payment.ts";
+import { SYSTEM_ACTOR, setTimer } from "../bookings/timers.ts";
+import { publishRefundDue, publishStatusChange } from "../events.ts";
 import type { BookingDoc } from "../model.ts";
 import { bookings, saveBooking } from "../repository.ts";
 
-type Subject = { type: string; id: string };
+type PaymentSubject = { type: string; id: string };
 
-const bookingOf = async (
+const findSubjectBooking = async (
   tx: Tx<"booking">,
-  { type, id }: Subject,
+  { type, id }: PaymentSubject,
 ): Promise<BookingDoc | null> =>
   type === "booking" ? bookings(tx).findOne({ _id: id }) : null;
 
-async function change(
+async function saveStatusChange(
   tx: Tx<"booking">,
   before: BookingDoc,
   after: BookingDoc,
 ): Promise<void> {
   await saveBooking(tx, after);
-  publishStep(tx, before, after, SYSTEM);
+  publishStatusChange(tx, before, after, SYSTEM_ACTOR);
   await setTimer(tx, after);
 }
 
-async function show(
+async function savePaymentInfo(
   tx: Tx<"booking">,
   { _id, version }: BookingDoc,
-  incoming: Pick<BookingDoc, "refundedAmount" | "dispute">,
+  fields: Pick<BookingDoc, "refundedAmount" | "dispute">,
 ): Promise<void> {
-  const changes = { ...incoming, version: version + 1, updatedAt: tx.now };
+  const changes = { ...fields, version: version + 1, updatedAt: tx.now };
   await bookings(tx).updateOne({ _id }, { $set: changes });
 }
 
 export const onPayment = {
-  /** Confirms the booking. If its hold has ended in the meantime, the payment is refunded. */
+  /**
+   * Confirms the paid booking, or passes it on for approval. If the booking has expired or was cancelled in the
+   * meantime, the payment is refunded.
+   */
   "payment.succeeded": async ({ payload }, tx) => {
-    const before = await bookingOf(tx, payload.subject);
-    const paid = before && pay(before, payload.paymentId, tx.now);
-    if (!paid) return;
-    if (!paid.late) return change(tx, before, paid.booking);
-    await saveBooking(tx, paid.booking);
-    publishRefundDue(tx, paid.booking, paid.reason, true);
+    const before = await findSubjectBooking(tx, payload.subject);
+    const result = before && applyPayment(before, payload.paymentId, tx.now);
+    if (!result) return;
+    if (!result.late) return saveStatusChange(tx, before, result.booking);
+    await saveBooking(tx, result.booking);
+    publishRefundDue(tx, result.booking, result.reason, true);
   },
   "payment.failed": async ({ payload }, tx) => {
-    const before = await bookingOf(tx, payload.subject);
-    const after = before && payFailed(before, payload.reason, tx.now);
-    if (after) await change(tx, before, after);
+    const before = await findSubjectBooking(tx, payload.subject);
+    const after = before && applyPaymentFailure(before, payload.reason, tx.now);
+    if (after) await saveStatusChange(tx, before, after);
   },
-  /** Records refunds for display. Whoever requested them has already handled the consequences. */
+  /**
+   * Adds the refund to the booking's `refundedAmount`, which is only displayed. The status stays unchanged, because a
+   * cancellation has already changed it where necessary.
+   */
   "refund.issued": async ({ payload }, tx) => {
-    const before = await bookingOf(tx, payload.subject);
+    const before = await findSubjectBooking(tx, payload.subject);
     if (before)
-      await show(tx, before, {
+      await savePaymentInfo(tx, before, {
         refundedAmount: (before.refundedAmount ?? 0) + payload.amount,
       });
   },
   "payment.disputed": async ({ payload }, tx) => {
-    const before = await bookingOf(tx, payload.subject);
-    if (before) await show(tx, before, { dispute: payload.status });
+    const before = await findSubjectBooking(tx, payload.subject);
+    if (before) await savePaymentInfo(tx, before, { dispute: payload.status });
   },
 } satisfies HandlersOf<"booking">;

@@ -2,26 +2,29 @@ import type { HandlersOf } from "#backbone";
 import { REASONS } from "#shared/reasons";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { bookings } from "../repository.ts";
-import { waitNoMore } from "../waiting/offers.ts";
+import { endWaitingEntries } from "../waiting/offers.ts";
 
 export const onResidentUnverified = {
   /** Cancels the future bookings of somebody who has moved out, unless they still live in another unit of the building. */
   "resident.unverified": {
     handle: async ({ payload }, tx, { call }) => {
       const { userId, unitId, buildingId, reason } = payload;
-      // A rejected claim had no bookings.
+      // Nothing needs cancelling if a request to be confirmed as a resident was rejected, because that request never
+      // allowed the person to book.
       if (reason === "rejected") return;
-      // A deletion is handled by its own event, which cancels everything without naming the person and may arrive later.
+      // A deleted user is left to the handler of `user.deleted`, even if that event arrives later. That handler cancels
+      // the bookings without naming the person in its events.
       if (!(await call("iam.userExists", { userId })).exists) return;
-      const toCome = { userId, unitId, from: { $gt: tx.now } };
+      const futureFilter = { userId, unitId, from: { $gt: tx.now } };
       const { unitIds } = await call("residency.homes", { userId, buildingId });
-      // A late event: the person lives there again.
+      // The event is outdated if the person lives in the unit again, so their bookings stay.
       if (unitIds.includes(unitId)) return;
-      const [other] = unitIds;
-      if (other === undefined) {
-        await cancelAll(tx, toCome, REASONS.residencyEnded);
-        await waitNoMore(tx, { userId, buildingId });
-      } else await bookings(tx).updateMany(toCome, { $set: { unitId: other } });
+      const [otherUnitId] = unitIds;
+      if (otherUnitId === undefined) {
+        await cancelAll(tx, futureFilter, REASONS.residencyEnded);
+        await endWaitingEntries(tx, { userId, buildingId });
+      } else
+        await bookings(tx).updateMany(futureFilter, { $set: { unitId: otherUnitId } });
     },
     batch: false,
   },

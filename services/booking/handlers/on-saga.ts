@@ -1,17 +1,20 @@
-/** Carries out operators' interventions in stuck bookings. */
+/** Handles an operator's decision to resume or undo a stuck booking. */
 import type { HandlersOf } from "#backbone";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { bookings } from "../repository.ts";
 
 export const onSaga = {
-  /** The timer takes the overdue step, because it first waits for a payment that is on its way. */
+  /**
+   * Resumes a stuck booking by setting its timer again. The status is not changed directly, because the timer first
+   * waits for a `payment.succeeded` event that may still be on its way.
+   */
   "saga.resumed": async ({ payload: { subject } }, tx) => {
     if (subject.type !== "booking") return;
     const booking = await bookings(tx).findOne({ _id: subject.id });
     if (booking) await setTimer(tx, booking);
   },
-  /** Everything is refunded, because the booking failed for technical reasons. */
+  /** Cancels a stuck booking. The full price is refunded, because the booking failed for technical reasons. */
   "saga.compensated": async ({ payload }, tx) => {
     const { subject, reason } = payload;
     if (subject.type === "booking")

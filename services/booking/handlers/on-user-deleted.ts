@@ -4,26 +4,29 @@ import { REASONS } from "#shared/reasons";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { bookings, feeds } from "../repository.ts";
 import { waiting } from "../waiting/freed.ts";
-import { waitNoMore } from "../waiting/offers.ts";
+import { endWaitingEntries } from "../waiting/offers.ts";
 
 export const onUserDeleted = {
-  /** Cancels the person's future bookings and keeps the past ones under "former resident". */
+  /**
+   * Cancels the deleted user's active bookings, and removes their calendar feeds and waiting-list entries. All their
+   * bookings are kept without the user's id, and are shown as those of a "former resident".
+   */
   "user.deleted": async ({ payload: { userId } }, tx) => {
     await forgetName(tx, userId);
-    const own = (
+    const bookingIds = (
       await bookings(tx)
         .find({ userId }, { projection: { _id: 1 } })
         .toArray()
     ).map(({ _id }) => _id);
-    // First, so that the events of the cancellations do not name the person.
+    // The bookings are anonymised before they are cancelled, so that the cancellation events don't name the person.
     await bookings(tx).updateMany(
       { userId },
       { $set: { userId: null, unitId: null, reason: null }, $unset: { quota: "" } },
     );
-    await cancelAll(tx, { _id: { $in: own } }, REASONS.accountDeleted);
+    await cancelAll(tx, { _id: { $in: bookingIds } }, REASONS.accountDeleted);
     await bookings(tx).updateMany({ bookedBy: userId }, { $unset: { bookedBy: "" } });
     await feeds(tx).deleteMany({ userId });
-    await waitNoMore(tx, { userId });
+    await endWaitingEntries(tx, { userId });
     await waiting(tx).deleteMany({ userId });
   },
 } satisfies HandlersOf<"booking">;

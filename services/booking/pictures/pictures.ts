@@ -1,4 +1,4 @@
-/** A resource's picture is seen by whoever sees the resource. */
+/** Stores the pictures of resources. Everybody who can see a resource gets a link to its picture. */
 import type { Db } from "mongodb";
 import { type PictureDoc, pictureToken } from "#shared/files/inline-pictures";
 import { fileSecret } from "#shared/files/links";
@@ -7,7 +7,7 @@ import { type BookableDoc, viewBookable } from "../resources/resource.ts";
 
 export const pictures = declareCollection<PictureDoc>("pictures");
 
-/** @returns a function that shows a resource with the link to its picture */
+/** Returns a function that converts a resource for the API, including a signed link to its picture. */
 export async function prepareView({ store, now }: { store: { db: Db }; now: Date }) {
   const secret = await fileSecret(store.db);
   return (resource: BookableDoc) => {

@@ -1,112 +1,132 @@
-/** Decides which slots can be booked, and gives the reasons for the others. */
+/** Calculates which slots of a resource can be booked, and why the other slots can't. */
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { daysLater } from "#shared/business-time";
-import { ATOM_MS, atomsOf, type ClaimDoc } from "../bookings/claims.ts";
-import { lastDay, readTime, type TimeField } from "../bookings/period.ts";
+import { type ClaimDoc, STEP_MS, toStepRange } from "../bookings/claims.ts";
+import { computeLastBookableDay, parseTime, type TimeField } from "../bookings/period.ts";
 import { EndBeforeStartError, RangeTooLongError, TimeInvalidError } from "../errors.ts";
 import type { SlotReason } from "../schemas.ts";
-import { type Day, daysOf, follows, localDay, type Slot } from "./calendar.ts";
-import { type BookableDoc, unitMinutes } from "./resource.ts";
+import {
+  areConsecutive,
+  computeDays,
+  type Day,
+  type Slot,
+  startOfLocalDay,
+} from "./calendar.ts";
+import { type BookableDoc, getUnitMinutes } from "./resource.ts";
 
-export type Taken = Pick<ClaimDoc, "startsAt" | "endsAt" | "from" | "to">;
+export type Reservation = Pick<ClaimDoc, "startsAt" | "endsAt" | "from" | "to">;
 export interface SlotView {
   from: string;
   to: string;
-  /** Number of further bookings that fit. */
+  /** The number of further bookings that fit into the slot. */
   free: number;
   reason: SlotReason | null;
 }
 export interface DayView {
   date: string;
-  /** Why the day has no slots. */
+  /**
+   * Why the resource is closed all day: its weekly opening hours, or an exception for this date. Null if the day has
+   * slots.
+   */
   closed: { reason: "weekly" | "exception"; note: string | null } | null;
   slots: SlotView[];
 }
 
-/** The maximum that the rules permit. */
+/** The longest buffer that a resource may have before or after a booking. */
 const MAX_BUFFER_MS = 12 * 60 * MINUTE_MS;
-/** The maximum per request. */
-export const MAX_DAYS = 31;
+/** The maximum number of days for which one request can ask. */
+export const MAX_RANGE_DAYS = 31;
 
-/** Milliseconds. */
+/** A time range in milliseconds since the epoch. */
 export interface Range {
   from: number;
   to: number;
 }
 
-const IS_DAY = /^\d{4}-\d{2}-\d{2}$/;
+const DATE_PATTERN = /^\d{4}-\d{2}-\d{2}$/;
 
 /**
- * Default: seven days from today. @throws TimeInvalidError and related errors, EndBeforeStartError, RangeTooLongError
+ * Parses the requested range. By default, it starts today and lasts seven days. If `to` is a date without a time, that
+ * whole day is included.
+ * @throws TimeInvalidError, TimeInGapError, TimeAmbiguousError, EndBeforeStartError, RangeTooLongError
  */
-export function rangeOf(
-  asked: { from?: string; to?: string },
+export function parseRange(
+  params: { from?: string; to?: string },
   timeZone: string,
   now: Date,
 ): Range {
-  const read = (text: string, field: TimeField): number => {
-    if (!IS_DAY.test(text)) return readTime(text, timeZone, field).getTime();
+  const parseBoundary = (text: string, field: TimeField): number => {
+    if (!DATE_PATTERN.test(text)) return parseTime(text, timeZone, field).getTime();
     const day = DateTime.fromISO(text, { zone: timeZone }).startOf("day");
     if (!day.isValid) throw new TimeInvalidError(field, text);
     return (field === "from" ? day : daysLater(day, 1)).toMillis();
   };
   const from =
-    asked.from === undefined
-      ? localDay(now, timeZone).toMillis()
-      : read(asked.from, "from");
+    params.from === undefined
+      ? startOfLocalDay(now, timeZone).toMillis()
+      : parseBoundary(params.from, "from");
   const to =
-    asked.to === undefined
-      ? daysLater(localDay(from, timeZone), 7).toMillis()
-      : read(asked.to, "to");
+    params.to === undefined
+      ? daysLater(startOfLocalDay(from, timeZone), 7).toMillis()
+      : parseBoundary(params.to, "to");
   if (to <= from) throw new EndBeforeStartError();
   if (
-    to > DateTime.fromMillis(from, { zone: timeZone }).plus({ days: MAX_DAYS }).toMillis()
+    to >
+    DateTime.fromMillis(from, { zone: timeZone })
+      .plus({ days: MAX_RANGE_DAYS })
+      .toMillis()
   )
-    throw new RangeTooLongError(MAX_DAYS);
+    throw new RangeTooLongError(MAX_RANGE_DAYS);
   return { from, to };
 }
 
-/** Extends the range to whole days, and by the buffers, because both influence the slots at its edges. */
-export function widened(resource: BookableDoc, { from, to }: Range): Range {
+/**
+ * Extends the range on both sides by the resource's minimum booking length and its longer buffer, and then to whole
+ * days. Bookings within this margin can affect the slots at the edges of the range.
+ */
+export function widenRange(resource: BookableDoc, { from, to }: Range): Range {
   const { bufferBeforeMinutes, bufferAfterMinutes } = resource;
-  const free = Math.max(bufferBeforeMinutes, bufferAfterMinutes);
-  const gap = (resource.minSlots * unitMinutes(resource) + free) * MINUTE_MS;
+  const bufferMinutes = Math.max(bufferBeforeMinutes, bufferAfterMinutes);
+  const gap = (resource.minSlots * getUnitMinutes(resource) + bufferMinutes) * MINUTE_MS;
   const { timeZone } = resource;
   return {
-    from: localDay(from - gap, timeZone).toMillis(),
-    to: daysLater(localDay(to + gap, timeZone), 1).toMillis(),
+    from: startOfLocalDay(from - gap, timeZone).toMillis(),
+    to: daysLater(startOfLocalDay(to + gap, timeZone), 1).toMillis(),
   };
 }
 
 export interface AvailabilityParams extends Range {
   now: Date;
-  /** Bookings in the extended range. */
-  taken: readonly Taken[];
-  /** Whether the caller's quota for the week of this time is used up. */
+  /** The reserved times that overlap the range after it has been extended by `widenRange`. */
+  taken: readonly Reservation[];
+  /** Returns whether the caller has used up the quota for the week that contains `time`. */
   isQuotaUsed: (time: number) => boolean;
 }
 
-export function availabilityOf(
+export function computeAvailability(
   resource: BookableDoc,
-  asked: AvailabilityParams,
+  params: AvailabilityParams,
 ): DayView[] {
-  const wide = widened(resource, asked);
-  const days = daysOf(resource, wide.from, wide.to);
-  const judge = judgeOf(resource, asked, days);
+  const wideRange = widenRange(resource, params);
+  const days = computeDays(resource, wideRange.from, wideRange.to);
+  const evaluateSlot = createSlotEvaluator(resource, params, days);
   const slots = days.flatMap((day) =>
-    day.slots.map((slot) => ({ slot, ...judge(slot) })),
+    day.slots.map((slot) => ({ slot, ...evaluateSlot(slot) })),
   );
   markShortGaps(resource, slots);
-  const open = new Set(slots.map(({ slot }) => slot.date));
+  const openDates = new Set(slots.map(({ slot }) => slot.date));
   const inRange = ({ slot }: { slot: Slot }) =>
-    slot.end > asked.from && slot.start < asked.to;
+    slot.end > params.from && slot.start < params.to;
   const byDate = Map.groupBy(slots.filter(inRange), ({ slot }) => slot.date);
-  const [first, end] = [localDay(asked.from, resource.timeZone).toMillis(), asked.to];
-  const shown = days.filter(({ start }) => start >= first && start < end);
-  return shown.map((day) => ({
+  const [first, end] = [
+    startOfLocalDay(params.from, resource.timeZone).toMillis(),
+    params.to,
+  ];
+  const requestedDays = days.filter(({ start }) => start >= first && start < end);
+  return requestedDays.map((day) => ({
     date: day.date,
-    closed: open.has(day.date) ? null : closedOf(day),
+    closed: openDates.has(day.date) ? null : describeClosure(day),
     slots: (byDate.get(day.date) ?? []).map(({ slot, free, reason }) => ({
       from: new Date(slot.start).toISOString(),
       to: new Date(slot.end).toISOString(),
@@ -116,115 +136,126 @@ export function availabilityOf(
   }));
 }
 
-function closedOf({ exception }: Day): DayView["closed"] {
+function describeClosure({ exception }: Day): DayView["closed"] {
   return exception
     ? { reason: "exception", note: exception.note ?? null }
     : { reason: "weekly", note: null };
 }
 
-interface Verdict {
+interface SlotAvailability {
   free: number;
   reason: SlotReason | null;
 }
 
-function judgeOf(
+function createSlotEvaluator(
   resource: BookableDoc,
-  asked: AvailabilityParams,
+  params: AvailabilityParams,
   days: readonly Day[],
-): (slot: Slot) => Verdict {
+): (slot: Slot) => SlotAvailability {
   const { capacity, noticeMinutes, bufferBeforeMinutes, bufferAfterMinutes, status } =
     resource;
-  const { now, taken, isQuotaUsed } = asked;
+  const { now, taken: reservations, isQuotaUsed } = params;
   const [before, after] = [
     bufferBeforeMinutes * MINUTE_MS,
     bufferAfterMinutes * MINUTE_MS,
   ];
-  const wide = widened(resource, asked);
-  const blocks = countsOf(
-    taken,
+  const wideRange = widenRange(resource, params);
+  const blockedCounts = countOccupancy(
+    reservations,
     ({ from, to }) => [from.getTime(), to.getTime()],
-    wide,
+    wideRange,
     MAX_BUFFER_MS,
   );
-  const bookings = countsOf(
-    taken,
+  const bookedCounts = countOccupancy(
+    reservations,
     ({ startsAt, endsAt }) => [startsAt.getTime(), endsAt.getTime()],
-    wide,
+    wideRange,
     0,
   );
-  const tooSoon = now.getTime() + noticeMinutes * MINUTE_MS;
-  const tooFar = daysLater(lastDay(now, resource), 1).toMillis();
-  const usedUp = new Map(days.map(({ date, start }) => [date, isQuotaUsed(start)]));
+  const earliestStart = now.getTime() + noticeMinutes * MINUTE_MS;
+  const startLimit = daysLater(computeLastBookableDay(now, resource), 1).toMillis();
+  const isQuotaUsedByDate = new Map(
+    days.map(({ date, start }) => [date, isQuotaUsed(start)]),
+  );
   return (slot) => {
     const free = Math.max(
       0,
-      capacity - mostIn(blocks, slot.start - before, slot.end + after),
+      capacity - findPeakOccupancy(blockedCounts, slot.start - before, slot.end + after),
     );
-    const closed = (reason: SlotReason): Verdict => ({ free: 0, reason });
-    if (slot.start <= now.getTime()) return closed("past");
-    if (status !== "active") return closed("inactive");
-    if (slot.start < tooSoon) return closed("too_soon");
-    if (slot.start >= tooFar) return closed("too_far_ahead");
+    const unavailable = (reason: SlotReason): SlotAvailability => ({ free: 0, reason });
+    if (slot.start <= now.getTime()) return unavailable("past");
+    if (status !== "active") return unavailable("inactive");
+    if (slot.start < earliestStart) return unavailable("too_soon");
+    if (slot.start >= startLimit) return unavailable("too_far_ahead");
     if (free === 0)
-      return closed(
-        mostIn(bookings, slot.start, slot.end) >= capacity ? "taken" : "buffer",
+      return unavailable(
+        findPeakOccupancy(bookedCounts, slot.start, slot.end) >= capacity
+          ? "taken"
+          : "buffer",
       );
-    return usedUp.get(slot.date) ? closed("quota") : { free, reason: null };
+    return isQuotaUsedByDate.get(slot.date)
+      ? unavailable("quota")
+      : { free, reason: null };
   };
 }
 
-interface Counts {
+interface Occupancy {
   first: number;
-  /** Number of bookings in each period of five minutes, starting with `first`. */
+  /** The number of bookings in each five-minute step. Index 0 is the step with the number `first`, counted from 1970. */
   counts: Int16Array;
 }
 
-function countsOf(
-  taken: readonly Taken[],
-  span: (one: Taken) => [number, number],
-  wide: Range,
+function countOccupancy(
+  reservations: readonly Reservation[],
+  getSpan: (reservation: Reservation) => [number, number],
+  wideRange: Range,
   margin: number,
-): Counts {
-  const [first, end] = atomsOf(wide.from - margin, wide.to + margin);
+): Occupancy {
+  const [first, end] = toStepRange(wideRange.from - margin, wideRange.to + margin);
   const counts = new Int16Array(end - first + 1);
-  const clamp = (atom: number): number =>
-    Math.min(Math.max(atom - first, 0), end - first);
-  for (const one of taken) {
-    const [start, stop] = atomsOf(...span(one));
+  const clamp = (step: number): number =>
+    Math.min(Math.max(step - first, 0), end - first);
+  for (const reservation of reservations) {
+    const [start, stop] = toStepRange(...getSpan(reservation));
     counts[clamp(start)] = (counts[clamp(start)] ?? 0) + 1;
     counts[clamp(stop)] = (counts[clamp(stop)] ?? 0) - 1;
   }
-  for (let atom = 1; atom < counts.length; atom++)
-    counts[atom] = (counts[atom] ?? 0) + (counts[atom - 1] ?? 0);
+  for (let step = 1; step < counts.length; step++)
+    counts[step] = (counts[step] ?? 0) + (counts[step - 1] ?? 0);
   return { first, counts };
 }
 
-function mostIn({ first, counts }: Counts, from: number, to: number): number {
-  let most = 0;
+function findPeakOccupancy(
+  { first, counts }: Occupancy,
+  from: number,
+  to: number,
+): number {
+  let peak = 0;
   for (
-    let atom = Math.floor(from / ATOM_MS) - first;
-    atom < Math.ceil(to / ATOM_MS) - first;
-    atom++
+    let step = Math.floor(from / STEP_MS) - first;
+    step < Math.ceil(to / STEP_MS) - first;
+    step++
   )
-    most = Math.max(most, counts[atom] ?? 0);
-  return most;
+    peak = Math.max(peak, counts[step] ?? 0);
+  return peak;
 }
 
-/** Consecutive free slots that are shorter than the minimum length can't be booked. */
+/** Marks free slots as `too_short` if too few of them are consecutive for the resource's minimum booking length. */
 function markShortGaps(
   { unit, minSlots }: BookableDoc,
-  slots: (Verdict & { slot: Slot })[],
+  slots: (SlotAvailability & { slot: Slot })[],
 ): void {
   let run: typeof slots = [];
-  const end = (): void => {
+  const endRun = (): void => {
     if (run.length < minSlots)
-      for (const one of run) Object.assign(one, { free: 0, reason: "too_short" });
+      for (const entry of run) Object.assign(entry, { free: 0, reason: "too_short" });
     run = [];
   };
-  for (const one of slots) {
+  for (const entry of slots) {
     const last = run.at(-1);
-    if (one.reason !== null || (last && !follows(unit, last.slot, one.slot))) end();
-    if (one.reason === null) run.push(one);
+    if (entry.reason !== null || (last && !areConsecutive(unit, last.slot, entry.slot)))
+      endRun();
+    if (entry.reason === null) run.push(entry);
   }
-  end();
+  endRun();
 }

@@ -1,4 +1,4 @@
-/** A resource as it is stored. */
+/** The stored form of a bookable resource, such as a room or a court. */
 import Type, { type Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import { type ResourceStatusSchema, rules } from "../schemas.ts";
@@ -13,6 +13,6 @@ export interface BookableDoc extends ResourceDoc, Rules {
   /** The building's time zone. */
   timeZone: string;
   status: ResourceStatus;
-  /** The tag of its picture. null or absent: it has none. */
+  /** Identifies the current version of the resource's picture. Null or absent if the resource has no picture. */
   pictureTag?: string | null;
 }

@@ -1,7 +1,7 @@
 /**
- * The bookable slots of a day, according to opening hours and exceptions in the building's time zone. Hourly slots are
- * counted from the opening in elapsed time, so days of 23 or 25 hours have fewer or more. Times are milliseconds since
- * the epoch.
+ * Calculates a resource's bookable slots from its opening hours and exceptions, in the building's time zone. Hourly
+ * slots are counted in elapsed time from the opening, so a day on which the clocks change can have fewer or more slots.
+ * All times are milliseconds since the epoch.
  */
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
@@ -17,40 +17,44 @@ export interface Window {
   end: number;
 }
 export interface Slot extends Window {
-  /** `YYYY-MM-DD`: the day on which the slot starts, or for half-days and days, the day of the opening. */
+  /**
+   * The slot's day as `YYYY-MM-DD`. An hourly slot belongs to the day on which it starts. A half-day or day belongs to
+   * the day on which its opening hours begin.
+   */
   date: string;
 }
 export interface Day {
   date: string;
-  /** Start of the day. */
+  /** The start of the day in the building's time zone. */
   start: number;
   windows: Window[];
   slots: Slot[];
-  /** The exception for this day. */
+  /** The exception that replaces the weekly opening hours on this day, if there is one. */
   exception: BookableDoc["exceptions"][number] | undefined;
 }
 
-export const localDay = (moment: Date | number, timeZone: string): DateTime =>
+export const startOfLocalDay = (moment: Date | number, timeZone: string): DateTime =>
   DateTime.fromMillis(Number(moment), { zone: timeZone }).startOf("day");
 
-/** Everything that starts on a day. Its last hours may end on the next one. */
-export function dayOf(calendar: Calendar, day: DateTime): Day {
+/** Calculates the opening hours that begin on a day, and their slots. Overnight hours end on the next day. */
+export function computeDay(calendar: Calendar, day: DateTime): Day {
   const date = day.toISODate() ?? "";
-  const next = daysLater(day, 1);
-  const latest = latestEnd(calendar, next);
-  const windows = hoursOf(calendar, day)
+  const nextDay = daysLater(day, 1);
+  const overnightLimit = computeOvernightLimit(calendar, nextDay);
+  const windows = getOpeningHours(calendar, day)
     .map(({ from, to }) => ({
       start: momentOf(day, from),
       end: isOvernight({ from, to })
-        ? Math.min(momentOf(next, to), latest)
+        ? Math.min(momentOf(nextDay, to), overnightLimit)
         : momentOf(day, to),
     }))
-    // Removes hours that daylight saving time skips on this day.
+    // Removes opening hours that are empty because daylight saving time skips them on this day.
     .filter(({ start, end }) => start < end)
     .sort((a, b) => a.start - b.start);
-  const midnight = calendar.unit === "hour" ? next.toMillis() : Number.POSITIVE_INFINITY;
-  const nextDate = next.toISODate() ?? "";
-  const slots = slotsOf(calendar, day, windows).map((slot) => ({
+  const midnight =
+    calendar.unit === "hour" ? nextDay.toMillis() : Number.POSITIVE_INFINITY;
+  const nextDate = nextDay.toISODate() ?? "";
+  const slots = computeSlots(calendar, day, windows).map((slot) => ({
     ...slot,
     date: slot.start < midnight ? date : nextDate,
   }));
@@ -59,45 +63,56 @@ export function dayOf(calendar: Calendar, day: DateTime): Day {
     start: day.toMillis(),
     windows,
     slots,
-    exception: exceptionOn(calendar, day),
+    exception: findException(calendar, day),
   };
 }
 
-/** 22:00 to 02:00 ends on the next day. */
+/** Returns whether the opening hours end on the next day, as 22:00 to 02:00 does. */
 export const isOvernight = ({ from, to }: { from: string; to: string }): boolean =>
   to < from;
 
-const exceptionOn = ({ exceptions }: Calendar, day: DateTime) =>
+const findException = ({ exceptions }: Calendar, day: DateTime) =>
   exceptions.find(({ date }) => date === day.toISODate());
 
-const hoursOf = (
+const getOpeningHours = (
   calendar: Calendar,
   day: DateTime,
 ): readonly { from: string; to: string }[] =>
-  exceptionOn(calendar, day)?.hours ??
+  findException(calendar, day)?.hours ??
   calendar.openingHours.filter(({ days }) => days.includes(day.weekday));
 
-/** Overnight hours end when those of the next day begin. If the next day has an exception, they end at midnight. */
-function latestEnd(calendar: Calendar, next: DateTime): number {
-  if (exceptionOn(calendar, next)) return next.toMillis();
-  return Math.min(...hoursOf(calendar, next).map(({ from }) => momentOf(next, from)));
+/**
+ * Returns the latest time at which overnight hours may end, which is when the next day's first hours begin. If the next
+ * day has an exception, the limit is midnight.
+ */
+function computeOvernightLimit(calendar: Calendar, nextDay: DateTime): number {
+  if (findException(calendar, nextDay)) return nextDay.toMillis();
+  return Math.min(
+    ...getOpeningHours(calendar, nextDay).map(({ from }) => momentOf(nextDay, from)),
+  );
 }
 
-function slotsOf(
+function computeSlots(
   { unit, slotMinutes, halfDayAt }: Calendar,
   day: DateTime,
   windows: readonly Window[],
 ): Window[] {
   if (unit === "hour")
-    return windows.flatMap((window) => steps(window, slotMinutes * MINUTE_MS));
-  if (unit === "day") return whole(windows);
-  const split = momentOf(day, halfDayAt);
-  const before = windows.map(({ start, end }) => ({ start, end: Math.min(end, split) }));
-  const after = windows.map(({ start, end }) => ({ start: Math.max(start, split), end }));
-  return [...whole(before), ...whole(after)];
+    return windows.flatMap((window) => splitIntoSlots(window, slotMinutes * MINUTE_MS));
+  if (unit === "day") return mergeWindows(windows);
+  const splitTime = momentOf(day, halfDayAt);
+  const firstHalf = windows.map(({ start, end }) => ({
+    start,
+    end: Math.min(end, splitTime),
+  }));
+  const secondHalf = windows.map(({ start, end }) => ({
+    start: Math.max(start, splitTime),
+    end,
+  }));
+  return [...mergeWindows(firstHalf), ...mergeWindows(secondHalf)];
 }
 
-function steps({ start, end }: Window, length: number): Window[] {
+function splitIntoSlots({ start, end }: Window, length: number): Window[] {
   const count = Math.floor((end - start) / length);
   return Array.from({ length: count }, (_, index) => ({
     start: start + index * length,
@@ -105,27 +120,33 @@ function steps({ start, end }: Window, length: number): Window[] {
   }));
 }
 
-/** From the first opening to the last closing. */
-function whole(windows: readonly Window[]): Window[] {
-  const open = windows.filter(({ start, end }) => start < end);
-  const [first, last] = [open[0], open.at(-1)];
+/**
+ * Merges sorted opening hours into one window, from the first opening to the last closing. Returns an empty list if
+ * there are no hours.
+ */
+function mergeWindows(windows: readonly Window[]): Window[] {
+  const nonEmptyWindows = windows.filter(({ start, end }) => start < end);
+  const [first, last] = [nonEmptyWindows[0], nonEmptyWindows.at(-1)];
   return first && last ? [{ start: first.start, end: last.end }] : [];
 }
 
-/** The days of a period, and the one before, whose hours may continue after midnight. */
-export function daysOf(calendar: Calendar, from: number, to: number): Day[] {
+/**
+ * Calculates the opening hours and slots of each day in a period. The day before the period is included, because its
+ * hours may continue after midnight.
+ */
+export function computeDays(calendar: Calendar, from: number, to: number): Day[] {
   const days: Day[] = [];
-  const eve = daysLater(localDay(from, calendar.timeZone), -1);
-  for (let day = eve; day.toMillis() < to; day = daysLater(day, 1))
-    days.push(dayOf(calendar, day));
+  const previousDay = daysLater(startOfLocalDay(from, calendar.timeZone), -1);
+  for (let day = previousDay; day.toMillis() < to; day = daysLater(day, 1))
+    days.push(computeDay(calendar, day));
   return days;
 }
 
 /**
- * Whether a booking can continue from one slot to the next: without a break for hourly slots, otherwise on consecutive
- * days.
+ * Returns whether one booking can continue from `slot` into `next`. Hourly slots must touch. Half-days and days must be
+ * on the same day or on consecutive days.
  */
-export function follows(unit: Calendar["unit"], slot: Slot, next: Slot): boolean {
+export function areConsecutive(unit: Calendar["unit"], slot: Slot, next: Slot): boolean {
   if (unit === "hour") return slot.end === next.start;
   return (
     DateTime.fromISO(slot.date).plus({ days: 1 }).toISODate() === next.date ||

@@ -1,101 +1,127 @@
-/** Handles bookings affected by a change of their resource. The manager must first decide what happens to them. */
+/**
+ * Handles the bookings that don't fit a changed resource, for example after its opening hours were shortened. The
+ * manager must decide whether these bookings are kept or cancelled.
+ */
 
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { Asking } from "#shared/directory/names";
-import { drop } from "../bookings/decisions.ts";
+import { applyCancellation } from "../bookings/decisions.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
-import { publishStep } from "../events.ts";
-import { type BookingDoc, LIVE } from "../model.ts";
-import { namesOfBookings } from "../names.ts";
+import { publishStatusChange } from "../events.ts";
+import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
+import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { isShutOut, viewAffected } from "./closing.ts";
+import { isAffectedByChange, viewAffected } from "./closing.ts";
 import type { BookableDoc } from "./resource.ts";
 
-const CLOSE = "close";
-/** Number of bookings per transaction. */
-const PORTION = 50;
-/** Maximum number listed in the error. */
-const SHOWN = 100;
+const JOB_KIND = "close";
+/** The number of bookings that one background job cancels in its transaction. */
+const BATCH_SIZE = 50;
+/** The maximum number of affected bookings that `BookingsAffectedError` lists. */
+const MAX_LISTED_BOOKINGS = 100;
 
 export interface Decision {
   affected: "keep" | "cancel" | undefined;
   reason: string | undefined;
 }
 
-interface CloseData {
+interface JobData {
   bookingIds: string[];
   reason: string;
 }
 
-const findShutOut = (
-  found: readonly BookingDoc[],
+const filterAffected = (
+  candidates: readonly BookingDoc[],
   before: BookableDoc,
   after: BookableDoc,
-): BookingDoc[] => found.filter((booking) => isShutOut(before, after, booking));
+): BookingDoc[] =>
+  candidates.filter((booking) => isAffectedByChange(before, after, booking));
 
-const toCome = ({ _id: resourceId }: BookableDoc, now: Date) => ({
+const buildFutureFilter = ({ _id: resourceId }: BookableDoc, now: Date) => ({
   resourceId,
   from: { $gt: now },
-  status: { $in: [...LIVE] },
+  status: { $in: [...ACTIVE_STATUSES] },
 });
 
-/** Lists them if no decision was given. @throws BookingsAffectedError */
-export async function askAffected(
+/**
+ * Checks that the change of the resource affects no future booking. Call it if the manager has not said what should
+ * happen to such bookings.
+ * @throws BookingsAffectedError, which lists the affected bookings
+ */
+export async function checkNoneAffected(
   context: Asking,
   before: BookableDoc,
   after: BookableDoc,
   now: Date,
 ): Promise<void> {
-  const booked = await bookings(context.store.db)
-    .find(toCome(after, now), { sort: { from: 1 } })
+  const futureBookings = await bookings(context.store.db)
+    .find(buildFutureFilter(after, now), { sort: { from: 1 } })
     .toArray();
-  const shutOut = findShutOut(booked, before, after);
-  if (shutOut.length === 0) return;
-  const shown = shutOut.slice(0, SHOWN);
-  const names = await namesOfBookings(context, shown);
-  throw new BookingsAffectedError(shown.map(viewAffected(names)), shutOut.length);
+  const affectedBookings = filterAffected(futureBookings, before, after);
+  if (affectedBookings.length === 0) return;
+  const listedBookings = affectedBookings.slice(0, MAX_LISTED_BOOKINGS);
+  const names = await loadBookingNames(context, listedBookings);
+  throw new BookingsAffectedError(
+    listedBookings.map(viewAffected(names)),
+    affectedBookings.length,
+  );
 }
 
-/** @throws CancelReasonMissingError */
-export async function settleAffected(
+/**
+ * Schedules jobs that cancel the bookings affected by the change of the resource, if the manager has chosen to cancel
+ * them.
+ * @throws CancelReasonMissingError if bookings are to be cancelled and no reason is given
+ */
+export async function scheduleCancellations(
   tx: Tx<"booking">,
   before: BookableDoc,
   after: BookableDoc,
   { affected, reason }: Decision,
 ): Promise<void> {
   if (affected !== "cancel") return;
-  const booked = await bookings(tx).find(toCome(after, tx.now)).toArray();
-  const shutOut = findShutOut(booked, before, after);
-  if (shutOut.length === 0) return;
+  const futureBookings = await bookings(tx)
+    .find(buildFutureFilter(after, tx.now))
+    .toArray();
+  const affectedBookings = filterAffected(futureBookings, before, after);
+  if (affectedBookings.length === 0) return;
   if (reason === undefined) throw new CancelReasonMissingError();
-  const ids = shutOut.map(({ _id }) => _id);
-  const portions = Array.from({ length: Math.ceil(ids.length / PORTION) }, (_, index) =>
-    ids.slice(index * PORTION, (index + 1) * PORTION),
+  const ids = affectedBookings.map(({ _id }) => _id);
+  const batches = Array.from({ length: Math.ceil(ids.length / BATCH_SIZE) }, (_, index) =>
+    ids.slice(index * BATCH_SIZE, (index + 1) * BATCH_SIZE),
   );
   await tx.schedule(
-    ...portions.map((bookingIds, index) => {
-      const data: CloseData = { bookingIds, reason };
-      return { kind: CLOSE, key: `${after._id}/${after.version}/${index}`, data };
+    ...batches.map((bookingIds, index) => {
+      const data: JobData = { bookingIds, reason };
+      return { kind: JOB_KIND, key: `${after._id}/${after.version}/${index}`, data };
     }),
   );
 }
 
-/** The building cancels, so everything is refunded. */
-export const closeJob: JobKind<"booking", CloseData> = {
-  kind: CLOSE,
+/**
+ * The background job that cancels one batch of affected bookings. The full price is refunded, because the building is
+ * responsible for the cancellation.
+ */
+export const cancelAffectedJob: JobKind<"booking", JobData> = {
+  kind: JOB_KIND,
   run:
     async ({ data: { bookingIds, reason } }): Promise<Settle<"booking">> =>
     async (tx) => {
-      const live = {
+      const activeFilter = {
         _id: { $in: bookingIds },
-        status: { $in: [...LIVE] },
+        status: { $in: [...ACTIVE_STATUSES] },
         from: { $gt: tx.now },
       };
-      for (const before of await bookings(tx).find(live).toArray()) {
-        const after = drop(before, reason, true, tx.now);
+      for (const before of await bookings(tx).find(activeFilter).toArray()) {
+        const after = applyCancellation(before, reason, true, tx.now);
         await saveBooking(tx, after);
-        publishStep(tx, before, after, tx.cause.actorId ?? "system:booking", true);
+        publishStatusChange(
+          tx,
+          before,
+          after,
+          tx.cause.actorId ?? "system:booking",
+          true,
+        );
         await setTimer(tx, after);
       }
     },

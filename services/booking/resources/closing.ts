@@ -1,15 +1,16 @@
 /**
- * Finds bookings that no longer fit after a change of their resource: shorter hours, closed days, or no longer in use.
+ * Finds the bookings that don't fit a changed resource, because it has shorter hours or a closed day, or has become
+ * inactive.
  */
 import type { Names } from "#shared/directory/names";
-import type { Affected } from "../errors.ts";
+import type { AffectedBooking } from "../errors.ts";
 import type { BookingDoc } from "../model.ts";
-import { type Day, daysOf } from "./calendar.ts";
+import { computeDays, type Day } from "./calendar.ts";
 import type { BookableDoc } from "./resource.ts";
 
 export const viewAffected =
   (names: Names) =>
-  ({ _id: id, userId, unitId, from, to }: BookingDoc): Affected => ({
+  ({ _id: id, userId, unitId, from, to }: BookingDoc): AffectedBooking => ({
     id,
     userId,
     userName: names.person(userId),
@@ -25,17 +26,20 @@ const isOpen = (days: readonly Day[], from: number, to: number): boolean =>
   ) &&
   days.some(({ windows }) => windows.some(({ start, end }) => start < to && to <= end));
 
-/** If the time was already outside the opening hours, an earlier decision covers it. */
-export function isShutOut(
+/**
+ * Returns whether the change deactivates the resource, or closes it during the booking. Time that was already outside
+ * the opening hours is ignored, because a manager has decided about it at an earlier change.
+ */
+export function isAffectedByChange(
   before: BookableDoc,
   after: BookableDoc,
   { from, to }: Pick<BookingDoc, "from" | "to">,
 ): boolean {
   if (after.status !== "active") return before.status === "active";
   const [start, end] = [from.getTime(), to.getTime()];
-  const slots = daysOf(before, start, end)
+  const slots = computeDays(before, start, end)
     .flatMap((day) => day.slots)
     .filter((slot) => slot.start >= start && slot.end <= end);
-  const days = daysOf(after, start, end);
+  const days = computeDays(after, start, end);
   return slots.some((slot) => !isOpen(days, slot.start, slot.end));
 }

@@ -1,4 +1,4 @@
-/** Resources and their rules. */
+/** Creates and changes bookable resources, and validates their rules. */
 
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
@@ -39,10 +39,13 @@ const DEFAULT_RULES = {
 export type RulesParams = Pick<Rules, "name" | "kind" | "unit" | "openingHours"> &
   Partial<Rules>;
 
-/** @throws RuleError and related errors */
+/**
+ * Builds a new resource, with defaults for the rules that are not given.
+ * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the rules are invalid
+ */
 export function newBookable(
   id: string,
-  asked: RulesParams,
+  rules: RulesParams,
   place: Pick<BookableDoc, "buildingId" | "timeZone">,
   now: Date,
 ): BookableDoc {
@@ -51,7 +54,7 @@ export function newBookable(
     ...place,
     status: "active",
     ...DEFAULT_RULES,
-    ...asked,
+    ...rules,
     version: 1,
     createdAt: now,
     updatedAt: now,
@@ -60,22 +63,28 @@ export function newBookable(
   return resource;
 }
 
-/** @throws RuleError and related errors */
+/**
+ * Returns the resource with the changes applied.
+ * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the new rules are invalid
+ */
 export function changeBookable(
-  old: BookableDoc,
+  before: BookableDoc,
   changes: Partial<Rules & Pick<BookableDoc, "status">>,
   now: Date,
 ): BookableDoc {
-  const next = revise(old, now, changes);
+  const next = revise(before, now, changes);
   checkRules(next);
   return next;
 }
 
-/** Maximum length of a booking without buffers, because each claim is an index entry. */
+/**
+ * The maximum length of a booking, without its buffers. It is limited because every five minutes of a booking add an
+ * entry to the index that prevents double bookings.
+ */
 const MAX_LENGTH_DAYS = 14;
 const DAY_MINUTES = 24 * 60;
-/** Maximum length of one unit. */
-export const unitMinutes = ({
+/** Returns the nominal length of one slot, half-day or day, in minutes. */
+export const getUnitMinutes = ({
   unit,
   slotMinutes,
 }: Pick<Rules, "unit" | "slotMinutes">): number =>
@@ -83,14 +92,14 @@ export const unitMinutes = ({
 
 function checkRules(rules: Rules): void {
   const { openingHours, exceptions, minSlots, maxSlots } = rules;
-  const longest = Math.floor((MAX_LENGTH_DAYS * DAY_MINUTES) / unitMinutes(rules));
-  if (minSlots > maxSlots || maxSlots > longest) throw new LengthRangeError(longest);
-  const hoursOn = (day: number) => openingHours.filter(({ days }) => days.includes(day));
+  const slotLimit = Math.floor((MAX_LENGTH_DAYS * DAY_MINUTES) / getUnitMinutes(rules));
+  if (minSlots > maxSlots || maxSlots > slotLimit) throw new LengthRangeError(slotLimit);
+  const getHours = (day: number) => openingHours.filter(({ days }) => days.includes(day));
   for (let day = 1; day <= 7; day++)
-    checkHours(hoursOn(day), "openingHours", hoursOn((day % 7) + 1));
+    checkHours(getHours(day), "openingHours", getHours((day % 7) + 1));
   const dates = exceptions.map(({ date }) => date);
-  const twice = dates.find((date, index) => dates.indexOf(date) !== index);
-  if (twice) throw new ExceptionTwiceError(twice);
+  const duplicateDate = dates.find((date, index) => dates.indexOf(date) !== index);
+  if (duplicateDate) throw new ExceptionTwiceError(duplicateDate);
   for (const { hours } of exceptions) checkHours(hours, "exceptions");
 }
 
@@ -99,24 +108,30 @@ interface Hours {
   to: string;
 }
 
-/** @param next hours of the following day */
+/**
+ * Checks that one day's opening hours are not empty and don't overlap.
+ * @param nextDayHours the following day's opening hours, which overnight hours must not overlap either
+ */
 function checkHours(
   hours: readonly Hours[],
   field: string,
-  next: readonly Hours[] = [],
+  nextDayHours: readonly Hours[] = [],
 ): void {
   const sorted = [...hours].sort((a, b) => (a.from < b.from ? -1 : 1));
   sorted.forEach(({ from, to }, index) => {
     if (to === from) throw new OpeningEmptyError(field, from, to);
-    const later = sorted[index + 1];
-    const overnight = isOvernight({ from, to });
-    const reaches = later && (overnight || later.from < to);
-    if (reaches || (overnight && next.some((other) => other.from < to)))
+    const nextHours = sorted[index + 1];
+    const isOvernightRange = isOvernight({ from, to });
+    const overlapsNext = nextHours && (isOvernightRange || nextHours.from < to);
+    if (
+      overlapsNext ||
+      (isOvernightRange && nextDayHours.some((range) => range.from < to))
+    )
       throw new HoursOverlapError(field, from, to);
   });
 }
 
 export const viewBookable = viewOf(ResourceSchema, (doc: BookableDoc) => ({
-  // Absent in older resources.
+  // Resources that an earlier release created lack `quotaPer`, so they get the default.
   quotaPer: doc.quotaPer ?? DEFAULT_RULES.quotaPer,
 }));

@@ -1,6 +1,6 @@
 /**
- * The building's time zone was wrong and has been corrected. Opening hours and bookings keep their time on the clock,
- * because that is what people have read and agreed on.
+ * Moves bookings when a building's time zone is corrected. Opening hours and bookings keep their local time, because
+ * that is what people have agreed on. For example, a booking at 18:00 in the old zone moves to 18:00 in the new zone.
  */
 
 import { DateTime } from "luxon";
@@ -10,77 +10,93 @@ import { save } from "#shared/mongo/save";
 import { REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { claimSpan, retryOnConflict } from "../bookings/book.ts";
-import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
-import { drop } from "../bookings/decisions.ts";
+import { type ClaimDoc, shiftClaim } from "../bookings/claims.ts";
+import { applyCancellation } from "../bookings/decisions.ts";
 import type { Span } from "../bookings/period.ts";
-import { SYSTEM, setTimer } from "../bookings/timers.ts";
-import { publishMoved, publishResource, publishStep } from "../events.ts";
-import { type BookingDoc, LIVE } from "../model.ts";
+import { SYSTEM_ACTOR, setTimer } from "../bookings/timers.ts";
+import { publishMoved, publishResource, publishStatusChange } from "../events.ts";
+import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { bookings, claims, resources, saveBooking } from "../repository.ts";
 import { waiting } from "../waiting/freed.ts";
 import { saveWaiting } from "../waiting/offers.ts";
-import { openKey } from "../waiting/waitlist-entry.ts";
+import { buildUniqueKey } from "../waiting/waitlist-entry.ts";
 import type { BookableDoc } from "./resource.ts";
 
-const KIND = "time-zone";
+const JOB_KIND = "time-zone";
 
-/** Live bookings that are not over. */
-export const toShift = (now: Date) => ({ to: { $gt: now }, status: { $in: [...LIVE] } });
+/** Builds the filter for active bookings whose end is in the future. */
+export const buildUnfinishedFilter = (now: Date) => ({
+  to: { $gt: now },
+  status: { $in: [...ACTIVE_STATUSES] },
+});
 
-/** The same time on the clock in another zone. The length remains, also on days when the clock changes. */
-export function onOtherClock({ from, to }: Span, before: string, after: string): Span {
-  const start = DateTime.fromJSDate(from, { zone: before })
-    .setZone(after, { keepLocalTime: true })
+/**
+ * Returns the span that starts at the same local time in the new zone. Its duration stays the same, even on days when
+ * the clocks change.
+ */
+export function shiftToZone({ from, to }: Span, oldZone: string, newZone: string): Span {
+  const start = DateTime.fromJSDate(from, { zone: oldZone })
+    .setZone(newZone, { keepLocalTime: true })
     .toJSDate();
   return { from: start, to: new Date(start.getTime() + to.getTime() - from.getTime()) };
 }
 
-/** @param shift applied to the booking's time */
-export function shifted(
+/**
+ * Returns the booking moved by `shift`, together with its check-in window. Its payment deadline is shortened if it
+ * would be after the new start.
+ */
+export function shiftBookingTimes(
   booking: BookingDoc,
   shift: (span: Span) => Span,
   now: Date,
 ): BookingDoc {
   const { from, to } = shift(booking);
-  const moved = (time: Date): Date =>
+  const shiftTime = (time: Date): Date =>
     new Date(time.getTime() + from.getTime() - booking.from.getTime());
   const { checkIn, holdExpiresAt } = booking;
-  const closesAt = checkIn && moved(checkIn.closesAt);
+  const closesAt = checkIn && shiftTime(checkIn.closesAt);
   return revise(booking, now, {
     from,
     to,
-    // Nobody could check in by a clock that was wrong.
+    // If the moved check-in window is already over, no check-in is required, because the resident had no chance to
+    // check in.
     checkIn:
       checkIn && closesAt && closesAt > now
-        ? { opensAt: moved(checkIn.opensAt), closesAt }
+        ? { opensAt: shiftTime(checkIn.opensAt), closesAt }
         : null,
     holdExpiresAt:
       holdExpiresAt && new Date(Math.min(Number(holdExpiresAt), Number(from))),
   });
 }
 
-interface Move {
+interface ZoneShift {
   resource: BookableDoc;
   shift: (span: Span) => Span;
-  /** By booking or entry of the waiting list. */
+  /** The resource's claims (reserved times) before the shift, by the id of their booking or waiting-list entry. */
   claims: ReadonlyMap<string, ClaimDoc>;
 }
 
 /**
- * Keeps place and buffers, because the resource may have stricter rules now. @throws SlotTakenError only where one of
- * the zones skips or repeats an hour
+ * Reserves the shifted time for a booking or waiting-list entry. The old places and buffers are kept if they are free,
+ * because the resource's rules may have become stricter since the booking was made.
+ * @throws SlotTakenError, which is possible only where one of the two zones skips or repeats an hour
  */
-async function reclaim(
+async function claimShiftedTime(
   tx: Tx<"booking">,
-  { resource, claims: movedClaims }: Move,
+  { resource, claims: oldClaims }: ZoneShift,
   id: string,
   span: Span,
 ): Promise<void> {
-  const all = claims(tx);
-  const old = movedClaims.get(id);
-  const moved = old && movedClaim(old, span.from.getTime() - old.startsAt.getTime());
-  const taken = moved && { resourceId: resource._id, slots: { $in: moved.slots } };
-  if (taken && !(await all.findOne(taken))) await all.insertOne(moved);
+  const claimCollection = claims(tx);
+  const oldClaim = oldClaims.get(id);
+  const shiftedClaim =
+    oldClaim && shiftClaim(oldClaim, span.from.getTime() - oldClaim.startsAt.getTime());
+  const conflictFilter = shiftedClaim && {
+    resourceId: resource._id,
+    slots: { $in: shiftedClaim.slots },
+  };
+  if (conflictFilter && !(await claimCollection.findOne(conflictFilter)))
+    await claimCollection.insertOne(shiftedClaim);
   else await claimSpan(tx, id, resource, span);
 }
 
@@ -89,74 +105,81 @@ async function shiftResource(
   resourceId: string,
   timeZone: string,
 ): Promise<void> {
-  const old = await resources(tx).findOne({ _id: resourceId });
-  if (!old || old.timeZone === timeZone) return;
-  const resource = await save(tx, resources, old, { timeZone });
+  const oldResource = await resources(tx).findOne({ _id: resourceId });
+  if (!oldResource || oldResource.timeZone === timeZone) return;
+  const resource = await save(tx, resources, oldResource, { timeZone });
   publishResource(tx, resource);
-  const shift = (span: Span): Span => onOtherClock(span, old.timeZone, timeZone);
-  const booked = await bookings(tx)
-    .find({ resourceId, ...toShift(tx.now) }, { sort: { from: 1 } })
+  const shift = (span: Span): Span => shiftToZone(span, oldResource.timeZone, timeZone);
+  const unfinishedBookings = await bookings(tx)
+    .find({ resourceId, ...buildUnfinishedFilter(tx.now) }, { sort: { from: 1 } })
     .toArray();
-  const claimed = claims(tx);
-  const movedClaims = new Map(
-    (await claimed.find({ resourceId }).toArray()).map((claim) => [claim._id, claim]),
+  const claimCollection = claims(tx);
+  const oldClaims = new Map(
+    (await claimCollection.find({ resourceId }).toArray()).map((claim) => [
+      claim._id,
+      claim,
+    ]),
   );
-  // Released first, because each booking may move to the time of the next or previous one.
-  await claimed.deleteMany({ resourceId });
-  const move: Move = { resource, shift, claims: movedClaims };
-  for (const before of booked) await shiftBooking(tx, move, before);
-  await shiftWaiting(tx, move);
+  // All claims (reserved times) are deleted first, because a booking may move to a time that its neighbour has not left
+  // yet.
+  await claimCollection.deleteMany({ resourceId });
+  const zoneShift: ZoneShift = { resource, shift, claims: oldClaims };
+  for (const before of unfinishedBookings) await shiftBooking(tx, zoneShift, before);
+  await shiftWaiting(tx, zoneShift);
 }
 
 async function shiftBooking(
   tx: Tx<"booking">,
-  move: Move,
+  zoneShift: ZoneShift,
   before: BookingDoc,
 ): Promise<void> {
-  const after = shifted(before, move.shift, tx.now);
+  const after = shiftBookingTimes(before, zoneShift.shift, tx.now);
   try {
-    await reclaim(tx, move, after._id, after);
+    await claimShiftedTime(tx, zoneShift, after._id, after);
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
-    // Only possible where the new zone skips an hour.
+    // The shifted time is taken, which can happen only around a change of daylight saving time. The booking is then
+    // cancelled with a full refund.
     const reason = REASONS.timeDoesNotExist;
-    const cancelled = drop(before, reason, true, tx.now);
-    await saveBooking(tx, cancelled);
-    publishStep(tx, before, cancelled, SYSTEM, true);
-    return setTimer(tx, cancelled);
+    const cancelledBooking = applyCancellation(before, reason, true, tx.now);
+    await saveBooking(tx, cancelledBooking);
+    publishStatusChange(tx, before, cancelledBooking, SYSTEM_ACTOR, true);
+    return setTimer(tx, cancelledBooking);
   }
   await saveBooking(tx, after);
-  publishMoved(tx, before, after, SYSTEM);
+  publishMoved(tx, before, after, SYSTEM_ACTOR);
   await setTimer(tx, after);
 }
 
-async function shiftWaiting(tx: Tx<"booking">, move: Move): Promise<void> {
-  const { resource, shift } = move;
-  const all = waiting(tx);
-  const open = { resourceId: resource._id, open: { $exists: true } };
-  const entries = await all.find(open).toArray();
-  // Released first, like the claims: somebody may wait for several hours in a row.
-  await all.updateMany(open, { $unset: { open: "" } });
+async function shiftWaiting(tx: Tx<"booking">, zoneShift: ZoneShift): Promise<void> {
+  const { resource, shift } = zoneShift;
+  const waitingCollection = waiting(tx);
+  const openFilter = { resourceId: resource._id, open: { $exists: true } };
+  const entries = await waitingCollection.find(openFilter).toArray();
+  // The unique keys in `open` are removed first. A person may wait for consecutive hours, so one entry's new key can be
+  // another entry's old key.
+  await waitingCollection.updateMany(openFilter, { $unset: { open: "" } });
   for (const entry of entries) {
     const span = shift(entry);
-    const after = { ...entry, ...span, open: openKey(entry, span) };
-    if (entry.status === "offered") await reclaim(tx, move, entry._id, span);
+    const after = { ...entry, ...span, open: buildUniqueKey(entry, span) };
+    if (entry.status === "offered")
+      await claimShiftedTime(tx, zoneShift, entry._id, span);
     await saveWaiting(tx, { ...after, version: entry.version + 1, updatedAt: tx.now });
   }
 }
 
-export const shiftZone = (buildingId: string) => ({
-  kind: KIND,
+export const buildZoneJob = (buildingId: string) => ({
+  kind: JOB_KIND,
   key: buildingId,
   data: { buildingId },
 });
 
 export const zoneJob: JobKind<"booking", { buildingId: string }> = {
-  kind: KIND,
+  kind: JOB_KIND,
   async run({ data: { buildingId } }, { store, call }) {
     const { timeZone } = await call("residency.hoursOf", { buildingId });
-    const other = { buildingId, timeZone: { $ne: timeZone } };
-    for (const { _id } of await resources(store.db).find(other).toArray())
+    const outdatedFilter = { buildingId, timeZone: { $ne: timeZone } };
+    for (const { _id } of await resources(store.db).find(outdatedFilter).toArray())
       await retryOnConflict(store, (tx) => shiftResource(tx, _id, timeZone));
     return async () => {};
   },

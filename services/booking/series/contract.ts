@@ -1,8 +1,8 @@
-/** Actions for several bookings at once. */
+/** The actions for a series: several bookings of one resource that repeat daily or weekly. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, creation, Id, oneOf, text } from "#shared/fields";
-import { BookingSchema, BookingTime, ForWhom } from "../schemas.ts";
+import { BookingSchema, BookingTime, ResidentIdParam } from "../schemas.ts";
 
 export const SeriesConflictSchema = Type.Object({
   from: Type.String({ description: "In the building's time zone." }),
@@ -45,7 +45,7 @@ export const seriesActions = {
         description: "Number of dates, including the first.",
       }),
       skipConflicts: Type.Optional(Type.Boolean()),
-      userId: ForWhom,
+      userId: ResidentIdParam,
     },
     result: Type.Object({ ...series, skipped: Type.Array(SeriesConflictSchema) }),
     rest: creation("/booking-series", "/booking-series/{id}", { perMinute: 20 }),

@@ -3,78 +3,86 @@ import { DateTime } from "luxon";
 import type { Static } from "typebox";
 import { AppError } from "#backbone/basics";
 import { momentOf } from "#shared/business-time";
-import { type BookedSpan, checkSpan, readTime, type Span } from "../bookings/period.ts";
+import { type BookedSpan, checkSpan, parseTime, type Span } from "../bookings/period.ts";
 import { TimeInGapError } from "../errors.ts";
 import type { BookableDoc } from "../resources/resource.ts";
 import type { SeriesConflictSchema } from "./contract.ts";
 
-export interface Rhythm {
+export interface Recurrence {
   from: string;
   to: string;
   every: "day" | "week";
-  /** 2: every second week. */
+  /** The number of days or weeks between two dates. For example, 2 with `every: "week"` means every second week. */
   interval?: number;
   count: number;
 }
-/** An unavailable date with the reason. */
+/** A date of a series that can't be booked, with the reason. */
 export type Conflict = Static<typeof SeriesConflictSchema>;
-export interface DateOf {
+export interface SeriesDate {
   from: string;
   to: string;
 }
 
-/** The local time stays the same when daylight saving time changes. @throws the errors of `readTime` */
-export function datesOf(
-  { from, to, every, interval = 1, count }: Rhythm,
+/**
+ * Returns the local start and end of each date of the series. The local time stays the same when daylight saving time
+ * begins or ends.
+ * @throws TimeInvalidError, TimeInGapError or TimeAmbiguousError if the first date is invalid
+ */
+export function listSeriesDates(
+  { from, to, every, interval = 1, count }: Recurrence,
   timeZone: string,
-): DateOf[] {
+): SeriesDate[] {
   const [start, end] = [
-    readTime(from, timeZone, "from"),
-    readTime(to, timeZone, "to"),
+    parseTime(from, timeZone, "from"),
+    parseTime(to, timeZone, "to"),
   ].map((time) => DateTime.fromJSDate(time, { zone: timeZone })) as [DateTime, DateTime];
   const days = interval * (every === "week" ? 7 : 1);
-  const on = (time: DateTime, index: number): string =>
+  const formatOccurrence = (time: DateTime, index: number): string =>
     `${time
       .startOf("day")
       .plus({ days: index * days })
       .toISODate()}T${time.toFormat("HH:mm")}`;
   return Array.from({ length: count }, (_, index) => ({
-    from: on(start, index),
-    to: on(end, index),
+    from: formatOccurrence(start, index),
+    to: formatOccurrence(end, index),
   }));
 }
 
-export const conflictOf = (date: DateOf, error: unknown): Conflict => {
+export const toConflict = (date: SeriesDate, error: unknown): Conflict => {
   if (!(error instanceof AppError)) throw error;
   return { ...date, code: error.code, detail: error.message };
 };
 
 /**
- * Nobody can add an offset to one date of a series. So a time that occurs twice means the first one, and a skipped end
- * means the moment after the gap, as for opening hours: bookings from 22:00 to 02:00 are possible on these nights too.
- * @throws TimeInGapError if the start is skipped
+ * Converts one date of a series from local times to a span. The caller can't add an offset to a single date, so
+ * daylight saving time is resolved here as it is for opening hours. A time that occurs twice means its first
+ * occurrence. An end at 02:00 that the clocks skip means 03:00.
+ * @throws TimeInGapError if the clocks skip the start
  */
-function spanOf({ from, to }: DateOf, timeZone: string): Span {
-  const read = (text: string): DateTime => {
+function parseSeriesDate({ from, to }: SeriesDate, timeZone: string): Span {
+  const parseLocalTime = (text: string): DateTime => {
     const [day = "", time = ""] = text.split("T");
     const start = DateTime.fromISO(day, { zone: timeZone }).startOf("day");
     return DateTime.fromMillis(momentOf(start, time), { zone: timeZone });
   };
-  const start = read(from);
+  const start = parseLocalTime(from);
   if (!from.endsWith(start.toFormat("HH:mm")))
     throw new TimeInGapError("from", from, timeZone);
-  return { from: start.toJSDate(), to: read(to).toJSDate() };
+  return { from: start.toJSDate(), to: parseLocalTime(to).toJSDate() };
 }
 
-/** Checks the rules only, not the other bookings. */
-export function judge(
+/**
+ * Checks one date of a series against the resource's rules, but not against other bookings. Returns the date's span, or
+ * the reason why it can't be booked.
+ */
+export function checkSeriesDate(
   resource: BookableDoc,
-  date: DateOf,
+  date: SeriesDate,
   now: Date,
 ): BookedSpan | Conflict {
   try {
-    return checkSpan(resource, spanOf(date, resource.timeZone), now);
+    return checkSpan(resource, parseSeriesDate(date, resource.timeZone), now);
   } catch (error) {
-    return conflictOf(date, error);
+    return toConflict(date, error);
   }
 }

@@ -1,4 +1,4 @@
-/** When time becomes free, a job offers it to the first person on the waiting list. */
+/** Schedules the job that offers a freed time to the people on the waiting list. */
 
 import type { Tx } from "#backbone";
 import { DAY_MS, earlier, later } from "#backbone/basics";
@@ -7,30 +7,37 @@ import type { Span } from "../bookings/period.ts";
 import type { WaitingDoc } from "./waitlist-entry.ts";
 
 export const waiting = declareCollection<WaitingDoc>("waiting");
-export const OFFER = "offer";
+export const OFFER_JOB_KIND = "offer";
 
-export interface Freed extends Span {
+export interface FreedTime extends Span {
   resourceId: string;
 }
 
-/** Longer than any buffer. */
-const AROUND_MS = DAY_MS;
+/**
+ * Waiting-list entries within this margin around a freed time are checked too, because a buffer may have blocked them.
+ * A day is longer than any buffer.
+ */
+const SEARCH_MARGIN_MS = DAY_MS;
 
-/** Waiting-list entries that may now be possible. */
-export const hopeful = ({ resourceId, from, to }: Freed) => ({
+/** Builds the filter for the waiting-list entries that the freed time may have made bookable. */
+export const buildCandidateFilter = ({ resourceId, from, to }: FreedTime) => ({
   resourceId,
   status: "waiting" as const,
-  from: { $lt: later(to, AROUND_MS) },
-  to: { $gt: earlier(from, AROUND_MS) },
+  from: { $lt: later(to, SEARCH_MARGIN_MS) },
+  to: { $gt: earlier(from, SEARCH_MARGIN_MS) },
 });
 
-/** @param key identifies the cause, so that it creates only one job */
-export async function offerFreed(
+/**
+ * Schedules the job that offers the freed time to the waiting list, if anybody waits for a time near it.
+ * @param key identifies the change that freed the time, so that each change creates only one job
+ */
+export async function offerFreedTime(
   tx: Tx<"booking">,
-  freed: Freed,
+  freedTime: FreedTime,
   key: string,
 ): Promise<void> {
-  const { resourceId, from, to } = freed;
-  const somebody = await waiting(tx).findOne(hopeful(freed));
-  if (somebody) await tx.schedule({ kind: OFFER, key, data: { resourceId, from, to } });
+  const { resourceId, from, to } = freedTime;
+  const candidate = await waiting(tx).findOne(buildCandidateFilter(freedTime));
+  if (candidate)
+    await tx.schedule({ kind: OFFER_JOB_KIND, key, data: { resourceId, from, to } });
 }

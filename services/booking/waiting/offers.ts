@@ -1,4 +1,4 @@
-/** Offers released time to the people on the waiting list, one after the other. */
+/** Offers freed time to the people on the waiting list, in the order in which they joined. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
 import { claimSpan, takeQuota } from "../bookings/book.ts";
@@ -6,63 +6,98 @@ import { checkSpan } from "../bookings/period.ts";
 import { publishOffer } from "../events.ts";
 import { claims, resources } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
-import { type Freed, hopeful, OFFER, offerFreed, waiting } from "./freed.ts";
-import { lapse, lapsesAt, leave, offer, type WaitingDoc } from "./waitlist-entry.ts";
+import {
+  buildCandidateFilter,
+  type FreedTime,
+  OFFER_JOB_KIND,
+  offerFreedTime,
+  waiting,
+} from "./freed.ts";
+import {
+  expireEntry,
+  getExpiryTime,
+  leave,
+  offer,
+  type WaitingDoc,
+} from "./waitlist-entry.ts";
 
-const LAPSE = "waiting";
-/** A single cancellation can't make room for more than this. */
-const MOST = 100;
+const EXPIRY_JOB_KIND = "waiting";
+/**
+ * The maximum number of waiting-list entries that one job tries. One cancellation is not expected to make room for
+ * more.
+ */
+const MAX_ENTRIES_PER_JOB = 100;
 
 export async function saveWaiting(
   tx: Tx<"booking">,
   { _id, ...fields }: WaitingDoc,
 ): Promise<void> {
-  const closed = fields.open === undefined && { $unset: { open: "" as const } };
-  await waiting(tx).updateOne({ _id }, { $set: fields, ...closed });
-  await setLapse(tx, { _id, ...fields });
+  const unsetKey = fields.open === undefined && { $unset: { open: "" as const } };
+  await waiting(tx).updateOne({ _id }, { $set: fields, ...unsetKey });
+  await setExpiryTimer(tx, { _id, ...fields });
 }
 
-/** Sets the timer for the end of an entry, replacing the previous one. */
-export async function setLapse(tx: Tx<"booking">, entry: WaitingDoc): Promise<void> {
-  const job = { kind: LAPSE, key: entry._id };
-  const dueAt = lapsesAt(entry);
+/**
+ * Schedules the expiry of a waiting-list entry, and replaces its previous timer. If the entry has ended, the timer is
+ * deleted.
+ */
+export async function setExpiryTimer(
+  tx: Tx<"booking">,
+  entry: WaitingDoc,
+): Promise<void> {
+  const job = { kind: EXPIRY_JOB_KIND, key: entry._id };
+  const dueAt = getExpiryTime(entry);
   if (dueAt) await tx.reschedule({ ...job, data: { waitingId: entry._id }, dueAt });
   else await tx.unschedule(job);
 }
 
-/** Releases the time that was held for the entry. */
-export async function release(tx: Tx<"booking">, entry: WaitingDoc): Promise<void> {
+/** Frees the time that was reserved for the entry's offer, if there is any, and offers it to the next person. */
+export async function releaseOfferedTime(
+  tx: Tx<"booking">,
+  entry: WaitingDoc,
+): Promise<void> {
   const { deletedCount } = await claims(tx).deleteOne({ _id: entry._id });
-  if (deletedCount > 0) await offerFreed(tx, entry, `${entry._id}/${entry.version}`);
+  if (deletedCount > 0) await offerFreedTime(tx, entry, `${entry._id}/${entry.version}`);
 }
 
-/** Ends the waiting-list entries of people who have left. */
-export async function waitNoMore(
+/**
+ * Ends a user's active waiting-list entries, in one building or in all. It is called when the user moves out or is
+ * deleted.
+ */
+export async function endWaitingEntries(
   tx: Tx<"booking">,
-  who: { userId: string; buildingId?: string },
+  userFilter: { userId: string; buildingId?: string },
 ): Promise<void> {
-  const open = { ...who, status: { $in: ["waiting" as const, "offered" as const] } };
-  for (const entry of await waiting(tx).find(open).toArray()) {
+  const openFilter = {
+    ...userFilter,
+    status: { $in: ["waiting" as const, "offered" as const] },
+  };
+  for (const entry of await waiting(tx).find(openFilter).toArray()) {
     await saveWaiting(tx, leave(entry, tx.now));
-    await release(tx, entry);
+    await releaseOfferedTime(tx, entry);
   }
 }
 
-export const offerJob: JobKind<"booking", Freed> = {
-  kind: OFFER,
+export const offerJob: JobKind<"booking", FreedTime> = {
+  kind: OFFER_JOB_KIND,
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     async (tx) => {
       const resource = await resources(tx).findOne({ _id: data.resourceId });
       if (resource?.status !== "active") return;
-      const first = { sort: { _id: 1 }, limit: MOST } as const;
-      for (const entry of await waiting(tx).find(hopeful(data), first).toArray())
+      const oldestFirst = { sort: { _id: 1 }, limit: MAX_ENTRIES_PER_JOB } as const;
+      for (const entry of await waiting(tx)
+        .find(buildCandidateFilter(data), oldestFirst)
+        .toArray())
         await tryOffer(tx, resource, entry);
     },
   ...untilDone,
 };
 
-/** Skips people who can't book the time because of the rules or their quota. */
+/**
+ * Reserves the entry's time and offers it to the waiting person. Does nothing if the time is still taken, breaks the
+ * resource's rules, or would exceed the person's quota.
+ */
 async function tryOffer(
   tx: Tx<"booking">,
   resource: BookableDoc,
@@ -76,22 +111,22 @@ async function tryOffer(
     if (error instanceof AppError) return;
     throw error;
   }
-  const held = offer(entry, tx.now);
-  await saveWaiting(tx, held);
-  publishOffer(tx, held, held.offeredUntil);
+  const offeredEntry = offer(entry, tx.now);
+  await saveWaiting(tx, offeredEntry);
+  publishOffer(tx, offeredEntry, offeredEntry.offeredUntil);
 }
 
-export const lapseJob: JobKind<"booking", { waitingId: string }> = {
-  kind: LAPSE,
+export const expireEntryJob: JobKind<"booking", { waitingId: string }> = {
+  kind: EXPIRY_JOB_KIND,
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     async (tx) => {
       const entry = await waiting(tx).findOne({ _id: data.waitingId });
-      const dueAt = entry && lapsesAt(entry);
+      const dueAt = entry && getExpiryTime(entry);
       if (!dueAt) return;
-      if (dueAt > tx.now) return setLapse(tx, entry);
-      await saveWaiting(tx, lapse(entry, tx.now));
-      await release(tx, entry);
+      if (dueAt > tx.now) return setExpiryTimer(tx, entry);
+      await saveWaiting(tx, expireEntry(entry, tx.now));
+      await releaseOfferedTime(tx, entry);
     },
   ...untilDone,
 };

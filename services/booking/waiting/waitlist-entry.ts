@@ -1,6 +1,6 @@
 /**
- * Rules for the waiting list. When a taken time becomes free, it is held for the first person for a while, then for the
- * next.
+ * The rules of the waiting list. When a booked time becomes free, it is reserved for the first waiting person for up to
+ * two hours. If that person doesn't accept, it is offered to the next.
  */
 import { MINUTE_MS } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
@@ -25,14 +25,17 @@ export interface WaitingDoc extends ResourceDoc, Span {
   status: WaitingStatus;
   offeredUntil: Date | null;
   bookingId: string | null;
-  /** `{resource}/{user}/{from}/{to}` with a unique index, while the entry is active. */
+  /**
+   * The key `{resource}/{user}/{from}/{to}`, which is set while the entry is active. Its unique index prevents a user
+   * from waiting twice for the same time.
+   */
   open?: string;
 }
 
-/** How long a time is held for each person. */
+/** How long a freed time stays reserved for the person to whom it is offered. */
 const OFFER_MINUTES = 120;
 
-export const openKey = (
+export const buildUniqueKey = (
   { resourceId, userId }: Pick<WaitingDoc, "resourceId" | "userId">,
   { from, to }: Span,
 ): string => `${resourceId}/${userId}/${from.getTime()}/${to.getTime()}`;
@@ -55,54 +58,63 @@ export const newWaiting = (
   status: "waiting",
   offeredUntil: null,
   bookingId: null,
-  open: openKey({ resourceId, userId }, { from, to }),
+  open: buildUniqueKey({ resourceId, userId }, { from, to }),
   version: 1,
   createdAt: now,
   updatedAt: now,
 });
 
-const step = (entry: WaitingDoc, status: WaitingStatus, now: Date) =>
+const withStatus = (entry: WaitingDoc, status: WaitingStatus, now: Date) =>
   revise(entry, now, { status });
 
-/** Holds the time until then, but no longer than its start. */
+/** Returns the entry with an offer that is valid for two hours, but not beyond the start of the offered time. */
 export const offer = (
   entry: WaitingDoc,
   now: Date,
 ): WaitingDoc & { offeredUntil: Date } => ({
-  ...step(entry, "offered", now),
+  ...withStatus(entry, "offered", now),
   offeredUntil: new Date(
     Math.min(now.getTime() + OFFER_MINUTES * MINUTE_MS, entry.from.getTime()),
   ),
 });
 
-function end(entry: WaitingDoc, status: WaitingStatus, now: Date): WaitingDoc {
-  const { open, ...rest } = step(entry, status, now);
+function endEntry(entry: WaitingDoc, status: WaitingStatus, now: Date): WaitingDoc {
+  const { open, ...rest } = withStatus(entry, status, now);
   return { ...rest, offeredUntil: null };
 }
 
-/** @throws NotOfferedError */
+/**
+ * Returns the entry as booked.
+ * @throws NotOfferedError if the entry has no offer, or the offer has expired
+ */
 export function accept(entry: WaitingDoc, bookingId: string, now: Date): WaitingDoc {
   const isHeld =
     entry.status === "offered" && entry.offeredUntil !== null && now < entry.offeredUntil;
   if (!isHeld)
     throw new NotOfferedError(entry.status === "offered" ? "lapsed" : entry.status);
-  return { ...end(entry, "booked", now), bookingId };
+  return { ...endEntry(entry, "booked", now), bookingId };
 }
 
 const isOpen = ({ status }: WaitingDoc): boolean =>
   status === "waiting" || status === "offered";
 
-/** @throws WaitingOverError */
+/**
+ * Returns the entry as ended because its person has left the waiting list.
+ * @throws WaitingOverError if the entry has already ended
+ */
 export function leave(entry: WaitingDoc, now: Date): WaitingDoc {
   if (!isOpen(entry)) throw new WaitingOverError(entry.status);
-  return end(entry, "left", now);
+  return endEntry(entry, "left", now);
 }
 
-/** When the entry ends automatically. undefined: it has ended. */
-export const lapsesAt = (entry: WaitingDoc): Date | undefined =>
+/**
+ * Returns when the entry expires: at the end of its offer, or otherwise at the start of the requested time. Returns
+ * undefined if the entry has already ended.
+ */
+export const getExpiryTime = (entry: WaitingDoc): Date | undefined =>
   isOpen(entry) ? (entry.offeredUntil ?? entry.from) : undefined;
 
-export const lapse = (entry: WaitingDoc, now: Date): WaitingDoc =>
-  end(entry, "lapsed", now);
+export const expireEntry = (entry: WaitingDoc, now: Date): WaitingDoc =>
+  endEntry(entry, "lapsed", now);
 
 export const viewWaiting = viewOf(WaitingSchema);

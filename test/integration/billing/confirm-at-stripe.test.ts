@@ -5,7 +5,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import billing from "../../../services/billing/billing.service.ts";
 import { newPayment } from "../../../services/billing/card-payments/model.ts";
 import { payments } from "../../../services/billing/card-payments/repository.ts";
-import { connected } from "../../../services/billing/connected-accounts/repository.ts";
+import { connectedAccounts } from "../../../services/billing/connected-accounts/repository.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer } from "../../support/peers/stripe.ts";
@@ -39,7 +39,7 @@ it("confirming gives the Payment Element its keys and the building's account, al
     expiresAt: null,
   };
   await payments(db).insertOne(newPayment(id, charge, null, now));
-  await connected(db).insertOne({
+  await connectedAccounts(db).insertOne({
     _id: buildingId,
     kind: "building",
     provider: "stripe",

@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { startSandbox } from "../../../sandbox/server.ts";
-import { signatureOf } from "../../../sandbox/webhooks.ts";
+import { signWebhook } from "../../../sandbox/webhooks.ts";
 import { WebhookRefusedError } from "../../../services/billing/card-payments/errors.ts";
 import { sandboxProvider } from "../../../services/billing/card-payments/providers/sandbox.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import {
-  fromStripe,
-  toStripe,
+  fromStripeAmount,
+  toStripeAmount,
 } from "../../../services/billing/card-payments/providers/stripe-objects.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
@@ -177,11 +177,11 @@ describe("the Stripe adapter", () => {
       ["MGA", 1_200, 12],
     ] as const;
     for (const [currency, ours, theirs] of cases)
-      expect([toStripe(ours, currency), fromStripe(theirs, currency)]).toEqual([
-        theirs,
-        ours,
-      ]);
-    expect(() => toStripe(1_250, "MGA")).toThrow(/steps of 100/);
+      expect([
+        toStripeAmount(ours, currency),
+        fromStripeAmount(theirs, currency),
+      ]).toEqual([theirs, ours]);
+    expect(() => toStripeAmount(1_250, "MGA")).toThrow(/steps of 100/);
   });
 });
 
@@ -283,7 +283,7 @@ describe("the sandbox adapter", () => {
       ...event,
       data: { payment: "pay_1", reference: PAYMENT },
     });
-    const signature = signatureOf(body, SECRET, now);
+    const signature = signWebhook(body, SECRET, now);
     expect(sandbox.notice(body, signature, now)).toMatchObject({
       id: "evt_1",
       ref: "pay_1",
@@ -297,7 +297,7 @@ describe("the sandbox adapter", () => {
       whyOf(() => sandbox.notice(body, signature, new Date(now.getTime() - 301_000))),
     ).toBe("old");
     expect(whyOf(() => sandbox.notice(body, "v1=1", now))).toBe("unsigned");
-    expect(whyOf(() => sandbox.notice("{}", signatureOf("{}", SECRET, now), now))).toBe(
+    expect(whyOf(() => sandbox.notice("{}", signWebhook("{}", SECRET, now), now))).toBe(
       "malformed",
     );
   });

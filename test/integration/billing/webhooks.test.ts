@@ -7,7 +7,7 @@ import { createRegistry } from "#shared/domain/registry";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import {
   ensureWebhookIndexes,
-  keepWebhook,
+  storeWebhook,
   WEBHOOKS,
 } from "../../../services/billing/card-payments/webhooks.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -45,7 +45,7 @@ it("a webhook that comes twenty times at once is kept and told once", async () =
   };
   const take = () =>
     inTransaction<"billing", boolean>(options, (tx) =>
-      keepWebhook(tx, "sandbox", notice),
+      storeWebhook(tx, "sandbox", notice),
     );
   const taken = await Promise.all(Array.from({ length: 20 }, take));
   expect(taken.filter((isNew) => isNew)).toHaveLength(1);

@@ -4,8 +4,8 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
 import type { Answer, Person, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { blockOf, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
-import { type BookingDoc, RELEASED } from "../../../services/booking/model.ts";
+import { addBuffers, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
+import { type BookingDoc, RELEASED_STATUSES } from "../../../services/booking/model.ts";
 import type { BookableDoc } from "../../../services/booking/resources/resource.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -106,7 +106,7 @@ describe("bookings from three processes", () => {
         .find({ resourceId: { $in: [...resourceIds] } })
         .toArray(),
     ]);
-    const held = bookings.filter(({ status }) => !RELEASED.includes(status));
+    const held = bookings.filter(({ status }) => !RELEASED_STATUSES.includes(status));
     expect(claims.map(({ _id }) => _id).sort()).toEqual(
       held.map(({ _id }) => _id).sort(),
     );
@@ -116,7 +116,7 @@ describe("bookings from three processes", () => {
       const resource = resources.find(
         ({ _id }) => _id === booking.resourceId,
       ) as BookableDoc;
-      const block = blockOf(resource, booking);
+      const block = addBuffers(resource, booking);
       const { slots = [], startsAt, endsAt } = claimed.get(booking._id) ?? {};
       expect([booking._id, slots.length, startsAt, endsAt]).toEqual([
         booking._id,

@@ -2,7 +2,12 @@ import { ForbiddenError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPayment } from "../../card-payments/repository.ts";
-import { isKept, loadRefunds, loadUses, sumMissing } from "../refund-due.ts";
+import {
+  computeMissingRefund,
+  isKeptByOperator,
+  loadPaymentUses,
+  loadRefunds,
+} from "../refund-due.ts";
 
 export const previewRefund = implement(
   "billing.previewRefund",
@@ -11,14 +16,17 @@ export const previewRefund = implement(
     const { buildingId, status, subject } = payment;
     if (!isManagerOf(actor, buildingId))
       throw new ForbiddenError("Only the building's managers pay back.");
-    const made = await loadRefunds(store.db, payment);
-    const [use] =
+    const existingRefunds = await loadRefunds(store.db, payment);
+    const [paymentUse] =
       status === "succeeded" && subject.type !== "invoice"
-        ? await loadUses(call, subject.type, [payment])
+        ? await loadPaymentUses(call, subject.type, [payment])
         : [];
     return {
-      promised: use && !isKept(payment, use, made) ? sumMissing(payment, use, made) : 0,
-      underWay: made.reduce(
+      promised:
+        paymentUse && !isKeptByOperator(payment, paymentUse, existingRefunds)
+          ? computeMissingRefund(payment, paymentUse, existingRefunds)
+          : 0,
+      underWay: existingRefunds.reduce(
         (sum, { status, amount }) => (status === "succeeded" ? sum : sum + amount),
         0,
       ),

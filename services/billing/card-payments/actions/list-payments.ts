@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { viewPayment } from "../model.ts";
-import { visiblePayments } from "../repository.ts";
+import { buildVisibilityFilter } from "../repository.ts";
 
 export const listPayments = implement(
   "billing.listPayments",
   async ({ params, actor, reads }) => {
     const { buildingId, subjectId, status } = params;
     const filter = {
-      ...visiblePayments(actor, buildingId),
+      ...buildVisibilityFilter(actor, buildingId),
       ...(subjectId !== undefined && { "subject.id": subjectId }),
       ...(status !== undefined && { status }),
     };

@@ -1,29 +1,35 @@
-/** Stores a webhook and responds immediately. The consumer processes it later. */
+/**
+ * Verifies and stores a payment provider's webhook, and responds immediately. Billing processes the webhook later, when
+ * it handles `webhook.received`.
+ */
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { PaymentsOffError, WebhookRefusedError } from "../errors.ts";
 import type { ProviderName } from "../model.ts";
-import { countRefusal, keepWebhook } from "../webhooks.ts";
+import { countRefusal, storeWebhook } from "../webhooks.ts";
 
 type Context = Pick<
   ActionContext<"billing.receiveSandboxWebhook">,
   "params" | "now" | "store" | "deps"
 >;
 
-async function receive(name: ProviderName, { params, now, store, deps }: Context) {
-  const count = (outcome: string) =>
+async function receiveWebhook(name: ProviderName, { params, now, store, deps }: Context) {
+  const countOutcome = (outcome: string) =>
     deps.metrics.increment("webhooks.total", { provider: name, outcome });
   try {
-    const notice = deps.providerOf(name).notice(params.body, params.signature ?? "", now);
-    const isNew = await store.inTransaction((tx) => keepWebhook(tx, name, notice));
-    count(isNew ? "received" : "repeated");
+    const webhookEvent = deps
+      .providerOf(name)
+      .notice(params.body, params.signature ?? "", now);
+    const isNew = await store.inTransaction((tx) => storeWebhook(tx, name, webhookEvent));
+    countOutcome(isNew ? "received" : "repeated");
     return { received: true };
   } catch (error) {
     if (error instanceof WebhookRefusedError) {
-      const why = String(error.data.why);
-      count(why);
-      await countRefusal(store.db, name, why, now);
+      const reason = String(error.data.why);
+      countOutcome(reason);
+      await countRefusal(store.db, name, reason, now);
     }
-    // This is not an outage: the provider isn't configured, so no webhook is expected.
+    // A webhook from a provider that isn't configured is rejected with 400, because `PaymentsOffError` would report an
+    // outage.
     if (error instanceof PaymentsOffError) throw new WebhookRefusedError("unexpected");
     throw error;
   }
@@ -31,8 +37,8 @@ async function receive(name: ProviderName, { params, now, store, deps }: Context
 
 export const receiveSandboxWebhook = implement(
   "billing.receiveSandboxWebhook",
-  (context) => receive("sandbox", context),
+  (context) => receiveWebhook("sandbox", context),
 );
 export const receiveStripeWebhook = implement("billing.receiveStripeWebhook", (context) =>
-  receive("stripe", context),
+  receiveWebhook("stripe", context),
 );

@@ -1,4 +1,6 @@
-/** The sandbox provider (folder `sandbox/`): the embedded default of development and tests. */
+/**
+ * The adapter for the sandbox, the simulated payment provider in `sandbox/` that development and tests use by default.
+ */
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
 import {
@@ -8,14 +10,14 @@ import {
 } from "../errors.ts";
 import {
   type AccountRef,
+  findEarlierRefund,
   type Movement,
-  madeBefore,
   type PaymentProvider,
-  type Seen,
-  type SeenAccount,
-  type SeenDispute,
-  type SeenPayout,
-  type SeenRefund,
+  type RemoteAccount,
+  type RemoteDispute,
+  type RemotePayment,
+  type RemotePayout,
+  type RemoteRefund,
 } from "../provider.ts";
 import { checkSignature } from "../signature.ts";
 
@@ -24,28 +26,31 @@ const TIMEOUT_MS = 8_000;
 export interface SandboxSettings {
   url: string;
   secret: string;
-  /** The URL to which the checkout page returns the payer. */
+  /** Returns the URL to which the payment page sends the payer back. */
   returnUrlOf: (paymentId: string) => string | null;
 }
 
-/** An object in the sandbox's response format, which has `id` for `ref` and texts for times. */
-type Sent<T, Other extends keyof T = never> = Omit<T, "ref" | "at" | Other> & {
+/** The form in which the sandbox sends a `T`: `ref` is called `id`, and the time `at` is an ISO string. */
+type WireFormat<T, OmittedKeys extends keyof T = never> = Omit<
+  T,
+  "ref" | "at" | OmittedKeys
+> & {
   id: string;
   at: string;
 };
-type SandboxRefund = Sent<SeenRefund>;
-type SandboxAccount = Sent<SeenAccount>;
-type SandboxMovement = Sent<Movement, "payout"> & {
-  payout: Sent<SeenPayout, "arrivesAt"> | null;
+type SandboxRefund = WireFormat<RemoteRefund>;
+type SandboxAccount = WireFormat<RemoteAccount>;
+type SandboxMovement = WireFormat<Movement, "payout"> & {
+  payout: WireFormat<RemotePayout, "arrivesAt"> | null;
 };
 interface SandboxPayment
-  extends Sent<
-    Seen,
+  extends WireFormat<
+    RemotePayment,
     "refunds" | "refundedAmount" | "clientSecret" | "paidAt" | "dispute"
   > {
   paidAt: string | null;
   refunds: SandboxRefund[];
-  dispute: (Omit<SeenDispute, "changes"> & { changes: SandboxMovement[] }) | null;
+  dispute: (Omit<RemoteDispute, "changes"> & { changes: SandboxMovement[] }) | null;
 }
 
 const EventSchema = Type.Object({
@@ -58,21 +63,21 @@ const EventSchema = Type.Object({
     account: Type.Optional(Type.String()),
   }),
 });
-const eventFaults = compileCheck(EventSchema);
+const findEventErrors = compileCheck(EventSchema);
 
-const seenRefund = ({ id, at, ...rest }: SandboxRefund): SeenRefund => ({
+const toRemoteRefund = ({ id, at, ...rest }: SandboxRefund): RemoteRefund => ({
   ...rest,
   ref: id,
   at: new Date(at),
 });
 
-const seenAccount = ({
+const toRemoteAccount = ({
   id,
   isSubmitted,
   canReceive,
   canPayOut,
   missing,
-}: SandboxAccount): SeenAccount => ({
+}: SandboxAccount): RemoteAccount => ({
   ref: id,
   isSubmitted,
   canReceive,
@@ -80,7 +85,7 @@ const seenAccount = ({
   missing,
 });
 
-const movement = ({ id, at, payout, ...rest }: SandboxMovement): Movement => ({
+const toMovement = ({ id, at, payout, ...rest }: SandboxMovement): Movement => ({
   ...rest,
   ref: id,
   at: new Date(at),
@@ -92,7 +97,12 @@ const movement = ({ id, at, payout, ...rest }: SandboxMovement): Movement => ({
   },
 });
 
-const seen = ({ id, refunds, dispute, ...rest }: SandboxPayment): Seen => ({
+const toRemotePayment = ({
+  id,
+  refunds,
+  dispute,
+  ...rest
+}: SandboxPayment): RemotePayment => ({
   ref: id,
   status: rest.status,
   amount: rest.amount,
@@ -109,9 +119,9 @@ const seen = ({ id, refunds, dispute, ...rest }: SandboxPayment): Seen => ({
     amount: dispute.amount,
     status: dispute.status,
     kind: dispute.kind,
-    changes: dispute.changes.map(movement),
+    changes: dispute.changes.map(toMovement),
   },
-  refunds: refunds.map(seenRefund),
+  refunds: refunds.map(toRemoteRefund),
   payUrl: rest.payUrl,
   clientSecret: null,
 });
@@ -119,9 +129,9 @@ const seen = ({ id, refunds, dispute, ...rest }: SandboxPayment): Seen => ({
 export function sandboxProvider({
   url,
   secret,
-  returnUrlOf,
+  returnUrlOf: buildReturnUrl,
 }: SandboxSettings): PaymentProvider {
-  async function ask<T>(
+  async function callSandbox<T>(
     method: "GET" | "POST",
     path: string,
     { body, key, account }: { body?: object; key?: string; account?: AccountRef } = {},
@@ -144,17 +154,17 @@ export function sandboxProvider({
     });
     if (response.status >= 500)
       throw providerUnavailable("sandbox", response.headers.has("idempotent-replayed"));
-    const answer = (await response.json()) as T & { error?: string };
+    const result = (await response.json()) as T & { error?: string };
     if (!response.ok)
       throw new ProviderRefusedError(
-        answer.error ?? `status ${response.status}`,
+        result.error ?? `status ${response.status}`,
         response.status === 404,
       );
-    return answer;
+    return result;
   }
 
-  const read = async (ref: string, account?: AccountRef): Promise<Seen> =>
-    seen(await ask("GET", `/payments/${ref}`, { account }));
+  const read = async (ref: string, account?: AccountRef): Promise<RemotePayment> =>
+    toRemotePayment(await callSandbox("GET", `/payments/${ref}`, { account }));
 
   return {
     name: "sandbox",
@@ -165,38 +175,44 @@ export function sandboxProvider({
         currency,
         canWait,
         reference: paymentId,
-        returnUrl: returnUrlOf(paymentId),
+        returnUrl: buildReturnUrl(paymentId),
       };
-      return seen(await ask("POST", "/payments", { body, key, account }));
+      return toRemotePayment(
+        await callSandbox("POST", "/payments", { body, key, account }),
+      );
     },
     read,
     cancel: async (ref, account) =>
-      seen(await ask("POST", `/payments/${ref}/cancel`, { body: {}, account })),
+      toRemotePayment(
+        await callSandbox("POST", `/payments/${ref}/cancel`, { body: {}, account }),
+      ),
     refund: async (request) => {
       const { ref, account, key, amount, refundId, attempt } = request;
       const body = { amount, refundId, attempt };
       return (
-        madeBefore((await read(ref, account)).refunds, request) ??
-        seenRefund(await ask("POST", `/payments/${ref}/refunds`, { body, key, account }))
+        findEarlierRefund((await read(ref, account)).refunds, request) ??
+        toRemoteRefund(
+          await callSandbox("POST", `/payments/${ref}/refunds`, { body, key, account }),
+        )
       );
     },
-    movements: async ({ account, of, after }) => {
+    movements: async ({ account, of: filter, after }) => {
       const query = new URLSearchParams({
-        ...("since" in of ? { since: of.since.toISOString() } : of),
+        ...("since" in filter ? { since: filter.since.toISOString() } : filter),
         ...(after !== undefined && { after }),
       });
-      const { items, next } = await ask<{ items: SandboxMovement[]; next?: string }>(
-        "GET",
-        `/movements?${query}`,
-        { account },
-      );
-      return { items: items.map(movement), next };
+      const { items, next } = await callSandbox<{
+        items: SandboxMovement[];
+        next?: string;
+      }>("GET", `/movements?${query}`, { account });
+      return { items: items.map(toMovement), next };
     },
     openAccount: async ({ key, kind }) =>
-      seenAccount(await ask("POST", "/accounts", { body: { kind }, key })),
-    readAccount: async (ref) => seenAccount(await ask("GET", `/accounts/${ref}`)),
+      toRemoteAccount(await callSandbox("POST", "/accounts", { body: { kind }, key })),
+    readAccount: async (ref) =>
+      toRemoteAccount(await callSandbox("GET", `/accounts/${ref}`)),
     onboardingLink: async ({ ref, ...body }) => {
-      const link = await ask<{ url: string; expiresAt: string }>(
+      const link = await callSandbox<{ url: string; expiresAt: string }>(
         "POST",
         `/accounts/${ref}/links`,
         { body },
@@ -204,12 +220,14 @@ export function sandboxProvider({
       return { url: link.url, expiresAt: new Date(link.expiresAt) };
     },
     transfer: async (body) => {
-      const { id, at } = await ask<SandboxMovement>("POST", "/transfers", { body });
+      const { id, at } = await callSandbox<SandboxMovement>("POST", "/transfers", {
+        body,
+      });
       return { ref: id, at: new Date(at) };
     },
     notice: (body, signature, now) => {
       checkSignature(body, signature, secret, now);
-      const { id, type, createdAt, data } = eventOf(body);
+      const { id, type, createdAt, data } = parseEvent(body);
       return {
         id,
         type,
@@ -222,14 +240,17 @@ export function sandboxProvider({
   };
 }
 
-/** @throws WebhookRefusedError */
-function eventOf(body: string): Static<typeof EventSchema> {
+/**
+ * Parses and validates the JSON body of a sandbox webhook.
+ * @throws WebhookRefusedError if the body is not a valid event
+ */
+function parseEvent(body: string): Static<typeof EventSchema> {
   let value: unknown;
   try {
     value = JSON.parse(body);
   } catch {
     throw new WebhookRefusedError("malformed");
   }
-  if (eventFaults(value).length > 0) throw new WebhookRefusedError("malformed");
+  if (findEventErrors(value).length > 0) throw new WebhookRefusedError("malformed");
   return value as Static<typeof EventSchema>;
 }

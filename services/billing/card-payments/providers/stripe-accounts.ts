@@ -1,6 +1,7 @@
 /**
- * Connected accounts. Stripe lets new platforms open them only with Accounts v2, which older ones may not have enabled:
- * https://docs.stripe.com/connect/accounts-v2/account-creation. The v1 API reads the accounts of both.
+ * Opens and reads Stripe's connected accounts. New Stripe platforms can open accounts only with the API "Accounts v2",
+ * which older platforms may not have enabled, so both v1 and v2 are supported:
+ * https://docs.stripe.com/connect/accounts-v2/account-creation. Accounts are always read with v1, which works for both.
  */
 import type Stripe from "stripe";
 import { ProviderRefusedError } from "../errors.ts";
@@ -8,13 +9,17 @@ import type {
   AccountKind,
   AccountRequest,
   PaymentProvider,
-  SeenAccount,
+  RemoteAccount,
 } from "../provider.ts";
-import { accountOf, timeOf } from "./stripe-objects.ts";
-import { asked, sdk } from "./stripe-sdk.ts";
+import { fromUnixTime, toRemoteAccount } from "./stripe-objects.ts";
+import { mapStripeErrors, sdk } from "./stripe-sdk.ts";
 
-/** A building pays its own fees and bears its own losses. For transfers, Stripe requires that the platform does. */
-const V1_ACCOUNTS: Readonly<Record<AccountKind, Stripe.AccountCreateParams>> = {
+/**
+ * The Accounts v1 parameters for each kind of account. A building pays Stripe's fees itself, and the platform is not
+ * liable for its losses. For a service provider, the platform bears fees and losses, because Stripe requires that for
+ * transfers.
+ */
+const V1_ACCOUNT_PARAMS: Readonly<Record<AccountKind, Stripe.AccountCreateParams>> = {
   building: {
     controller: {
       fees: { payer: "account" },
@@ -33,8 +38,10 @@ const V1_ACCOUNTS: Readonly<Record<AccountKind, Stripe.AccountCreateParams>> = {
   },
 };
 
-/** The same terms in the words of v2. */
-const V2_ACCOUNTS: Readonly<Record<AccountKind, Stripe.V2.Core.AccountCreateParams>> = {
+/** The Accounts v2 parameters for each kind of account. They set the same terms as the v1 parameters. */
+const V2_ACCOUNT_PARAMS: Readonly<
+  Record<AccountKind, Stripe.V2.Core.AccountCreateParams>
+> = {
   building: {
     dashboard: "full",
     defaults: {
@@ -59,14 +66,14 @@ const V2_ACCOUNTS: Readonly<Record<AccountKind, Stripe.V2.Core.AccountCreatePara
 };
 
 /**
- * Asks v2 only after a refusal, because after an outage v1 may have done the work. If both refuse, either may have given
- * the reason that matters.
+ * Calls `v1`, and then `v2` if Stripe has rejected the first request. An outage is rethrown without calling `v2`,
+ * because the first request may have succeeded. If Stripe rejects both requests, the error contains both messages.
  */
 async function withV2Fallback<T>(v1: () => Promise<T>, v2: () => Promise<T>): Promise<T> {
   const reasons = new Set<string>();
-  for (const ask of [v1, v2]) {
+  for (const sendRequest of [v1, v2]) {
     try {
-      return await ask();
+      return await sendRequest();
     } catch (error) {
       if (!(error instanceof sdk().errors.StripeError)) throw error;
       const isRefusal =
@@ -87,45 +94,49 @@ export function stripeAccounts(
     kind,
     ownerId,
     country,
-  }: AccountRequest): Promise<SeenAccount> {
-    const what = {
-      ...V1_ACCOUNTS[kind],
+  }: AccountRequest): Promise<RemoteAccount> {
+    const params = {
+      ...V1_ACCOUNT_PARAMS[kind],
       ...(country && { country }),
       metadata: { kind, ownerId },
     };
-    return accountOf(await stripe.accounts.create(what, { idempotencyKey: key }), kind);
+    return toRemoteAccount(
+      await stripe.accounts.create(params, { idempotencyKey: key }),
+      kind,
+    );
   }
 
-  async function openV2(request: AccountRequest): Promise<SeenAccount> {
+  async function openV2(request: AccountRequest): Promise<RemoteAccount> {
     const { key, kind, ownerId, email } = request;
-    // v2 requires what v1 takes from the platform or asks in its form.
+    // v2 requires the country and e-mail address in the request. v1 takes the platform's country by default, and asks
+    // for the address in its form.
     const country = request.country ?? (await stripe.accounts.retrieveCurrent()).country;
-    const what = {
-      ...V2_ACCOUNTS[kind],
+    const params = {
+      ...V2_ACCOUNT_PARAMS[kind],
       ...(country && { identity: { country: country.toLowerCase() } }),
       ...(email && { contact_email: email }),
       metadata: { kind, ownerId },
     };
-    const { id } = await stripe.v2.core.accounts.create(what, {
+    const { id } = await stripe.v2.core.accounts.create(params, {
       idempotencyKey: `${key}/v2`,
     });
-    return accountOf(await stripe.accounts.retrieve(id), kind);
+    return toRemoteAccount(await stripe.accounts.retrieve(id), kind);
   }
 
   return {
     openAccount: (request) =>
-      asked(
+      mapStripeErrors(
         withV2Fallback(
           () => openV1(request),
           () => openV2(request),
         ),
       ),
     readAccount: async (ref, kind) =>
-      accountOf(await asked(stripe.accounts.retrieve(ref)), kind),
+      toRemoteAccount(await mapStripeErrors(stripe.accounts.retrieve(ref)), kind),
     async onboardingLink({ ref: account, returnUrl, refreshUrl }) {
       const type = "account_onboarding";
       const urls = { return_url: returnUrl, refresh_url: refreshUrl };
-      const { url, expires_at: at } = await asked(
+      const { url, expires_at: expiry } = await mapStripeErrors(
         withV2Fallback<{ url: string; expires_at: number | string }>(
           () => stripe.accountLinks.create({ account, type, ...urls }),
           () =>
@@ -135,7 +146,10 @@ export function stripeAccounts(
             }),
         ),
       );
-      return { url, expiresAt: typeof at === "number" ? timeOf(at) : new Date(at) };
+      return {
+        url,
+        expiresAt: typeof expiry === "number" ? fromUnixTime(expiry) : new Date(expiry),
+      };
     },
   };
 }

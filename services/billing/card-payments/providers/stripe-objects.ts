@@ -1,4 +1,4 @@
-/** Reads Stripe's objects. Pure. */
+/** Pure functions that convert Stripe's objects to billing's types. */
 import type Stripe from "stripe";
 import { exponentOf } from "#shared/formats/currency";
 import { computeShare } from "../../basics/money.ts";
@@ -6,81 +6,102 @@ import { ProviderRefusedError } from "../errors.ts";
 import type { DisputeKind, DisputeStatus } from "../model.ts";
 import type {
   AccountKind,
-  Change,
+  BalanceChange,
   Movement,
-  Seen,
-  SeenAccount,
-  SeenDispute,
-  SeenPayout,
-  SeenRefund,
+  RemoteAccount,
+  RemoteDispute,
+  RemotePayment,
+  RemotePayout,
+  RemoteRefund,
 } from "../provider.ts";
 
-/** Stripe's decimal places, where they differ from ISO 4217: https://docs.stripe.com/currencies#special-cases */
-const DIGITS: Readonly<Record<string, number>> = { ISK: 2, UGX: 2, MGA: 0 };
+/**
+ * The number of decimal places that Stripe uses for currencies where it deviates from ISO 4217:
+ * https://docs.stripe.com/currencies#special-cases
+ */
+const STRIPE_DECIMALS: Readonly<Record<string, number>> = { ISK: 2, UGX: 2, MGA: 0 };
 
-/** Pure. @throws ProviderRefusedError for an amount that Stripe can't express */
-export function toStripe(amount: number, currency: string): number {
-  const more = (DIGITS[currency] ?? exponentOf(currency)) - exponentOf(currency);
-  if (more >= 0) return amount * 10 ** more;
-  const unit = 10 ** -more;
+/**
+ * Converts an amount from ISO 4217 minor units to Stripe's units. For example, ISK has no decimals but Stripe uses two,
+ * so 5 ISK becomes 500.
+ * @throws ProviderRefusedError if the amount is not a whole number of Stripe's units
+ */
+export function toStripeAmount(amount: number, currency: string): number {
+  const extraDecimals =
+    (STRIPE_DECIMALS[currency] ?? exponentOf(currency)) - exponentOf(currency);
+  if (extraDecimals >= 0) return amount * 10 ** extraDecimals;
+  const unit = 10 ** -extraDecimals;
   if (amount % unit !== 0)
     throw new ProviderRefusedError(
       `${currency} is charged in steps of ${unit} minor units.`,
     );
   return amount / unit;
 }
-/** Pure. */
-export function fromStripe(amount: number, currency: string): number {
-  const more = (DIGITS[currency] ?? exponentOf(currency)) - exponentOf(currency);
-  return more >= 0 ? computeShare(amount, 1, 10 ** more) : amount * 10 ** -more;
+/** Converts an amount from Stripe's units to ISO 4217 minor units, rounding if necessary. */
+export function fromStripeAmount(amount: number, currency: string): number {
+  const extraDecimals =
+    (STRIPE_DECIMALS[currency] ?? exponentOf(currency)) - exponentOf(currency);
+  return extraDecimals >= 0
+    ? computeShare(amount, 1, 10 ** extraDecimals)
+    : amount * 10 ** -extraDecimals;
 }
 
-export const timeOf = (seconds: number): Date => new Date(seconds * 1000);
-export const idOf = (named: string | { id: string } | null | undefined): string | null =>
-  (typeof named === "object" ? named?.id : named) ?? null;
-const expanded = <T extends object>(named: string | T | null | undefined): T | null =>
-  typeof named === "object" ? named : null;
-export const chargeOf = (intent: Stripe.PaymentIntent) => expanded(intent.latest_charge);
+export const fromUnixTime = (seconds: number): Date => new Date(seconds * 1000);
+export const getObjectId = (
+  reference: string | { id: string } | null | undefined,
+): string | null => (typeof reference === "object" ? reference?.id : reference) ?? null;
+const getExpanded = <T extends object>(
+  reference: string | T | null | undefined,
+): T | null => (typeof reference === "object" ? reference : null);
+export const getLatestCharge = (intent: Stripe.PaymentIntent) =>
+  getExpanded(intent.latest_charge);
 
-const STATUS: Readonly<Partial<Record<Stripe.PaymentIntent.Status, Seen["status"]>>> = {
+const PAYMENT_STATUSES: Readonly<
+  Partial<Record<Stripe.PaymentIntent.Status, RemotePayment["status"]>>
+> = {
   processing: "processing",
   succeeded: "succeeded",
   canceled: "cancelled",
 };
 
-export function seenOf(
+export function toRemotePayment(
   intent: Stripe.PaymentIntent,
   refunds: readonly Stripe.Refund[] = [],
   disputes: readonly Stripe.Dispute[] = [],
-): Seen {
+): RemotePayment {
   const currency = intent.currency.toUpperCase();
-  const money = (amount: number): number => fromStripe(amount, currency);
-  const charge = chargeOf(intent);
-  const booked = expanded(charge?.balance_transaction);
-  const status = STATUS[intent.status] ?? "requires_action";
-  const fault = intent.last_payment_error;
-  const isSlow = SLOW_METHODS.some((one) => one === charge?.payment_method_details?.type);
+  const toMinorUnits = (amount: number): number => fromStripeAmount(amount, currency);
+  const charge = getLatestCharge(intent);
+  const transaction = getExpanded(charge?.balance_transaction);
+  const status = PAYMENT_STATUSES[intent.status] ?? "requires_action";
+  const lastError = intent.last_payment_error;
+  const isSlowMethod = SLOW_METHODS.some(
+    (method) => method === charge?.payment_method_details?.type,
+  );
   return {
     ref: intent.id,
     status,
-    amount: money(intent.amount),
+    amount: toMinorUnits(intent.amount),
     currency,
-    // Stripe limits card testing itself.
-    declines: fault ? 1 : 0,
-    declined: fault ? (fault.message ?? "The card was declined.") : null,
-    // The charge of a slow method is created days before it succeeds.
-    paidAt: charge?.created && !isSlow ? timeOf(charge.created) : undefined,
+    // At most one decline is reported, because Stripe itself limits how many cards a payer can try.
+    declines: lastError ? 1 : 0,
+    declined: lastError ? (lastError.message ?? "The card was declined.") : null,
+    // A slow method such as a direct debit gets no `paidAt`, because its charge is created days before it succeeds.
+    paidAt: charge?.created && !isSlowMethod ? fromUnixTime(charge.created) : undefined,
     // The fee is in the Stripe account's currency, and is ignored if that differs from the payment's.
-    fee: booked && booked.currency === intent.currency ? money(booked.fee) : null,
-    refundedAmount: money(charge?.amount_refunded ?? 0),
-    refunds: refunds.map((refund) => seenRefund(refund, currency)),
-    dispute: disputeOf(disputes, currency),
+    fee:
+      transaction && transaction.currency === intent.currency
+        ? toMinorUnits(transaction.fee)
+        : null,
+    refundedAmount: toMinorUnits(charge?.amount_refunded ?? 0),
+    refunds: refunds.map((refund) => toRemoteRefund(refund, currency)),
+    dispute: combineDisputes(disputes, currency),
     payUrl: null,
     clientSecret: status === "requires_action" ? intent.client_secret : null,
   };
 }
 
-/** Debits, bank transfers and vouchers, whose result comes days later. */
+/** The payment methods whose result arrives days later: direct debits, bank transfers and vouchers. */
 export const SLOW_METHODS = [
   "acss_debit",
   "au_becs_debit",
@@ -96,27 +117,30 @@ export const SLOW_METHODS = [
   "us_bank_account",
 ] as const;
 
-export function seenRefund(refund: Stripe.Refund, currency: string): SeenRefund {
+export function toRemoteRefund(refund: Stripe.Refund, currency: string): RemoteRefund {
   const { id, status, failure_reason, amount, created, metadata } = refund;
-  const about = {
+  const fields = {
     ref: id,
-    amount: fromStripe(amount, currency),
-    at: created ? timeOf(created) : undefined,
+    amount: fromStripeAmount(amount, currency),
+    at: created ? fromUnixTime(created) : undefined,
     refundId: metadata?.refundId ?? null,
     attempt: metadata?.attempt ? Number(metadata.attempt) : null,
   };
-  if (status === "succeeded") return { ...about, status, failure: null };
+  if (status === "succeeded") return { ...fields, status, failure: null };
   if (status === "failed" || status === "canceled")
     return {
-      ...about,
+      ...fields,
       status: "failed",
       failure: failure_reason ?? "The bank has not taken it.",
     };
-  return { ...about, status: "pending", failure: null };
+  return { ...fields, status: "pending", failure: null };
 }
 
-/** Stripe reports a debit that comes back after it has succeeded as a dispute, with one of these reasons. */
-const BOUNCES = [
+/**
+ * The dispute reasons that mean a bounced direct debit. Stripe reports a debit that the bank returns after its success
+ * as a dispute.
+ */
+const BOUNCE_REASONS = [
   "bank_cannot_process",
   "check_returned",
   "debit_not_authorized",
@@ -124,45 +148,65 @@ const BOUNCES = [
   "insufficient_funds",
 ];
 
-function kindOf({ status, reason, balance_transactions }: Stripe.Dispute): DisputeKind {
-  if (BOUNCES.includes(reason)) return "bounce";
-  const onlyAsks = status.startsWith("warning_") || status === "prevented";
-  return onlyAsks && balance_transactions.length === 0 ? "inquiry" : "chargeback";
+function toDisputeKind({
+  status,
+  reason,
+  balance_transactions,
+}: Stripe.Dispute): DisputeKind {
+  if (BOUNCE_REASONS.includes(reason)) return "bounce";
+  const isInquiryStatus = status.startsWith("warning_") || status === "prevented";
+  return isInquiryStatus && balance_transactions.length === 0 ? "inquiry" : "chargeback";
 }
 
-function statusOf({ status, balance_transactions }: Stripe.Dispute): DisputeStatus {
+function toDisputeStatus({
+  status,
+  balance_transactions,
+}: Stripe.Dispute): DisputeStatus {
   if (status === "won" || status === "warning_closed") return "won";
   if (status === "lost") return "lost";
   if (status !== "prevented") return "opened";
-  // A dispute is prevented either by blocking it, or by paying the cardholder at once.
-  const moved = balance_transactions.reduce((sum, { amount }) => sum + amount, 0);
-  return moved < 0 ? "lost" : "won";
+  // Stripe prevents a dispute either by blocking it or by repaying the cardholder. So a prevented dispute counts as
+  // lost if money has left the account.
+  const netAmount = balance_transactions.reduce((sum, { amount }) => sum + amount, 0);
+  return netAmount < 0 ? "lost" : "won";
 }
 
-/** A payment can have several disputes. It is disputed while one is open, and has lost if one has. */
-function disputeOf(
+/**
+ * Combines all disputes of a payment into one. The status is `opened` if any dispute is open, otherwise `lost` if any
+ * was lost, and otherwise `won`.
+ */
+function combineDisputes(
   disputes: readonly Stripe.Dispute[],
   currency: string,
-): SeenDispute | null {
-  const status = (["opened", "lost", "won"] as const).find((wanted) =>
-    disputes.some((one) => statusOf(one) === wanted),
+): RemoteDispute | null {
+  const status = (["opened", "lost", "won"] as const).find((candidate) =>
+    disputes.some((dispute) => toDisputeStatus(dispute) === candidate),
   );
   if (!status) return null;
-  const deciding = disputes.filter((one) => statusOf(one) === status);
+  const disputesWithStatus = disputes.filter(
+    (dispute) => toDisputeStatus(dispute) === status,
+  );
   return {
     status,
-    amount: fromStripe(
-      deciding.reduce((sum, { amount }) => sum + amount, 0),
+    amount: fromStripeAmount(
+      disputesWithStatus.reduce((sum, { amount }) => sum + amount, 0),
       currency,
     ),
-    kind: deciding.map(kindOf).find((kind) => kind !== "inquiry") ?? "inquiry",
+    kind:
+      disputesWithStatus.map(toDisputeKind).find((kind) => kind !== "inquiry") ??
+      "inquiry",
     changes: disputes.flatMap((dispute) =>
-      dispute.balance_transactions.map((booked) =>
-        // After a conversion, only the disputed amount is known in the payment's currency.
-        changeOf(
-          booked.currency === dispute.currency
-            ? booked
-            : { ...booked, amount: Math.sign(booked.amount) * dispute.amount, fee: 0 },
+      dispute.balance_transactions.map((transaction) =>
+        // If Stripe has converted the currency, the transaction's amount and fee are in another currency than the
+        // payment. The disputed amount is then used instead, without a fee.
+        toBalanceChange(
+          transaction.currency === dispute.currency
+            ? transaction
+            : {
+                ...transaction,
+                amount: Math.sign(transaction.amount) * dispute.amount,
+                fee: 0,
+              },
           currency,
         ),
       ),
@@ -170,18 +214,21 @@ function disputeOf(
   };
 }
 
-const changeOf = (
+const toBalanceChange = (
   { id, amount, fee, created }: Stripe.BalanceTransaction,
   currency: string,
-): Change => ({
+): BalanceChange => ({
   ref: id,
-  amount: fromStripe(amount, currency),
-  fee: fromStripe(fee, currency),
-  at: timeOf(created),
+  amount: fromStripeAmount(amount, currency),
+  fee: fromStripeAmount(fee, currency),
+  at: fromUnixTime(created),
 });
 
-/** By `reporting_category`: https://docs.stripe.com/reports/reporting-categories */
-const KINDS: Readonly<Record<string, Movement["kind"]>> = {
+/**
+ * Maps the `reporting_category` of a balance transaction to the kind of movement:
+ * https://docs.stripe.com/reports/reporting-categories
+ */
+const MOVEMENT_KINDS: Readonly<Record<string, Movement["kind"]>> = {
   charge: "charge",
   charge_failure: "refund",
   refund: "refund",
@@ -195,36 +242,43 @@ const KINDS: Readonly<Record<string, Movement["kind"]>> = {
   tax: "fee",
 };
 
-/** @param booked with its `source` expanded */
-export function movementOf(booked: Stripe.BalanceTransaction): Movement {
-  const currency = booked.currency.toUpperCase();
-  const source = expanded(booked.source);
+/**
+ * Converts a Stripe balance transaction to a movement.
+ * @param transaction must have been fetched with its `source` expanded
+ */
+export function toMovement(transaction: Stripe.BalanceTransaction): Movement {
+  const currency = transaction.currency.toUpperCase();
+  const source = getExpanded(transaction.source);
   return {
-    ...changeOf(booked, currency),
-    kind: KINDS[booked.reporting_category] ?? "other",
+    ...toBalanceChange(transaction, currency),
+    kind: MOVEMENT_KINDS[transaction.reporting_category] ?? "other",
     currency,
-    paymentRef: source && "payment_intent" in source ? idOf(source.payment_intent) : null,
+    paymentRef:
+      source && "payment_intent" in source ? getObjectId(source.payment_intent) : null,
     transferId:
       source?.object === "transfer" ? (source.metadata.transferId ?? null) : null,
-    payout: source?.object === "payout" ? payoutOf(source) : null,
+    payout: source?.object === "payout" ? toRemotePayout(source) : null,
   };
 }
 
-const ITEMS: Readonly<Record<string, SeenPayout["items"]>> = {
+const PAYOUT_ITEM_STATES: Readonly<Record<string, RemotePayout["items"]>> = {
   completed: "listed",
   in_progress: "coming",
 };
 
-const payoutOf = (payout: Stripe.Payout): SeenPayout => ({
-  ref: idOf(payout.original_payout) ?? payout.id,
-  arrivesAt: timeOf(payout.arrival_date),
+const toRemotePayout = (payout: Stripe.Payout): RemotePayout => ({
+  ref: getObjectId(payout.original_payout) ?? payout.id,
+  arrivesAt: fromUnixTime(payout.arrival_date),
   marks: ["Stripe", payout.statement_descriptor, payout.trace_id?.value].flatMap(
     (mark) => mark || [],
   ),
-  items: ITEMS[payout.reconciliation_status] ?? "unknown",
+  items: PAYOUT_ITEM_STATES[payout.reconciliation_status] ?? "unknown",
 });
 
-export const accountOf = (account: Stripe.Account, kind: AccountKind): SeenAccount => ({
+export const toRemoteAccount = (
+  account: Stripe.Account,
+  kind: AccountKind,
+): RemoteAccount => ({
   ref: account.id,
   isSubmitted: account.details_submitted,
   canReceive:

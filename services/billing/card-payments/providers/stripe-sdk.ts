@@ -1,26 +1,30 @@
-/** Stripe's SDK, which is loaded on first use, and its errors. */
+/** Loads Stripe's SDK on first use, and converts its errors to billing's errors. */
 import type Stripe from "stripe";
 import { lazy, requirePackage } from "#shared/flow/lazy";
 import { ProviderRefusedError, providerUnavailable } from "../errors.ts";
 
 export const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
 
-/** Maps Stripe's errors to ours. A wrong API key counts as an outage, so work is retried until the key is fixed. */
-export async function asked<T>(answer: Promise<T>): Promise<T> {
+/**
+ * Awaits a Stripe request, and converts Stripe's errors to billing's. A wrong API key counts as an outage, so the work
+ * is retried until the key is fixed.
+ */
+export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
   try {
-    return await answer;
+    return await request;
   } catch (error) {
     const { errors } = sdk();
     if (!(error instanceof errors.StripeError)) throw error;
     const { message, code, statusCode } = error;
-    // The second code: the account was disconnected.
+    // `account_invalid` means that the connected account was disconnected from the platform.
     if (code === "resource_missing" || code === "account_invalid")
       throw new ProviderRefusedError(message, code === "resource_missing");
-    // v1 says so by the type, v2 by the code.
-    const isOtherRequest =
+    // Detects an idempotency key that was already used for a different request. Stripe's v1 API reports this in the
+    // error's type, and v2 in its code.
+    const isKeyConflict =
       (error.rawType === "idempotency_error" && statusCode === 400) ||
       code === "idempotency_error";
-    if (statusCode === 500 || isOtherRequest) throw providerUnavailable("stripe", true);
+    if (statusCode === 500 || isKeyConflict) throw providerUnavailable("stripe", true);
     if (
       error instanceof errors.StripeInvalidRequestError ||
       error instanceof errors.StripeCardError

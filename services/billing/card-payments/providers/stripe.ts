@@ -1,47 +1,57 @@
-/** The Stripe adapter, using the official SDK. The payer confirms a PaymentIntent with Stripe's form in the client. */
+/**
+ * The adapter for Stripe, which uses the official SDK. Billing creates a PaymentIntent, and the payer confirms it in
+ * Stripe's form in the client.
+ */
 
 import type Stripe from "stripe";
 import { isId } from "#backbone/basics";
-import { ProviderRefusedError, type Refusal, WebhookRefusedError } from "../errors.ts";
+import {
+  ProviderRefusedError,
+  type RefusalReason,
+  WebhookRefusedError,
+} from "../errors.ts";
 import {
   type AccountRef,
-  madeBefore,
-  type Notice,
+  findEarlierRefund,
   type PaymentProvider,
-  type Seen,
+  type RemotePayment,
+  type WebhookEvent,
 } from "../provider.ts";
-import { TOLERANCE_S } from "../signature.ts";
+import { SIGNATURE_TOLERANCE_S } from "../signature.ts";
 import { stripeAccounts } from "./stripe-accounts.ts";
 import {
-  chargeOf,
-  idOf,
-  movementOf,
+  fromUnixTime,
+  getLatestCharge,
+  getObjectId,
   SLOW_METHODS,
-  seenOf,
-  seenRefund,
-  timeOf,
-  toStripe,
+  toMovement,
+  toRemotePayment,
+  toRemoteRefund,
+  toStripeAmount,
 } from "./stripe-objects.ts";
-import { asked, sdk } from "./stripe-sdk.ts";
+import { mapStripeErrors, sdk } from "./stripe-sdk.ts";
 
 const TIMEOUT_MS = 8_000;
-/** The largest page that Stripe gives. */
-const PAGE = 100;
-const MAX_LISTED = 10_000;
+/** The maximum page size of Stripe's list endpoints. */
+const PAGE_SIZE = 100;
+const MAX_LIST_ITEMS = 10_000;
 
 export interface StripeSettings {
   secretKey: string;
   publishableKey?: string;
-  /** Signing secrets of the webhook endpoints: the account's own, that for connected accounts, and their successors. */
+  /**
+   * The signing secrets of all webhook endpoints. There are several if connected accounts have their own endpoint, or
+   * while a secret is being replaced.
+   */
   webhookSecrets: readonly string[];
-  /** https://api.stripe.com */
+  /** The base URL of Stripe's API, normally https://api.stripe.com. */
   url: string;
 }
 
-const EXPAND = ["latest_charge.balance_transaction", "latest_charge.refunds"];
+const EXPANDED_FIELDS = ["latest_charge.balance_transaction", "latest_charge.refunds"];
 
-/** The options of a request that is made in the name of a connected account, or in our own. */
-const inNameOf = (
+/** Builds the options of a Stripe request. With `account`, the request is made on behalf of that connected account. */
+const requestOptions = (
   account: AccountRef,
   idempotencyKey?: string,
 ): Stripe.RequestOptions => ({
@@ -61,164 +71,195 @@ export function stripeProvider({
     protocol: protocol === "http:" ? "http" : "https",
     ...(port !== "" && { port }),
     timeout: TIMEOUT_MS,
-    // Jobs and payers do the retrying, with the same idempotency key.
+    // The SDK must not retry, because billing's jobs and the payers' clients already retry with the same idempotency
+    // key.
     maxNetworkRetries: 0,
     telemetry: false,
   });
 
-  const refundsOf = (ref: string, account: AccountRef) =>
-    asked(
+  const listRefunds = (ref: string, account: AccountRef) =>
+    mapStripeErrors(
       stripe.refunds
-        .list({ payment_intent: ref, limit: PAGE }, inNameOf(account))
-        .autoPagingToArray({ limit: MAX_LISTED }),
+        .list({ payment_intent: ref, limit: PAGE_SIZE }, requestOptions(account))
+        .autoPagingToArray({ limit: MAX_LIST_ITEMS }),
     );
 
-  const read = async (ref: string, account?: AccountRef): Promise<Seen> => {
-    const intent = await asked(
-      stripe.paymentIntents.retrieve(ref, { expand: EXPAND }, inNameOf(account)),
+  const read = async (ref: string, account?: AccountRef): Promise<RemotePayment> => {
+    const intent = await mapStripeErrors(
+      stripe.paymentIntents.retrieve(
+        ref,
+        { expand: EXPANDED_FIELDS },
+        requestOptions(account),
+      ),
     );
-    const charge = chargeOf(intent);
+    const charge = getLatestCharge(intent);
     const refunds = charge?.refunds?.has_more
-      ? await refundsOf(ref, account)
+      ? await listRefunds(ref, account)
       : charge?.refunds?.data;
     const disputes = charge?.disputed
-      ? await asked(
-          stripe.disputes.list({ payment_intent: ref, limit: PAGE }, inNameOf(account)),
+      ? await mapStripeErrors(
+          stripe.disputes.list(
+            { payment_intent: ref, limit: PAGE_SIZE },
+            requestOptions(account),
+          ),
         )
       : undefined;
-    return seenOf(intent, refunds, disputes?.data);
+    return toRemotePayment(intent, refunds, disputes?.data);
   };
 
   return {
     name: "stripe",
     publishableKey: publishableKey || null,
     start: async ({ key, paymentId, amount, currency, subject, account, canWait }) => {
-      const what = {
-        amount: toStripe(amount, currency),
+      const params = {
+        amount: toStripeAmount(amount, currency),
         currency: currency.toLowerCase(),
         automatic_payment_methods: { enabled: true },
         ...(!canWait && { excluded_payment_method_types: [...SLOW_METHODS] }),
         metadata: { paymentId, subjectType: subject.type, subjectId: subject.id },
       };
-      return seenOf(
-        await asked(stripe.paymentIntents.create(what, inNameOf(account, key))),
+      return toRemotePayment(
+        await mapStripeErrors(
+          stripe.paymentIntents.create(params, requestOptions(account, key)),
+        ),
       );
     },
     read,
     cancel: async (ref, account) => {
       try {
-        await asked(stripe.paymentIntents.cancel(ref, {}, inNameOf(account)));
+        await mapStripeErrors(
+          stripe.paymentIntents.cancel(ref, {}, requestOptions(account)),
+        );
       } catch (error) {
-        // Stripe refuses if the payment has succeeded or is processing; return its current state.
+        // Stripe refuses to cancel a payment that has succeeded or is processing. The refusal is ignored, and the
+        // caller gets the payment's current state.
         if (!(error instanceof ProviderRefusedError)) throw error;
       }
       return read(ref, account);
     },
     refund: async (request) => {
       const { ref, account, amount, currency, key, refundId, attempt } = request;
-      const made = (await refundsOf(ref, account)).map((one) =>
-        seenRefund(one, currency),
+      const existingRefunds = (await listRefunds(ref, account)).map((refund) =>
+        toRemoteRefund(refund, currency),
       );
-      const what = {
+      const params = {
         payment_intent: ref,
-        amount: toStripe(amount, currency),
+        amount: toStripeAmount(amount, currency),
         metadata: { refundId, attempt },
       };
       return (
-        madeBefore(made, request) ??
-        seenRefund(
-          await asked(stripe.refunds.create(what, inNameOf(account, key))),
+        findEarlierRefund(existingRefunds, request) ??
+        toRemoteRefund(
+          await mapStripeErrors(
+            stripe.refunds.create(params, requestOptions(account, key)),
+          ),
           currency,
         )
       );
     },
-    movements: async ({ account, of, after }) => {
-      const which = {
-        ...("since" in of
-          ? { created: { gte: Math.floor(of.since.getTime() / 1000) } }
-          : of),
+    movements: async ({ account, of: filter, after }) => {
+      const listParams = {
+        ...("since" in filter
+          ? { created: { gte: Math.floor(filter.since.getTime() / 1000) } }
+          : filter),
         ...(after !== undefined && { starting_after: after }),
-        limit: PAGE,
+        limit: PAGE_SIZE,
         expand: ["data.source"],
       };
-      const { data, has_more } = await asked(
-        stripe.balanceTransactions.list(which, inNameOf(account)),
+      const { data, has_more } = await mapStripeErrors(
+        stripe.balanceTransactions.list(listParams, requestOptions(account)),
       );
       return {
-        items: data.map(movementOf),
+        items: data.map(toMovement),
         next: has_more ? data.at(-1)?.id : undefined,
       };
     },
     ...stripeAccounts(stripe),
     transfer: async ({ transferId, paymentRef, destination, amount, currency }) => {
-      const intent = await asked(
+      const intent = await mapStripeErrors(
         stripe.paymentIntents.retrieve(paymentRef, { expand: ["latest_charge"] }),
       );
-      const charge = idOf(intent.latest_charge);
+      const charge = getObjectId(intent.latest_charge);
       if (charge === null) throw new ProviderRefusedError("The payment has no charge.");
-      const since = { destination, created: { gte: intent.created }, limit: PAGE };
-      const earlier = await asked(
-        stripe.transfers.list(since).autoPagingToArray({ limit: MAX_LISTED }),
+      const listParams = {
+        destination,
+        created: { gte: intent.created },
+        limit: PAGE_SIZE,
+      };
+      const earlierTransfers = await mapStripeErrors(
+        stripe.transfers.list(listParams).autoPagingToArray({ limit: MAX_LIST_ITEMS }),
       );
-      const what = {
-        amount: toStripe(amount, currency),
+      const params = {
+        amount: toStripeAmount(amount, currency),
         currency: currency.toLowerCase(),
         destination,
         source_transaction: charge,
         metadata: { transferId },
       };
       const { id, created } =
-        earlier.find(({ metadata }) => metadata.transferId === transferId) ??
-        (await asked(
-          stripe.transfers.create(what, { idempotencyKey: `transfer/${transferId}` }),
+        earlierTransfers.find(({ metadata }) => metadata.transferId === transferId) ??
+        (await mapStripeErrors(
+          stripe.transfers.create(params, { idempotencyKey: `transfer/${transferId}` }),
         ));
-      return { ref: id, at: timeOf(created) };
+      return { ref: id, at: fromUnixTime(created) };
     },
     notice: (body, signature, now) =>
-      noticeOf(verified(stripe, webhookSecrets, body, signature, now)),
+      toWebhookEvent(verifyEvent(stripe, webhookSecrets, body, signature, now)),
   };
 }
 
-/** @throws WebhookRefusedError */
-function verified(
+/**
+ * Returns the webhook's event if its signature is valid for one of the secrets.
+ * @throws WebhookRefusedError if the signature is missing, wrong or too old, or the body is malformed
+ */
+function verifyEvent(
   stripe: Stripe,
   secrets: readonly string[],
   body: string,
   signature: string,
   now: Date,
 ): Stripe.Event {
-  let why: Refusal = "unsigned";
+  let reason: RefusalReason = "unsigned";
   for (const secret of secrets) {
     try {
       return stripe.webhooks.constructEvent(
         body,
         signature,
         secret,
-        TOLERANCE_S,
+        SIGNATURE_TOLERANCE_S,
         undefined,
         now.getTime(),
       );
     } catch (error) {
       if (!(error instanceof sdk().errors.StripeSignatureVerificationError))
         throw new WebhookRefusedError("malformed");
-      if (why !== "old") why = reasonOf(error, signature);
+      if (reason !== "old") reason = toRefusalReason(error, signature);
     }
   }
-  throw new WebhookRefusedError(why);
+  throw new WebhookRefusedError(reason);
 }
 
-/** The SDK distinguishes these cases only by message. It reports an old timestamp only for a valid signature. */
-function reasonOf({ message }: Error, signature: string): Refusal {
+/**
+ * Returns why a webhook's signature was rejected. The message is searched because the SDK uses one error class for all
+ * cases. The SDK reports an old timestamp only if the signature is otherwise valid.
+ */
+function toRefusalReason({ message }: Error, signature: string): RefusalReason {
   if (message.includes("tolerance")) return "old";
   return /\bv1=/.test(signature) ? "forged" : "unsigned";
 }
 
-/** An event names a payment only if its object is, or refers to, a PaymentIntent. */
-function noticeOf({ id, type, created, data, account }: Stripe.Event): Notice {
+/** Extracts the ids from a Stripe event. `ref` is set only if the event's object is a PaymentIntent, or refers to one. */
+function toWebhookEvent({
+  id,
+  type,
+  created,
+  data,
+  account,
+}: Stripe.Event): WebhookEvent {
   const {
     object,
-    id: own,
-    payment_intent: named,
+    id: objectId,
+    payment_intent: intentReference,
     metadata,
   } = data.object as {
     object: string;
@@ -226,15 +267,15 @@ function noticeOf({ id, type, created, data, account }: Stripe.Event): Notice {
     payment_intent?: string | { id: string } | null;
     metadata?: Record<string, string> | null;
   };
-  const ref = object === "payment_intent" ? own : idOf(named);
+  const ref = object === "payment_intent" ? objectId : getObjectId(intentReference);
   const paymentId = metadata?.paymentId;
-  const ours = paymentId !== undefined && isId(paymentId) ? paymentId : null;
+  const validPaymentId = paymentId !== undefined && isId(paymentId) ? paymentId : null;
   return {
     id,
     type,
-    createdAt: timeOf(created),
+    createdAt: fromUnixTime(created),
     ref: ref ?? null,
-    paymentId: ours,
+    paymentId: validPaymentId,
     account,
   };
 }

@@ -2,7 +2,11 @@ import type { Db } from "mongodb";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { revise } from "#shared/revise";
-import { isExpired, isOver, nextLook } from "../../card-payments/decisions.ts";
+import {
+  computeNextPollTime,
+  hasFinalStatus,
+  isExpired,
+} from "../../card-payments/decisions.ts";
 import {
   AlreadyPaidError,
   NotPayerError,
@@ -12,19 +16,20 @@ import {
   providerUnavailable,
 } from "../../card-payments/errors.ts";
 import { withFreshKey } from "../../card-payments/fresh-key.ts";
-import { lookAt } from "../../card-payments/look.ts";
+import { buildPollJob } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
-import type { PaymentProvider, Seen } from "../../card-payments/provider.ts";
+import type { PaymentProvider, RemotePayment } from "../../card-payments/provider.ts";
 import { findPayment, payments } from "../../card-payments/repository.ts";
-import { accountToCharge } from "../../connected-accounts/accounts.ts";
+import { findReceivingAccount } from "../../connected-accounts/accounts.ts";
 import { savePayment } from "../settle.ts";
 
-type There = NonNullable<PaymentDoc["provider"]>;
+type ProviderRef = NonNullable<PaymentDoc["provider"]>;
 
 /**
- * Concurrent calls create one payment at the provider, because they share an idempotency key. If that key is spent, the
- * first one to be stored counts, and the other calls must be repeated. A payment that is not stored charges nobody,
- * since the payer needs our response to pay.
+ * Starts the payment at the payment provider, and returns what the payer needs to pay.
+ * Concurrent calls share an idempotency key, so they normally create one payment at the provider. If a failure has used
+ * up that key, each call creates its own. Only the first is stored, and the other calls fail and must be retried. The
+ * extra payments charge nobody, because their URLs and secrets are never returned.
  */
 export const confirmPayment = implement(
   "billing.confirmPayment",
@@ -36,59 +41,69 @@ export const confirmPayment = implement(
     const provider = payment.provider
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
-    const { there, seen } = await begin(store.db, provider, payment);
-    // The provider's status is ahead of ours; we have yet to process its webhook.
-    if (seen.status === "succeeded") throw new AlreadyPaidError();
-    if (seen.status === "processing") throw new PaymentUnderWayError();
-    if (seen.status === "cancelled") throw new PaymentEndedError("cancelled");
+    const { there: providerRef, seen: remote } = await startAtProvider(
+      store.db,
+      provider,
+      payment,
+    );
+    // The provider's status is checked too, because billing may not have processed the latest webhook yet.
+    if (remote.status === "succeeded") throw new AlreadyPaidError();
+    if (remote.status === "processing") throw new PaymentUnderWayError();
+    if (remote.status === "cancelled") throw new PaymentEndedError("cancelled");
     return store.inTransaction(async (tx) => {
       const before = (await payments(tx).findOne({ _id: payment._id })) ?? payment;
       checkPayable(before, now);
-      if (before.provider && before.provider.ref !== there.ref)
+      if (before.provider && before.provider.ref !== providerRef.ref)
         throw providerUnavailable(provider.name);
-      const after = before.provider ? before : begun(before, there, tx.now);
+      const after = before.provider ? before : markStarted(before, providerRef, tx.now);
       if (after !== before) {
         await savePayment(tx, after);
-        await tx.reschedule(lookAt(after, nextLook(after, 0, tx.now), 1));
+        await tx.reschedule(
+          buildPollJob(after, computeNextPollTime(after, 0, tx.now), 1),
+        );
       }
       return {
         ...viewPayment(after),
         provider: provider.name,
-        payUrl: seen.payUrl,
-        clientSecret: seen.clientSecret,
+        payUrl: remote.payUrl,
+        clientSecret: remote.clientSecret,
         publishableKey: provider.publishableKey,
-        connectedAccount: there.account ?? null,
+        connectedAccount: providerRef.account ?? null,
       };
     });
   },
 );
 
-async function begin(
+async function startAtProvider(
   db: Db,
   provider: PaymentProvider,
   payment: PaymentDoc,
-): Promise<{ there: There; seen: Seen }> {
-  const { _id: paymentId, provider: there, amount, currency, subject } = payment;
-  if (there) return { there, seen: await provider.read(there.ref, there.account) };
-  const account = await accountToCharge(db, provider.name, payment);
+): Promise<{ there: ProviderRef; seen: RemotePayment }> {
+  const { _id: paymentId, provider: providerRef, amount, currency, subject } = payment;
+  if (providerRef)
+    return {
+      there: providerRef,
+      seen: await provider.read(providerRef.ref, providerRef.account),
+    };
+  const account = await findReceivingAccount(db, provider.name, payment);
   const canWait = payment.expiresAt === null;
-  const seen = await withFreshKey(`payment/${paymentId}`, (key) =>
+  const remote = await withFreshKey(`payment/${paymentId}`, (key) =>
     provider.start({ key, paymentId, amount, currency, subject, account, canWait }),
   );
   return {
-    there: { name: provider.name, ref: seen.ref, ...(account && { account }) },
-    seen,
+    there: { name: provider.name, ref: remote.ref, ...(account && { account }) },
+    seen: remote,
   };
 }
 
-const begun = (payment: PaymentDoc, provider: There, now: Date): PaymentDoc =>
+const markStarted = (payment: PaymentDoc, provider: ProviderRef, now: Date): PaymentDoc =>
   revise(payment, now, { provider, status: "requires_action" });
 
 /** @throws AlreadyPaidError, PaymentEndedError, PaymentUnderWayError, PaymentExpiredError */
 function checkPayable(payment: PaymentDoc, now: Date): void {
   const { status, expiresAt, withdrawn } = payment;
   if (status === "succeeded") throw new AlreadyPaidError();
-  if (isOver(payment) || withdrawn)
+  if (hasFinalStatus(payment) || withdrawn)
     throw new PaymentEndedError(withdrawn ? "cancelled" : status);
   if (status === "processing") throw new PaymentUnderWayError();
   if (expiresAt && isExpired(payment, now)) throw new PaymentExpiredError(expiresAt);

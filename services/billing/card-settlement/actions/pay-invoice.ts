@@ -5,7 +5,10 @@ import { startPayment } from "../../card-payments/start.ts";
 import { getPayableAmount } from "../../invoices/model.ts";
 import { invoices } from "../../invoices/repository.ts";
 
-/** Only the payer may pay an invoice, although managers can see it. */
+/**
+ * Creates an online payment for the unpaid amount of an invoice. Only the invoice's payer may do this, although
+ * managers can see the invoice too.
+ */
 export const payInvoice = implement(
   "billing.payInvoice",
   async ({ params: { id }, actor, store, ifMatch }) => {

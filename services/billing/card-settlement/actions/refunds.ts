@@ -6,26 +6,26 @@ import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
 import { viewRefund } from "../../card-payments/model.ts";
 import { findPayment, payments, refunds } from "../../card-payments/repository.ts";
-import { claimRefund } from "../refund.ts";
+import { requestRefund } from "../refund.ts";
 
-const serial = new Serial();
+const paymentQueue = new Serial();
 
 export const createRefund = implement(
   "billing.createRefund",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, ...asked } = params;
+    const { id, ...refundParams } = params;
     const { buildingId } = await findPayment(store.db, id, actor);
     if (!isManagerOf(actor, buildingId))
       throw new ForbiddenError("Only the building's managers pay back.");
     const key = `manager/${newId()}`;
-    // Refunds of one payment are serialized, so each sees the current remainder. Across processes, write conflicts
-    // ensure that.
-    return serial.run(id, () =>
+    // Within this process, the refunds of one payment run one after the other, so each sees the amount that is left.
+    // Across processes, MongoDB's write conflicts ensure the same.
+    return paymentQueue.run(id, () =>
       store.inTransaction(async (tx) => {
         const payment = await payments(tx).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
         checkVersion(payment, ifMatch);
-        const refund = await claimRefund(tx, payment, { key, ...asked });
+        const refund = await requestRefund(tx, payment, { key, ...refundParams });
         const { amount, currency } = refund;
         publishCorrection(tx, "payment_refunded", payment, { amount, currency });
         return viewRefund(refund);

@@ -1,26 +1,33 @@
 import type { HandlersOf } from "#backbone";
-import { lookAt } from "../../card-payments/look.ts";
+import { buildPollJob } from "../../card-payments/look.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { webhooks } from "../../card-payments/webhooks.ts";
-import { noticeAccount } from "../../connected-accounts/follow-account.ts";
-import { noticeBalance } from "../../connected-accounts/read-balance.ts";
+import { pollAccountNow } from "../../connected-accounts/follow-account.ts";
+import { readBalanceNow } from "../../connected-accounts/read-balance.ts";
 
 export const onWebhookReceived = {
-  /** A webhook only triggers a poll of the provider, so reordering and duplicates are harmless. */
+  /**
+   * Schedules an immediate poll of the payment or account that a webhook names. The poll fetches the current state, so
+   * duplicate or reordered webhooks are harmless.
+   */
   "webhook.received": async ({ payload }, tx, { deps }) => {
     const { webhookId, provider, type, paymentId, ref, account, createdAt } = payload;
-    const lag = Math.max(0, tx.now.getTime() - Date.parse(createdAt)) / 1000;
-    tx.afterCommit(() => deps.metrics.observe("webhooks.lag.seconds", lag, { provider }));
-    const byRef = ref !== null && (await payments(tx).findOne({ "provider.ref": ref }));
+    const lagSeconds = Math.max(0, tx.now.getTime() - Date.parse(createdAt)) / 1000;
+    tx.afterCommit(() =>
+      deps.metrics.observe("webhooks.lag.seconds", lagSeconds, { provider }),
+    );
+    const paymentByRef =
+      ref !== null && (await payments(tx).findOne({ "provider.ref": ref }));
     const payment =
-      byRef || (paymentId !== null && (await payments(tx).findOne({ _id: paymentId })));
-    const purse = { name: provider, account };
+      paymentByRef ||
+      (paymentId !== null && (await payments(tx).findOne({ _id: paymentId })));
+    const providerAccount = { name: provider, account };
     const isHandled =
       payment ||
-      (type.startsWith("account.") && (await noticeAccount(tx, purse))) ||
-      (type.startsWith("payout.") && (await noticeBalance(tx, purse)));
+      (type.startsWith("account.") && (await pollAccountNow(tx, providerAccount))) ||
+      (type.startsWith("payout.") && (await readBalanceNow(tx, providerAccount)));
     const status = isHandled ? "handled" : "ignored";
     await webhooks(tx).updateOne({ _id: webhookId }, { $set: { status } });
-    if (payment) await tx.reschedule(lookAt(payment, tx.now));
+    if (payment) await tx.reschedule(buildPollJob(payment, tx.now));
   },
 } satisfies HandlersOf<"billing">;

@@ -5,44 +5,48 @@ import { withFreshKey } from "../../card-payments/fresh-key.ts";
 import type {
   AccountRequest,
   PaymentProvider,
-  SeenAccount,
+  RemoteAccount,
 } from "../../card-payments/provider.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { ConnectOffError, NotAProviderError } from "../errors.ts";
-import { lookLater } from "../follow-account.ts";
-import { type ConnectedDoc, observed, viewConnected } from "../model.ts";
-import { connected } from "../repository.ts";
+import { buildNextAccountPoll } from "../follow-account.ts";
+import {
+  applyRemoteAccount,
+  type ConnectedAccountDoc,
+  viewConnectedAccount,
+} from "../model.ts";
+import { connectedAccounts } from "../repository.ts";
 
 type Context = Pick<
   ActionContext<"billing.onboardProvider">,
   "params" | "store" | "deps" | "actor" | "call"
 >;
 
-function providerIn(deps: Context["deps"]): PaymentProvider {
+function requireProvider(deps: Context["deps"]): PaymentProvider {
   if (!deps.hasProvider) throw new ConnectOffError();
   return deps.provider();
 }
 
-async function show({ store, deps }: Omit<Context, "params">, _id: string) {
-  const account = await connected(store.db).findOne({
+async function loadAccountView({ store, deps }: Omit<Context, "params">, _id: string) {
+  const account = await connectedAccounts(store.db).findOne({
     _id,
-    provider: providerIn(deps).name,
+    provider: requireProvider(deps).name,
   });
   if (!account) throw new NotFoundError("The connected account");
-  return viewConnected(account);
+  return viewConnectedAccount(account);
 }
 
 export const getBuildingAccount = implement(
   "billing.getBuildingAccount",
   async (context) => {
     checkManages(context.actor, context.params.id);
-    return show(context, context.params.id);
+    return loadAccountView(context, context.params.id);
   },
 );
 
 export const getConnectedAccount = implement("billing.getConnectedAccount", (context) =>
-  show(context, context.actor.userId),
+  loadAccountView(context, context.actor.userId),
 );
 
 export const onboardBuilding = implement("billing.onboardBuilding", async (context) => {
@@ -64,33 +68,40 @@ export const onboardProvider = implement("billing.onboardProvider", async (conte
   return onboard(context, { kind: "provider", ownerId: userId, country: params.country });
 });
 
-/** Opens an account if there is none, or if its holder has closed or disconnected it. */
-async function accountAt(
+/**
+ * Reads the stored connected account from the payment provider. Opens a new account if none is stored, or if its holder
+ * has closed or disconnected it.
+ */
+async function readOrOpenAccount(
   provider: PaymentProvider,
-  known: ConnectedDoc | null,
+  storedAccount: ConnectedAccountDoc | null,
   owner: Omit<AccountRequest, "key">,
-): Promise<SeenAccount> {
+): Promise<RemoteAccount> {
   try {
-    if (known) return await provider.readAccount(known.ref, owner.kind);
+    if (storedAccount) return await provider.readAccount(storedAccount.ref, owner.kind);
   } catch (error) {
     if (!(error instanceof ProviderRefusedError)) throw error;
   }
-  return withFreshKey(`account/${owner.ownerId}/${known?.ref ?? "first"}`, (key) =>
-    provider.openAccount({ key, ...owner }),
+  return withFreshKey(
+    `account/${owner.ownerId}/${storedAccount?.ref ?? "first"}`,
+    (key) => provider.openAccount({ key, ...owner }),
   );
 }
 
-/** An account that is opened and not stored does no harm, since nobody gets its link. */
+/**
+ * Opens a connected account if necessary, stores it, and returns a link to the provider's onboarding form. If storing
+ * fails, the unused account at the provider is harmless, because nobody gets its link.
+ */
 async function onboard(
   { params, store, deps, actor, call }: Context,
   owner: Omit<AccountRequest, "key">,
 ) {
-  const provider = providerIn(deps);
-  const mine = { _id: owner.ownerId, provider: provider.name };
-  const known = await connected(store.db).findOne(mine);
+  const provider = requireProvider(deps);
+  const accountFilter = { _id: owner.ownerId, provider: provider.name };
+  const storedAccount = await connectedAccounts(store.db).findOne(accountFilter);
   const { email } = await call("iam.userExists", { userId: actor.userId });
-  const seen = await accountAt(provider, known, { ...owner, email });
-  const { ref, canReceive: _, ...state } = seen;
+  const remote = await readOrOpenAccount(provider, storedAccount, { ...owner, email });
+  const { ref, canReceive: _, ...state } = remote;
   const { returnUrl = deps.homeUrl, refreshUrl = returnUrl } = params;
   const { url, expiresAt } = await provider.onboardingLink({
     ref,
@@ -98,23 +109,27 @@ async function onboard(
     refreshUrl,
   });
   return store.inTransaction(async (tx) => {
-    const accounts = connected(tx);
-    const before = await accounts.findOne(mine);
-    // A concurrent call has stored another account.
-    if (before && before.ref !== ref && before.ref !== known?.ref)
+    const accounts = connectedAccounts(tx);
+    const before = await accounts.findOne(accountFilter);
+    // A concurrent call has stored a different account, so this call fails and the client must retry.
+    if (before && before.ref !== ref && before.ref !== storedAccount?.ref)
       throw providerUnavailable(provider.name);
-    const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };
-    const first = {
-      ...mine,
+    const versionFields = { version: 1, createdAt: tx.now, updatedAt: tx.now };
+    const newAccount = {
+      ...accountFilter,
       ...state,
-      ...stamp,
+      ...versionFields,
       kind: owner.kind,
       status: "onboarding" as const,
     };
-    const after = observed({ ...(before ?? first), ref }, seen, tx.now);
+    const after = applyRemoteAccount({ ...(before ?? newAccount), ref }, remote, tx.now);
     const { _id, ...fields } = after;
     await accounts.updateOne({ _id }, { $set: fields }, { upsert: true });
-    await tx.reschedule(lookLater(ref, 0, tx.now));
-    return { url, expiresAt: expiresAt.toISOString(), account: viewConnected(after) };
+    await tx.reschedule(buildNextAccountPoll(ref, 0, tx.now));
+    return {
+      url,
+      expiresAt: expiresAt.toISOString(),
+      account: viewConnectedAccount(after),
+    };
   });
 }

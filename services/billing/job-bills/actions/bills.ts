@@ -9,7 +9,7 @@ import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { accounts } from "../../payouts/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { jobBills } from "../repository.ts";
-import { reopenByHand, settleByHand } from "../settle.ts";
+import { reopenManually, settleManually } from "../settle.ts";
 
 export const listJobBills = implement(
   "billing.listJobBills",
@@ -18,13 +18,15 @@ export const listJobBills = implement(
     checkManages(actor, buildingId);
     const filter = { buildingId, ...(status && { status }) };
     const page = await findPage(jobBills(store.db), filter, params, (bill) => bill);
-    const open = page.items.filter(({ status }) => status === "open");
+    const openBills = page.items.filter(({ status }) => status === "open");
     const payees = await accounts(store.db)
-      .find({ _id: { $in: open.flatMap(({ providerUserId }) => providerUserId ?? []) } })
+      .find({
+        _id: { $in: openBills.flatMap(({ providerUserId }) => providerUserId ?? []) },
+      })
       .toArray();
     return mapPage(page, (bill) => {
       const payee =
-        open.includes(bill) && payees.find(({ _id }) => _id === bill.providerUserId);
+        openBills.includes(bill) && payees.find(({ _id }) => _id === bill.providerUserId);
       return {
         ...viewBill(bill),
         ...(payee && { payee: { holder: payee.holder, iban: payee.iban } }),
@@ -33,8 +35,12 @@ export const listJobBills = implement(
   },
 );
 
-/** Loads a bill for a manager's step, and tells the audit log. @throws NotFoundError, VersionMismatchError */
-async function beginStep(
+/**
+ * Loads a bill that a manager is about to change, and publishes the change for the audit log.
+ * @throws NotFoundError if the bill doesn't exist, or the actor doesn't manage its building
+ * @throws VersionMismatchError if `ifMatch` is not the bill's version
+ */
+async function loadBillForCorrection(
   tx: Tx<"billing">,
   step: CorrectionStep,
   { id, actor, ifMatch }: ManagedChange,
@@ -51,8 +57,12 @@ export const settleJobBill = implement(
   "billing.settleJobBill",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const bill = await beginStep(tx, "bill_settled", { id, actor, ifMatch });
-      return viewBill(await settleByHand(tx, bill));
+      const bill = await loadBillForCorrection(tx, "bill_settled", {
+        id,
+        actor,
+        ifMatch,
+      });
+      return viewBill(await settleManually(tx, bill));
     }),
 );
 
@@ -60,7 +70,11 @@ export const reopenJobBill = implement(
   "billing.reopenJobBill",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const bill = await beginStep(tx, "bill_reopened", { id, actor, ifMatch });
-      return viewBill(await reopenByHand(tx, bill));
+      const bill = await loadBillForCorrection(tx, "bill_reopened", {
+        id,
+        actor,
+        ifMatch,
+      });
+      return viewBill(await reopenManually(tx, bill));
     }),
 );

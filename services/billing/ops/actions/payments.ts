@@ -5,46 +5,46 @@ import { implement } from "#shared/domain/implement";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
 import {
-  isKept,
+  computeMissingRefund,
+  isKeptByOperator,
   loadRefunds,
-  refundDue,
   releasePayment,
-  sumMissing,
+  sendMissingRefund,
 } from "../../bookings-and-jobs/refund-due.ts";
-import { isOver } from "../../card-payments/decisions.ts";
+import { hasFinalStatus } from "../../card-payments/decisions.ts";
 import {
   AlreadyPaidError,
   NoRefundDueError,
   PaymentEndedError,
   PaymentUnconfirmedError,
 } from "../../card-payments/errors.ts";
-import { lookAt } from "../../card-payments/look.ts";
+import { buildPollJob } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { withdraw } from "../../card-payments/withdraw.ts";
 import { earnings } from "../../payouts/repository.ts";
 import { lacksEarning } from "../check-payments.ts";
-import { filterOf } from "../filters.ts";
+import { buildListFilter } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
-import { looksOf, reasonOf, stuckAt } from "../stuck.ts";
+import { buildStuckFilter, describeWhyStuck, loadPollJobs } from "../stuck.ts";
 
 export const listStuckPayments = implement(
   "billing.listStuckPayments",
   async ({ params, store, now }) => {
     const { items, nextCursor } = await findPage(
       payments(store.db),
-      { $and: [stuckAt(now), filterOf(params)] },
+      { $and: [buildStuckFilter(now), buildListFilter(params)] },
       params,
       (payment) => payment,
     );
-    const looks = await looksOf(store.db, items);
+    const pollJobs = await loadPollJobs(store.db, items);
     return {
       items: items.map((payment) => {
-        const look = looks.get(payment._id);
-        const nextLookAt = look?.dueAt.toISOString() ?? null;
+        const pollJob = pollJobs.get(payment._id);
+        const nextLookAt = pollJob?.dueAt.toISOString() ?? null;
         return {
           payment: viewPayment(payment),
-          reason: reasonOf(payment, look),
+          reason: describeWhyStuck(payment, pollJob),
           nextLookAt,
         };
       }),
@@ -53,8 +53,11 @@ export const listStuckPayments = implement(
   },
 );
 
-/** @throws NotFoundError, PreconditionFailedError */
-async function known(
+/**
+ * Loads a payment, and checks its version against the `If-Match` header.
+ * @throws NotFoundError, VersionMismatchError
+ */
+async function loadPayment(
   source: DbOrTx,
   id: string,
   ifMatch: number | undefined,
@@ -69,8 +72,8 @@ export const lookAtPayment = implement(
   "billing.lookAtPayment",
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
-      const payment = await known(tx, params.id, ifMatch);
-      await tx.reschedule(lookAt(payment, tx.now));
+      const payment = await loadPayment(tx, params.id, ifMatch);
+      await tx.reschedule(buildPollJob(payment, tx.now));
       publishIntervention(tx, payment, {
         step: "payment_looked_at",
         actorId: actor.userId,
@@ -84,9 +87,9 @@ export const cancelPayment = implement(
   "billing.cancelPayment",
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
-      const payment = await known(tx, params.id, ifMatch);
+      const payment = await loadPayment(tx, params.id, ifMatch);
       if (payment.status === "succeeded") throw new AlreadyPaidError();
-      if (isOver(payment)) throw new PaymentEndedError(payment.status);
+      if (hasFinalStatus(payment)) throw new PaymentEndedError(payment.status);
       await withdraw(tx, payment);
       publishIntervention(tx, payment, {
         step: "payment_cancelled",
@@ -100,20 +103,28 @@ export const cancelPayment = implement(
 export const resolvePayment = implement(
   "billing.resolvePayment",
   async ({ params: { id, outcome, reason }, actor, store, call, ifMatch }) => {
-    const use = await releasePayment(call, await known(store.db, id, ifMatch));
-    if (use?.bought === "pending") throw new PaymentUnconfirmedError();
+    const paymentUse = await releasePayment(
+      call,
+      await loadPayment(store.db, id, ifMatch),
+    );
+    if (paymentUse?.bought === "pending") throw new PaymentUnconfirmedError();
     return store.inTransaction(async (tx) => {
-      const payment = await known(tx, id, ifMatch);
-      if (!use) throw new NoRefundDueError();
-      const made = await loadRefunds(tx, payment);
-      const isMissing = sumMissing(payment, use, made) > 0;
+      const payment = await loadPayment(tx, id, ifMatch);
+      if (!paymentUse) throw new NoRefundDueError();
+      const existingRefunds = await loadRefunds(tx, payment);
+      const isRefundMissing =
+        computeMissingRefund(payment, paymentUse, existingRefunds) > 0;
       const canResolve =
         outcome === "refunded"
-          ? isMissing && !isKept(payment, use, made)
-          : isMissing ||
-            lacksEarning(payment, use, await earnings(tx).findOne({ paymentId: id }));
+          ? isRefundMissing && !isKeptByOperator(payment, paymentUse, existingRefunds)
+          : isRefundMissing ||
+            lacksEarning(
+              payment,
+              paymentUse,
+              await earnings(tx).findOne({ paymentId: id }),
+            );
       if (!canResolve) throw new NoRefundDueError();
-      if (outcome === "refunded") await refundDue(tx, payment, use);
+      if (outcome === "refunded") await sendMissingRefund(tx, payment, paymentUse);
       else
         await payments(tx).updateOne(
           { _id: id },
@@ -128,7 +139,7 @@ export const resolvePayment = implement(
         actorId: actor.userId,
         reason,
       });
-      return viewPayment(await known(tx, id, undefined));
+      return viewPayment(await loadPayment(tx, id, undefined));
     });
   },
 );

@@ -1,4 +1,4 @@
-/** Refunds that the provider could not send. */
+/** The operators' actions for refunds: listing them, and resolving those that the payment provider could not send. */
 
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
@@ -15,16 +15,19 @@ import { payments, refunds } from "../../card-payments/repository.ts";
 import { bank, refundsPending } from "../../ledger/accounts.ts";
 import { buildCardEntry } from "../../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
-import { filterOf } from "../filters.ts";
+import { buildListFilter } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
-import { changed, sendAgain } from "../refunds.ts";
+import { resendRefund, updateFailedRefund } from "../refunds.ts";
 
 export const listAllRefunds = implement("billing.listAllRefunds", ({ params, store }) =>
-  findPage(refunds(store.db), filterOf(params), params, viewRefund),
+  findPage(refunds(store.db), buildListFilter(params), params, viewRefund),
 );
 
-/** @throws NotFoundError, PreconditionFailedError, RefundNotFailedError */
-async function failedOne(
+/**
+ * Loads a failed refund with its payment, and checks the refund's version against the `If-Match` header.
+ * @throws NotFoundError, VersionMismatchError, RefundNotFailedError
+ */
+async function loadFailedRefund(
   tx: Tx<"billing">,
   id: string,
   ifMatch: number | undefined,
@@ -41,8 +44,8 @@ export const retryRefund = implement(
   "billing.retryRefund",
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
-      const { refund, payment } = await failedOne(tx, params.id, ifMatch);
-      const after = await sendAgain(tx, payment, refund);
+      const { refund, payment } = await loadFailedRefund(tx, params.id, ifMatch);
+      const after = await resendRefund(tx, payment, refund);
       const { id: refundId, reason } = params;
       publishIntervention(tx, payment, {
         step: "refund_sent_again",
@@ -54,13 +57,13 @@ export const retryRefund = implement(
     }),
 );
 
-/** Records that the refund was paid from the building's bank account. */
+/** Records that a failed refund was paid from the building's bank account instead. */
 export const settleRefund = implement(
   "billing.settleRefund",
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
-      const { refund, payment } = await failedOne(tx, params.id, ifMatch);
-      const after = await changed(tx, refund, { status: "succeeded" });
+      const { refund, payment } = await loadFailedRefund(tx, params.id, ifMatch);
+      const after = await updateFailedRefund(tx, refund, { status: "succeeded" });
       const { _id: refundId, amount } = refund;
       const lines = [
         debit(refundsPending, amount),

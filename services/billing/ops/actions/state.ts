@@ -4,17 +4,17 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { PAYMENTS, payments, refunds } from "../../card-payments/repository.ts";
-import { refusalsOf, WEBHOOKS, webhooks } from "../../card-payments/webhooks.ts";
+import { loadRefusalCounts, WEBHOOKS, webhooks } from "../../card-payments/webhooks.ts";
 import { findImbalances, loadTrialBalance } from "../../ledger/trial-balance.ts";
-import { filterOf } from "../filters.ts";
-import { stuckAt } from "../stuck.ts";
+import { buildListFilter } from "../filters.ts";
+import { buildStuckFilter } from "../stuck.ts";
 
-const countBy = async <S extends string>(
+const countByStatus = async <S extends string>(
   db: Db,
   collection: string,
   filter: object,
 ): Promise<{ status: S; count: number }[]> => {
-  const found = await db
+  const groups = await db
     .collection(collection)
     .aggregate<{ _id: S; count: number }>([
       { $match: filter },
@@ -22,16 +22,16 @@ const countBy = async <S extends string>(
       { $sort: { _id: 1 } },
     ])
     .toArray();
-  return found.map(({ _id, count }) => ({ status: _id, count }));
+  return groups.map(({ _id, count }) => ({ status: _id, count }));
 };
 
 export const billingState = implement(
   "billing.billingState",
   async ({ store: { db }, now }) => {
     const since = earlier(now, DAY_MS);
-    const [byStatus, stuck, failedRefunds, webhooks, refusals, lines] = await Promise.all(
-      [
-        countBy<
+    const [byStatus, stuckCount, failedRefunds, webhooks, refusals, lines] =
+      await Promise.all([
+        countByStatus<
           | "initiated"
           | "requires_action"
           | "processing"
@@ -39,16 +39,15 @@ export const billingState = implement(
           | "failed"
           | "cancelled"
         >(db, PAYMENTS, { _id: { $gte: firstIdAt(since) } }),
-        payments(db).countDocuments(stuckAt(now)),
+        payments(db).countDocuments(buildStuckFilter(now)),
         refunds(db).countDocuments({ status: "failed" }),
-        countBy<string>(db, WEBHOOKS, { receivedAt: { $gte: since } }),
-        refusalsOf(db, now),
+        countByStatus<string>(db, WEBHOOKS, { receivedAt: { $gte: since } }),
+        loadRefusalCounts(db, now),
         readSnapshot(db, loadTrialBalance),
-      ],
-    );
+      ]);
     return {
       payments: byStatus,
-      stuck,
+      stuck: stuckCount,
       failedRefunds,
       webhooks: [...webhooks, ...refusals],
       imbalance: findImbalances(lines),
@@ -59,7 +58,7 @@ export const billingState = implement(
 export const listWebhooks = implement("billing.listWebhooks", ({ params, store }) =>
   findPage(
     webhooks(store.db),
-    filterOf(params, "id"),
+    buildListFilter(params, "id"),
     params,
     ({ id, provider, type, status, paymentId, createdAt, receivedAt }) => ({
       id,

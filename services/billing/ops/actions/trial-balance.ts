@@ -15,7 +15,10 @@ export const trialBalance = implement(
   },
 );
 
-/** Each building has its own transaction, because MongoDB ends a transaction after a minute. */
+/**
+ * Recalculates the stored account balances from the ledger's postings. Each building has its own transaction, because
+ * MongoDB aborts a transaction after a minute.
+ */
 export const rebuildBalances = implement(
   "billing.rebuildBalances",
   async ({ deps, correlationId }) => {

@@ -23,16 +23,20 @@ export const putPayoutAccount = implement(
     const { holder, iban } = params;
     if (!isIban(iban)) throw new IbanInvalidError();
     return store.inTransaction(async (tx) => {
-      const known = accounts(tx);
-      const before = await known.findOne({ _id: actor.userId });
+      const payoutAccounts = accounts(tx);
+      const before = await payoutAccounts.findOne({ _id: actor.userId });
       if (before) checkVersion(before, ifMatch);
-      const stamp = {
+      const versionFields = {
         version: (before?.version ?? 0) + 1,
         createdAt: before?.createdAt ?? tx.now,
         updatedAt: tx.now,
       };
-      const fields = { holder, iban: normalizeIban(iban), ...stamp };
-      await known.updateOne({ _id: actor.userId }, { $set: fields }, { upsert: true });
+      const fields = { holder, iban: normalizeIban(iban), ...versionFields };
+      await payoutAccounts.updateOne(
+        { _id: actor.userId },
+        { $set: fields },
+        { upsert: true },
+      );
       return viewAccount({ _id: actor.userId, ...fields });
     });
   },

@@ -11,23 +11,24 @@ import { findSettings } from "../../invoices/repository.ts";
 import { toSeller } from "../../invoices/settings.ts";
 import { bank, payable } from "../../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
-import { loadDue, loadRejections } from "../due.ts";
+import { loadDueEarnings, loadRejections } from "../due.ts";
 import {
   NothingToPayOutError,
   NotPayableByBankError,
   PayoutRunBusyError,
 } from "../errors.ts";
-import { type EarningDoc, netOf, viewEarning } from "../model.ts";
+import { computeNetEarning, type EarningDoc, viewEarning } from "../model.ts";
 import { accounts, earnings, runs } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
-import { transferJob } from "../send-transfer.ts";
-import { bySource, type Sources } from "../sources.ts";
+import { buildTransferJob } from "../send-transfer.ts";
+import { groupByPayoutSource, type PayoutSources } from "../sources.ts";
 
-const serial = new Serial();
+const buildingQueue = new Serial();
 
 /**
- * Concurrent runs pay everybody once: both write the same earnings, so one retries and finds none. Within a process,
- * runs are serialized to avoid those retries.
+ * Creates a payout run, which pays the building's service providers what is due. Concurrent runs can't pay twice: they
+ * write the same earnings, so one transaction is retried and then finds nothing due. Within a process, the runs of a
+ * building are queued to avoid these retries.
  */
 export const createPayoutRun = implement(
   "billing.createPayoutRun",
@@ -35,8 +36,8 @@ export const createPayoutRun = implement(
     const { id: buildingId, bankJobIds } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     try {
-      return await serial.run(buildingId, () =>
-        store.inTransaction((tx) => payAll(tx, buildingId, bankJobIds)),
+      return await buildingQueue.run(buildingId, () =>
+        store.inTransaction((tx) => executeRun(tx, buildingId, bankJobIds)),
       );
     } catch (error) {
       throw isWriteConflict(error) ? new PayoutRunBusyError() : error;
@@ -49,28 +50,28 @@ export const previewPayoutRun = implement(
   ({ params: { id }, actor, store }) => {
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
     return store.inTransaction(async (tx) => {
-      const due = await loadDue(tx, id);
-      const { byBank, byTransfer } = await bySource(tx, due);
+      const dueEarnings = await loadDueEarnings(tx, id);
+      const { byBank, byTransfer } = await groupByPayoutSource(tx, dueEarnings);
       const accounts = await loadAccounts(tx, byBank);
       const rejections = await loadRejections(tx, id);
-      const payableByBank = await findPayableByBank(tx, due, rejections);
-      const chooseWay = (
-        one: EarningDoc,
+      const payableByBank = await findPayableByBank(tx, dueEarnings, rejections);
+      const choosePayoutMethod = (
+        dueEarning: EarningDoc,
       ): "provider" | "bank" | "no_account" | "held" => {
-        if (byTransfer.some(({ earning }) => earning === one)) return "provider";
-        if (!byBank.includes(one)) return "held";
-        return accounts.some(({ _id }) => _id === one.providerUserId)
+        if (byTransfer.some(({ earning }) => earning === dueEarning)) return "provider";
+        if (!byBank.includes(dueEarning)) return "held";
+        return accounts.some(({ _id }) => _id === dueEarning.providerUserId)
           ? "bank"
           : "no_account";
       };
       return {
-        items: due.map((one) => ({
-          ...viewEarning(one),
-          providerId: one.providerId,
-          way: chooseWay(one),
-          ...(rejections.has(one._id) && {
-            transferFailure: rejections.get(one._id) ?? "",
-            canPayByBank: payableByBank.includes(one),
+        items: dueEarnings.map((earning) => ({
+          ...viewEarning(earning),
+          providerId: earning.providerId,
+          way: choosePayoutMethod(earning),
+          ...(rejections.has(earning._id) && {
+            transferFailure: rejections.get(earning._id) ?? "",
+            canPayByBank: payableByBank.includes(earning),
           }),
         })),
       };
@@ -80,49 +81,68 @@ export const previewPayoutRun = implement(
 
 const loadAccounts = (
   tx: Tx<"billing">,
-  due: readonly EarningDoc[],
+  dueEarnings: readonly EarningDoc[],
 ): Promise<AccountDoc[]> =>
   accounts(tx)
-    .find({ _id: { $in: due.flatMap(({ providerUserId }) => providerUserId ?? []) } })
+    .find({
+      _id: { $in: dueEarnings.flatMap(({ providerUserId }) => providerUserId ?? []) },
+    })
     .toArray();
 
-/** Returns the due earnings that a manager may pay by bank, because the payment provider has rejected their transfer. */
+/**
+ * Returns the due earnings that a manager may pay by bank, because the payment provider has rejected their transfer.
+ * The service provider must have entered a bank account.
+ */
 async function findPayableByBank(
   tx: Tx<"billing">,
-  due: readonly EarningDoc[],
+  dueEarnings: readonly EarningDoc[],
   rejections: ReadonlyMap<string, string>,
 ): Promise<EarningDoc[]> {
-  const rejected = due.filter(({ _id }) => rejections.has(_id));
-  const { byBank } = await bySource(tx, rejected, { avoidsTransfers: true });
+  const rejectedEarnings = dueEarnings.filter(({ _id }) => rejections.has(_id));
+  const { byBank } = await groupByPayoutSource(tx, rejectedEarnings, {
+    avoidsTransfers: true,
+  });
   const userIds = (await loadAccounts(tx, byBank)).map(({ _id }) => _id);
   return byBank.filter(({ providerUserId }) => userIds.includes(providerUserId ?? ""));
 }
 
-/** @throws NothingToPayOutError, NotPayableByBankError */
+/**
+ * Loads the due earnings, and decides which are paid by bank and which through the payment provider. With `bankJobIds`,
+ * only those jobs are paid, all by bank.
+ * @throws NothingToPayOutError, NotPayableByBankError
+ */
 async function chooseSources(
   tx: Tx<"billing">,
   buildingId: string,
   bankJobIds: string[] | undefined,
-): Promise<Sources> {
-  const due = await loadDue(tx, buildingId, bankJobIds);
+): Promise<PayoutSources> {
+  const dueEarnings = await loadDueEarnings(tx, buildingId, bankJobIds);
   if (!bankJobIds) {
-    if (due.length === 0) throw new NothingToPayOutError(0);
-    return bySource(tx, due);
+    if (dueEarnings.length === 0) throw new NothingToPayOutError(0);
+    return groupByPayoutSource(tx, dueEarnings);
   }
-  const byBank = await findPayableByBank(tx, due, await loadRejections(tx, buildingId));
+  const byBank = await findPayableByBank(
+    tx,
+    dueEarnings,
+    await loadRejections(tx, buildingId),
+  );
   if (byBank.length < new Set(bankJobIds).size) throw new NotPayableByBankError();
   return { byBank, byTransfer: [] };
 }
 
-async function payAll(tx: Tx<"billing">, buildingId: string, bankJobIds?: string[]) {
-  const { byBank: due, byTransfer } = await chooseSources(tx, buildingId, bankJobIds);
-  const accounts = await loadAccounts(tx, due);
-  const house = { buildingId, ...toSeller(await findSettings(tx, buildingId)) };
-  const sent = byTransfer.map(({ earning }) => earning);
-  const run = newRun(newId(), house, due, accounts, tx.now, sent);
+async function executeRun(tx: Tx<"billing">, buildingId: string, bankJobIds?: string[]) {
+  const { byBank: dueEarnings, byTransfer } = await chooseSources(
+    tx,
+    buildingId,
+    bankJobIds,
+  );
+  const accounts = await loadAccounts(tx, dueEarnings);
+  const building = { buildingId, ...toSeller(await findSettings(tx, buildingId)) };
+  const transferEarnings = byTransfer.map(({ earning }) => earning);
+  const run = newRun(newId(), building, dueEarnings, accounts, tx.now, transferEarnings);
   await runs(tx).insertOne(run);
-  for (const payout of run.payouts) await pay(tx, run, payout, due);
-  const transfers = await transfer(tx, run, byTransfer);
+  for (const payout of run.payouts) await bookBankPayout(tx, run, payout, dueEarnings);
+  const transfers = await scheduleTransfers(tx, run, byTransfer);
   publishCorrection(tx, "providers_paid", run, {
     amount: run.amount + (run.transferred ?? 0),
     currency: run.currency,
@@ -130,14 +150,17 @@ async function payAll(tx: Tx<"billing">, buildingId: string, bankJobIds?: string
   return viewRun(run, transfers);
 }
 
-/** Each transfer is posted and announced once the payment provider has made it. */
-async function transfer(
+/**
+ * Marks the earnings as paid out, and schedules a transfer for each to its connected account. The ledger entry and the
+ * event follow only when the payment provider has made the transfer.
+ */
+async function scheduleTransfers(
   tx: Tx<"billing">,
   { _id: runId, buildingId, currency }: RunDoc,
-  due: Sources["byTransfer"],
+  dueEarnings: PayoutSources["byTransfer"],
 ): Promise<ProviderTransferDoc[]> {
-  if (due.length === 0) return [];
-  const transfers = due.map(
+  if (dueEarnings.length === 0) return [];
+  const transfers = dueEarnings.map(
     ({ earning, destination }): ProviderTransferDoc => ({
       _id: newId(),
       runId,
@@ -146,7 +169,7 @@ async function transfer(
       providerId: earning.providerId,
       buildingId,
       destination,
-      amount: netOf(earning),
+      amount: computeNetEarning(earning),
       currency,
       status: "pending",
       failure: null,
@@ -160,25 +183,28 @@ async function transfer(
     { $set: { status: "paid_out", runId, updatedAt: tx.now } },
   );
   await providerTransfers(tx).insertMany(transfers);
-  await tx.schedule(...transfers.map(transferJob));
+  await tx.schedule(...transfers.map(buildTransferJob));
   return transfers;
 }
 
-/** Posts one entry per job, so that each stays traceable. */
-async function pay(
+/**
+ * Records the bank payout to one service provider, and publishes `payout.created`. Each job gets its own ledger entry,
+ * so that its money can be traced.
+ */
+async function bookBankPayout(
   tx: Tx<"billing">,
   run: RunDoc,
   payout: Payout,
-  due: readonly EarningDoc[],
+  dueEarnings: readonly EarningDoc[],
 ): Promise<void> {
   const { _id: runId, buildingId, currency } = run;
   const { providerId, providerUserId: userId, amount, jobIds } = payout;
-  const paid = { status: "paid_out" as const, runId, updatedAt: tx.now };
-  await earnings(tx).updateMany({ _id: { $in: jobIds } }, { $set: paid });
-  for (const earning of due.filter(({ _id }) => jobIds.includes(_id))) {
+  const paidFields = { status: "paid_out" as const, runId, updatedAt: tx.now };
+  await earnings(tx).updateMany({ _id: { $in: jobIds } }, { $set: paidFields });
+  for (const earning of dueEarnings.filter(({ _id }) => jobIds.includes(_id))) {
     const lines = [
-      debit(payable(providerId), netOf(earning)),
-      credit(bank(buildingId), netOf(earning)),
+      debit(payable(providerId), computeNetEarning(earning)),
+      credit(bank(buildingId), computeNetEarning(earning)),
     ];
     const subject = { type: "quote" as const, id: earning.quoteId };
     await postEntry(tx, {
@@ -189,7 +215,7 @@ async function pay(
       subject,
     });
   }
-  const told = {
+  const payload = {
     runId,
     providerId,
     userId,
@@ -198,5 +224,5 @@ async function pay(
     currency,
     jobs: jobIds.length,
   };
-  tx.publish("payout.created", told, { aggregateId: runId });
+  tx.publish("payout.created", payload, { aggregateId: runId });
 }

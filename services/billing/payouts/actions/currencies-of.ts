@@ -5,10 +5,10 @@ import { billingSettings } from "../../invoices/repository.ts";
 export const currenciesOf = implement(
   "billing.currenciesOf",
   async ({ params: { buildingIds }, store }) => {
-    const known = await billingSettings(store.db)
+    const settings = await billingSettings(store.db)
       .find({ _id: { $in: buildingIds } }, { projection: { currency: 1 } })
       .toArray();
-    const currencies = new Map(known.map(({ _id, currency }) => [_id, currency]));
+    const currencies = new Map(settings.map(({ _id, currency }) => [_id, currency]));
     return {
       currencies: buildingIds.map((buildingId) => ({
         buildingId,

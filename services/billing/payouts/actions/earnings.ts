@@ -6,7 +6,12 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { longSheetOf, sheetSums } from "#shared/text/spreadsheet";
 import { inWorker } from "#shared/workers/pool";
-import { type EarningDoc, MAX_PRINTED, MAX_ROWS, viewEarning } from "../model.ts";
+import {
+  type EarningDoc,
+  MAX_CSV_EARNINGS,
+  MAX_PDF_EARNINGS,
+  viewEarning,
+} from "../model.ts";
 import { earnings } from "../repository.ts";
 import type { renderStatement } from "../statement.ts";
 
@@ -14,8 +19,11 @@ export const listEarnings = implement(
   "billing.listEarnings",
   ({ params, actor, store }) => {
     const { status } = params;
-    const own = { providerUserId: actor.userId, ...(status !== undefined && { status }) };
-    return findPage(earnings(store.db), own, params, viewEarning);
+    const filter = {
+      providerUserId: actor.userId,
+      ...(status !== undefined && { status }),
+    };
+    return findPage(earnings(store.db), filter, params, viewEarning);
   },
 );
 
@@ -32,45 +40,55 @@ const COLUMNS = [
   "id",
 ];
 
-/** The caller's earnings, newest first. */
-async function earnedIn(
+/**
+ * Loads up to `limit` of the caller's earnings in a period, newest first. `omitted` is the number of older earnings
+ * beyond the limit.
+ */
+async function loadOwnEarnings(
   db: Db,
   { userId }: Actor,
   { from, to }: { from?: string; to?: string },
-  most: number,
+  limit: number,
 ): Promise<{ found: EarningDoc[]; omitted: number }> {
   const updatedAt = {
     ...(from !== undefined && { $gte: new Date(from) }),
     ...(to !== undefined && { $lt: new Date(to) }),
   };
-  const own = {
+  const filter = {
     providerUserId: userId,
     ...(Object.keys(updatedAt).length > 0 && { updatedAt }),
   };
-  const found = await earnings(db)
-    .find(own)
+  const ownEarnings = await earnings(db)
+    .find(filter)
     .sort({ _id: -1 })
-    .limit(most)
+    .limit(limit)
     .batchSize(CHUNK_SIZE)
     .toArray();
   const omitted =
-    found.length < most ? 0 : await earnings(db).countDocuments(own, { skip: most });
-  return { found, omitted };
+    ownEarnings.length < limit
+      ? 0
+      : await earnings(db).countDocuments(filter, { skip: limit });
+  return { found: ownEarnings, omitted };
 }
 
 export const exportEarnings = implement(
   "billing.exportEarnings",
   async ({ params, actor, store }) => {
-    const { found, omitted } = await earnedIn(store.db, actor, params, MAX_ROWS);
+    const { found: ownEarnings, omitted } = await loadOwnEarnings(
+      store.db,
+      actor,
+      params,
+      MAX_CSV_EARNINGS,
+    );
     const { acceptLanguage } = params;
-    const rowOf = (earning: EarningDoc) => {
-      const one = viewEarning(earning);
-      const { currency, amount, commission, net } = one;
+    const toRow = (earning: EarningDoc) => {
+      const view = viewEarning(earning);
+      const { currency, amount, commission, net } = view;
       const sums = { amount, commission, net };
-      return { ...one, ...sheetSums(currency, sums, acceptLanguage) };
+      return { ...view, ...sheetSums(currency, sums, acceptLanguage) };
     };
     return {
-      csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage),
+      csv: await longSheetOf(ownEarnings, COLUMNS, toRow, acceptLanguage),
       ...(omitted > 0 && { omitted }),
     };
   },
@@ -84,12 +102,17 @@ const render = inWorker<typeof renderStatement>(
 export const printEarnings = implement("billing.printEarnings", async (context) => {
   const { params, actor, store, now, sendFile } = context;
   const { from, to, language = "en" } = params;
-  const { found, omitted } = await earnedIn(store.db, actor, params, MAX_PRINTED);
+  const { found: ownEarnings, omitted } = await loadOwnEarnings(
+    store.db,
+    actor,
+    params,
+    MAX_PDF_EARNINGS,
+  );
   const span = {
     from: from === undefined ? null : new Date(from),
     to: to === undefined ? now : new Date(to),
   };
-  const pdf = await render({ earnings: found, omitted, ...span, language });
+  const pdf = await render({ earnings: ownEarnings, omitted, ...span, language });
   sendFile({ name: "earnings.pdf", type: "application/pdf", bytes: pdf.length, omitted });
   return Readable.from([pdf]);
 });

@@ -10,11 +10,14 @@ import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
-import { painOf } from "../pain.ts";
+import { renderSepaTransferFile } from "../pain.ts";
 import { runs } from "../repository.ts";
 import { type RunDoc, viewRun } from "../run.ts";
 
-/** @throws NotFoundError, also if the actor doesn't manage the building */
+/**
+ * Loads a payout run of a building that the actor manages.
+ * @throws NotFoundError if the run doesn't exist, or the actor doesn't manage its building
+ */
 async function findRun(db: Db, _id: string, actor: Actor): Promise<RunDoc> {
   const run = await runs(db).findOne({ _id });
   if (!run || !isManagerOf(actor, run.buildingId))
@@ -22,16 +25,20 @@ async function findRun(db: Db, _id: string, actor: Actor): Promise<RunDoc> {
   return run;
 }
 
-const loadUnsent = (db: Db, buildingId: string): Promise<ProviderTransferDoc[]> =>
+const loadUnsentTransfers = (
+  db: Db,
+  buildingId: string,
+): Promise<ProviderTransferDoc[]> =>
   providerTransfers(db)
     .find({ buildingId, status: { $in: ["pending", "failed"] } })
     .toArray();
 
-const viewWith = (unsent: readonly ProviderTransferDoc[]) => (run: RunDoc) =>
-  viewRun(
-    run,
-    unsent.filter(({ runId }) => runId === run._id),
-  );
+const createRunViewer =
+  (unsentTransfers: readonly ProviderTransferDoc[]) => (run: RunDoc) =>
+    viewRun(
+      run,
+      unsentTransfers.filter(({ runId }) => runId === run._id),
+    );
 
 export const listPayoutRuns = implement(
   "billing.listPayoutRuns",
@@ -43,7 +50,7 @@ export const listPayoutRuns = implement(
         runs(db),
         { buildingId },
         params,
-        viewWith(await loadUnsent(db, buildingId)),
+        createRunViewer(await loadUnsentTransfers(db, buildingId)),
       ),
     );
   },
@@ -53,7 +60,7 @@ export const getPayoutRun = implement(
   "billing.getPayoutRun",
   async ({ params, actor, store }) => {
     const run = await findRun(store.db, params.id, actor);
-    return viewWith(await loadUnsent(store.db, run.buildingId))(run);
+    return createRunViewer(await loadUnsentTransfers(store.db, run.buildingId))(run);
   },
 );
 
@@ -62,7 +69,7 @@ export const getPayoutRunXml = implement(
   async ({ params, actor, store, now, sendFile }) => {
     const run = await findRun(store.db, params.id, actor);
     const { timeZone } = await readCalendar(store.db, run.buildingId);
-    const file = Buffer.from(painOf(run, toLocalDay(now, timeZone)));
+    const file = Buffer.from(renderSepaTransferFile(run, toLocalDay(now, timeZone)));
     sendFile({
       name: `payouts-${params.id}.xml`,
       type: "application/xml",
@@ -78,8 +85,8 @@ export const getPayoutRunCsv = implement(
     const { payouts, currency } = viewRun(await findRun(store.db, params.id, actor), []);
     const columns = ["holder", "iban", "amount", "currency", "jobs", "providerId"];
     const { acceptLanguage } = params;
-    const rows = payouts.map(({ amount, ...one }) => ({
-      ...one,
+    const rows = payouts.map(({ amount, ...payout }) => ({
+      ...payout,
       ...sheetSums(currency, { amount }, acceptLanguage),
       currency,
     }));

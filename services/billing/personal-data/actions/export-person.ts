@@ -2,8 +2,8 @@ import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { viewPayment, viewRefund } from "../../card-payments/model.ts";
 import { payments, refunds } from "../../card-payments/repository.ts";
-import { viewConnected } from "../../connected-accounts/model.ts";
-import { connected } from "../../connected-accounts/repository.ts";
+import { viewConnectedAccount } from "../../connected-accounts/model.ts";
+import { connectedAccounts } from "../../connected-accounts/repository.ts";
 import { buildOwnInvoicesFilter, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { accounts as payerAccounts } from "../../payers/repository.ts";
@@ -30,7 +30,9 @@ export const exportPerson = implement(
       { _id: userId },
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );
-    const ownConnectedAccounts = await connected(db).find({ _id: userId }).toArray();
+    const ownConnectedAccounts = await connectedAccounts(db)
+      .find({ _id: userId })
+      .toArray();
     const accountViews = await readSnapshot(db, async (db) =>
       viewAccounts(
         { db },
@@ -51,7 +53,7 @@ export const exportPerson = implement(
       })),
       payouts: [
         ...(payoutAccount ? [payoutAccount] : []),
-        ...ownConnectedAccounts.map(viewConnected),
+        ...ownConnectedAccounts.map(viewConnectedAccount),
         ...userEarnings.map(viewEarning),
       ],
     };

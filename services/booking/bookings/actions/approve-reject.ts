@@ -1,4 +1,4 @@
-/** A manager's decision about a booking that waits for approval. */
+/** The actions with which a manager approves or rejects a booking that waits for approval. */
 
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";

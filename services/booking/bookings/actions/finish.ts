@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { claims } from "../../repository.ts";
-import { offerFreed } from "../../waiting/freed.ts";
+import { offerFreedTime } from "../../waiting/freed.ts";
 import { changeBooking } from "../change.ts";
 import { shortenClaim } from "../claims.ts";
 import { finish as decide } from "../decisions.ts";
@@ -12,7 +12,7 @@ export const finish = implement("booking.finish", (context) =>
     async done(tx, before, { _id, to, version }) {
       const claim = await claims(tx).findOne({ _id });
       if (claim) await claims(tx).updateOne({ _id }, { $set: shortenClaim(claim, to) });
-      await offerFreed(tx, before, `${_id}/${version}`);
+      await offerFreedTime(tx, before, `${_id}/${version}`);
     },
   }),
 );

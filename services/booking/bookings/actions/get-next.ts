@@ -1,9 +1,9 @@
 import { implement } from "#shared/domain/implement";
-import { LIVE } from "../../model.ts";
+import { ACTIVE_STATUSES } from "../../model.ts";
 import { bookings } from "../../repository.ts";
 
 export const getNext = implement("booking.getNext", async ({ params, store, now }) => {
-  const statuses = LIVE.filter((status) => status !== "pending_payment");
+  const statuses = ACTIVE_STATUSES.filter((status) => status !== "pending_payment");
   const next = await bookings(store.db).findOne(
     { userId: params.userId, to: { $gt: now }, status: { $in: statuses } },
     { sort: { from: 1, _id: 1 } },

@@ -3,7 +3,7 @@ import { MINUTE_MS } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { bookings, resources } from "../../repository.ts";
 import type { Window } from "../../resources/calendar.ts";
-import { calculateShare } from "../../resources/usage.ts";
+import { computeUtilisation } from "../../resources/usage.ts";
 
 export const getUsage = implement(
   "booking.getUsage",
@@ -14,8 +14,8 @@ export const getUsage = implement(
     const ms = {
       $sum: { $subtract: [{ $min: ["$to", to] }, { $max: ["$from", from] }] },
     };
-    const all = await resources(db).find({ buildingId }).toArray();
-    const timezone = all[0]?.timeZone ?? "UTC";
+    const buildingResources = await resources(db).find({ buildingId }).toArray();
+    const timezone = buildingResources[0]?.timeZone ?? "UTC";
     const toWallClock = (date: string): object => ({
       $toDouble: {
         $toDate: { $dateToString: { date, timezone, format: "%Y-%m-%dT%H:%M:%S" } },
@@ -29,15 +29,15 @@ export const getUsage = implement(
       ])
       .toArray();
     const items = [];
-    for (const resource of all) {
+    for (const resource of buildingResources) {
       const { _id: resourceId, name, status } = resource;
       const { booked = [], ms = 0 } = sums.find(({ _id }) => _id === resourceId) ?? {};
       if (booked.length === 0 && status === "inactive") continue;
-      const share = calculateShare(resource, booked, from, to);
+      const share = computeUtilisation(resource, booked, from, to);
       const minutes = Math.round(ms / MINUTE_MS);
       const item = { resourceId, name, bookings: booked.length, minutes };
       items.push(share === undefined ? item : { ...item, share });
-      // Each share takes some milliseconds, so other requests get a turn.
+      // Yields to the event loop after each resource, because calculating its usage takes several milliseconds.
       await setImmediate();
     }
     return { items };

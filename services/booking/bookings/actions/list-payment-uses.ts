@@ -1,17 +1,21 @@
 import { implement } from "#shared/domain/implement";
 import { bookings } from "../../repository.ts";
-import { findUse } from "../payment.ts";
+import { describePaymentUse } from "../payment.ts";
 
-/** `release` needs no write, because a booking that has ended never begins again. */
+/**
+ * Tells billing for each payment whether it has paid for its booking, and which refund is due.
+ * The parameter `release` asks that a payment for a failed booking can't confirm it later. It is ignored, because a
+ * booking that has ended never becomes active again.
+ */
 export const listPaymentUses = implement(
   "booking.listPaymentUses",
   async ({ params: { payments }, store: { db } }) => {
     const $in = payments.map(({ subjectId }) => subjectId);
-    const found = await bookings(db).find({ _id: { $in } }).toArray();
-    const byId = new Map(found.map((booking) => [booking._id, booking]));
+    const paidBookings = await bookings(db).find({ _id: { $in } }).toArray();
+    const byId = new Map(paidBookings.map((booking) => [booking._id, booking]));
     return {
       uses: payments.map(({ paymentId, subjectId }) =>
-        findUse(byId.get(subjectId), paymentId),
+        describePaymentUse(byId.get(subjectId), paymentId),
       ),
     };
   },

@@ -1,4 +1,4 @@
-/** Calendar feeds: create, list, revoke, read. */
+/** The actions that create, list, revoke and read calendar feeds. */
 
 import type { Filter } from "mongodb";
 import type { Call } from "#backbone";
@@ -7,22 +7,22 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFeedsError } from "../../errors.ts";
-import { type BookingDoc, RELEASED } from "../../model.ts";
+import { type BookingDoc, RELEASED_STATUSES } from "../../model.ts";
 import { bookings, feeds, findResource, resources } from "../../repository.ts";
 import type { BookableDoc } from "../../resources/resource.ts";
 import {
-  addressesOf,
+  buildFeedUrls,
   type FeedDoc,
-  feedOf,
-  hashOf,
-  MOST_FEEDS,
+  hashToken,
+  MAX_FEEDS_PER_USER,
   newToken,
   PAST_DAYS,
+  renderFeed,
   viewFeed,
 } from "../feed.ts";
 
-/** More than anybody books in a year. */
-const MOST_EVENTS = 2_000;
+/** The maximum number of bookings in a calendar feed. It is more than a person books in a year. */
+const MAX_FEED_EVENTS = 2_000;
 
 export const createFeed = implement(
   "booking.createFeed",
@@ -35,15 +35,15 @@ export const createFeed = implement(
       _id: newId(),
       userId,
       resourceId,
-      tokenHash: hashOf(token),
+      tokenHash: hashToken(token),
       createdAt: now,
     };
     return store.inTransaction(async (tx) => {
-      const own = feeds(tx);
-      const limit = { collection: feeds, per: { userId }, most: MOST_FEEDS };
-      if (!(await hasRoom(tx, limit))) throw new TooManyFeedsError(MOST_FEEDS);
-      await own.insertOne(feed);
-      return { ...viewFeed(feed), ...addressesOf(deps.home, token) };
+      const feedCollection = feeds(tx);
+      const limit = { collection: feeds, per: { userId }, most: MAX_FEEDS_PER_USER };
+      if (!(await hasRoom(tx, limit))) throw new TooManyFeedsError(MAX_FEEDS_PER_USER);
+      await feedCollection.insertOne(feed);
+      return { ...viewFeed(feed), ...buildFeedUrls(deps.home, token) };
     });
   },
 );
@@ -66,29 +66,38 @@ export const deleteFeed = implement("booking.deleteFeed", ({ params, actor, stor
 export const readFeed = implement(
   "booking.readFeed",
   async ({ params, store: { db }, now, call }) => {
-    const feed = await feeds(db).findOne({ tokenHash: hashOf(params.token) });
+    const feed = await feeds(db).findOne({ tokenHash: hashToken(params.token) });
     if (!feed) throw new NotFoundError("The calendar");
     const { resourceId, userId } = feed;
     const resource =
       resourceId === null ? null : await resources(db).findOne({ _id: resourceId });
-    if (resourceId !== null && !(resource && (await maySee(call, userId, resource))))
+    if (
+      resourceId !== null &&
+      !(resource && (await maySeeResource(call, userId, resource)))
+    )
       throw new NotFoundError("The calendar");
-    const whose: Filter<BookingDoc> = resource
+    const ownerFilter: Filter<BookingDoc> = resource
       ? { resourceId: resource._id }
       : { userId };
-    const since = {
+    const recentFilter = {
       to: { $gt: earlier(now, PAST_DAYS * DAY_MS) },
-      status: { $nin: [...RELEASED] },
+      status: { $nin: [...RELEASED_STATUSES] },
     };
-    const found = await bookings(db)
-      .find({ ...whose, ...since }, { sort: { from: 1 }, limit: MOST_EVENTS })
+    const feedBookings = await bookings(db)
+      .find(
+        { ...ownerFilter, ...recentFilter },
+        { sort: { from: 1 }, limit: MAX_FEED_EVENTS },
+      )
       .toArray();
-    return { ics: feedOf(found, resource) };
+    return { ics: renderFeed(feedBookings, resource) };
   },
 );
 
-/** People who have left the building can no longer read its calendars. */
-async function maySee(
+/**
+ * Returns whether the feed's owner still lives or works in the resource's building. It is checked on every read, so
+ * that the feed stops working when its owner leaves.
+ */
+async function maySeeResource(
   call: Call,
   userId: string,
   { buildingId }: BookableDoc,

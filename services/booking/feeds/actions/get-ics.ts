@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { findBooking } from "../../repository.ts";
-import { icsOf } from "../ics.ts";
+import { renderIcs } from "../ics.ts";
 
 export const getIcs = implement("booking.getIcs", async ({ params, actor, store }) => ({
-  ics: icsOf(await findBooking(store.db, params.id, actor)),
+  ics: renderIcs(await findBooking(store.db, params.id, actor)),
 }));

@@ -11,36 +11,44 @@ import { resources } from "../../repository.ts";
 import { type BookableDoc, changeBookable } from "../../resources/resource.ts";
 import { pictures, prepareView } from "../pictures.ts";
 
-const BOX = { width: 640, height: 480 };
+const PICTURE_SIZE = { width: 640, height: 480 };
 
 type Context = Pick<
   ActionContext<"booking.deletePicture">,
   "params" | "actor" | "ifMatch" | "store"
 >;
 
-/** @throws NotFoundError, VersionMismatchError */
+/**
+ * Stores the resource's new picture, or deletes the picture if `picture` is null.
+ * @throws NotFoundError, VersionMismatchError
+ */
 const replacePicture = (
   { params: { id: _id }, actor, ifMatch, store }: Context,
   picture: Omit<PictureDoc, "_id"> | null,
 ): Promise<BookableDoc> =>
   store.inTransaction(async (tx) => {
-    const old = await resources(tx).findOne({ _id });
-    if (!old || !isManagerOf(actor, old.buildingId))
+    const before = await resources(tx).findOne({ _id });
+    if (!before || !isManagerOf(actor, before.buildingId))
       throw new NotFoundError("The resource");
-    checkVersion(old, ifMatch);
+    checkVersion(before, ifMatch);
     if (picture)
       await pictures(tx).updateOne({ _id }, { $set: picture }, { upsert: true });
     else await pictures(tx).deleteOne({ _id });
-    const next = { ...changeBookable(old, {}, tx.now), pictureTag: picture?.tag ?? null };
-    const { pictureTag, version, updatedAt } = next;
+    const after = {
+      ...changeBookable(before, {}, tx.now),
+      pictureTag: picture?.tag ?? null,
+    };
+    const { pictureTag, version, updatedAt } = after;
     await resources(tx).updateOne({ _id }, { $set: { pictureTag, version, updatedAt } });
-    publishResource(tx, next);
-    return next;
+    publishResource(tx, after);
+    return after;
   });
 
 export const putPicture = implement("booking.putPicture", async (context) => {
   const view = await prepareView(context);
-  return view(await replacePicture(context, await readPicture(context.upload, BOX)));
+  return view(
+    await replacePicture(context, await readPicture(context.upload, PICTURE_SIZE)),
+  );
 });
 
 export const deletePicture = implement("booking.deletePicture", async (context) => {

@@ -2,20 +2,20 @@ import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { type BookingDoc, bookerOf, quotaWeek } from "../../model.ts";
+import { type BookingDoc, computeQuotaWeek, toBooker } from "../../model.ts";
 import {
   bookings,
+  buildOverlapFilter,
   claims,
-  claimsWithin,
   findBooking,
   findResource,
 } from "../../repository.ts";
 import {
-  availabilityOf,
+  computeAvailability,
+  parseRange,
   type Range,
-  rangeOf,
-  type Taken,
-  widened,
+  type Reservation,
+  widenRange,
 } from "../availability.ts";
 import type { BookableDoc } from "../resource.ts";
 
@@ -23,33 +23,41 @@ export const availability = implement(
   "booking.availability",
   async ({ params, actor, store, now }) => {
     const resource = await findResource(store.db, params.id, actor);
-    const range = rangeOf(params, resource.timeZone, now);
-    const moved = params.movedBookingId
+    const range = parseRange(params, resource.timeZone, now);
+    const movedBooking = params.movedBookingId
       ? await findBooking(store.db, params.movedBookingId, actor)
       : undefined;
-    if (moved && moved.resourceId !== resource._id)
+    if (movedBooking && movedBooking.resourceId !== resource._id)
       throw new NotFoundError("The booking");
-    const [taken, isQuotaUsed] = await Promise.all([
-      findTaken(store.db, resource, widened(resource, range), moved),
-      quotaOf(store.db, resource, actor, range, moved),
+    const [reservations, isQuotaUsed] = await Promise.all([
+      findReservations(store.db, resource, widenRange(resource, range), movedBooking),
+      loadQuotaCheck(store.db, resource, actor, range, movedBooking),
     ]);
-    const days = availabilityOf(resource, { ...range, now, taken, isQuotaUsed });
+    const days = computeAvailability(resource, {
+      ...range,
+      now,
+      taken: reservations,
+      isQuotaUsed,
+    });
     return { resourceId: resource._id, timeZone: resource.timeZone, days };
   },
 );
 
-/** The claims themselves are not needed. */
-const findTaken = (
+/**
+ * Loads the resource's reserved times in the range, except that of the booking that is being moved. The long arrays
+ * `slots` are not loaded, because only the times are needed.
+ */
+const findReservations = (
   db: Db,
   { _id }: BookableDoc,
   { from, to }: Range,
-  moved?: BookingDoc,
-): Promise<Taken[]> =>
+  movedBooking?: BookingDoc,
+): Promise<Reservation[]> =>
   claims(db)
     .find(
       {
-        ...claimsWithin(_id, new Date(from), new Date(to)),
-        ...(moved && { _id: { $ne: moved._id } }),
+        ...buildOverlapFilter(_id, new Date(from), new Date(to)),
+        ...(movedBooking && { _id: { $ne: movedBooking._id } }),
       },
       {
         projection: { _id: 0, slots: 0, resourceId: 0 },
@@ -57,26 +65,30 @@ const findTaken = (
     )
     .toArray();
 
-/** The weeks in which the quota is used up: the caller's, or that for which the moved booking counts. */
-async function quotaOf(
+/**
+ * Returns a function that tells whether the weekly quota is used up at a given time. It checks the caller's quota or,
+ * if a booking is being moved, the quota of that booking's owner.
+ */
+async function loadQuotaCheck(
   db: Db,
   resource: BookableDoc,
   actor: Actor,
   { from, to }: Range,
-  moved?: BookingDoc,
+  movedBooking?: BookingDoc,
 ) {
   const { quotaPerWeek } = resource;
-  const booker = bookerOf(actor, resource.buildingId);
-  const isExempt = moved ? moved.quota === undefined : booker.staff;
+  const booker = toBooker(actor, resource.buildingId);
+  const isExempt = movedBooking ? movedBooking.quota === undefined : booker.staff;
   if (quotaPerWeek === null || isExempt) return () => false;
-  const prefixOf = (time: number): string =>
-    quotaWeek(resource, moved ?? booker, new Date(time)).prefix;
-  const between = { $gte: prefixOf(from), $lt: `${prefixOf(to)}:` };
-  const counted = await bookings(db)
-    .find({ quota: between }, { projection: { quota: 1 } })
+  const getQuotaPrefix = (time: number): string =>
+    computeQuotaWeek(resource, movedBooking ?? booker, new Date(time)).prefix;
+  const keyRange = { $gte: getQuotaPrefix(from), $lt: `${getQuotaPrefix(to)}:` };
+  const countedBookings = await bookings(db)
+    .find({ quota: keyRange }, { projection: { quota: 1 } })
     .toArray();
-  const numbers = counted.map(({ quota }) => quota as string);
+  const quotaKeys = countedBookings.map(({ quota }) => quota as string);
   return (time: number) =>
-    !moved?.quota?.startsWith(prefixOf(time)) &&
-    numbers.filter((one) => one.startsWith(prefixOf(time))).length >= quotaPerWeek;
+    !movedBooking?.quota?.startsWith(getQuotaPrefix(time)) &&
+    quotaKeys.filter((key) => key.startsWith(getQuotaPrefix(time))).length >=
+      quotaPerWeek;
 }

@@ -9,12 +9,12 @@ import { newBookable, viewBookable } from "../resource.ts";
 export const createResource = implement(
   "booking.createResource",
   async ({ params, actor, call, store, registry }) => {
-    const { id: buildingId, ...asked } = params;
+    const { id: buildingId, ...rules } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    if (asked.price) requireBilling(registry, "A price");
+    if (rules.price) requireBilling(registry, "A price");
     const { timeZone } = await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {
-      const resource = newBookable(newId(), asked, { buildingId, timeZone }, tx.now);
+      const resource = newBookable(newId(), rules, { buildingId, timeZone }, tx.now);
       await checkCurrency(tx, resource);
       await resources(tx).insertOne(resource);
       publishResource(tx, resource);

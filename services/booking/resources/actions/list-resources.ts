@@ -2,12 +2,12 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { prepareView } from "../../pictures/pictures.ts";
-import { resources, seesResources } from "../../repository.ts";
+import { canSeeResources, resources } from "../../repository.ts";
 
 export const listResources = implement("booking.listResources", async (context) => {
   const { params, actor, store } = context;
   const { id: buildingId, kind } = params;
-  if (!seesResources(actor, buildingId)) throw new NotFoundError("The building");
+  if (!canSeeResources(actor, buildingId)) throw new NotFoundError("The building");
   return findPage(
     resources(store.db),
     { buildingId, ...(kind && { kind }) },

@@ -6,8 +6,8 @@ import { overwrite } from "#shared/mongo/save";
 import { publishResource } from "../../events.ts";
 import { prepareView } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
-import { offerFreed } from "../../waiting/freed.ts";
-import { askAffected, settleAffected } from "../close.ts";
+import { offerFreedTime } from "../../waiting/freed.ts";
+import { checkNoneAffected, scheduleCancellations } from "../close.ts";
 import { changeBookable } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
@@ -15,28 +15,34 @@ export const updateResource = implement("booking.updateResource", async (context
   const { id, affected, reason, ...changes } = params;
   if (changes.price) requireBilling(context.registry, "A price");
   if (affected === undefined) {
-    const known = await resources(store.db).findOne({ _id: id });
-    if (known && isManagerOf(actor, known.buildingId))
-      await askAffected(context, known, changeBookable(known, changes, now), now);
+    const current = await resources(store.db).findOne({ _id: id });
+    if (current && isManagerOf(actor, current.buildingId))
+      await checkNoneAffected(
+        context,
+        current,
+        changeBookable(current, changes, now),
+        now,
+      );
   }
   const view = await prepareView(context);
   return store.inTransaction(async (tx) => {
-    const old = await resources(tx).findOne({ _id: id });
-    if (!old || !isManagerOf(actor, old.buildingId))
+    const before = await resources(tx).findOne({ _id: id });
+    if (!before || !isManagerOf(actor, before.buildingId))
       throw new NotFoundError("The resource");
-    checkVersion(old, ifMatch);
-    const next = changeBookable(old, changes, tx.now);
-    await settleAffected(tx, old, next, { affected, reason });
-    await checkCurrency(tx, next);
-    await overwrite(tx, resources, next);
-    publishResource(tx, next);
-    // People on the waiting list may benefit from more places or hours.
-    const ahead = later(tx.now, next.daysAhead * DAY_MS);
-    await offerFreed(
+    checkVersion(before, ifMatch);
+    const after = changeBookable(before, changes, tx.now);
+    await scheduleCancellations(tx, before, after, { affected, reason });
+    await checkCurrency(tx, after);
+    await overwrite(tx, resources, after);
+    publishResource(tx, after);
+    // The change may have added places or opening hours, so the waiting list is checked for times that can now be
+    // offered.
+    const bookableUntil = later(tx.now, after.daysAhead * DAY_MS);
+    await offerFreedTime(
       tx,
-      { resourceId: id, from: tx.now, to: ahead },
-      `${id}/${next.version}`,
+      { resourceId: id, from: tx.now, to: bookableUntil },
+      `${id}/${after.version}`,
     );
-    return view(next);
+    return view(after);
   });
 });

@@ -1,4 +1,7 @@
-/** Reads a series, and changes those of its bookings that permit the change. */
+/**
+ * The actions that read, cancel and approve a series of bookings. A change skips the bookings to which it doesn't
+ * apply, such as past ones.
+ */
 import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
@@ -8,9 +11,9 @@ import { retryOnConflict } from "../../bookings/book.ts";
 import { cancel, decideApproval } from "../../bookings/decisions.ts";
 import { setTimer } from "../../bookings/timers.ts";
 import { SeriesOverError } from "../../errors.ts";
-import { publishStep } from "../../events.ts";
-import { type BookingDoc, canSee, LIVE, viewBooking } from "../../model.ts";
-import { namesOfBookings } from "../../names.ts";
+import { publishStatusChange } from "../../events.ts";
+import { ACTIVE_STATUSES, type BookingDoc, canSee, viewBooking } from "../../model.ts";
+import { loadBookingNames } from "../../names.ts";
 import { bookings, saveBooking } from "../../repository.ts";
 
 const viewSeries = (id: string, docs: readonly BookingDoc[], names: Names) => ({
@@ -19,14 +22,17 @@ const viewSeries = (id: string, docs: readonly BookingDoc[], names: Names) => ({
   bookings: docs.map((booking) => viewBooking(booking, names)),
 });
 
-/** @throws NotFoundError if the caller can't see any booking of the series */
-function visible(
+/**
+ * Returns the bookings of a series that the caller may access.
+ * @throws NotFoundError if the caller may access none of them
+ */
+function filterAllowed(
   docs: BookingDoc[],
-  allowed: (booking: BookingDoc) => boolean,
+  isAllowed: (booking: BookingDoc) => boolean,
 ): BookingDoc[] {
-  const own = docs.filter(allowed);
-  if (own.length === 0) throw new NotFoundError("The series");
-  return own;
+  const allowedBookings = docs.filter(isAllowed);
+  if (allowedBookings.length === 0) throw new NotFoundError("The series");
+  return allowedBookings;
 }
 
 const findSeries = (db: Db, seriesId: string): Promise<BookingDoc[]> =>
@@ -36,13 +42,13 @@ const findSeries = (db: Db, seriesId: string): Promise<BookingDoc[]> =>
 
 export const getSeries = implement("booking.getSeries", async (context) => {
   const { params, actor, store } = context;
-  const docs = visible(await findSeries(store.db, params.id), (booking) =>
+  const docs = filterAllowed(await findSeries(store.db, params.id), (booking) =>
     canSee(actor, booking),
   );
-  return viewSeries(params.id, docs, await namesOfBookings(context, docs));
+  return viewSeries(params.id, docs, await loadBookingNames(context, docs));
 });
 
-interface Step {
+interface SeriesChange {
   allowed: (booking: BookingDoc) => boolean;
   applies: (booking: BookingDoc, now: Date) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
@@ -55,19 +61,25 @@ type Context = Pick<
   actor: Actor;
 };
 
-/** @throws SeriesOverError if the change is not possible for any booking */
-async function changeSeries(context: Context, { allowed, applies, decide }: Step) {
+/**
+ * Changes all bookings of the series to which the change applies, in one transaction.
+ * @throws SeriesOverError if the change applies to none of the bookings
+ */
+async function changeSeries(
+  context: Context,
+  { allowed: isAllowed, applies, decide }: SeriesChange,
+) {
   const { params, actor, store } = context;
   const { id } = params;
-  const names = await namesOfBookings(
+  const names = await loadBookingNames(
     context,
-    visible(await findSeries(store.db, id), allowed),
+    filterAllowed(await findSeries(store.db, id), isAllowed),
   );
   return retryOnConflict(store, async (tx) => {
-    const found = await bookings(tx)
+    const seriesBookings = await bookings(tx)
       .find({ seriesId: id }, { sort: { from: 1 } })
       .toArray();
-    const before = visible(found, allowed);
+    const before = filterAllowed(seriesBookings, isAllowed);
     if (!before.some((booking) => applies(booking, tx.now))) throw new SeriesOverError();
     const after: BookingDoc[] = [];
     for (const booking of before) {
@@ -75,7 +87,7 @@ async function changeSeries(context: Context, { allowed, applies, decide }: Step
       after.push(next);
       if (next === booking) continue;
       await saveBooking(tx, next);
-      publishStep(tx, booking, next, actor.userId, true);
+      publishStatusChange(tx, booking, next, actor.userId, true);
       await setTimer(tx, next);
     }
     return viewSeries(id, after, names);
@@ -85,7 +97,7 @@ async function changeSeries(context: Context, { allowed, applies, decide }: Step
 export const cancelSeries = implement("booking.cancelSeries", (context) =>
   changeSeries(context, {
     allowed: (booking) => canSee(context.actor, booking),
-    applies: ({ status, from }, now) => LIVE.includes(status) && from > now,
+    applies: ({ status, from }, now) => ACTIVE_STATUSES.includes(status) && from > now,
     decide: (booking, now) => cancel(booking, context.actor, context.params.reason, now),
   }),
 );

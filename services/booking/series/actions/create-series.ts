@@ -1,10 +1,10 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { inTurn } from "../../bookings/book.ts";
-import { bookerFor } from "../../bookings/booker.ts";
-import { makeBooking, type Wanted } from "../../bookings/make.ts";
-import { readTime } from "../../bookings/period.ts";
+import { inClaimTransaction } from "../../bookings/book.ts";
+import { resolveBooker } from "../../bookings/booker.ts";
+import { type BookingRequest, makeBooking } from "../../bookings/make.ts";
+import { parseTime } from "../../bookings/period.ts";
 import {
   QuotaReachedError,
   SeriesConflictsError,
@@ -12,58 +12,73 @@ import {
 } from "../../errors.ts";
 import { publishSeries } from "../../events.ts";
 import { type BookingDoc, viewBooking } from "../../model.ts";
-import { namesOfBookings } from "../../names.ts";
+import { loadBookingNames } from "../../names.ts";
 import { claims, findBookable } from "../../repository.ts";
-import { type Conflict, conflictOf, datesOf, judge } from "../series.ts";
+import {
+  type Conflict,
+  checkSeriesDate,
+  listSeriesDates,
+  toConflict,
+} from "../series.ts";
 
-/** One transaction for all dates, so a series is created completely or not at all. */
+/**
+ * Books a resource on several dates in one transaction. If a date is unavailable, nothing is booked, unless the caller
+ * has set `skipConflicts`.
+ */
 export const createSeries = implement("booking.createSeries", async (context) => {
   const { params, actor, store, now } = context;
-  const { resourceId, userId, skipConflicts = false, ...rhythm } = params;
+  const { resourceId, userId, skipConflicts = false, ...recurrence } = params;
   const resource = await findBookable(store.db, resourceId, actor);
-  // Each booking would be held for minutes only and need its own payment. Cal.com and Skedda refuse this too.
+  // A resource with a price can't be booked as a series, because each booking would need its own payment within
+  // minutes. The booking tools Cal.com and Skedda have the same rule.
   if (resource.price > 0) throw new SeriesNotFreeError();
-  const dates = datesOf(rhythm, resource.timeZone).map((date) => ({
+  const dates = listSeriesDates(recurrence, resource.timeZone).map((date) => ({
     date,
-    verdict: judge(resource, date, now),
+    verdict: checkSeriesDate(resource, date, now),
   }));
-  const booker = await bookerFor(context, resource.buildingId, userId);
-  const names = await namesOfBookings(context, [
+  const booker = await resolveBooker(context, resource.buildingId, userId);
+  const names = await loadBookingNames(context, [
     { ...booker, buildingId: resource.buildingId },
   ]);
   const seriesId = newId();
-  const first = readTime(params.from, resource.timeZone, "from");
-  return inTurn(store, resource, { from: first, to: first }, async (tx) => {
-    const [made, skipped]: [BookingDoc[], Conflict[]] = [[], []];
-    for (const { date, verdict } of dates) {
-      if ("code" in verdict) skipped.push(verdict);
+  const first = parseTime(params.from, resource.timeZone, "from");
+  return inClaimTransaction(store, resource, { from: first, to: first }, async (tx) => {
+    const [createdBookings, skipped]: [BookingDoc[], Conflict[]] = [[], []];
+    for (const { date, verdict: spanOrConflict } of dates) {
+      if ("code" in spanOrConflict) skipped.push(spanOrConflict);
       else {
-        const wanted = { id: newId(), resource, booker, span: verdict, seriesId };
-        await tryBooking(tx, wanted).then(
-          (booking) => made.push(booking),
-          (error: unknown) => skipped.push(conflictOf(date, error)),
+        const request = { id: newId(), resource, booker, span: spanOrConflict, seriesId };
+        await tryBooking(tx, request).then(
+          (booking) => createdBookings.push(booking),
+          (error: unknown) => skipped.push(toConflict(date, error)),
         );
       }
     }
-    if (made.length === 0 || (skipped.length > 0 && !skipConflicts))
-      throw new SeriesConflictsError(skipped, made.length);
-    publishSeries(tx, seriesId, made, booker.userId);
+    if (createdBookings.length === 0 || (skipped.length > 0 && !skipConflicts))
+      throw new SeriesConflictsError(skipped, createdBookings.length);
+    publishSeries(tx, seriesId, createdBookings, booker.userId);
     return {
       id: seriesId,
       resourceId,
-      bookings: made.map((booking) => viewBooking(booking, names)),
+      bookings: createdBookings.map((booking) => viewBooking(booking, names)),
       skipped,
     };
   });
 });
 
-/** If the quota does not permit a date, its time is released again. */
-async function tryBooking(tx: Tx<"booking">, wanted: Wanted): Promise<BookingDoc> {
+/**
+ * Creates one booking of the series. If the weekly quota is used up, the time that was just reserved is freed again,
+ * because the transaction may still commit the other dates.
+ */
+async function tryBooking(
+  tx: Tx<"booking">,
+  request: BookingRequest,
+): Promise<BookingDoc> {
   try {
-    return await makeBooking(tx, wanted);
+    return await makeBooking(tx, request);
   } catch (error) {
     if (error instanceof QuotaReachedError)
-      await claims(tx).deleteOne({ _id: wanted.id });
+      await claims(tx).deleteOne({ _id: request.id });
     throw error;
   }
 }

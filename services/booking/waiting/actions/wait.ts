@@ -1,4 +1,4 @@
-/** The waiting list: join, read, accept an offer, leave. */
+/** The actions of the waiting list: joining it, reading entries, accepting an offer, and leaving. */
 
 import type { NewJob, Tx } from "#backbone";
 import { checkVersion, later, NotFoundError, newId } from "#backbone/basics";
@@ -6,18 +6,18 @@ import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { findPage } from "#shared/mongo/find-page";
-import { inTurn, retryOnConflict } from "../../bookings/book.ts";
-import { bookerFor } from "../../bookings/booker.ts";
-import { blockOf, claimBlock } from "../../bookings/claims.ts";
+import { inClaimTransaction, retryOnConflict } from "../../bookings/book.ts";
+import { resolveBooker } from "../../bookings/booker.ts";
+import { addBuffers, chooseFreePlaces } from "../../bookings/claims.ts";
 import { makeBooking } from "../../bookings/make.ts";
-import { checkSpan, readSpan, type Span } from "../../bookings/period.ts";
+import { checkSpan, parseSpan, type Span } from "../../bookings/period.ts";
 import { AlreadyWaitingError, SlotFreeError } from "../../errors.ts";
 import { viewBooking } from "../../model.ts";
-import { namesOfBookings } from "../../names.ts";
-import { claims, claimsWithin, findBookable } from "../../repository.ts";
+import { loadBookingNames } from "../../names.ts";
+import { buildOverlapFilter, claims, findBookable } from "../../repository.ts";
 import type { BookableDoc } from "../../resources/resource.ts";
-import { type Freed, OFFER, waiting } from "../freed.ts";
-import { release, saveWaiting, setLapse } from "../offers.ts";
+import { type FreedTime, OFFER_JOB_KIND, waiting } from "../freed.ts";
+import { releaseOfferedTime, saveWaiting, setExpiryTimer } from "../offers.ts";
 import {
   accept,
   leave,
@@ -29,15 +29,15 @@ import {
 export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   const { params, actor, store, now } = context;
   const resource = await findBookable(store.db, params.id, actor);
-  const span = checkSpan(resource, readSpan(params, resource.timeZone), now);
-  const booker = await bookerFor(context, resource.buildingId);
+  const span = checkSpan(resource, parseSpan(params, resource.timeZone), now);
+  const booker = await resolveBooker(context, resource.buildingId);
   const entry = newWaiting(newId(), resource, booker, span, now);
   try {
     return await store.inTransaction(async (tx) => {
       if (await isFree(tx, resource, span)) throw new SlotFreeError();
       await waiting(tx).insertOne(entry);
-      await setLapse(tx, entry);
-      await tx.schedule(lookAgain(entry));
+      await setExpiryTimer(tx, entry);
+      await tx.schedule(buildRecheckJob(entry));
       return viewWaiting(entry);
     });
   } catch (error) {
@@ -45,20 +45,23 @@ export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   }
 });
 
-/** Longer than any transaction that releases the time at this moment without seeing the new entry. */
-const LOOK_AGAIN_MS = 10_000;
+/**
+ * A job checks this long after a person has joined whether the time has become free. A cancellation that commits at the
+ * same moment doesn't see the new entry, and so would offer the time to nobody.
+ */
+const RECHECK_DELAY_MS = 10_000;
 
-const lookAgain = ({
+const buildRecheckJob = ({
   _id,
   resourceId,
   from,
   to,
   createdAt,
-}: WaitingDoc): NewJob<Freed> => ({
-  kind: OFFER,
+}: WaitingDoc): NewJob<FreedTime> => ({
+  kind: OFFER_JOB_KIND,
   key: _id,
   data: { resourceId, from, to },
-  dueAt: later(createdAt, LOOK_AGAIN_MS),
+  dueAt: later(createdAt, RECHECK_DELAY_MS),
 });
 
 async function isFree(
@@ -66,12 +69,12 @@ async function isFree(
   resource: BookableDoc,
   span: Span,
 ): Promise<boolean> {
-  const block = blockOf(resource, span);
-  const found = await claims(tx)
-    .find(claimsWithin(resource._id, block.from, block.to))
+  const block = addBuffers(resource, span);
+  const overlappingClaims = await claims(tx)
+    .find(buildOverlapFilter(resource._id, block.from, block.to))
     .toArray();
-  const taken = found.flatMap(({ slots }) => slots);
-  return claimBlock(block, resource.capacity, taken) !== undefined;
+  const existingClaims = overlappingClaims.flatMap(({ slots }) => slots);
+  return chooseFreePlaces(block, resource.capacity, existingClaims) !== undefined;
 }
 
 export const listWaiting = implement("booking.listWaiting", ({ params, actor, store }) =>
@@ -87,7 +90,7 @@ export const getWaiting = implement(
   },
 );
 
-async function readOwn(
+async function loadOwnEntry(
   tx: Tx<"booking">,
   id: string,
   userId: string,
@@ -99,21 +102,24 @@ async function readOwn(
   return entry;
 }
 
-/** Uses the rules at the time of the offer, so that the minimum notice does not prevent accepting it. */
+/**
+ * Books the time that was offered to the caller. The resource's rules are checked as of the time of the offer, so that
+ * the minimum notice before the start doesn't prevent accepting it.
+ */
 export const acceptOffer = implement("booking.acceptOffer", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id } = params;
-  const known = await waiting(store.db).findOne({ _id: id, userId: actor.userId });
-  if (!known) throw new NotFoundError("The place on the waiting list");
-  const resource = await findBookable(store.db, known.resourceId, actor);
+  const entry = await waiting(store.db).findOne({ _id: id, userId: actor.userId });
+  if (!entry) throw new NotFoundError("The place on the waiting list");
+  const resource = await findBookable(store.db, entry.resourceId, actor);
   if (resource.price > 0) requireBilling(context.registry, "A booking with a price");
-  const booker = await bookerFor(context, resource.buildingId);
-  const names = await namesOfBookings(context, [
+  const booker = await resolveBooker(context, resource.buildingId);
+  const names = await loadBookingNames(context, [
     { ...booker, buildingId: resource.buildingId },
   ]);
   const bookingId = newId();
-  return inTurn(store, resource, known, async (tx) => {
-    const before = await readOwn(tx, id, actor.userId, ifMatch);
+  return inClaimTransaction(store, resource, entry, async (tx) => {
+    const before = await loadOwnEntry(tx, id, actor.userId, ifMatch);
     const after = accept(before, bookingId, tx.now);
     const span = checkSpan(resource, before, before.updatedAt);
     await claims(tx).deleteOne({ _id: id });
@@ -127,9 +133,9 @@ export const leaveWaiting = implement(
   "booking.leaveWaiting",
   ({ params, actor, ifMatch, store }) =>
     retryOnConflict(store, async (tx) => {
-      const before = await readOwn(tx, params.id, actor.userId, ifMatch);
+      const before = await loadOwnEntry(tx, params.id, actor.userId, ifMatch);
       await saveWaiting(tx, leave(before, tx.now));
-      await release(tx, before);
+      await releaseOfferedTime(tx, before);
       return {};
     }),
 );
