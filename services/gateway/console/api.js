@@ -1,10 +1,10 @@
 /** The console's client for the REST API. It renews expired access tokens. */
 
-import { ApiError, queryOf } from "./client.js";
+import { ApiError, toQueryString } from "./client.js";
 import { connection } from "./connection.js";
 import { session } from "./session.js";
 
-export { ApiError, queryOf };
+export { ApiError, toQueryString };
 
 export const isLoggedIn = () => session.tokens !== undefined;
 /** Buttons are hidden from people who may not use them. The API also refuses the request. */

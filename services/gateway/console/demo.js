@@ -1,5 +1,13 @@
 /** What only the demo of `npm start` shows: a login without a password, and an event that fails. */
-import { api, command, isLoggedIn, logIn, logOut, mayChange, queryOf } from "./api.js";
+import {
+  api,
+  command,
+  isLoggedIn,
+  logIn,
+  logOut,
+  mayChange,
+  toQueryString,
+} from "./api.js";
 import { html, nothing } from "./lit-html.js";
 
 /** The consumer that greets, and fails. */
@@ -40,7 +48,7 @@ export const DEMO_PLACES =
 
 /** What the event log has of an event's effects. @param {any} told */
 async function describeEffects({ eventId, correlationId }) {
-  const query = queryOf({ correlationId, eventType: "notification.sent" });
+  const query = toQueryString({ correlationId, eventType: "notification.sent" });
   const { items } = await api("GET", `/ops/events${query}`);
   const caused = items.filter((/** @type {any} */ one) => one.causationId === eventId);
   if (caused.length === 0) return html`The event log has no effect of it yet.`;

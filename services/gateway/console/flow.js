@@ -1,8 +1,8 @@
 /** Shows events as a tree: each below its cause, with the time it took. */
-import { idOf } from "./id.js";
+import { drawId } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 import { duration } from "./timeline.js";
-import { when } from "./ui.js";
+import { drawTime } from "./ui.js";
 
 /** @typedef {{ event: any, depth: number, ms: number, sinceCause: number | undefined }} Row */
 
@@ -45,12 +45,12 @@ export function flow(items) {
   if (items.length === 0) return html`<p class="empty">No events found.</p>`;
   const rows = treeOf(items);
   const total = Math.max(1, ...rows.map(({ ms }) => ms));
-  return html`<p class="hint">Started ${when(items[0].timestamp)}; ${items.length === 1 ? "one event" : `${items.length} events within ${duration(total)}`}.</p>
+  return html`<p class="hint">Started ${drawTime(items[0].timestamp)}; ${items.length === 1 ? "one event" : `${items.length} events within ${duration(total)}`}.</p>
     <ol class="flow">
       ${rows.map(
         (row) => html`<li class="depth-${Math.min(row.depth, 6)}">
           <a href="#/events/${row.event.eventId}">${row.event.eventType}</a>
-          <span class="about">${row.event.producer ?? ""} ${row.event.aggregateId ? idOf(row.event.aggregateId) : nothing}</span>
+          <span class="about">${row.event.producer ?? ""} ${row.event.aggregateId ? drawId(row.event.aggregateId) : nothing}</span>
           ${bar(row, total)}
           <span class="since">${row.ms === 0 ? "start" : `+${duration(row.ms)}`}</span>
         </li>`,

@@ -1,6 +1,6 @@
 /** A list of events with the time between them. */
 import { html, nothing } from "./lit-html.js";
-import { when } from "./ui.js";
+import { drawTime } from "./ui.js";
 
 /** @type {[name: string, seconds: number, smaller: string, ofThese: number][]} */
 const UNITS = [
@@ -42,14 +42,14 @@ export function timeline(moments, next) {
     ${known.map(({ at, ms, what, detail, tone }, index) => {
       const before = known[index - 1]?.ms ?? ms;
       return html`<li class=${tone ?? "good"}>
-        <span class="since" title="Since the beginning">${index === 0 ? when(at) : `+${duration(ms - start)}`}</span>
+        <span class="since" title="Since the beginning">${index === 0 ? drawTime(at) : `+${duration(ms - start)}`}</span>
         <div>${what} ${ms - before >= PAUSE_MS ? html`<small>after ${duration(ms - before)}</small>` : nothing}
           ${detail ? html`<div class="detail">${detail}</div>` : nothing}</div>
       </li>`;
     })}
     ${
       next
-        ? html`<li class="next ${next.tone ?? "wait"}"><span class="since">${next.at ? when(next.at) : "now"}</span>
+        ? html`<li class="next ${next.tone ?? "wait"}"><span class="since">${next.at ? drawTime(next.at) : "now"}</span>
             <div>${next.what}</div></li>`
         : nothing
     }

@@ -70,7 +70,7 @@ export const mayChange = () => host.mayChange();
  * Builds a query string without the empty fields. For example, `{ a: "1", b: "" }` gives `?a=1`.
  * @param {Record<string, string | undefined | null>} fields
  */
-export function queryOf(fields) {
+export function toQueryString(fields) {
   const presentFields = Object.entries(fields).filter(
     /** @returns {entry is [string, string]} */ (entry) =>
       entry[1] !== undefined && entry[1] !== null && entry[1] !== "",

@@ -118,19 +118,19 @@ customElements.define("id-ref", IdRef);
  * @param {string | null | undefined} id
  * @param {string} [href] makes the id a link to this address
  */
-export const idOf = (id, href) =>
+export const drawId = (id, href) =>
   id ? html`<id-ref .of=${{ id, href }}></id-ref>` : "–";
 
 /**
  * Renders the id of a person or a tenant together with their name.
  * @param {string | null | undefined} id
  */
-export const named = (id) =>
+export const drawName = (id) =>
   id ? html`<id-ref .of=${{ id, isNamed: true }}></id-ref>` : "–";
 
 /**
  * Renders a text, and adds the name of the person or tenant to each id in it.
  * @param {string} text
  */
-export const withNames = (text) =>
-  text.split(/(\s)/).map((word) => (isId(word) ? named(word) : word));
+export const drawWithNames = (text) =>
+  text.split(/(\s)/).map((word) => (isId(word) ? drawName(word) : word));

@@ -2,7 +2,7 @@
 import { api, host } from "./client.js";
 import { html } from "./lit-html.js";
 import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
-import { inParts } from "./parts.js";
+import { drawInParts } from "./parts.js";
 import { drawFlow } from "./picture.js";
 import { drawGroups, drawHealth, drawOutbox } from "./sections.js";
 import { startConsole } from "./shell.js";
@@ -21,7 +21,7 @@ const OVERVIEW_PARTS = [
 
 /** @type {import("./shell.js").View} */
 const overview = (visit) =>
-  inParts(
+  drawInParts(
     visit,
     "overview",
     OVERVIEW_PARTS,

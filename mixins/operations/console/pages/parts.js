@@ -1,16 +1,17 @@
 /** Draws pages that consist of several parts. Each part is loaded and refreshed separately, and shows its own errors. */
 import { ConnectionError } from "./connection.js";
 import { html, nothing } from "./lit-html.js";
-import { ago } from "./ui.js";
+import { formatAgo } from "./ui.js";
 
 /**
+ * One part of a page, which loads and draws its own data.
  * @typedef {object} Part
  * @property {string} title
  * @property {() => Promise<any>} load
  * @property {(data: any) => import("./ui.js").Content} draw
  * @property {number} [everyMs] refresh interval in milliseconds, while the page is visible
  */
-/** @typedef {{ data?: any, at?: number, trouble?: unknown, isLoading: boolean }} Known */
+/** @typedef {{ data?: any, loadedAt?: number, error?: unknown, isLoading: boolean }} PartState */
 /** @typedef {Pick<import("./shell.js").Visit, "show" | "pause">} Visit */
 
 /**
@@ -36,7 +37,7 @@ export const computeRefreshDelay = (everyMs, tookMs) =>
 
 /**
  * The latest data of each part in this browser tab. They are shown while new data are loading, or can't be loaded.
- * @type {Map<string, Known>}
+ * @type {Map<string, PartState>}
  */
 const cache = new Map();
 
@@ -47,20 +48,20 @@ const cache = new Map();
  * @param {Part[]} parts
  * @param {(sections: import("lit-html").TemplateResult[], data: any[]) => import("lit-html").TemplateResult} drawPage
  */
-export async function inParts(visit, cacheKey, parts, drawPage) {
+export async function drawInParts(visit, cacheKey, parts, drawPage) {
   const states = parts.map(({ title }) => {
-    const { data, at: loadedAt } = cache.get(`${cacheKey}/${title}`) ?? {};
-    return /** @type {Known} */ ({ data, at: loadedAt, isLoading: true });
+    const { data, loadedAt } = cache.get(`${cacheKey}/${title}`) ?? {};
+    return /** @type {PartState} */ ({ data, loadedAt, isLoading: true });
   });
   const draw = () =>
     drawPage(
-      parts.map((part, index) => section(part, /** @type {Known} */ (states[index]))),
+      parts.map((part, index) => section(part, /** @type {PartState} */ (states[index]))),
       states.map(({ data }) => data),
     );
   /**
    * Loads the data of one part, and redraws the page.
    * @param {Part} part
-   * @param {Known} state
+   * @param {PartState} state
    * @returns {Promise<number>} how many milliseconds that took
    */
   const loadPart = async ({ title, load }, state) => {
@@ -69,18 +70,18 @@ export async function inParts(visit, cacheKey, parts, drawPage) {
     try {
       Object.assign(state, {
         data: await withTimeout(load()),
-        at: Date.now(),
-        trouble: undefined,
+        loadedAt: Date.now(),
+        error: undefined,
       });
       cache.set(`${cacheKey}/${title}`, { ...state, isLoading: false });
     } catch (error) {
-      state.trouble = error;
+      state.error = error;
     }
     state.isLoading = false;
     visit.show(draw());
     return performance.now() - startedAt;
   };
-  /** @param {Part} part @param {Known} state @param {number} tookMs */
+  /** @param {Part} part @param {PartState} state @param {number} tookMs */
   const keepRefreshing = async (part, state, tookMs) => {
     const { everyMs } = part;
     while (
@@ -92,7 +93,7 @@ export async function inParts(visit, cacheKey, parts, drawPage) {
   visit.show(draw());
   await Promise.all(
     parts.map(async (part, index) => {
-      const state = /** @type {Known} */ (states[index]);
+      const state = /** @type {PartState} */ (states[index]);
       void keepRefreshing(part, state, await loadPart(part, state));
     }),
   );
@@ -111,11 +112,8 @@ function withTimeout(request) {
   return Promise.race([request, timeout]);
 }
 
-/** @param {Pick<Part, "title" | "draw">} part @param {Known} known */
-export function section(
-  { title, draw },
-  { data, at: loadedAt, trouble: error, isLoading },
-) {
+/** @param {Pick<Part, "title" | "draw">} part @param {PartState} state */
+export function section({ title, draw }, { data, loadedAt, error, isLoading }) {
   // A part doesn't show a connection error, because the page's header shows that once for all parts.
   const showsError = error !== undefined && !(error instanceof ConnectionError);
   const isStale = showsError && loadedAt !== undefined;
@@ -123,7 +121,7 @@ export function section(
   return html`<section aria-busy=${isLoading}>
     ${title ? html`<h2>${title}</h2>` : nothing}
     ${showsError ? html`<p class="trouble" role="alert">${text}</p>` : nothing}
-    ${isStale ? html`<p class="notice">Data from ${ago(loadedAt)}:</p>` : nothing}
+    ${isStale ? html`<p class="notice">Data from ${formatAgo(loadedAt)}:</p>` : nothing}
     ${isLoading && data === undefined ? html`<p class="hint">Loading …</p>` : nothing}
     ${data === undefined ? nothing : draw(data)}
   </section>`;

@@ -3,10 +3,10 @@
  * its jobs.
  */
 import { api, command, mayChange } from "./client.js";
-import { named } from "./id.js";
+import { drawName } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 import { fail, visit } from "./shell.js";
-import { agoOf, badge, gaps, table, when } from "./ui.js";
+import { badge, drawAgo, drawTime, drawUnavailable, table } from "./ui.js";
 
 /** @typedef {{ service: string, kind?: string | null | undefined }} Target */
 
@@ -47,7 +47,7 @@ const drawButton = (target, verb) =>
  */
 export const drawPause = (target, pause) =>
   pause
-    ? html`${drawButton(target, "Resume")} ${badge("paused")} ${agoOf(pause.pausedAt)} by ${named(pause.pausedBy)}: ${pause.reason}`
+    ? html`${drawButton(target, "Resume")} ${badge("paused")} ${drawAgo(pause.pausedAt)} by ${drawName(pause.pausedBy)}: ${pause.reason}`
     : drawButton(target, "Pause");
 
 /** Loads the pauses from the relay. If that fails, it returns empty lists, so that the rest of the page still works. */
@@ -57,23 +57,23 @@ export const loadPauses = () =>
 /** @param {any[]} pauses @param {string[]} unavailable */
 export const drawPauses = (pauses, unavailable = []) =>
   unavailable.length > 0
-    ? gaps(unavailable)
+    ? drawUnavailable(unavailable)
     : table(
         pauses,
         [
-          ["Paused", (pause) => when(pause.pausedAt)],
+          ["Paused", (pause) => drawTime(pause.pausedAt)],
           ["What", (pause) => describeTarget(pause)],
-          ["By", (pause) => html`${named(pause.pausedBy)}: ${pause.reason}`],
+          ["By", (pause) => html`${drawName(pause.pausedBy)}: ${pause.reason}`],
           [
             "Resumed",
             (pause) =>
-              pause.resumedAt ? when(pause.resumedAt) : drawButton(pause, "Resume"),
+              pause.resumedAt ? drawTime(pause.resumedAt) : drawButton(pause, "Resume"),
           ],
           [
             "By",
             (pause) =>
               pause.resumedAt &&
-              html`${named(pause.resumedBy)}${pause.resumeReason && `: ${pause.resumeReason}`}`,
+              html`${drawName(pause.resumedBy)}${pause.resumeReason && `: ${pause.resumeReason}`}`,
           ],
         ],
         "There are none.",

@@ -2,10 +2,10 @@
  * Defines the element `<flow-picture>`, a diagram of how events flow from the publishers through the exchange to each
  * service's queue and dead letters.
  */
-import { queryOf } from "./client.js";
+import { toQueryString } from "./client.js";
 import { html, nothing, render, svg } from "./lit-html.js";
 import { drawPause } from "./pauses.js";
-import { badge, count, table } from "./ui.js";
+import { badge, pluralize, table } from "./ui.js";
 
 const compactNumber = new Intl.NumberFormat("en", { notation: "compact" });
 /** @param {number} perMinute */
@@ -14,10 +14,10 @@ const formatRate = (perMinute) => `${compactNumber.format(Math.ceil(perMinute))}
 const formatDuration = (ms) =>
   ms === null ? "–" : ms < 1000 ? `${Math.ceil(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 /** @param {any} queue */
-const queueUrl = ({ service }) => `#/queues${queryOf({ service })}`;
+const queueUrl = ({ service }) => `#/queues${toQueryString({ service })}`;
 /** @param {any} queue */
 const deadLettersUrl = ({ service }) =>
-  `#/dead-letters${queryOf({ consumer: service, status: "open" })}`;
+  `#/dead-letters${toQueryString({ consumer: service, status: "open" })}`;
 
 /** @param {any[]} queues */
 export const drawQueueTable = (queues) =>
@@ -63,7 +63,7 @@ const drawQueue = (queue, state) => html`<li class=${state}>
     <small>${formatRate(queue.perMinute)}</small> <small>${formatDuration(queue.handlingMs)}</small>
   </a>
   <a class="box letters ${queue.deadLetters ? "filled" : ""}" href=${deadLettersUrl(queue)}
-    title=${queue.name.replace(/q$/, "dlq")}>${count(queue.deadLetters, "dead letter")}</a>
+    title=${queue.name.replace(/q$/, "dlq")}>${pluralize(queue.deadLetters, "dead letter")}</a>
 </li>`;
 
 class FlowPicture extends HTMLElement {

@@ -1,19 +1,19 @@
 /**
  * Draws the sections of the console that show the health check, the groups of dead letters, the outboxes and the relay.
  */
-import { command, mayChange, queryOf } from "./client.js";
-import { withNames } from "./id.js";
+import { command, mayChange, toQueryString } from "./client.js";
+import { drawWithNames } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 import {
-  agoOf,
   badge,
-  count,
-  facts,
-  factsOf,
-  gaps,
+  drawAgo,
+  drawFields,
+  drawTime,
+  drawUnavailable,
+  listFields,
   otherColumns,
+  pluralize,
   table,
-  when,
 } from "./ui.js";
 
 /** @param {any} state */
@@ -36,14 +36,14 @@ export function drawHealth({
               html`<span class="service">${name} ${badge(state)}</span>`,
           ),
     )}
-    ${factsOf(otherDependencies).map(([name, value]) => tile(name, value))}
+    ${listFields(otherDependencies).map(([name, value]) => tile(name, value))}
   </div>
   ${problems.map(drawProblem)}`;
 }
 
 /** @param {{ code: string, message: string, remedy: string }} problem */
 const drawProblem = ({ code, message, remedy }) =>
-  html`<p class="trouble ${code}" role="alert"><strong>${withNames(message.replace(/\.?$/, "."))}</strong> Remedy: ${remedy}.</p>`;
+  html`<p class="trouble ${code}" role="alert"><strong>${drawWithNames(message.replace(/\.?$/, "."))}</strong> Remedy: ${remedy}.</p>`;
 
 /** @param {string} name @param {import("./ui.js").Content | import("./ui.js").Content[]} value */
 export const tile = (name, value) =>
@@ -58,15 +58,15 @@ export const drawGroups = ({ items, unavailable }) => html`${table(
     [
       "Cause",
       (group) =>
-        html`<a href="#/dead-letters${queryOf({ fingerprint: group.fingerprint, status: "open" })}">${group.code}</a>`,
+        html`<a href="#/dead-letters${toQueryString({ fingerprint: group.fingerprint, status: "open" })}">${group.code}</a>`,
     ],
     ["Message", (group) => group.sample.message],
     ["Count", (group) => group.count, "number"],
-    ["Last", (group) => agoOf(group.lastSeen), "name"],
+    ["Last", (group) => drawAgo(group.lastSeen), "name"],
   ],
   "There are no open dead letters.",
 )}
-${gaps(unavailable)}`;
+${drawUnavailable(unavailable)}`;
 
 const OUTBOX_FIELDS = [
   "service",
@@ -86,21 +86,21 @@ export const drawOutbox = ({ items, unavailable }, showsAll = false) => html`${t
   [
     ["Service", (/** @type {any} */ outbox) => outbox.service],
     ["Pending", (outbox) => outbox.pending, "number"],
-    ["Oldest", (outbox) => when(outbox.oldestPendingAt)],
+    ["Oldest", (outbox) => drawTime(outbox.oldestPendingAt)],
     ["Unroutable", (outbox) => outbox.unroutable, "number"],
     ["Failed", (outbox) => outbox.failed, "number"],
-    ["Last published", (outbox) => when(outbox.lastPublishedAt)],
+    ["Last published", (outbox) => drawTime(outbox.lastPublishedAt)],
     ...otherColumns(items, OUTBOX_FIELDS),
   ],
-  `All events of ${count(items.flatMap((/** @type {{ service: string }} */ { service }) => service.split(", ")).length, "service")} are published.`,
+  `All events of ${pluralize(items.flatMap((/** @type {{ service: string }} */ { service }) => service.split(", ")).length, "service")} are published.`,
 )}
-${gaps(unavailable)}`;
+${drawUnavailable(unavailable)}`;
 
 /** @param {any} relays */
 export function drawRelay({ relay }) {
   if (!relay) return html`<p class="notice">No relay responds.</p>`;
   const { state, ...fields } = relay;
-  return facts([["State", badge(state)], ...factsOf(fields)]);
+  return drawFields([["State", badge(state)], ...listFields(fields)]);
 }
 
 /**

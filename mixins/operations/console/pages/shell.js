@@ -3,7 +3,7 @@ import { mayChange } from "./client.js";
 import { ConnectionError, connection } from "./connection.js";
 import { html, nothing, render } from "./lit-html.js";
 import { computeRefreshDelay } from "./parts.js";
-import { clock } from "./ui.js";
+import { formatClock } from "./ui.js";
 
 /**
  * What a page gets when it is opened.
@@ -181,8 +181,8 @@ function drawTabs(path) {
 
 const drawConnectionState = () =>
   connection.lostAt === undefined
-    ? html`<span class="live">Connected <small>${clock(Date.now()).replace(/:\d\d /, " ")}</small></span>`
-    : html`<span class="live lost" role="alert">No connection since ${clock(connection.lostAt)}. Reconnecting …</span>`;
+    ? html`<span class="live">Connected <small>${formatClock(Date.now()).replace(/:\d\d /, " ")}</small></span>`
+    : html`<span class="live lost" role="alert">No connection since ${formatClock(connection.lostAt)}. Reconnecting …</span>`;
 
 function draw() {
   const { path, place } = parseHash(location.hash);

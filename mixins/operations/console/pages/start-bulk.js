@@ -2,8 +2,8 @@
  * Starts a bulk operation from the console: it counts the matching dead letters, asks the operator to confirm, and then
  * opens the operation's page. It also has the labels of the operations.
  */
-import { api, command, queryOf } from "./client.js";
-import { count } from "./ui.js";
+import { api, command, toQueryString } from "./client.js";
+import { pluralize } from "./ui.js";
 
 /** @typedef {"replay" | "discard" | "restore"} Verb */
 /** @type {Record<Verb, { path: string, title: string, done: string, status: string }>} */
@@ -32,7 +32,7 @@ const CAUTIOUS_NOTICE = `\n\nOne is replayed first, the others after it was hand
 const FIELD_LABELS = { eventType: "event", fingerprint: "cause" };
 
 /** @param {Record<string, unknown> | null} filter */
-export const filterWords = (filter) =>
+export const describeFilter = (filter) =>
   Object.entries(filter ?? {})
     .map(([name, value]) => `${FIELD_LABELS[name] ?? name} ${value}`)
     .join(", ");
@@ -42,10 +42,10 @@ export const filterWords = (filter) =>
  * @param {Record<string, string>} filter
  * @param {{ dryRun?: boolean }} [options]
  */
-export async function begin(verb, filter, { dryRun = false } = {}) {
+export async function confirmAndStart(verb, filter, { dryRun = false } = {}) {
   const { path, title, status } = VERBS[verb];
   const fullFilter = { ...filter, status };
-  const countResult = await api("GET", `/dead-letters/count${queryOf(fullFilter)}`);
+  const countResult = await api("GET", `/dead-letters/count${toQueryString(fullFilter)}`);
   if (countResult.count === 0) throw new Error(`No matching dead letter is ${status}.`);
   const body = {
     filter: fullFilter,
@@ -55,7 +55,7 @@ export async function begin(verb, filter, { dryRun = false } = {}) {
   if (dryRun) return startAndShow(path, body);
   const cautiousOptions =
     verb === "replay" && countResult.count > 1 ? CAUTIOUS_OPTIONS : {};
-  const question = `${title} ${count(countResult.count, "dead letter")} (${describeCounts(countResult)})?${"canary" in cautiousOptions ? CAUTIOUS_NOTICE : ""}`;
+  const question = `${title} ${pluralize(countResult.count, "dead letter")} (${describeCounts(countResult)})?${"canary" in cautiousOptions ? CAUTIOUS_NOTICE : ""}`;
   if (verb !== "discard")
     return confirm(question)
       ? startAndShow(path, { ...body, ...cautiousOptions })

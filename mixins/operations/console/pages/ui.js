@@ -1,5 +1,5 @@
 /** Small components and formatting functions that the console's pages share. */
-import { idOf, isId } from "./id.js";
+import { drawId, isId } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 
 /** @typedef {import("lit-html").TemplateResult | typeof nothing | string | number | null | undefined} Content */
@@ -8,7 +8,7 @@ import { html, nothing } from "./lit-html.js";
  * Renders a time such as `2027-01-05 09:30:00`, or a dash if there is none.
  * @param {string | null | undefined} time in ISO 8601
  */
-export const when = (time) =>
+export const drawTime = (time) =>
   time
     ? html`<time datetime=${time} title=${time}>${time.replace("T", " ").slice(0, 19)}</time>`
     : "–";
@@ -17,13 +17,13 @@ export const when = (time) =>
  * Formats the time of day as `12:03:04 UTC`. The console shows all times in UTC.
  * @param {number} ms
  */
-export const clock = (ms) => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
+export const formatClock = (ms) => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
 
 /**
  * Says how long ago a time was, such as `3 h ago`.
  * @param {string | number} time in ISO 8601, or in milliseconds since 1970
  */
-export function ago(time) {
+export function formatAgo(time) {
   const seconds = Math.max(0, Math.round((Date.now() - new Date(time).getTime()) / 1000));
   if (seconds < 60) return `${seconds} s ago`;
   if (seconds < 3600) return `${Math.floor(seconds / 60)} min ago`;
@@ -36,14 +36,14 @@ export function ago(time) {
  * Renders how long ago a time was, such as `3 h ago`, with the exact time as a tooltip.
  * @param {string} time in ISO 8601
  */
-export const agoOf = (time) => html`<span title=${time}>${ago(time)}</span>`;
+export const drawAgo = (time) => html`<span title=${time}>${formatAgo(time)}</span>`;
 
 /**
  * Renders the duration since a time, such as `3 h`, with the exact time as a tooltip.
  * @param {string | null | undefined} time in ISO 8601
  */
-export const sinceWhen = (time) =>
-  time ? html`<span title=${time}>${ago(time).replace(" ago", "")}</span>` : "–";
+export const drawTimeSince = (time) =>
+  time ? html`<span title=${time}>${formatAgo(time).replace(" ago", "")}</span>` : "–";
 
 /**
  * The CSS class that colours the badge of each status.
@@ -124,7 +124,7 @@ export function table(rows, columns, empty = "Nothing.") {
 }
 
 /** @param {[string, Content][]} facts */
-export const facts = (facts) =>
+export const drawFields = (facts) =>
   html`<dl class=${facts.length > 8 ? "long" : ""}>${facts.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value ?? "–"}</dd></div>`)}</dl>`;
 
 /**
@@ -151,8 +151,8 @@ function formatValue(value) {
   if (value === null || value === undefined || value === "") return "–";
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "string" && ISO_TIME.test(value))
-    return html`${when(value)} (${ago(value)})`;
-  if (typeof value === "string" && isId(value)) return idOf(value);
+    return html`${drawTime(value)} (${formatAgo(value)})`;
+  if (typeof value === "string" && isId(value)) return drawId(value);
   return typeof value === "object"
     ? html`<code>${JSON.stringify(value)}</code>`
     : String(value);
@@ -165,12 +165,12 @@ function formatValue(value) {
  * @param {string[]} [excludedFields] the fields that the page shows elsewhere
  * @returns {[string, Content][]}
  */
-export const factsOf = (object, excludedFields = []) =>
+export const listFields = (object, excludedFields = []) =>
   Object.entries(object)
     .filter(([name]) => !excludedFields.includes(name))
     .flatMap(([name, value]) =>
       typeof value === "object" && value !== null && !Array.isArray(value)
-        ? factsOf(value)
+        ? listFields(value)
         : [/** @type {[string, Content]} */ ([toLabel(name), formatValue(value)])],
     );
 
@@ -178,7 +178,7 @@ export const factsOf = (object, excludedFields = []) =>
  * Renders the details of an audit entry, such as `episode 1  attempts 3`.
  * @param {Record<string, unknown>} detail
  */
-export const detailOf = (detail) =>
+export const drawAuditDetail = (detail) =>
   html`${Object.entries(detail).map(([name, value]) => html`<span class="service"><small>${splitCamelCase(name)}</small> ${formatValue(value)}</span>`)}`;
 
 /**
@@ -193,21 +193,21 @@ export const otherColumns = ([row = {}], excludedFields) =>
     .map((name) => [toLabel(name), (/** @type {any} */ item) => formatValue(item[name])]);
 
 /** @param {unknown} value */
-export const json = (value) => html`<pre>${JSON.stringify(value, null, 2)}</pre>`;
+export const drawJson = (value) => html`<pre>${JSON.stringify(value, null, 2)}</pre>`;
 
 /**
  * Hides most of an e-mail address or phone number, so that lists don't reveal it. For example, `olga@example.com`
  * becomes `o•••@example.com`.
  * @param {string} address
  */
-export const masked = (address) =>
+export const maskAddress = (address) =>
   address.replace(/^(.)[^@]*@/, "$1•••@").replace(/^(\+\d{2})\d+(\d{2})$/, "$1•••$2");
 
 /**
  * Renders a notice that these services did not respond, or nothing if the list is empty.
  * @param {string[]} services
  */
-export const gaps = (services) =>
+export const drawUnavailable = (services) =>
   services.length > 0
     ? html`<p class="notice">No response from ${services.join(", ")}; their data are missing.</p>`
     : nothing;
@@ -219,7 +219,7 @@ export const gaps = (services) =>
  * @param {[name: string, label: string, choices?: string[] | "day"][]} fields a field with "day" is a date input, whose
  * value is sent as midnight UTC
  */
-export function filter(route, query, fields) {
+export function drawFilterForm(route, query, fields) {
   const isDay = (/** @type {string} */ name) =>
     fields.some((field) => field[0] === name && field[2] === "day");
   const submit = (/** @type {SubmitEvent} */ event) => {
@@ -253,7 +253,7 @@ export function filter(route, query, fields) {
  * @param {string | null} cursor
  * @param {string} [text]
  */
-export const older = (route, query, cursor, text = "Older ones") =>
+export const drawNextPageLink = (route, query, cursor, text = "Older ones") =>
   cursor
     ? html`<p><a href="#${route}?${new URLSearchParams({ ...query, cursor })}">${text}</a></p>`
     : nothing;
@@ -263,4 +263,4 @@ export const older = (route, query, cursor, text = "Older ones") =>
  * @param {number} number
  * @param {string} word the noun in the singular
  */
-export const count = (number, word) => `${number} ${word}${number === 1 ? "" : "s"}`;
+export const pluralize = (number, word) => `${number} ${word}${number === 1 ? "" : "s"}`;

@@ -1,14 +1,14 @@
 /** Payments: stuck ones, failed refunds, and the balance of the ledger. */
-import { api, command, mayChange, queryOf } from "../api.js";
-import { idOf, isId, named } from "../id.js";
+import { api, command, mayChange, toQueryString } from "../api.js";
+import { drawId, drawName, isId } from "../id.js";
 import { html } from "../lit-html.js";
 import { money } from "../money.js";
-import { inParts } from "../parts.js";
-import { badge, count, facts, filter, table, when } from "../ui.js";
+import { drawInParts } from "../parts.js";
+import { badge, drawFields, drawFilterForm, drawTime, pluralize, table } from "../ui.js";
 
 const OPS = "/ops/billing";
 const ROUTE = "/billing";
-/** @type {Parameters<typeof filter>[2]} */
+/** @type {Parameters<typeof drawFilterForm>[2]} */
 const FILTERS = [
   ["buildingId", "Building's id"],
   ["from", "From (YYYY-MM-DD)"],
@@ -33,7 +33,7 @@ const COMPARED_EVERY_MS = 5 * 60_000;
 
 /** @param {any} state */
 const drawState = ({ payments, stuck, failedRefunds, webhooks, imbalance }) =>
-  facts([
+  drawFields([
     [
       "The books",
       imbalance.length === 0
@@ -41,8 +41,8 @@ const drawState = ({ payments, stuck, failedRefunds, webhooks, imbalance }) =>
         : html`${badge("differ")} by
             ${imbalance.map((/** @type {any} */ one) => money(one.amount, one.currency)).join(", ")}: tell the developers.`,
     ],
-    ["Stuck", count(stuck, "payment")],
-    ["Failed refunds", count(failedRefunds, "refund")],
+    ["Stuck", pluralize(stuck, "payment")],
+    ["Failed refunds", pluralize(failedRefunds, "refund")],
     ["Payments today", countsOf(payments)],
     ["Webhooks today", countsOf(webhooks)],
   ]);
@@ -75,9 +75,9 @@ const drawStuck =
         ["For", (/** @type {any} */ one) => storyOf(one.payment.subject)],
         ["Amount", ({ payment }) => money(payment.amount, payment.currency), "number"],
         ["Status", ({ payment }) => badge(payment.status)],
-        ["Since", ({ payment }) => when(payment.updatedAt)],
+        ["Since", ({ payment }) => drawTime(payment.updatedAt)],
         ["Why", (one) => one.reason],
-        ["Next look", (one) => when(one.nextLookAt)],
+        ["Next look", (one) => drawTime(one.nextLookAt)],
         ...steps((/** @type {any} */ { payment: { id, version, status } }) =>
           status === "succeeded"
             ? html`<span class="verbs">
@@ -101,9 +101,9 @@ const drawRefunds =
     table(
       items,
       [
-        ["Refund", (/** @type {any} */ refund) => idOf(refund.id)],
+        ["Refund", (/** @type {any} */ refund) => drawId(refund.id)],
         ["Amount", (refund) => money(refund.amount, refund.currency), "number"],
-        ["Since", (refund) => when(refund.updatedAt)],
+        ["Since", (refund) => drawTime(refund.updatedAt)],
         ["Why not", (refund) => refund.failure],
         ...steps((/** @type {any} */ { id, version, status: own }) =>
           own !== "failed"
@@ -124,18 +124,18 @@ const drawDifferences = ({ checked, items }) =>
       one.differences.map((/** @type {any} */ difference) => ({ ...one, ...difference })),
     ),
     [
-      ["Payment", (/** @type {any} */ one) => idOf(one.paymentId)],
+      ["Payment", (/** @type {any} */ one) => drawId(one.paymentId)],
       ["Field", (one) => one.field],
       ["Here", (one) => one.ours],
       ["At the provider", (one) => one.theirs],
     ],
-    `The last ${count(checked, "payment")} match the provider's data.`,
+    `The last ${pluralize(checked, "payment")} match the provider's data.`,
   );
 
 /** `revenue:0198…` belongs to a building. @param {any} line */
 const accountOf = ({ account }) => {
   const [name, of = ""] = account.split(":");
-  return isId(of) ? html`${name} of ${named(of)}` : account;
+  return isId(of) ? html`${name} of ${drawName(of)}` : account;
 };
 
 /** @param {any} balance */
@@ -154,11 +154,11 @@ const drawWebhooks = ({ items }) =>
   table(
     items,
     [
-      ["Received", (/** @type {any} */ webhook) => when(webhook.receivedAt)],
+      ["Received", (/** @type {any} */ webhook) => drawTime(webhook.receivedAt)],
       ["From", (webhook) => webhook.provider],
       ["Type", (webhook) => webhook.type],
       ["Became", (webhook) => badge(webhook.status)],
-      ["Payment", ({ paymentId: id }) => idOf(id, `#/find/${id}`)],
+      ["Payment", ({ paymentId: id }) => drawId(id, `#/find/${id}`)],
     ],
     "No webhooks have arrived.",
   );
@@ -187,7 +187,7 @@ export function billing(visit) {
       /** @type {Record<string, string | undefined>} */ fields,
     ) =>
     () =>
-      api("GET", `${OPS}/${path}${queryOf(fields)}`);
+      api("GET", `${OPS}/${path}${toQueryString(fields)}`);
   const chosen = { buildingId, from, to };
   const parts = [
     {
@@ -227,10 +227,11 @@ export function billing(visit) {
       everyMs: EVERY_MS,
     },
   ];
-  return inParts(
+  return drawInParts(
     visit,
-    `${ROUTE}${queryOf(visit.query)}`,
+    `${ROUTE}${toQueryString(visit.query)}`,
     parts,
-    (sections) => html`<h1>Money</h1> ${filter(ROUTE, query, FILTERS)} ${sections}`,
+    (sections) =>
+      html`<h1>Money</h1> ${drawFilterForm(ROUTE, query, FILTERS)} ${sections}`,
   );
 }

@@ -1,28 +1,31 @@
 /** Messages that were stored because no provider is configured. */
-import { api, queryOf } from "../api.js";
+import { api, toQueryString } from "../api.js";
 import { html } from "../lit-html.js";
-import { filter, masked, older, table, when } from "../ui.js";
+import { drawFilterForm, drawNextPageLink, drawTime, maskAddress, table } from "../ui.js";
 
 const ROUTE = "/deliveries";
 
 /** @param {{ query: Record<string, string> }} visit */
 export async function deliveries({ query }) {
-  const { items, nextCursor } = await api("GET", `/ops/deliveries${queryOf(query)}`);
+  const { items, nextCursor } = await api(
+    "GET",
+    `/ops/deliveries${toQueryString(query)}`,
+  );
   return html`<h1>Stored messages</h1>
     <p class="hint">Channels without a provider store their messages here instead of sending them.</p>
-    ${filter(ROUTE, query, [
+    ${drawFilterForm(ROUTE, query, [
       ["channel", "Channel"],
       ["to", "To"],
     ])}
     ${table(items, [
-      ["At", (/** @type {any} */ delivery) => when(delivery.at)],
+      ["At", (/** @type {any} */ delivery) => drawTime(delivery.at)],
       ["Channel", (delivery) => delivery.channel],
-      ["To", (delivery) => masked(delivery.to)],
+      ["To", (delivery) => maskAddress(delivery.to)],
       [
         "Subject",
         (delivery) =>
           html`<details><summary>${delivery.subject}</summary><pre>${delivery.text}</pre></details>`,
       ],
     ])}
-    ${older(ROUTE, query, nextCursor)}`;
+    ${drawNextPageLink(ROUTE, query, nextCursor)}`;
 }

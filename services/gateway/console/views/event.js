@@ -1,10 +1,17 @@
 /** The complete history of an event. */
 import { api } from "../api.js";
 import { guideToEvent } from "../demo.js";
-import { idOf, named } from "../id.js";
+import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
-import { badge, detailOf, facts, gaps, json, table } from "../ui.js";
+import {
+  badge,
+  drawAuditDetail,
+  drawFields,
+  drawJson,
+  drawUnavailable,
+  table,
+} from "../ui.js";
 
 /** The page follows an event closely while its last step is younger than this, which outlasts the pauses between retries. */
 const LIVE_MS = 20_000;
@@ -82,8 +89,8 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     .filter((/** @type {any} */ { step }) => step !== "archived")
     .map((/** @type {any} */ step) => ({
       at: step.at,
-      what: html`Dead letter of <strong>${step.service}</strong> ${step.step} by ${named(step.actorId)}`,
-      detail: step.detail.diff?.map(describeChange) ?? detailOf(step.detail),
+      what: html`Dead letter of <strong>${step.service}</strong> ${step.step} by ${drawName(step.actorId)}`,
+      detail: step.detail.diff?.map(describeChange) ?? drawAuditDetail(step.detail),
       tone: "wait",
     })),
 ];
@@ -121,19 +128,19 @@ export async function event({ id, pause, reload }) {
   if (moments.some(({ at }) => at && Date.now() - Date.parse(at) < LIVE_MS))
     void pause(LOOK_AGAIN_MS).then((isHere) => (isHere ? reload() : undefined));
   return html`${guide} <h1>${told.eventType} <small>${told.version}</small></h1>
-    ${facts([
-      ["Event", idOf(told.eventId)],
+    ${drawFields([
+      ["Event", drawId(told.eventId)],
       [
         "Request",
-        idOf(told.correlationId, `#/sagas/${encodeURIComponent(told.correlationId)}`),
+        drawId(told.correlationId, `#/sagas/${encodeURIComponent(told.correlationId)}`),
       ],
-      ["Caused by", idOf(told.causationId, `#/events/${told.causationId}`)],
-      ["By", named(told.actorId)],
+      ["Caused by", drawId(told.causationId, `#/events/${told.causationId}`)],
+      ["By", drawName(told.actorId)],
       [
         "About",
-        html`${idOf(told.aggregateId, `#/find/${encodeURIComponent(told.aggregateId)}`)} ${told.aggregateVersion ? `version ${told.aggregateVersion}` : ""}`,
+        html`${drawId(told.aggregateId, `#/find/${encodeURIComponent(told.aggregateId)}`)} ${told.aggregateVersion ? `version ${told.aggregateVersion}` : ""}`,
       ],
-      ["Building", named(told.buildingId)],
+      ["Building", drawName(told.buildingId)],
     ])}
     <h2>What became of it</h2>
     ${timeline(moments, nextOf(told))}
@@ -150,5 +157,5 @@ export async function event({ id, pause, reload }) {
       "No service consumes it.",
     )}
     <h2>Payload</h2>
-    ${told.payload === null ? html`<p class="empty">The event log does not contain it.</p>` : json(told.payload)} ${gaps(told.unavailable)}`;
+    ${told.payload === null ? html`<p class="empty">The event log does not contain it.</p>` : drawJson(told.payload)} ${drawUnavailable(told.unavailable)}`;
 }

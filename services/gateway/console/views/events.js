@@ -1,8 +1,8 @@
 /** The event log. */
-import { api, queryOf } from "../api.js";
-import { idOf, named } from "../id.js";
+import { api, toQueryString } from "../api.js";
+import { drawId, drawName } from "../id.js";
 import { html } from "../lit-html.js";
-import { filter, older, table, when } from "../ui.js";
+import { drawFilterForm, drawNextPageLink, drawTime, table } from "../ui.js";
 
 const ROUTE = "/events";
 
@@ -11,16 +11,17 @@ export const eventTable = (items) =>
   table(
     items,
     [
-      ["At", (/** @type {any} */ event) => when(event.timestamp)],
+      ["At", (/** @type {any} */ event) => drawTime(event.timestamp)],
       [
         "Event",
         (event) => html`<a href="#/events/${event.eventId}">${event.eventType}</a>`,
       ],
       ["From", (event) => event.producer],
-      ["By", (event) => named(event.actorId)],
+      ["By", (event) => drawName(event.actorId)],
       [
         "About",
-        ({ aggregateId: id }) => idOf(id, `#/events${queryOf({ aggregateId: id })}`),
+        ({ aggregateId: id }) =>
+          drawId(id, `#/events${toQueryString({ aggregateId: id })}`),
       ],
       ["Version", (event) => event.aggregateVersion, "number"],
     ],
@@ -29,14 +30,14 @@ export const eventTable = (items) =>
 
 /** @param {{ query: Record<string, string> }} visit */
 export async function events({ query }) {
-  const { items, nextCursor } = await api("GET", `/ops/events${queryOf(query)}`);
+  const { items, nextCursor } = await api("GET", `/ops/events${toQueryString(query)}`);
   return html`<h1>Events</h1>
-    ${filter(ROUTE, query, [
+    ${drawFilterForm(ROUTE, query, [
       ["eventType", "Type"],
       ["aggregateId", "About (id)"],
       ["correlationId", "Request (id)"],
       ["from", "From (UTC)", "day"],
       ["to", "Before (UTC)", "day"],
     ])}
-    ${eventTable(items)} ${older(ROUTE, query, nextCursor)}`;
+    ${eventTable(items)} ${drawNextPageLink(ROUTE, query, nextCursor)}`;
 }

@@ -1,8 +1,14 @@
 /** E-mails, text messages, pushes and webhooks that have failed for good. */
-import { api, command, mayChange, queryOf } from "../api.js";
-import { idOf } from "../id.js";
+import { api, command, mayChange, toQueryString } from "../api.js";
+import { drawId } from "../id.js";
 import { html } from "../lit-html.js";
-import { filter, gaps, older, table, when } from "../ui.js";
+import {
+  drawFilterForm,
+  drawNextPageLink,
+  drawTime,
+  drawUnavailable,
+  table,
+} from "../ui.js";
 
 const ROUTE = "/failed-deliveries";
 
@@ -10,7 +16,7 @@ const ROUTE = "/failed-deliveries";
 export async function failedDeliveries({ query, reload, fail }) {
   const { items, nextCursor, unavailable } = await api(
     "GET",
-    `/ops${ROUTE}${queryOf(query)}`,
+    `/ops${ROUTE}${toQueryString(query)}`,
   );
   /** @param {{ channel: string, id: string }} delivery */
   const retry =
@@ -19,10 +25,10 @@ export async function failedDeliveries({ query, reload, fail }) {
       command(`/ops${ROUTE}/${channel}/${id}/retry`, {}).then(reload, fail);
   /** @type {[string, (delivery: any) => import("../ui.js").Content][]} */
   const columns = [
-    ["Failed", (delivery) => when(delivery.failedAt)],
+    ["Failed", (delivery) => drawTime(delivery.failedAt)],
     ["Channel", (delivery) => delivery.channel],
     ["What", (delivery) => delivery.what],
-    ["To", ({ recipientId }) => (recipientId ? idOf(recipientId) : "no account")],
+    ["To", ({ recipientId }) => (recipientId ? drawId(recipientId) : "no account")],
     ["Cause", (delivery) => delivery.cause],
   ];
   if (mayChange())
@@ -34,7 +40,7 @@ export async function failedDeliveries({ query, reload, fail }) {
     <p class="hint">
       Messages of the last 14 days that were refused, or failed for a whole day. Fix the cause, then retry.
     </p>
-    ${filter(ROUTE, query, [["channel", "Channel", ["email", "sms", "push", "webhook"]]])}
+    ${drawFilterForm(ROUTE, query, [["channel", "Channel", ["email", "sms", "push", "webhook"]]])}
     ${table(items, columns, "No delivery has failed for good.")}
-    ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}`;
+    ${drawNextPageLink(ROUTE, query, nextCursor)} ${drawUnavailable(unavailable)}`;
 }

@@ -1,5 +1,5 @@
 /** Finds the object of an id, and shows a choice if there are several. */
-import { ApiError, api, queryOf } from "../api.js";
+import { ApiError, api, toQueryString } from "../api.js";
 import { html } from "../lit-html.js";
 import { eventTable } from "./events.js";
 
@@ -20,7 +20,7 @@ export async function find({ id }) {
   const [event, process, about] = await Promise.all([
     ask(`/ops/events/${part}`),
     ask(`/ops/sagas/${part}`),
-    ask(`/ops/events${queryOf({ aggregateId: id })}`),
+    ask(`/ops/events${toQueryString({ aggregateId: id })}`),
   ]);
   if (event) return go(`/events/${part}`);
   if (process?.story || process?.items.length > 0) return go(`/sagas/${part}`);
@@ -45,7 +45,7 @@ export async function newest({ id: eventType, query }) {
     : { from: (await api("GET", "/users/me")).createdAt };
   const { items } = await api(
     "GET",
-    `/ops/events${queryOf({ ...since, ...query, eventType })}`,
+    `/ops/events${toQueryString({ ...since, ...query, eventType })}`,
   );
   if (items.length > 0) return go(`/events/${items[0].eventId}`);
   return html`<h1>${eventType}</h1>

@@ -2,8 +2,8 @@
 import { api, command } from "../api.js";
 import { connection } from "../connection.js";
 import { html, nothing } from "../lit-html.js";
-import { inParts } from "../parts.js";
-import { badge, facts, when } from "../ui.js";
+import { drawInParts } from "../parts.js";
+import { badge, drawFields, drawTime } from "../ui.js";
 
 /** @param {any} rebuild */
 const drawRebuild = ({
@@ -15,10 +15,10 @@ const drawRebuild = ({
   events,
   documents,
 }) =>
-  facts([
+  drawFields([
     ["State", html`${badge(state)} ${phase ?? failure ?? ""}`],
-    ["Begun", when(startedAt)],
-    ["Finished", when(finishedAt)],
+    ["Begun", drawTime(startedAt)],
+    ["Finished", drawTime(finishedAt)],
     ["So far", `${events} events read, ${documents} documents written`],
   ]);
 
@@ -54,14 +54,14 @@ export function maintenance(visit) {
           Access tokens are signed with the newest key. A rotation creates a new key; tokens signed with the old one
           remain valid for a day. If a key may have leaked, revoke it: all clients then need a new token immediately.
         </p>
-        ${facts([["Keys in use", keys.length]])}
+        ${drawFields([["Keys in use", keys.length]])}
         <p class="verbs">
           <button @click=${act("/ops/keys/rotate", {}, "Sign with a new key from now on?")}>Rotate keys</button>
           <button @click=${act("/ops/keys/rotate", { revoke: true }, "Sign with a new key, and invalidate all tokens signed with the old ones?")}>Rotate and revoke</button>
         </p>`,
     },
   ];
-  return inParts(
+  return drawInParts(
     visit,
     "/maintenance",
     parts,

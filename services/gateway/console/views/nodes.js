@@ -1,7 +1,7 @@
 /** The processes of the cluster. */
 import { api } from "../api.js";
 import { html } from "../lit-html.js";
-import { badge, sinceWhen, table } from "../ui.js";
+import { badge, drawTimeSince, table } from "../ui.js";
 
 const MIB = 1024 * 1024;
 
@@ -16,7 +16,7 @@ export async function nodes() {
       ["Node", (/** @type {any} */ node) => node.id, "name"],
       ["State", (node) => badge(node.state)],
       ["Version", (node) => node.version ?? "–"],
-      ["Running for", (node) => sinceWhen(node.startedAt)],
+      ["Running for", (node) => drawTimeSince(node.startedAt)],
       [
         "Memory",
         (node) =>

@@ -63,9 +63,9 @@ function drawSection({ title, parts, draw }, heard) {
     {
       ...(known.length === parts.length && {
         data: known.map(({ value }) => value),
-        at: Math.min(...known.map(({ at }) => at)),
+        loadedAt: Math.min(...known.map(({ at }) => at)),
       }),
-      trouble: parts.map((part) => heard.get(part)).find(Boolean),
+      error: parts.map((part) => heard.get(part)).find(Boolean),
       isLoading: !parts.every((part) => heard.has(part)),
     },
   );

@@ -1,10 +1,10 @@
 /** Everything caused by a request, and the booking, job or house fee it belongs to. */
 import { api, command, mayChange } from "../api.js";
 import { flow } from "../flow.js";
-import { idOf, named } from "../id.js";
+import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
-import { badge, table, when } from "../ui.js";
+import { badge, drawTime, table } from "../ui.js";
 
 /** `house_fee` -> `House fee`. @param {{ kind: string }} process */
 const kindOf = ({ kind }) =>
@@ -13,7 +13,7 @@ const kindOf = ({ kind }) =>
 /** @param {any} wait */
 const waitOf = (wait) =>
   wait
-    ? html`${wait.for}, by ${wait.by.replaceAll("_", " ")}${wait.until ? html`, until ${when(wait.until)}` : nothing}`
+    ? html`${wait.for}, by ${wait.by.replaceAll("_", " ")}${wait.until ? html`, until ${drawTime(wait.until)}` : nothing}`
     : "–";
 
 /** @type {Record<string, string>} */
@@ -25,7 +25,7 @@ const lineOf = ({ steps, state, waitsFor }) =>
     steps.map((/** @type {any} */ one) => ({
       at: one.at,
       what: html`<a href="#/events/${one.eventId}">${one.step}</a>`,
-      detail: one.actorId ? html`by ${named(one.actorId)}` : nothing,
+      detail: one.actorId ? html`by ${drawName(one.actorId)}` : nothing,
       tone: TONES[one.outcome],
     })),
     waitsFor
@@ -67,7 +67,7 @@ function steppingIn(id, { reload, fail }) {
 /** @param {any} last */
 const lastStep = (last) =>
   last
-    ? html`<p class="notice" role="status">${last.step} ${when(last.at)} by ${named(last.actorId)}: ${last.reason}</p>`
+    ? html`<p class="notice" role="status">${last.step} ${drawTime(last.at)} by ${drawName(last.actorId)}: ${last.reason}</p>`
     : nothing;
 
 /** @param {{ id: string, reload: () => Promise<void>, fail: (error: unknown) => void }} visit */
@@ -79,11 +79,11 @@ export async function saga(visit) {
   );
   return html`${
     story
-      ? html`<h1>${kindOf(story)} ${idOf(story.id)} ${badge(story.state)}</h1>
+      ? html`<h1>${kindOf(story)} ${drawId(story.id)} ${badge(story.state)}</h1>
           ${lineOf(story)} ${lastStep(story.intervention)} ${mayChange() && story.state === "stuck" ? steppingIn(id, visit) : nothing}`
       : nothing
   }
-    ${story ? nothing : html`<h1>Request ${idOf(id)}</h1>`}
+    ${story ? nothing : html`<h1>Request ${drawId(id)}</h1>`}
     ${story && items.length === 0 ? nothing : html`<h2>Events caused by the request</h2> ${flow(items)}`}
     ${truncated ? html`<p class="notice">More events exist.</p>` : nothing}`;
 }
@@ -98,13 +98,14 @@ export async function sagas() {
         [
           "What",
           (/** @type {any} */ one) =>
-            html`${kindOf(one)} ${idOf(one.id, `#/sagas/${one.id}`)}`,
+            html`${kindOf(one)} ${drawId(one.id, `#/sagas/${one.id}`)}`,
         ],
         ["Waits for", (one) => waitOf(one.waitsFor)],
-        ["Last step", (one) => when(one.movedAt)],
+        ["Last step", (one) => drawTime(one.movedAt)],
         [
           "Stepped in",
-          ({ intervention: last }) => (last ? html`${last.step} ${when(last.at)}` : "–"),
+          ({ intervention: last }) =>
+            last ? html`${last.step} ${drawTime(last.at)}` : "–",
         ],
       ],
       "No saga is stuck.",

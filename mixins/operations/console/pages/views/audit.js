@@ -1,9 +1,16 @@
 /** The page with the audit log: what was done to dead letters, and who has paused what. */
-import { api, queryOf } from "../client.js";
-import { idOf, named } from "../id.js";
+import { api, toQueryString } from "../client.js";
+import { drawId, drawName } from "../id.js";
 import { html } from "../lit-html.js";
 import { drawPauses, loadPauses } from "../pauses.js";
-import { detailOf, filter, gaps, older, table, when } from "../ui.js";
+import {
+  drawAuditDetail,
+  drawFilterForm,
+  drawNextPageLink,
+  drawTime,
+  drawUnavailable,
+  table,
+} from "../ui.js";
 
 const ROUTE = "/audit";
 const STEPS = [
@@ -18,26 +25,29 @@ const STEPS = [
 
 /** @param {{ query: Record<string, string> }} visit */
 export async function auditPage({ query }) {
-  const { items, nextCursor, unavailable } = await api("GET", `/audit${queryOf(query)}`);
+  const { items, nextCursor, unavailable } = await api(
+    "GET",
+    `/audit${toQueryString(query)}`,
+  );
   const pauses = await loadPauses();
   return html`<h1>Audit</h1>
     <h2>Dead letters</h2>
-    ${filter(ROUTE, query, [
+    ${drawFilterForm(ROUTE, query, [
       ["consumer", "Consumer"],
       ["actorId", "By"],
       ["step", "Step", STEPS],
     ])}
     ${table(items, [
-      ["At", (/** @type {any} */ entry) => when(entry.at)],
+      ["At", (/** @type {any} */ entry) => drawTime(entry.at)],
       ["Step", (entry) => entry.step],
-      ["By", (entry) => named(entry.actorId)],
+      ["By", (entry) => drawName(entry.actorId)],
       [
         "Dead letter",
-        ({ deadLetterId: id }) => idOf(id, `#/dead-letters/${encodeURIComponent(id)}`),
+        ({ deadLetterId: id }) => drawId(id, `#/dead-letters/${encodeURIComponent(id)}`),
       ],
-      ["Detail", (entry) => detailOf(entry.detail)],
+      ["Detail", (entry) => drawAuditDetail(entry.detail)],
     ])}
-    ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}
+    ${drawNextPageLink(ROUTE, query, nextCursor)} ${drawUnavailable(unavailable)}
     <h2>Pauses</h2>
     ${drawPauses(pauses.history, pauses.unavailable)}`;
 }

@@ -4,13 +4,13 @@
  */
 import { api, command } from "../client.js";
 import { html, nothing } from "../lit-html.js";
-import { count, table } from "../ui.js";
+import { pluralize, table } from "../ui.js";
 
 /** @param {import("../shell.js").Visit} visit */
 export async function bindingsPage({ reload, fail }) {
   /** @type {{ items: { queue: string, pattern: string }[] }} */
   const { items } = await api("GET", "/stale-bindings");
-  const title = `Remove ${count(items.length, "binding")}`;
+  const title = `Remove ${pluralize(items.length, "binding")}`;
   const remove = () => {
     if (confirm(`${title}? A release that returns will have missed these events.`))
       command("/stale-bindings/remove", {}).then(reload, fail);

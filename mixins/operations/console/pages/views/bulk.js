@@ -3,12 +3,21 @@
  * each dead letter.
  */
 
-import { api, command, mayChange, queryOf } from "../client.js";
-import { idOf, named } from "../id.js";
+import { api, command, mayChange, toQueryString } from "../client.js";
+import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
-import { inParts } from "../parts.js";
+import { drawInParts } from "../parts.js";
 import { VERBS } from "../start-bulk.js";
-import { ago, badge, facts, filter, gaps, older, table, when } from "../ui.js";
+import {
+  badge,
+  drawFields,
+  drawFilterForm,
+  drawNextPageLink,
+  drawTime,
+  drawUnavailable,
+  formatAgo,
+  table,
+} from "../ui.js";
 import { describeSelection, formatTitle } from "./bulks.js";
 
 /**
@@ -57,23 +66,23 @@ function drawOperation(operation) {
   const unavailableServices = operation.services.filter(
     (/** @type {any} */ share) => share.away,
   );
-  return html`${facts([
+  return html`${drawFields([
     ["Of", describeSelection(operation)],
     ...(reason ? [/** @type {[string, string]} */ (["Because", reason])] : []),
     ...listProgressFacts(operation),
-    ["Begun", html`${when(createdAt)} by ${named(startedBy)}`],
+    ["Begun", html`${drawTime(createdAt)} by ${drawName(startedBy)}`],
     ...(endedAt
       ? [
           /** @type {[string, any]} */ ([
             "Ended",
-            html`${when(endedAt)}${stoppedBy ? html` by ${named(stoppedBy)}` : ""}`,
+            html`${drawTime(endedAt)}${stoppedBy ? html` by ${drawName(stoppedBy)}` : ""}`,
           ]),
         ]
       : []),
   ])}
   ${note ? html`<p class="trouble" role="alert">${note}</p>` : nothing}
-  ${unavailableServices.map((/** @type {any} */ share) => html`<p class="notice">${share.service} has not responded since ${ago(share.away.since)}; it will be asked again.</p>`)}
-  ${gaps(operation.unavailable)}
+  ${unavailableServices.map((/** @type {any} */ share) => html`<p class="notice">${share.service} has not responded since ${formatAgo(share.away.since)}; it will be asked again.</p>`)}
+  ${drawUnavailable(operation.unavailable)}
   ${
     refusals.length === 0
       ? nothing
@@ -98,14 +107,14 @@ const drawDeadLetters =
   (route, query) =>
   /** @param {any} page */
   ({ items, nextCursor }) =>
-    html`${filter(route, query, [["outcome", "Outcome", ["waiting", "done", "refused"]]])}
+    html`${drawFilterForm(route, query, [["outcome", "Outcome", ["waiting", "done", "refused"]]])}
     ${table(
       items,
       [
         [
           "Letter",
           (/** @type {any} */ deadLetter) =>
-            idOf(deadLetter.id, `#/dead-letters/${encodeURIComponent(deadLetter.id)}`),
+            drawId(deadLetter.id, `#/dead-letters/${encodeURIComponent(deadLetter.id)}`),
         ],
         ["This operation", (deadLetter) => badge(deadLetter.outcome)],
         [
@@ -116,7 +125,7 @@ const drawDeadLetters =
       ],
       "None matches.",
     )}
-    ${older(route, query, nextCursor, "Further ones")}`;
+    ${drawNextPageLink(route, query, nextCursor, "Further ones")}`;
 
 /** @param {import("../shell.js").Visit} visit */
 export async function bulkPage(visit) {
@@ -132,15 +141,15 @@ export async function bulkPage(visit) {
     { title: "", load: () => api("GET", path), draw: drawOperation },
     {
       title: "Letters",
-      load: () => api("GET", `${path}/letters${queryOf(query)}`),
+      load: () => api("GET", `${path}/letters${toQueryString(query)}`),
       draw: drawDeadLetters(route, query),
     },
   ];
   /** @type {any} */
   let latestOperation;
-  const page = await inParts(
+  const page = await drawInParts(
     visit,
-    `${route}${queryOf(query)}`,
+    `${route}${toQueryString(query)}`,
     parts,
     (sections, [operation]) => {
       latestOperation = operation;

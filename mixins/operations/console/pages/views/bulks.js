@@ -1,10 +1,17 @@
 /** The page that lists the bulk operations. */
 
-import { api, queryOf } from "../client.js";
-import { named } from "../id.js";
+import { api, toQueryString } from "../client.js";
+import { drawName } from "../id.js";
 import { html } from "../lit-html.js";
-import { filterWords, VERBS } from "../start-bulk.js";
-import { badge, count, filter, older, table, when } from "../ui.js";
+import { describeFilter, VERBS } from "../start-bulk.js";
+import {
+  badge,
+  drawFilterForm,
+  drawNextPageLink,
+  drawTime,
+  pluralize,
+  table,
+} from "../ui.js";
 
 const ROUTE = "/bulk";
 
@@ -13,14 +20,14 @@ export const formatTitle = ({ verb, dryRun }) =>
   `${VERBS[/** @type {import("../start-bulk.js").Verb} */ (verb)].title}${dryRun ? ", dry run" : ""}`;
 /** @param {any} operation */
 export const describeSelection = ({ filter: operationFilter, named: idCount }) =>
-  operationFilter ? filterWords(operationFilter) : count(idCount, "named letter");
+  operationFilter ? describeFilter(operationFilter) : pluralize(idCount, "named letter");
 
 /** @param {{ query: Record<string, string> }} visit */
 export async function bulkListPage({ query }) {
-  const { items, nextCursor } = await api("GET", `/replays${queryOf(query)}`);
+  const { items, nextCursor } = await api("GET", `/replays${toQueryString(query)}`);
   return html`<h1>Bulk operations</h1>
     <p class="hint">Start one from a list of dead letters filtered by consumer, event or cause.</p>
-    ${filter(ROUTE, query, [
+    ${drawFilterForm(ROUTE, query, [
       ["verb", "What", Object.keys(VERBS)],
       [
         "status",
@@ -31,7 +38,7 @@ export async function bulkListPage({ query }) {
     ${table(
       items,
       [
-        ["Begun", (/** @type {any} */ operation) => when(operation.createdAt)],
+        ["Begun", (/** @type {any} */ operation) => drawTime(operation.createdAt)],
         [
           "What",
           (operation) =>
@@ -42,9 +49,9 @@ export async function bulkListPage({ query }) {
         ["Selected", (operation) => operation.selected, "number"],
         ["Done", (operation) => operation.done, "number"],
         ["Refused", (operation) => operation.refused, "number"],
-        ["By", (operation) => named(operation.startedBy)],
+        ["By", (operation) => drawName(operation.startedBy)],
       ],
       "None matches.",
     )}
-    ${older(ROUTE, query, nextCursor)}`;
+    ${drawNextPageLink(ROUTE, query, nextCursor)}`;
 }

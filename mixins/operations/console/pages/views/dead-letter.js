@@ -1,8 +1,8 @@
 /** The page of one dead letter. It shows the cause and the payload, with buttons for the allowed actions. */
 import { api, command, host, mayChange } from "../client.js";
-import { idOf, named } from "../id.js";
+import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
-import { badge, detailOf, facts, json, table, when } from "../ui.js";
+import { badge, drawAuditDetail, drawFields, drawJson, drawTime, table } from "../ui.js";
 
 /** How often the page is refreshed while the dead letter is being replayed. */
 const REFRESH_MS = 1_000;
@@ -62,19 +62,22 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
     fail(new Error("Save the change first, or reload the page to drop it."));
   };
   return html`<h1>${deadLetter.eventType} in ${deadLetter.consumer} ${badge(deadLetter.status)}</h1>
-    ${facts([
-      ["Id", idOf(deadLetter.id)],
+    ${drawFields([
+      ["Id", drawId(deadLetter.id)],
       [
         "Event",
         deadLetter.eventId
-          ? idOf(deadLetter.eventId, host.linkEvent(deadLetter.eventId))
+          ? drawId(deadLetter.eventId, host.linkEvent(deadLetter.eventId))
           : "not readable",
       ],
       ["Failed with", `${deadLetter.code}: ${deadLetter.message}`],
       ["In the code", deadLetter.place ?? "–"],
-      ["Compensated", deadLetter.compensatedAt ? when(deadLetter.compensatedAt) : "no"],
+      [
+        "Compensated",
+        deadLetter.compensatedAt ? drawTime(deadLetter.compensatedAt) : "no",
+      ],
       ["Attempts", `${deadLetter.attempts}, episode ${deadLetter.episode}`],
-      ["Dead since", when(deadLetter.deadAt)],
+      ["Dead since", drawTime(deadLetter.deadAt)],
       [
         "Contract",
         deadLetter.contract.ok
@@ -84,7 +87,7 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
       ...Object.entries(host.tenantFields).map(
         /** @returns {[string, import("../ui.js").Content]} */ ([title, field]) => [
           title,
-          named(deadLetter[field]),
+          drawName(deadLetter[field]),
         ],
       ),
       ...(deadLetter.reason
@@ -109,16 +112,16 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
     ${table(deadLetter.errors, [
       ["Episode", (/** @type {any} */ error) => error.episode, "number"],
       ["Attempt", (error) => error.attempt, "number"],
-      ["At", (error) => when(error.at)],
+      ["At", (error) => drawTime(error.at)],
       ["Code", (error) => error.code],
       ["Message", (error) => error.message],
     ])}
     <h2>Audit</h2>
     ${table(deadLetter.audit, [
-      ["At", (/** @type {any} */ entry) => when(entry.at)],
+      ["At", (/** @type {any} */ entry) => drawTime(entry.at)],
       ["Step", (entry) => entry.step],
-      ["By", (entry) => named(entry.actorId)],
-      ["Detail", (entry) => detailOf(entry.detail)],
+      ["By", (entry) => drawName(entry.actorId)],
+      ["Detail", (entry) => drawAuditDetail(entry.detail)],
     ])}
-    <details><summary>AMQP properties</summary>${json(deadLetter.properties)}</details>`;
+    <details><summary>AMQP properties</summary>${drawJson(deadLetter.properties)}</details>`;
 }

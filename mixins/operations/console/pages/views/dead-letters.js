@@ -1,9 +1,16 @@
 /** The page that lists dead letters, with buttons that start a bulk operation for the current filter. */
 
-import { api, mayChange, queryOf } from "../client.js";
+import { api, mayChange, toQueryString } from "../client.js";
 import { html, nothing } from "../lit-html.js";
-import { begin } from "../start-bulk.js";
-import { badge, filter, gaps, older, table, when } from "../ui.js";
+import { confirmAndStart } from "../start-bulk.js";
+import {
+  badge,
+  drawFilterForm,
+  drawNextPageLink,
+  drawTime,
+  drawUnavailable,
+  table,
+} from "../ui.js";
 
 const ROUTE = "/dead-letters";
 const STATUSES = ["open", "replaying", "resolved", "discarded"];
@@ -16,7 +23,7 @@ function drawBulkButtons(filters, status, fail) {
     status === undefined || status === candidate;
   /** @param {import("../start-bulk.js").Verb} verb @param {boolean} [dryRun] */
   const act = (verb, dryRun) => () =>
-    void begin(verb, filters, { ...(dryRun && { dryRun }) }).catch(fail);
+    void confirmAndStart(verb, filters, { ...(dryRun && { dryRun }) }).catch(fail);
   return html`<p class="verbs">
     ${
       includesStatus("open")
@@ -33,11 +40,11 @@ function drawBulkButtons(filters, status, fail) {
 export async function deadLetterListPage({ query, fail }) {
   const { items, nextCursor, unavailable } = await api(
     "GET",
-    `/dead-letters${queryOf(query)}`,
+    `/dead-letters${toQueryString(query)}`,
   );
   const { cursor: _, status, ...filters } = query;
   return html`<h1>Dead letters</h1>
-    ${filter(ROUTE, query, [
+    ${drawFilterForm(ROUTE, query, [
       ["consumer", "Consumer"],
       ["eventType", "Event"],
       ["fingerprint", "Cause"],
@@ -56,9 +63,9 @@ export async function deadLetterListPage({ query, fail }) {
         ],
         ["Why", (deadLetter) => `${deadLetter.code}: ${deadLetter.message}`],
         ["Edited", (deadLetter) => (deadLetter.edited ? "yes" : "")],
-        ["Dead since", (deadLetter) => when(deadLetter.deadAt)],
+        ["Dead since", (deadLetter) => drawTime(deadLetter.deadAt)],
       ],
       "None matches.",
     )}
-    ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}`;
+    ${drawNextPageLink(ROUTE, query, nextCursor)} ${drawUnavailable(unavailable)}`;
 }

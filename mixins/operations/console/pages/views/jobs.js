@@ -3,7 +3,7 @@ import { api, command, mayChange } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { drawPause, drawPauses, loadPauses, promptPauseOrResume } from "../pauses.js";
 import { drawRetryAndDiscard } from "../sections.js";
-import { agoOf, badge, gaps, table, when } from "../ui.js";
+import { badge, drawAgo, drawTime, drawUnavailable, table } from "../ui.js";
 
 /** @param {{ code: string, message: string, place?: string }} error */
 const drawError = ({ code, message, place }) =>
@@ -52,8 +52,8 @@ function drawSchedules(kinds, { reload, fail }) {
         "Repeats",
         ({ schedule }) => html`<code>${schedule.cron}</code> ${schedule.timeZone}`,
       ],
-      ["Next run (UTC)", ({ schedule }) => when(schedule.nextAt)],
-      ["Last run (UTC)", ({ schedule }) => when(schedule.lastRun?.endedAt)],
+      ["Next run (UTC)", ({ schedule }) => drawTime(schedule.nextAt)],
+      ["Last run (UTC)", ({ schedule }) => drawTime(schedule.lastRun?.endedAt)],
       [
         "Result",
         ({ schedule: { lastRun }, failing }) =>
@@ -101,17 +101,17 @@ export async function jobsPage(visit) {
         ["Running", (row) => row.running, "number"],
         ["Failing", (row) => row.failing, "number"],
         ["Given up", (row) => row.failed, "number"],
-        ["Next", (row) => when(row.nextAt ?? row.schedule?.nextAt)],
+        ["Next", (row) => drawTime(row.nextAt ?? row.schedule?.nextAt)],
         [
           "Last error",
           ({ lastError: last }) =>
-            last ? html`${last.code}: ${last.message} (${agoOf(last.at)})` : "–",
+            last ? html`${last.code}: ${last.message} (${drawAgo(last.at)})` : "–",
         ],
         ["Pause", drawState],
       ],
       "No jobs are waiting.",
     )}
-    ${gaps(unavailable)} ${drawSchedules(items, visit)}
+    ${drawUnavailable(unavailable)} ${drawSchedules(items, visit)}
     <h2>Paused kinds</h2>
     ${mayChange() ? PAUSE_FORM : nothing} ${drawPauses(jobPauses, pauses.unavailable)}
     <h2>Jobs that were given up</h2>
@@ -120,7 +120,7 @@ export async function jobsPage(visit) {
       [
         ["Service", (/** @type {any} */ job) => job.service],
         ["Job", (job) => `${job.kind} ${job.isErased ? "(erased)" : job.key}`],
-        ["Since", (job) => when(job.failedAt)],
+        ["Since", (job) => drawTime(job.failedAt)],
         [
           "Why",
           ({ error, giveUpError }) =>

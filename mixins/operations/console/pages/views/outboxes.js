@@ -1,9 +1,9 @@
 /** The page that shows how many events wait in each service's outbox, and lists the events that can't be published. */
 import { api } from "../client.js";
-import { idOf } from "../id.js";
+import { drawId } from "../id.js";
 import { html } from "../lit-html.js";
 import { drawOutbox, drawRelay, drawRetryAndDiscard } from "../sections.js";
-import { table, when } from "../ui.js";
+import { drawTime, table } from "../ui.js";
 
 /** @typedef {Record<"service" | "id" | "eventId" | "eventType" | "failedAt" | "failure", string>} FailedRow */
 
@@ -20,8 +20,8 @@ export async function outboxesPage(visit) {
       /** @type {FailedRow[]} */ (failed.items),
       [
         ["Service", (row) => row.service],
-        ["Event", (row) => html`${row.eventType} ${idOf(row.eventId)}`],
-        ["Since", (row) => when(row.failedAt)],
+        ["Event", (row) => html`${row.eventType} ${drawId(row.eventId)}`],
+        ["Since", (row) => drawTime(row.failedAt)],
         ["Why", (row) => row.failure],
         ["Steps", (row) => drawRetryAndDiscard("/outbox", row, visit)],
       ],

@@ -2,9 +2,9 @@
  * The page that shows the queues of all services. With `?service=`, it shows one service's queue, bindings and dead
  * letters.
  */
-import { api, queryOf } from "../client.js";
+import { api, toQueryString } from "../client.js";
 import { html, nothing } from "../lit-html.js";
-import { inParts } from "../parts.js";
+import { drawInParts } from "../parts.js";
 import { drawQueueTable } from "../picture.js";
 import { drawGroups } from "../sections.js";
 import { table } from "../ui.js";
@@ -29,14 +29,14 @@ export function queuesPage(visit) {
     return html`${drawQueueTable(visibleQueues)}
       ${service && visibleQueues[0] ? html`<p>It is bound for <code>${visibleQueues[0].bindings.join(", ")}</code>.</p>` : nothing}`;
   };
-  const groupsPath = `/dead-letters/groups${queryOf({ consumer: service, status: "open" })}`;
+  const groupsPath = `/dead-letters/groups${toQueryString({ consumer: service, status: "open" })}`;
   const parts = [
     { title: "", path: "/flow", draw: drawServices },
     service
       ? { title: "Dead letters by cause", path: groupsPath, draw: drawGroups }
       : { title: "All queues in RabbitMQ", path: "/queues", draw: drawDepths },
   ];
-  return inParts(
+  return drawInParts(
     visit,
     `queues/${service}`,
     parts.map((part) => ({ ...part, load: () => api("GET", part.path), everyMs: 5_000 })),

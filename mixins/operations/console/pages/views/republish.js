@@ -1,7 +1,7 @@
 /** The page that counts the events of a period, and then publishes them again. */
-import { api, queryOf } from "../client.js";
+import { api, toQueryString } from "../client.js";
 import { html, nothing } from "../lit-html.js";
-import { filter, gaps, table } from "../ui.js";
+import { drawFilterForm, drawUnavailable, table } from "../ui.js";
 
 const ROUTE = "/republish";
 const PATH = "/outbox/republish";
@@ -32,7 +32,7 @@ const HOUR_MS = 3_600_000;
 /** @param {number} hours */
 const drawShortcut = (hours) => {
   const from = new Date(Date.now() - hours * HOUR_MS).toISOString();
-  return html`<a href="#${ROUTE}${queryOf({ from })}">${hours} h</a> `;
+  return html`<a href="#${ROUTE}${toQueryString({ from })}">${hours} h</a> `;
 };
 
 /** @param {{ query: Record<string, string>, fail: (error: unknown) => void }} visit */
@@ -52,7 +52,7 @@ export async function republishPage({ query, fail }) {
   const send = () => {
     if (!confirm(`Send ${total} events again, to all their queues?`)) return;
     sendAll(interval).then((number) => {
-      location.hash = `${ROUTE}${queryOf({ ...interval, sent: String(number) })}`;
+      location.hash = `${ROUTE}${toQueryString({ ...interval, sent: String(number) })}`;
     }, fail);
   };
   return html`<h1>Send again</h1>
@@ -61,7 +61,7 @@ export async function republishPage({ query, fail }) {
       handled have no second effect. Enter times such as 2026-11-27T10:00:00Z, and start well before the loss.
     </p>
     <p>Count what was published in the last ${SHORTCUT_HOURS.map(drawShortcut)}</p>
-    ${filter(ROUTE, filters, [
+    ${drawFilterForm(ROUTE, filters, [
       ["from", "Published from"],
       ["to", "To (default: now)"],
       ["service", "By service"],
@@ -79,7 +79,7 @@ export async function republishPage({ query, fail }) {
             "No events were published in this period.",
           )}
           ${total > 0 ? html`<p><button @click=${send}>Send ${total} again</button></p>` : nothing}
-          ${gaps(countResult.unavailable)}`
+          ${drawUnavailable(countResult.unavailable)}`
         : nothing
     }`;
 }
