@@ -149,7 +149,11 @@ describe("who sees a post", () => {
         fc.uniqueArray(house, { maxLength: 2 }),
         movingIn,
         (who, doc, waiting, since) => {
-          const viewer = { actor: who, waiting, homes: homesOf(who, since) };
+          const viewer = {
+            actor: who,
+            unverifiedBuildingIds: waiting,
+            homes: homesOf(who, since),
+          };
           expect(matches(doc, buildFeedFilter(viewer))).toBe(canSee(viewer, doc));
         },
       ),

@@ -15,7 +15,7 @@ import {
   reviews,
 } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
-import { clearReviewFlag as approveText, viewReview } from "../reviews/model.ts";
+import { clearReviewFlag, viewReview } from "../reviews/model.ts";
 import { recomputeRating } from "../reviews/stars.ts";
 
 export const approveListing = implement(
@@ -48,7 +48,7 @@ export const approveReview = implement(
       const isManager = ({ buildingId }: { buildingId: string }) =>
         isManagerOf(actor, buildingId);
       const before = await loadForChange(tx, REVIEW, { id, actor, ifMatch }, isManager);
-      const after = approveText(before, tx.now);
+      const after = clearReviewFlag(before, tx.now);
       if (after === before) return viewReview(before);
       await overwrite(tx, reviews, after);
       await publishReviewVisibility(tx, after, actor.userId);

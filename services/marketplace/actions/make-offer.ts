@@ -1,14 +1,14 @@
 import { implement } from "#shared/domain/implement";
 import { checkProviderMayWork } from "../providers/check.ts";
 import { changeQuote } from "../quotes/change-by-user.ts";
-import { makeCounterOffer, makeOffer as offer } from "../quotes/decisions.ts";
+import { makeOffer as addOffer, makeCounterOffer } from "../quotes/decisions.ts";
 import { publishCountered, publishOffered } from "../quotes/events.ts";
 
 export const makeOffer = implement("marketplace.makeOffer", (context) =>
   changeQuote(context, {
     requiredSide: "provider",
     check: checkProviderMayWork,
-    decide: (quote, _, now) => offer(quote, context.params, now),
+    decide: (quote, _, now) => addOffer(quote, context.params, now),
     publish: (tx, _, after) => publishOffered(tx, after),
   }),
 );

@@ -4,7 +4,7 @@ import { publishListing, publishVisibility } from "../listings/events.ts";
 import { hideFlaggedListing } from "../listings/model.ts";
 import { listings, type MarketTx, providers, reviews } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
-import { flagReview as doubtReview } from "../reviews/model.ts";
+import { flagReview } from "../reviews/model.ts";
 import { recomputeRating } from "../reviews/stars.ts";
 import { SYSTEM_ACTOR_ID } from "../system.ts";
 
@@ -21,7 +21,7 @@ async function hideListing(tx: MarketTx, _id: string, revision: number): Promise
 async function hideReview(tx: MarketTx, _id: string): Promise<void> {
   const before = await reviews(tx).findOne({ _id });
   if (!before || before.flagged) return;
-  const after = doubtReview(before, tx.now);
+  const after = flagReview(before, tx.now);
   await overwrite(tx, reviews, after);
   await publishReviewVisibility(tx, after, SYSTEM_ACTOR_ID);
   if (before.status === "shown") await recomputeRating(tx, before.providerId);

@@ -19,8 +19,8 @@ import { findComment, findMessage, findPost } from "../../texts/access.ts";
 import type { Viewer } from "../../texts/audience.ts";
 import {
   buildUnusedFileJob,
+  deleteStoredFile,
   detachFile,
-  deleteStoredFile as drop,
   FILE_LINK_PATH,
   type FileDoc,
   getContentId,
@@ -150,7 +150,7 @@ export const deleteFile = implement(
     await store.inTransaction(async (tx) => {
       const currentFile = await files(tx).findOne({ _id: id });
       if (currentFile && !(await keepForModerators(tx, currentFile)))
-        await drop(tx, currentFile);
+        await deleteStoredFile(tx, currentFile);
     });
     return {};
   },
