@@ -105,7 +105,7 @@ export interface BackboneOptions {
   omitServices?: readonly string[] | undefined;
   /**
    * Returns the id of the user who makes a call. The id is stored with events, audit entries and idempotency keys. If
-   * it is undefined, operator actions such as replays are rejected. Default: the id in `ctx.meta.user`, or `system` if
+   * it returns undefined, operator actions such as replays are rejected. Default: the id in `ctx.meta.user`, or `system` if
    * there is no user.
    */
   actorOf?: ((ctx: Context) => string | undefined) | undefined;

@@ -51,7 +51,7 @@ export async function runHandlers(
   ): Arrival<EventName, string> => {
     const cause = deriveEventMeta(event, service, settings.metaKeys);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
-    const { tx, committed: onCommitted } = openTx(options, run);
+    const { tx, runCommitHooks: onCommitted } = openTx(options, run);
     afterCommitHooks.push(onCommitted);
     // The handler gets a copy of the event, because it may modify the event and then run again.
     return { event: deepCopy(event) as typeof event, tx };

@@ -114,13 +114,13 @@ async function scheduleCompensation(
   };
   const cause = deriveEventMeta(event, service, backbone.settings.metaKeys);
   const options = backbone.transactionOptions(service, cause);
-  const { tx, committed } = openTx(options, run);
+  const { tx, runCommitHooks } = openTx(options, run);
   await tx.schedule({
     kind: COMPENSATION_JOB,
     key: incoming.id,
     data: { id: incoming.id },
   });
-  return committed;
+  return runCommitHooks;
 }
 
 /**

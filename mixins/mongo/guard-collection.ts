@@ -203,8 +203,8 @@ function markErrorOrigin(cursor: AbstractCursor): AbstractCursor {
 
 /**
  * Makes a cursor fetch through the transaction's queue. Each fetch is a separate operation, so the body of a loop over
- * the cursor can use the transaction too. Only the first fetch sends the buffered writes first. Otherwise a loop that
- * buffers a write for each document would keep sending small batches.
+ * the cursor can use the transaction too. The buffered writes are sent only before the first fetch. Otherwise a loop
+ * that buffers a write for each document would keep sending small batches.
  */
 function queueReads(
   cursor: AbstractCursor,

@@ -64,27 +64,27 @@ interface NestedTransaction {
    * Resolves when the nested transaction ends. It is undefined afterwards, and the outer transaction then owns the
    * locked keys.
    */
-  running: Promise<void> | undefined;
+  completion: Promise<void> | undefined;
   /**
    * Set once the transaction has joined the queue of nested transactions that lock. `wait` is undefined when the
    * transaction may proceed.
    */
   turn?: { wait?: Promise<void> | undefined };
   /** The transactions whose locks this transaction, or a transaction nested in it, is waiting for. */
-  awaited?: Set<NestedTransaction>;
+  waitsFor?: Set<NestedTransaction>;
 }
 
 /** The latest write to one document or collection by any holder of a lock's key. */
 interface HolderWrite {
-  readonly place: Target;
+  readonly target: Target;
   readonly collection: string;
-  by: Hold;
-  at: number;
+  writer: Hold;
+  time: number;
 }
 
 interface KeyState {
   /** The nested transaction that has locked the key most recently. */
-  taker?: NestedTransaction | undefined;
+  owner?: NestedTransaction | undefined;
   readonly writes: Map<Target, HolderWrite>;
   readonly log: HolderWrite[];
 }
@@ -94,9 +94,9 @@ interface KeyState {
  * that it is in.
  */
 interface Branch {
-  readonly of: HeldLocks;
+  readonly locks: HeldLocks;
   readonly holds?: ReadonlyMap<string, Hold>;
-  readonly inner?: NestedTransaction | undefined;
+  readonly nested?: NestedTransaction | undefined;
 }
 
 const branches = new AsyncLocalStorage<Branch>();
@@ -108,7 +108,7 @@ export class HeldLocks {
    * For each document or collection, the time of its first read in this run, and the reader's locks. `holds` becomes
    * undefined once a reader with other locks reads it too.
    */
-  readonly #reads = new Map<Target, { at: number; holds: Branch["holds"] }>();
+  readonly #reads = new Map<Target, { time: number; holds: Branch["holds"] }>();
   #keys: Map<string, KeyState> | undefined;
   /** For each outer transaction, the nested transaction that is last in its queue for locks. */
   #lastQueued: Map<NestedTransaction | undefined, NestedTransaction> | undefined;
@@ -129,12 +129,12 @@ export class HeldLocks {
    */
   get #branch(): Branch {
     const storedBranch = branches.getStore();
-    const currentBranch = storedBranch?.of === this ? storedBranch : { of: this };
+    const currentBranch = storedBranch?.locks === this ? storedBranch : { locks: this };
     const resumedBranch = this.#resumedBranch;
     if (
       !resumedBranch?.holds ||
       resumedBranch === currentBranch ||
-      resumedBranch.inner !== currentBranch.inner
+      resumedBranch.nested !== currentBranch.nested
     )
       return currentBranch;
     const inheritedHolds = [...resumedBranch.holds].filter(([key, hold]) => {
@@ -165,9 +165,9 @@ export class HeldLocks {
 
   runInner<R>(work: () => Promise<R>): Promise<R> {
     const { promise, resolve } = deferred<void>();
-    const nested: NestedTransaction = { outer: this.#branch.inner, running: promise };
-    return branches.run({ ...this.#branch, inner: nested }, work).finally(() => {
-      nested.running = undefined;
+    const nested: NestedTransaction = { outer: this.#branch.nested, completion: promise };
+    return branches.run({ ...this.#branch, nested }, work).finally(() => {
+      nested.completion = undefined;
       resolve();
     });
   }
@@ -199,7 +199,7 @@ export class HeldLocks {
    * @throws LockSharedError after a deadlock or a time-out
    */
   takeTurn(key: string): Promise<void> | undefined {
-    const { inner: nested } = this.#branch;
+    const { nested } = this.#branch;
     const take = (): Promise<void> | undefined => this.#takeKey(key, nested);
     const queueTurn = this.#attempt.mode.hasOneLine ? this.#joinQueue(nested) : undefined;
     return queueTurn?.then(take) ?? take();
@@ -219,11 +219,13 @@ export class HeldLocks {
       await earlierTurn;
       // If the previous transaction takes too long, this one continues anyway. That is safe, because each key is still
       // locked separately.
-      if (predecessor?.running)
-        await withTimeout(MAX_LOCK_WAIT_MS, predecessor.running, Error).catch(() => {});
+      if (predecessor?.completion)
+        await withTimeout(MAX_LOCK_WAIT_MS, predecessor.completion, Error).catch(
+          () => {},
+        );
       nested.turn = {};
     };
-    nested.turn = { wait: earlierTurn || predecessor?.running ? wait() : undefined };
+    nested.turn = { wait: earlierTurn || predecessor?.completion ? wait() : undefined };
     return nested.turn.wait;
   }
 
@@ -232,8 +234,8 @@ export class HeldLocks {
     nested: NestedTransaction | undefined,
   ): Promise<void> | undefined {
     const state = this.#keys?.get(key);
-    let owner = state?.taker;
-    while (owner && !owner.running) owner = owner.outer;
+    let owner = state?.owner;
+    while (owner && !owner.completion) owner = owner.outer;
     const callerChain: NestedTransaction[] = [];
     for (let transaction = nested; transaction; transaction = transaction.outer)
       callerChain.push(transaction);
@@ -241,7 +243,7 @@ export class HeldLocks {
       return this.#waitFor(owner, callerChain, key).then(() =>
         this.#takeKey(key, nested),
       );
-    if (state) state.taker = nested;
+    if (state) state.owner = nested;
     return undefined;
   }
 
@@ -261,13 +263,13 @@ export class HeldLocks {
       throw attempt.abort(new LockSharedError(key));
     }
     for (const transaction of callerChain)
-      transaction.awaited = (transaction.awaited ?? new Set()).add(owner);
+      transaction.waitsFor = (transaction.waitsFor ?? new Set()).add(owner);
     await withTimeout(
       MAX_LOCK_WAIT_MS,
-      owner.running as Promise<void>,
+      owner.completion as Promise<void>,
       () => new LockSharedError(key),
     );
-    for (const transaction of callerChain) transaction.awaited?.delete(owner);
+    for (const transaction of callerChain) transaction.waitsFor?.delete(owner);
   }
 
   noteRead(collection: string, ids?: DocumentIds): void {
@@ -275,7 +277,7 @@ export class HeldLocks {
     const holds = this.#keys && this.#branch.holds;
     for (const target of [collection, ...listReadTargets(collection, ids)]) {
       const firstRead = this.#reads.get(target);
-      if (!firstRead) this.#reads.set(target, { at: time, holds });
+      if (!firstRead) this.#reads.set(target, { time, holds });
       else if (firstRead.holds !== holds) firstRead.holds = undefined;
       for (const { reads } of holds?.values() ?? [])
         if (!reads.has(target)) reads.set(target, time);
@@ -295,13 +297,13 @@ export class HeldLocks {
     for (const hold of this.#branch.holds?.values() ?? []) {
       const { writes, log } = this.#keys.get(hold.key) as KeyState;
       const invalidatesRead = (write: HolderWrite): boolean =>
-        write.at > this.#findReadTime(hold, write) && !isWithin(write.by, hold);
+        write.time > this.#findReadTime(hold, write) && !isWithin(write.writer, hold);
       if (log.slice(hold.checked).some(invalidatesRead))
         return new LockSharedError(hold.key);
       for (const target of listWrittenTargets(collection, listIds?.())) {
-        const write = Object.assign(writes.get(target) ?? { place: target, collection }, {
-          by: hold,
-          at: time,
+        const write = Object.assign(writes.get(target) ?? { target, collection }, {
+          writer: hold,
+          time,
         });
         writes.set(target, write);
         hold.checked = log.push(write);
@@ -316,10 +318,10 @@ export class HeldLocks {
    */
   #findReadTime(
     { key, reads, calledAt }: Hold,
-    { place: target, collection, by: writer }: HolderWrite,
+    { target, collection, writer }: HolderWrite,
   ): number {
     const firstRead = this.#reads.get(target);
-    if (reads.has(target) || !firstRead || firstRead.at > calledAt)
+    if (reads.has(target) || !firstRead || firstRead.time > calledAt)
       return reads.get(target) ?? NEVER;
     // Some branch has read the target before this lock was taken. That may have been this branch, so the read counts
     // for it. The exception is if this branch has read other documents of the collection, and only the writer has read
@@ -338,8 +340,8 @@ function isWaitingFor(
 ): boolean {
   const reachable = new Set([nested]);
   for (const transaction of reachable)
-    for (const awaitedTransaction of transaction.awaited ?? [])
-      if (awaitedTransaction.running) reachable.add(awaitedTransaction);
+    for (const awaitedTransaction of transaction.waitsFor ?? [])
+      if (awaitedTransaction.completion) reachable.add(awaitedTransaction);
   return targets.some((transaction) => reachable.has(transaction));
 }
 

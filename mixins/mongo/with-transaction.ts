@@ -152,7 +152,10 @@ function planImmediateRetry(
   if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
   if ("cause" in thrown) return { ...nextMode, failedBefore: thrown };
   const error = thrown.duplicate;
-  return { ...nextMode, duplicate: error && { error, tried: attempt.attemptedWrites } };
+  return {
+    ...nextMode,
+    duplicate: error && { error, attemptedWrites: attempt.attemptedWrites },
+  };
 }
 
 /**

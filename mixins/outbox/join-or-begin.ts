@@ -99,10 +99,7 @@ function runNested<R>(
     if (outerTx.db === options.db) return runWork(outerTx);
     // The nested transaction belongs to another service, so it gets its own `tx` for that service's database, outbox
     // and jobs.
-    const { tx, committed: runCommitHooks } = openTx(
-      { ...options, cause: outerTx.cause },
-      run,
-    );
+    const { tx, runCommitHooks } = openTx({ ...options, cause: outerTx.cause }, run);
     outerTx.afterCommit(runCommitHooks);
     return runWork(tx);
   });
@@ -144,8 +141,8 @@ export function inTransaction<O extends string, R>(
   const commitResult = withTransaction(
     client,
     async (_, run) => {
-      const { tx, committed: runCommitHooks } = openTx<O>(options, run);
-      return { result: await run.end(await work(tx)), committed: runCommitHooks };
+      const { tx, runCommitHooks } = openTx<O>(options, run);
+      return { result: await run.end(await work(tx)), runCommitHooks };
     },
     {
       writeOnlyCommits,
@@ -158,7 +155,7 @@ export function inTransaction<O extends string, R>(
   return finishCommit(commitResult);
 }
 
-export interface CommitResult extends Pick<OpenTx<string>, "committed"> {
+export interface CommitResult extends Pick<OpenTx<string>, "runCommitHooks"> {
   readonly result?: unknown;
 }
 
@@ -168,7 +165,7 @@ export interface CommitResult extends Pick<OpenTx<string>, "committed"> {
  */
 export function finishCommit<R>(commitResult: Promise<CommitResult>): Promise<R> {
   return commitResult.then(
-    ({ result, committed: runCommitHooks }) => {
+    ({ result, runCommitHooks }) => {
       crashPoint("service.after-commit");
       runCommitHooks();
       return result as R;

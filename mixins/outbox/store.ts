@@ -115,7 +115,7 @@ export function openStore<O extends string>(
         );
       return groups.add(
         `${options.service}/${group}`,
-        { options, item, all: writeAllInScope },
+        { options, item, writeAll: writeAllInScope },
         lingerMs,
       );
     },

@@ -134,7 +134,7 @@ export type WakerFinder = (
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
   /** Runs the `afterCommit` hooks. Call it after the commit. */
-  committed: () => void;
+  runCommitHooks: () => void;
 }
 
 /**
@@ -211,7 +211,7 @@ export function openTx<O extends string>(
     },
   });
   registerRun(tx, run);
-  return { tx, committed: () => hooks.forEach(runHook) };
+  return { tx, runCommitHooks: () => hooks.forEach(runHook) };
 }
 
 const RUN = Symbol("run");

@@ -13,7 +13,7 @@ const idle = (id, client) => ({
   ...client,
 });
 
-describe("orphansAmong", () => {
+describe("selectOrphanedSessions", () => {
   it("finds the transactions of clients without a connection, and no others, however long they wait", () => {
     const operations = [
       { type: "op", ...of("b") },

@@ -35,7 +35,7 @@ const SMALL_INPUT_SIZE = 200;
 interface ChangeEntry {
   readonly change: Change;
   /** The run of a transaction's function that has made the change. It is undefined if other code has made the change. */
-  readonly by?: WatchedRun;
+  readonly author?: WatchedRun;
   /** Whether the change was made by an action that the function has called, and not by the function itself. */
   readonly isFromCallee?: boolean;
 }
@@ -92,7 +92,7 @@ export class CallInput {
   endTransaction(): void {
     this.#openTransactions--;
     const firstNeededIndex = this.#entries.findIndex(
-      ({ by: author }) => author && !author.hasEnded,
+      ({ author }) => author && !author.hasEnded,
     );
     this.#entries.splice(
       0,
@@ -121,10 +121,10 @@ export class CallInput {
     if (this.#rejectsChanges) return;
     this.#undoneAttempts = (this.#undoneAttempts ?? new WeakSet()).add(attempt);
     const attemptEntries = this.#entries.filter(
-      ({ by: author }) => author?.attempt === attempt,
+      ({ author }) => author?.attempt === attempt,
     );
-    this.#entries = this.#entries.filter(({ by: author }) => author?.attempt !== attempt);
-    for (const { change, by: author, isFromCallee } of this.#undo(attemptEntries))
+    this.#entries = this.#entries.filter(({ author }) => author?.attempt !== attempt);
+    for (const { change, author, isFromCallee } of this.#undo(attemptEntries))
       if (author && !isFromCallee)
         author.error ??= new InputChangedError(formatFieldPath(change));
   }
@@ -166,8 +166,7 @@ export class CallInput {
       !run.mayRepeat
     )
       return;
-    const { own: certainChanges, doubtful: doubtfulChanges } =
-      await run.takeRolledBackIds();
+    const { certainChanges, doubtfulChanges } = await run.takeRolledBackIds();
     if (doubtfulChanges[0]) warnOfRolledBackId(this.#ctx, doubtfulChanges[0]);
     if (certainChanges.length === 0) return;
     attempt.mustRepeat = true;
@@ -187,7 +186,7 @@ export class CallInput {
     this.#hadParallelTransactions = this.#openTransactions > 1;
     if (changes.length === 0) return;
     for (const run of author ? [author] : unwatchedRuns)
-      run.possibleChanges.push({ changes, isOwn: run === this.#currentRun });
+      run.possibleChanges.push({ changes, isCertain: run === this.#currentRun });
     if (author) this.#recordRunChanges(author, changes);
     else this.#recordUnattributedChanges(unwatchedRuns, changes);
   }
@@ -205,8 +204,8 @@ export class CallInput {
       if (this.#entries.length > 0) this.#entries.push({ change });
       if (unwatchedRuns.length === 0 || isInsertedId(change) || isSharedAddition(change))
         continue;
-      if (!changesByObject.has(change.of)) changesByObject.set(change.of, []);
-      changesByObject.get(change.of)?.push(change);
+      if (!changesByObject.has(change.owner)) changesByObject.set(change.owner, []);
+      changesByObject.get(change.owner)?.push(change);
     }
     if (changesByObject.size > 0)
       for (const run of unwatchedRuns) run.unattributedChanges.push(changesByObject);
@@ -215,7 +214,7 @@ export class CallInput {
   #recordRunChanges(author: WatchedRun, changes: readonly Change[]): void {
     const entries = changes.map((change) => ({
       change,
-      by: author,
+      author,
       // If the run's code was not watched step by step, any change of `meta` is assumed to come from a called action.
       isFromCallee: this.#currentRun
         ? author.isFromCallee(change)
@@ -239,7 +238,7 @@ export class CallInput {
     // This call's functions do change the input, so the limit on comparisons is lifted for the rest of the call.
     this.#budget = Number.POSITIVE_INFINITY;
     for (const earlierChange of author.attributeEarlierChanges(change))
-      this.#entries.push({ change: earlierChange, by: author });
+      this.#entries.push({ change: earlierChange, author });
   }
 
   #findChanges(): Change[] {
@@ -267,7 +266,7 @@ export class CallInput {
   #undo(entries: readonly ChangeEntry[]): ChangeEntry[] {
     if (entries.length === 0) return [];
     const additionsChangedSince = new Set(
-      this.#entries.map(({ change }) => change.of.addedBy),
+      this.#entries.map(({ change }) => change.owner.addedBy),
     );
     const failedEntries = (
       this.#openTransactions > 1 ? omitSharedEntries(entries) : entries

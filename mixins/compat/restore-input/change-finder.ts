@@ -22,7 +22,7 @@ export interface WatchedObject {
   /** The change that has added this object to the watched data. It is undefined if no change has added the object. */
   readonly addedBy: Change | undefined;
   /** The number of the scan that found this object, or 0 if the object was there from the start. */
-  readonly since: number;
+  readonly foundInScan: number;
   /** The property names of a plain object. It is undefined for arrays, dates, maps and sets. */
   keys: string[] | undefined;
   values: unknown[];
@@ -30,7 +30,7 @@ export interface WatchedObject {
 
 export interface Change {
   /** The object whose content has changed. */
-  readonly of: WatchedObject;
+  readonly owner: WatchedObject;
   /**
    * The changed property. If it is undefined, the whole content has changed, and `before` and `after` are lists of all
    * items.
@@ -39,7 +39,7 @@ export interface Change {
   readonly before: unknown;
   readonly after: unknown;
   /** The number of the scan that found the change. */
-  readonly look: number;
+  readonly scanNumber: number;
 }
 
 export class ChangeFinder {
@@ -79,8 +79,8 @@ export class ChangeFinder {
   forgetReplaced(member: string): void {
     const allObjects = [...this.#watched.values()];
     const isReplaced = (watched: WatchedObject): boolean =>
-      watched.since > 0 &&
-      listPath({ of: watched, key: undefined })[0] === member &&
+      watched.foundInScan > 0 &&
+      listPath({ owner: watched, key: undefined })[0] === member &&
       callSafely(findCurrentValue, watched) !== watched.live;
     if (!allObjects.some(isReplaced)) return;
     const keptObjects = new Set(allObjects.filter((watched) => !isReplaced(watched)));
@@ -99,12 +99,14 @@ export class ChangeFinder {
    * @returns false if the field has a third value, which is neither the old nor the new one
    */
   undo(change: Change): boolean {
-    const { of: owner } = change;
+    const { owner } = change;
     const currentObject = this.#watched.get(
       callSafely(findCurrentValue, owner) as object,
     );
     const copies =
-      currentObject && currentObject.since >= change.look ? [currentObject] : [];
+      currentObject && currentObject.foundInScan >= change.scanNumber
+        ? [currentObject]
+        : [];
     return [owner, ...copies].every((watched) =>
       callSafely((live) => undoChange(live, change), watched.live),
     );
@@ -150,7 +152,7 @@ export class ChangeFinder {
         parent,
         key,
         addedBy,
-        since: foundInScan,
+        foundInScan,
         keys: content.keys,
         values: content.values,
       };
@@ -168,7 +170,7 @@ export class ChangeFinder {
 }
 
 /** Returns the keys that lead from the root to the field, such as `["params", "rows", "3", "amount"]`. */
-export function listPath({ of: owner, key }: Pick<Change, "of" | "key">): string[] {
+export function listPath({ owner, key }: Pick<Change, "owner" | "key">): string[] {
   const path = key === undefined ? [] : [key];
   for (let ancestor = owner; ancestor.parent; ancestor = ancestor.parent)
     path.unshift(ancestor.key);
@@ -179,10 +181,10 @@ export function listPath({ of: owner, key }: Pick<Change, "of" | "key">): string
 export const isAddition = ({ before }: Change): boolean => (before ?? ABSENT) === ABSENT;
 
 export const isSameField = (a: Change, b: Change): boolean =>
-  a.of === b.of && (a.key === b.key || a.key === undefined || b.key === undefined);
+  a.owner === b.owner && (a.key === b.key || a.key === undefined || b.key === undefined);
 
 /** Whether the field still has the value that the change has given it. */
-export const hasNewValue = ({ of: owner, key, after }: Change): boolean =>
+export const hasNewValue = ({ owner, key, after }: Change): boolean =>
   hasValue(owner.live, key, after);
 
 /** Returns the opposite change, with the old and the new value swapped. */
@@ -197,7 +199,7 @@ export const invert = (change: Change): Change => ({
  * values any change of the field counts as a repetition.
  */
 export function wasRepeated(change: Change): boolean {
-  const { of: owner, key, before, after } = change;
+  const { owner, key, before, after } = change;
   const isId = typeof after === "string" || (isObject(after) && !isWatchable(after));
   return isDate(after) || (isId && isAddition(change))
     ? !hasValue(owner.live, key, before)
@@ -208,7 +210,7 @@ export function wasRepeated(change: Change): boolean {
 function findCurrentValue(owner: WatchedObject): unknown {
   let root = owner;
   while (root.parent) root = root.parent;
-  return listPath({ of: owner, key: undefined }).reduce<unknown>(
+  return listPath({ owner, key: undefined }).reduce<unknown>(
     (value, key) => (value as Members | undefined)?.[key],
     root.live,
   );
@@ -286,11 +288,11 @@ function listChanges(
   if (!keys && (!Array.isArray(owner.live) || values.length !== owner.values.length))
     return [
       {
-        of: owner,
+        owner,
         key: undefined,
         before: values,
         after: owner.values,
-        look: scanNumber,
+        scanNumber,
       },
     ];
   const toMap = (names: string[] | undefined, items: unknown[]): Map<string, unknown> =>
@@ -303,7 +305,7 @@ function listChanges(
     const isSame = keys ? isEqual(before, after) : Object.is(before, after);
     return isSame || isGetter(owner.live, key)
       ? []
-      : { of: owner, key, before, after, look: scanNumber };
+      : { owner, key, before, after, scanNumber };
   });
 }
 

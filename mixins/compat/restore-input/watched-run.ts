@@ -30,7 +30,7 @@ interface RetainedId {
   readonly change: Change;
   readonly id: unknown;
   /** Whether it is certain that the transaction's function has made the change. */
-  readonly isOwn: boolean;
+  readonly isCertain: boolean;
   exists(): Promise<boolean>;
 }
 
@@ -52,7 +52,7 @@ export class WatchedRun implements Task {
    */
   readonly attributedChanges: Change[];
   /** All changes that this run has made or may have made, with one entry for each comparison of the input. */
-  readonly possibleChanges: { changes: readonly Change[]; isOwn: boolean }[] = [];
+  readonly possibleChanges: { changes: readonly Change[]; isCertain: boolean }[] = [];
   /** Whether the executing code belongs to an action that the function has called. */
   isInCallee = false;
   hasEnded = false;
@@ -115,20 +115,23 @@ export class WatchedRun implements Task {
    * after the rollback. Each field is returned only once. A change is doubtful if the caller may have chosen the id
    * before the transaction.
    */
-  async takeRolledBackIds(): Promise<{ own: Change[]; doubtful: Change[] }> {
+  async takeRolledBackIds(): Promise<{
+    certainChanges: Change[];
+    doubtfulChanges: Change[];
+  }> {
     const [certainChanges, doubtfulChanges] = [new Set<Change>(), new Set<Change>()];
     for (let run = this.previous; run; run = run.previous)
-      for (const { change, id, isOwn: isCertain, exists } of run.#takeRetainedIds()) {
+      for (const { change, id, isCertain, exists } of run.#takeRetainedIds()) {
         if (this.attempt.inserted?.find(id) || (await exists())) continue;
         (isCertain ? certainChanges : doubtfulChanges).add(change);
       }
     for (const change of certainChanges) this.#takeSuspectedChanges(change);
-    return { own: [...certainChanges], doubtful: [...doubtfulChanges] };
+    return { certainChanges: [...certainChanges], doubtfulChanges: [...doubtfulChanges] };
   }
 
   /** Yields the input fields that still hold the id of a document that this run has inserted. */
   *#takeRetainedIds(): Generator<RetainedId> {
-    for (const { changes, isOwn: isCertain } of this.possibleChanges.splice(0))
+    for (const { changes, isCertain } of this.possibleChanges.splice(0))
       for (const change of changes) {
         const id = getField(change.after, "_id") ?? change.after;
         const document = this.attempt.inserted?.find(id);
@@ -136,7 +139,7 @@ export class WatchedRun implements Task {
           yield {
             change,
             id,
-            isOwn: isCertain || document.isGenerated,
+            isCertain: isCertain || document.isGenerated,
             exists: document.exists,
           };
       }
@@ -145,8 +148,8 @@ export class WatchedRun implements Task {
   #takeSuspectedChanges(change: Change): Change[] {
     const earlierChanges: Change[] = [];
     for (const changesByObject of this.suspectedChanges)
-      for (const field of [change.of.addedBy ?? change, change]) {
-        const candidates = changesByObject.get(field.of) ?? [];
+      for (const field of [change.owner.addedBy ?? change, change]) {
+        const candidates = changesByObject.get(field.owner) ?? [];
         const index = candidates.findIndex((candidate) => isSameField(candidate, field));
         if (index >= 0) earlierChanges.push(...candidates.splice(index, 1));
       }

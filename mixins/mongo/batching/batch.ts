@@ -37,8 +37,8 @@ export class BatchEnded extends Error {
  * filter that has no ids, and to each id.
  */
 interface FirstWriters {
-  readonly first: number;
-  unnamed: number;
+  readonly ofAnyDocument: number;
+  ofUnknownIds: number;
   readonly byId: Map<string, number>;
 }
 
@@ -99,13 +99,13 @@ export class Batch {
     this.#checkOverlap(this.#firstSessionUser);
     const writers = this.#writersByNamespace.get(namespace);
     if (!writers) return;
-    this.#checkOverlap(ids ? writers.unnamed : writers.first);
+    this.#checkOverlap(ids ? writers.ofUnknownIds : writers.ofAnyDocument);
     for (const id of ids ?? []) this.#checkOverlap(writers.byId.get(id) ?? NO_MEMBER);
   }
 
   readAnything(): void {
     this.#checkOverlap(this.#firstSessionUser);
-    for (const { first: firstWriter } of this.#writersByNamespace.values())
+    for (const { ofAnyDocument: firstWriter } of this.#writersByNamespace.values())
       this.#checkOverlap(firstWriter);
   }
 
@@ -114,10 +114,10 @@ export class Batch {
     const member = this.#memberIndex;
     let writers = this.#writersByNamespace.get(namespace);
     if (!writers) {
-      writers = { first: member, unnamed: NO_MEMBER, byId: new Map() };
+      writers = { ofAnyDocument: member, ofUnknownIds: NO_MEMBER, byId: new Map() };
       this.#writersByNamespace.set(namespace, writers);
     }
-    if (!ids) writers.unnamed = Math.min(writers.unnamed, member);
+    if (!ids) writers.ofUnknownIds = Math.min(writers.ofUnknownIds, member);
     for (const id of ids ?? []) if (!writers.byId.has(id)) writers.byId.set(id, member);
   }
 

@@ -27,7 +27,10 @@ export interface AttemptedWrite {
 }
 
 /** A duplicate-key error, together with the inserts and buffered writes that the failed run has attempted. */
-export type DuplicateKeyFailure = { error: Error; tried: readonly AttemptedWrite[] };
+export type DuplicateKeyFailure = {
+  error: Error;
+  attemptedWrites: readonly AttemptedWrite[];
+};
 
 /**
  * Checks that a retry after a duplicate key has lost none of the rows that the first run tried to write.
@@ -35,7 +38,7 @@ export type DuplicateKeyFailure = { error: Error; tried: readonly AttemptedWrite
  * @throws the duplicate-key error if a key that the first run tried to write to the violated index does not exist
  */
 export async function rejectLostRows(
-  { error, tried: attemptedWrites }: DuplicateKeyFailure,
+  { error, attemptedWrites }: DuplicateKeyFailure,
   sendWrites: () => Promise<ClientSession>,
 ): Promise<void> {
   const rejectedWrite = attemptedWrites.find(

@@ -48,7 +48,7 @@ interface Task {
   readonly work?: (tx: Tx<never>) => Promise<unknown>;
   readonly preload?: Preload | undefined;
   readonly item?: unknown;
-  readonly all?: (members: readonly SharedItem<never, never>[]) => Promise<void>;
+  readonly writeAll?: (members: readonly SharedItem<never, never>[]) => Promise<void>;
 }
 
 export class GroupCommit {
@@ -87,7 +87,7 @@ export class GroupCommit {
         commit,
         waitMs: (_, runningGroups) =>
           runningGroups.length > 0 ? Number.POSITIVE_INFINITY : lingerMs,
-        maxItems: isPlain ? 1 : task.all ? MAX_ITEMS : MAX_TASKS,
+        maxItems: isPlain ? 1 : task.writeAll ? MAX_ITEMS : MAX_TASKS,
         splitAfterMs: 3_000,
         deadlineMs: DEADLINE_MS,
         slots: lingerMs > 0 ? this.#slots : undefined,
@@ -99,7 +99,7 @@ export class GroupCommit {
 }
 
 function commit(tasks: readonly Task[], conflictMs: number): Promise<CommitResult[]> {
-  const [{ options, all: writeAll }] = tasks as [Task];
+  const [{ options, writeAll }] = tasks as [Task];
   const { client, isPlain, isStrict } = options;
   return withTransaction(
     client,
@@ -140,8 +140,8 @@ async function runSequentially(
   const results: CommitResult[] = [];
   for (const { options, work } of tasks) {
     const run = new Run(attempt);
-    const { tx, committed: runCommitHooks } = openTx<never>(options, run);
-    results.push({ committed: runCommitHooks, result: await run.end(await work?.(tx)) });
+    const { tx, runCommitHooks } = openTx<never>(options, run);
+    results.push({ runCommitHooks, result: await run.end(await work?.(tx)) });
     if (performance.now() - startedAt > MAX_GROUP_DURATION_MS) break;
   }
   return results;
