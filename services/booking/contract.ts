@@ -46,9 +46,12 @@ import { WaitingSchema, waitingActions } from "./waiting/contract.ts";
 export { NextBookingSchema, UsageSchema };
 
 const Reason = text(500);
-const version = Type.Integer({ description: "Version of the booking after the change." });
+const version = Type.Integer({ description: "The booking's version after the change." });
 const isBulk = Type.Optional(
-  Type.Boolean({ description: "The same action has changed other bookings too." }),
+  Type.Boolean({
+    description:
+      "True if the change is part of a larger one, such as the cancellation of a whole series.",
+  }),
 );
 const bookingFields = {
   bookingId: Id,
@@ -58,7 +61,10 @@ const bookingFields = {
 };
 /** The id of the user whose booking it is, or null if they have deleted their user account. */
 const userId = nullable(Id);
-const actorId = Type.String({ description: "A user's id, or `system:booking`." });
+const actorId = Type.String({
+  description:
+    "The id of the user who made the change, or `system:booking` for an automatic change.",
+});
 const span = { startsAt: Time, endsAt: Time };
 const { name, kind, unit, openingHours } = rules;
 const optionalRules = Type.Partial(Type.Object(rules)).properties;
@@ -94,15 +100,18 @@ export const booking = defineContract({
       status: ResourceStatusSchema,
       hourlyPrice: nullable(
         Type.Integer({
-          description: "Minor units. null: the resource is not booked by the hour.",
+          description:
+            "The price per hour in minor units, or null if the resource is not booked by the hour.",
         }),
       ),
       unit: UnitSchema,
       price: Type.Integer({
-        description: "Price per slot, half-day or day, in minor units.",
+        description: "The price per hour, half-day or day (see `unit`), in minor units.",
       }),
       currency: Type.String(),
-      version: Type.Integer({ description: "Version of the resource. 1: it is new." }),
+      version: Type.Integer({
+        description: "The resource's version. It is 1 for a new resource.",
+      }),
     }),
     "booking.created": event({
       ...bookingFields,
@@ -117,7 +126,10 @@ export const booking = defineContract({
         described(Id, "The member of staff who booked it for the resident."),
       ),
       seriesId: Type.Optional(
-        described(Id, "`booking_series.created` covers all of them."),
+        described(
+          Id,
+          "The id of the series that the booking belongs to. One `booking_series.created` event covers all bookings of the series.",
+        ),
       ),
       version,
     }),
@@ -131,7 +143,7 @@ export const booking = defineContract({
       from: Time,
       to: Time,
       lastFrom: Time,
-      count: Type.Integer({ description: "Number of bookings made." }),
+      count: Type.Integer({ description: "The number of bookings that were created." }),
     }),
     /** A time has become free, and is reserved until `offeredUntil` for a person on the waiting list. */
     "booking.offered": event({
@@ -161,7 +173,7 @@ export const booking = defineContract({
             { amount: Type.Integer(), currency: Type.String() },
             {
               description:
-                "What comes back of a paid booking that was rejected or has expired, in minor units.",
+                "The refund for a paid booking that was rejected or has expired, in minor units.",
             },
           ),
         ),
@@ -178,7 +190,7 @@ export const booking = defineContract({
         ...span,
         reason: nullable(Type.String()),
         refundAmount: Type.Integer({
-          description: "Minor units, according to the cancellation policy.",
+          description: "The refund in minor units, according to the cancellation policy.",
         }),
         currency: Type.String(),
         isBulk,
@@ -195,11 +207,14 @@ export const booking = defineContract({
       ...bookingFields,
       userId,
       paymentId: Id,
-      amount: Type.Integer({ description: "Minor units." }),
+      amount: Type.Integer({ description: "The amount to refund, in minor units." }),
       currency: Type.String(),
       reason: Type.String(),
       isLate: Type.Optional(
-        Type.Boolean({ description: "The payment arrived after the booking had ended." }),
+        Type.Boolean({
+          description:
+            "True if the payment arrived when the booking was not waiting for it any more.",
+        }),
       ),
     }),
     "booking.checked_in": event({ ...bookingFields, userId, at: Time, version }),
@@ -211,7 +226,10 @@ export const booking = defineContract({
       previousFrom: Time,
       previousTo: Time,
       stillAwaitsApproval: Type.Optional(
-        Type.Boolean({ description: "It waited for approval before the move too." }),
+        Type.Boolean({
+          description:
+            "True if the booking was already waiting for approval before the move.",
+        }),
       ),
       actorId,
       version,
@@ -282,7 +300,7 @@ export const booking = defineContract({
         movedBookingId: Type.Optional(
           described(
             Id,
-            "Shows where this booking can be moved: its time and its part of the quota count as free.",
+            "The id of a booking that is to be moved. Its time and its part of the quota count as free, so the response shows where it can be moved.",
           ),
         ),
       },
@@ -314,7 +332,7 @@ export const booking = defineContract({
           Type.Array(BookingStatusSchema, {
             minItems: 1,
             maxItems: 9,
-            description: "Any of these.",
+            description: "Lists only bookings that have one of these statuses.",
           }),
         ),
         from: Type.Optional(Time),
@@ -322,7 +340,7 @@ export const booking = defineContract({
         upcoming: Type.Optional(
           Type.Boolean({
             description:
-              "true: only those whose end is in the future, the next first. updatedSince keeps its own order.",
+              "If true, lists only bookings that end in the future, earliest start first. With `updatedSince`, the bookings are ordered by their last change instead.",
           }),
         ),
         ...syncParams,

@@ -45,7 +45,7 @@ export const BookingTime = patterned(
   "must be a date and time, such as 2026-01-31T18:00",
   {
     examples: ["2026-01-31T18:00"],
-    description: "Date and time. Without an offset, in the building's time zone.",
+    description: "A date and time. Without an offset, it is in the building's time zone.",
   },
 );
 export const RangeBoundary = patterned(
@@ -58,7 +58,10 @@ export const RangeBoundary = patterned(
 );
 
 export const ResidentIdParam = Type.Optional(
-  described(Id, "For staff: the resident for whom they book."),
+  described(
+    Id,
+    "The id of the resident for whom a member of staff books. Omit it to book for yourself.",
+  ),
 );
 
 const ClockTime = patterned(
@@ -74,7 +77,7 @@ const span = {
   from: ClockTime,
   to: described(
     ClockTime,
-    "Like from. If it is earlier than from, it means the next day: 22:00 to 02:00.",
+    "The closing time as HH:MM. If it is earlier than `from`, it is on the next day, as in 22:00 to 02:00.",
   ),
 };
 const Day = Type.String({
@@ -88,7 +91,7 @@ const OpeningSchema = Type.Object(
       minItems: 1,
       maxItems: 7,
       uniqueItems: true,
-      description: "1 is Monday.",
+      description: "The days of the week, from 1 (Monday) to 7 (Sunday).",
     }),
     ...span,
   },
@@ -100,7 +103,7 @@ const ExceptionSchema = Type.Object(
     hours: Type.Array(Type.Object(span, closed), {
       maxItems: 10,
       description:
-        "Replaces the usual hours of the whole day; empty: closed. Hours that began on the previous evening then end at midnight.",
+        "The opening hours that replace the usual hours on this date. An empty list closes the resource all day. Hours that began on the previous evening end at midnight.",
     }),
     note: Type.Optional(line(120)),
   },
@@ -118,7 +121,8 @@ export const TierSchema = Type.Object(
     hoursBefore: Type.Integer({
       minimum: 0,
       maximum: 2_160,
-      description: "The cancellation is at least this many hours before the start.",
+      description:
+        "The tier applies to a cancellation at least this many hours before the start.",
     }),
     refundPercent: Type.Integer({ minimum: 0, maximum: 100 }),
   },
@@ -130,7 +134,7 @@ const CurrencySchema = Type.String({
   format: "currency",
   examples: ["EUR"],
   description:
-    "Currencies that can be used for payments (ISO 4217 without metals, funds and test codes).",
+    "The ISO 4217 code of a currency. The codes for metals, funds and tests are not allowed.",
 });
 const minutes = (maximum: number, description: string) =>
   Type.Integer({ minimum: 0, maximum, description });
@@ -150,16 +154,20 @@ export const rules = {
     maximum: 1_440,
     multipleOf: GRID_MINUTES,
     description:
-      "For booking by the hour: bookings start and end at multiples of this, counted from the opening time.",
+      "The length of a slot in minutes, if the resource is booked by the hour. Bookings start and end at multiples of this length, counted from the opening time.",
   }),
   halfDayAt: described(ClockTime, "When one half-day ends and the next begins."),
   minSlots: Type.Integer({
     minimum: 1,
     maximum: 500,
-    description: "Number of slots, half-days or days.",
+    description:
+      "The minimum length of a booking, as a number of slots, half-days or days.",
   }),
   maxSlots: Type.Integer({ minimum: 1, maximum: 500 }),
-  noticeMinutes: minutes(43_200, "Minimum time between booking and start."),
+  noticeMinutes: minutes(
+    43_200,
+    "How many minutes before its start a booking must be made at the latest.",
+  ),
   daysAhead: Type.Integer({
     minimum: 0,
     maximum: 400,
@@ -170,12 +178,12 @@ export const rules = {
   capacity: Type.Integer({
     minimum: 1,
     maximum: 500,
-    description: "Number of simultaneous bookings.",
+    description: "How many bookings the resource can have at the same time.",
   }),
   price: Type.Integer({
     minimum: 0,
     maximum: 100_000_000,
-    description: "Minor units per hour, half-day or day.",
+    description: "The price per hour, half-day or day (see `unit`), in minor units.",
   }),
   currency: CurrencySchema,
   needsApproval: Type.Boolean({ description: "A manager must approve each booking." }),
@@ -183,7 +191,8 @@ export const rules = {
     Type.Integer({
       minimum: 1,
       maximum: 100,
-      description: "Bookings per week for a resident or household.",
+      description:
+        "The maximum number of bookings per week for one resident or household.",
     }),
   ),
   quotaPer: described(
@@ -194,7 +203,7 @@ export const rules = {
   cancellation: Type.Array(TierSchema, {
     maxItems: 10,
     description:
-      "The tier with the longest notice that the cancellation still meets determines the refund.",
+      "The cancellation policy. Of the tiers whose `hoursBefore` a cancellation meets, the one with the most hours determines the refund. If it meets none, nothing is refunded.",
   }),
 };
 
@@ -219,14 +228,19 @@ export const AvailabilitySchema = Type.Object({
       closed: nullable(
         Type.Object(
           { reason: oneOf("weekly", "exception"), note: nullable(Type.String()) },
-          { description: "All day." },
+          {
+            description:
+              "Why the resource is closed all day: its weekly opening hours, or an exception for this date.",
+          },
         ),
       ),
       slots: Type.Array(
         Type.Object({
           from: Time,
           to: Time,
-          free: Type.Integer({ description: "Number of further bookings that fit." }),
+          free: Type.Integer({
+            description: "The number of further bookings that fit into the slot.",
+          }),
           reason: nullable(SlotReasonSchema),
         }),
       ),
@@ -236,7 +250,9 @@ export const AvailabilitySchema = Type.Object({
 
 export const CancellationSchema = Type.Object({
   refundPercent: Type.Integer(),
-  refundAmount: Type.Integer({ description: "Minor units. 0 if nothing was paid." }),
+  refundAmount: Type.Integer({
+    description: "The refund in minor units. It is 0 if nothing was paid.",
+  }),
   currency: Type.String(),
   until: nullable(described(Time, "The refund decreases after this time.")),
 });
@@ -245,12 +261,14 @@ export const UsageSchema = Type.Array(
   Type.Object({
     resourceId: Id,
     name: Type.String(),
-    bookings: Type.Integer({ description: "Confirmed, checked in or completed." }),
-    minutes: Type.Integer({ description: "Their time within the period." }),
+    bookings: Type.Integer({
+      description: "The number of bookings that are confirmed, checked in or completed.",
+    }),
+    minutes: Type.Integer({ description: "The booked minutes within the period." }),
     share: Type.Optional(
       Type.Number({
         description:
-          "From 0 to 1: the booked part of the opening hours of all its places, by today's rules. Absent if it was never open.",
+          "The booked part of the resource's opening hours, from 0 to 1, calculated with its current hours and capacity. Absent if the resource was never open in the period.",
       }),
     ),
   }),
@@ -280,7 +298,7 @@ export const ResourceSchema = Type.Object({
   pictureUrl: Type.Optional(
     Type.String({
       description:
-        "Path on this server that returns its picture for 15 minutes without a token.",
+        "The path on this server from which the resource's picture can be downloaded. It works for 15 minutes, without an access token.",
     }),
   ),
 });
@@ -303,32 +321,40 @@ export const BookingSchema = Type.Object({
   from: Time,
   to: Time,
   bookedTo: nullable(
-    described(Time, "The end that was booked, if it was finished early."),
+    described(Time, "The originally booked end, if the booking was finished early."),
   ),
   status: BookingStatusSchema,
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
   ),
   reasonText: ReasonText,
-  amount: Type.Integer({ description: "Minor units." }),
+  amount: Type.Integer({ description: "The booking's price in minor units." }),
   currency: Type.String(),
   holdExpiresAt: nullable(Time),
   checkInOpensAt: nullable(Time),
-  checkInClosesAt: nullable(described(Time, "After this time, the booking is released.")),
+  checkInClosesAt: nullable(
+    described(
+      Time,
+      "The end of the check-in window. Without a check-in by then, the booked time becomes free again.",
+    ),
+  ),
   cancellation: Type.Array(TierSchema, {
     description: "The cancellation policy at the time of booking.",
   }),
   refundAmount: nullable(
-    Type.Integer({ description: "Minor units. Set once the booking is cancelled." }),
+    Type.Integer({
+      description:
+        "The refund for the cancellation in minor units. Null unless the booking is cancelled.",
+    }),
   ),
   paymentId: nullable(described(Id, "The payment for the booking.")),
   dispute: nullable(
     described(
       oneOf("opened", "won", "lost"),
-      "The payer's bank has charged the payment back.",
+      "The status of the dispute, if the payer's bank has disputed the payment.",
     ),
   ),
   refundedAmount: Type.Integer({
-    description: "Minor units refunded to the payer.",
+    description: "The amount that has been refunded to the payer, in minor units.",
   }),
 });

@@ -41,7 +41,7 @@ export const paymentEvents = {
   "payment.initiated": event({
     ...paymentFields,
     expiresAt: Type.Union([Time, Type.Null()], {
-      description: "null: it does not expire.",
+      description: "The payment deadline, or null if the payment does not expire.",
     }),
   }),
   "payment.succeeded": event({ ...paymentFields, paidAt: Time }),
@@ -50,9 +50,14 @@ export const paymentEvents = {
     code: FailureCodeSchema,
     reason: Type.String({ description: "A human-readable explanation." }),
     wasProcessing: Type.Optional(
-      Type.Boolean({ description: "It failed on its way, as a direct debit can." }),
+      Type.Boolean({
+        description:
+          "True if the payment failed while it was `processing`, as a direct debit can.",
+      }),
     ),
-    expiresAt: Type.Optional(described(Time, "As in payment.initiated, if it has one.")),
+    expiresAt: Type.Optional(
+      described(Time, "The payment deadline. Absent if the payment had none."),
+    ),
   }),
   "payment.disputed": event(
     {
@@ -90,7 +95,8 @@ export const paymentEvents = {
     reason: RefundReasonSchema,
     isPromised: Type.Optional(
       Type.Boolean({
-        description: "The event that ended the booking or job has announced it.",
+        description:
+          "True if the event that ended the booking or job has already announced this refund.",
       }),
     ),
   }),
@@ -170,7 +176,8 @@ export const paymentActions = {
         Type.Integer({
           minimum: 1,
           maximum: MAX_AMOUNT,
-          description: "Minor units; default: all that is left.",
+          description:
+            "The amount to refund, in minor units. Default: everything that can still be refunded.",
         }),
       ),
       reason: RefundReasonSchema,
@@ -186,10 +193,11 @@ export const paymentActions = {
     result: Type.Object({
       promised: Type.Integer({
         description:
-          "Minor units that a cancellation has promised, and for which billing has not created a refund yet.",
+          "The amount that a cancellation has promised and for which billing has not created a refund yet, in minor units.",
       }),
       underWay: Type.Integer({
-        description: "Minor units in refunds that are pending or have failed.",
+        description:
+          "The sum of the refunds that are pending or have failed, in minor units.",
       }),
     }),
     rest: { method: "GET", path: "/payments/{id}/refund-preview" },

@@ -7,7 +7,7 @@ export const SubjectTypeSchema = oneOf("booking", "quote", "invoice");
 /** The booking, quote or invoice that a payment is for. */
 export const SubjectSchema = Type.Object(
   { type: SubjectTypeSchema, id: Id },
-  { description: "What is paid for." },
+  { description: "The booking, quote or invoice that the payment is for." },
 );
 
 export const PaymentStatusSchema = oneOf(
@@ -49,7 +49,7 @@ export const PaymentSchema = Type.Object({
   returnedAmount: Type.Optional(
     Type.Integer({
       description:
-        "What a bounced debit or a lost dispute has taken back, in minor units. The payer owes it again.",
+        "The amount that the payer's bank has taken back through a bounced debit or a lost dispute, in minor units. The payer owes it again.",
     }),
   ),
   dispute: nullable(DisputeStatusSchema),
@@ -59,7 +59,7 @@ export const PaymentSchema = Type.Object({
         code: FailureCodeSchema,
         reason: Type.String({ description: "A human-readable explanation." }),
       },
-      { description: "Why the last attempt, or the payment, has failed." },
+      { description: "Why the payment, or the last attempt to pay it, has failed." },
     ),
   ),
   expiresAt: nullable(described(Time, "The payment deadline.")),
@@ -80,12 +80,15 @@ export const StartedPaymentSchema = Type.Object({
   ),
   provider: ProviderNameSchema,
   publishableKey: nullable(
-    Type.String({ description: "The first argument of `Stripe()` in the browser." }),
+    Type.String({
+      description:
+        "Stripe's publishable key. Pass it as the first argument of `Stripe()` in the browser.",
+    }),
   ),
   connectedAccount: nullable(
     Type.String({
       description:
-        "The building's account at the provider: `stripeAccount` of `Stripe()`.",
+        "The id of the building's own Stripe account, if the payment goes there. Pass it to `Stripe()` as the option `stripeAccount`.",
     }),
   ),
 });
@@ -98,5 +101,7 @@ export const RefundSchema = Type.Object({
   status: RefundStatusSchema,
   reason: RefundReasonSchema,
   note: nullable(Type.String()),
-  failure: nullable(Type.String({ description: "Why the provider has not sent it." })),
+  failure: nullable(
+    Type.String({ description: "Why the payment provider could not send the refund." }),
+  ),
 });

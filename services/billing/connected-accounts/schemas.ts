@@ -22,16 +22,19 @@ export const ConnectedAccountSchema = Type.Object({
   ref: Type.String({ description: "The payment provider's id for the account." }),
   status: described(
     oneOf("onboarding", "active", "restricted"),
-    "`onboarding`: it has never been active, and is not used. `restricted`: it was active, and takes no money now.",
+    "`onboarding`: the account has never been active, and is not used yet. `active`: it receives money. `restricted`: it was active, but can't receive money at the moment.",
   ),
   isSubmitted: Type.Boolean({
-    description: "Its holder has completed the payment provider's form.",
+    description:
+      "Whether the account's holder has completed the payment provider's onboarding form.",
   }),
   canPayOut: Type.Boolean({
-    description: "The payment provider pays its balance out to a bank.",
+    description:
+      "Whether the payment provider can pay the account's balance out to a bank account.",
   }),
   missing: Type.Array(Type.String(), {
-    description: "What the payment provider still needs, in its own terms.",
+    description:
+      "The information that the payment provider still needs from the holder, by the provider's names, such as `external_account`.",
   }),
 });
 
@@ -48,18 +51,19 @@ export const onboardingParams = {
   country: Type.Optional(
     described(
       Country,
-      "The holder's country, for a new account. Default: the building's, or else the installation's.",
+      "The holder's country, which is used when a new account is opened. Default: the building's country, or else that of the installation's own account.",
     ),
   ),
   returnUrl: optionalUrl("Where the holder is sent after the form. Default: the app."),
   refreshUrl: optionalUrl(
-    "Where the holder is sent if the link is used up. Default: `returnUrl`.",
+    "Where the holder is sent if the link has expired or was already used. Default: `returnUrl`.",
   ),
 };
 
 export const OnboardingSchema = Type.Object({
   url: Type.String({
-    description: "The payment provider's form. Open it at once, and pass it to nobody.",
+    description:
+      "The link to the payment provider's onboarding form. Open it immediately, and don't share it.",
   }),
   expiresAt: Time,
   account: ConnectedAccountSchema,
@@ -69,13 +73,16 @@ export const ProviderPayoutSchema = Type.Object({
   ...resource,
   provider: ProviderNameSchema,
   ref: Type.String({ description: "The payment provider's id for the payout." }),
-  amount: described(Amount, "The building's part of it, in minor units."),
+  amount: described(Amount, "The building's part of the payout, in minor units."),
   currency: Currency,
   status: described(
     oneOf("in_transit", "arrived", "failed"),
-    "`arrived`: it was found on a bank statement.",
+    "The status is `arrived` once the payout has been found on an imported bank statement.",
   ),
-  arrivesAt: described(Time, "When the payment provider expects it at the bank."),
+  arrivesAt: described(
+    Time,
+    "When the payment provider expects the payout to reach the bank.",
+  ),
 });
 
 export const ProviderTransferSchema = Type.Object({
@@ -87,7 +94,7 @@ export const ProviderTransferSchema = Type.Object({
   currency: Currency,
   status: described(
     oneOf("pending", "succeeded", "failed"),
-    "After `failed`, the job is in the next payout run again.",
+    "If the transfer has `failed`, its job is included in the next payout run again.",
   ),
   failure: nullable(Type.String()),
 });

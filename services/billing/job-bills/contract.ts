@@ -32,24 +32,27 @@ export const BillSchema = Type.Object(
     status: StatusSchema,
     amount: Type.Integer({
       description:
-        "What the job costs the building, in minor units. 0 until it has ended.",
+        "What the job costs the building, in minor units. It is 0 until the job has ended.",
     }),
     currency: Currency,
     reference: Type.String({
       description:
-        "For the text of the bank transfer, by which a statement settles the bill.",
+        "The payment reference. Put it in the text of the bank transfer, so that importing the bank statement marks the bill as paid.",
     }),
     payee: Type.Optional(
       Type.Object(
         { holder: Type.String(), iban: Type.String() },
         {
           description:
-            "Where to pay it. Only in the list, for an open bill whose provider has named an account.",
+            "The service provider's bank account. It is included only in the list of bills, for an open bill whose provider has entered an account.",
         },
       ),
     ),
   },
-  { description: "What a building owes for a job on account. Its id is the job's." },
+  {
+    description:
+      "What a building owes for a job that it pays later by bank transfer. The bill has the same id as the job.",
+  },
 );
 
 export const billSchemas = { JobBill: BillSchema };

@@ -30,8 +30,8 @@ const Outcome = oneOf("refunded", "kept");
 const optionalDay = (description: string) =>
   Type.Optional(Type.String({ format: "date", description }));
 const dayFilters = {
-  from: optionalDay("Created on this day or later, in UTC."),
-  to: optionalDay("Created on this day or earlier, in UTC."),
+  from: optionalDay("Lists only what was created on or after this day (UTC)."),
+  to: optionalDay("Lists only what was created on or before this day (UTC)."),
   ...pagingParams,
 };
 const buildingFilters = { buildingId: Type.Optional(Id), ...dayFilters };
@@ -52,7 +52,7 @@ export const opsEvents = {
     outcome: Type.Optional(
       described(
         Outcome,
-        "With `payment_looked_at`: the decision about money that was due to be refunded.",
+        "Set if the operator has resolved a stuck payment: whether its money was refunded or kept. `step` is then `payment_looked_at`.",
       ),
     ),
     subject: SubjectSchema,
@@ -75,21 +75,25 @@ export const opsActions = {
     result: Type.Object({
       payments: Type.Array(
         Type.Object({ status: PaymentStatusSchema, count: Type.Integer() }),
-        { description: "Created in the last 24 hours." },
+        {
+          description: "The number of payments created in the last 24 hours, by status.",
+        },
       ),
       stuck: Type.Integer({
         description:
-          "Payments that should have ended by now, or have neither bought anything nor been refunded.",
+          "The number of stuck payments: those that should have ended by now, and those for which the payer got neither a booking or job nor a refund.",
       }),
       failedRefunds: Type.Integer(),
       webhooks: Type.Array(
         Type.Object({ status: Type.String(), count: Type.Integer() }),
         {
-          description: "By status, in the last 24 hours; today's refused ones by reason.",
+          description:
+            "The number of webhooks in the last 24 hours by status, and the number of today's rejected webhooks by reason.",
         },
       ),
       imbalance: Type.Array(Type.Object({ currency: Currency, amount: Amount }), {
-        description: "Currencies whose accounts do not add up to 0: there must be none.",
+        description:
+          "The currencies whose ledger accounts do not add up to 0. The list should always be empty.",
       }),
     }),
     rest: { method: "GET", path: `${BASE_PATH}/state` },
@@ -99,11 +103,15 @@ export const opsActions = {
     summary: "The trial balance of one building or all, up to a date",
     params: {
       buildingId: Type.Optional(Id),
-      date: Type.Optional(Type.String({ format: "date", description: "UTC." })),
+      date: Type.Optional(
+        Type.String({ format: "date", description: "The last day to include (UTC)." }),
+      ),
     },
     result: Type.Object({
       lines: Type.Array(AccountBalanceSchema),
-      balanced: Type.Boolean({ description: "Each currency adds up to 0." }),
+      balanced: Type.Boolean({
+        description: "Whether the balances add up to 0 in each currency.",
+      }),
     }),
     rest: { method: "GET", path: `${BASE_PATH}/trial-balance` },
   }),
@@ -158,7 +166,12 @@ export const opsActions = {
       Type.Object({
         payment: PaymentSchema,
         reason: Type.String(),
-        nextLookAt: nullable(described(Time, "When the provider is polled next.")),
+        nextLookAt: nullable(
+          described(
+            Time,
+            "When billing next asks the payment provider for the payment's status.",
+          ),
+        ),
       }),
     ),
     rest: { method: "GET", path: `${BASE_PATH}/stuck-payments` },

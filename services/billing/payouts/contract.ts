@@ -117,7 +117,7 @@ export const payoutActions = {
           providerId: Id,
           way: described(
             oneOf("bank", "provider", "no_account", "held"),
-            "By the building's bank, or by the payment provider. A run leaves out the others: the provider has named no account, or the customer's money is not available.",
+            "How a run would pay the job: from the building's bank account (`bank`), or through the payment provider (`provider`). A run skips the job if the service provider has entered no bank account (`no_account`), or if the customer's money is not available (`held`).",
           ),
           transferFailure: Type.Optional(
             Type.String({
@@ -128,7 +128,7 @@ export const payoutActions = {
           canPayByBank: Type.Optional(
             Type.Boolean({
               description:
-                "With `transferFailure`: a run accepts the job in `bankJobIds`.",
+                "Whether a run accepts the job in `bankJobIds`. Present only together with `transferFailure`.",
             }),
           ),
         }),

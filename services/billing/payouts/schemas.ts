@@ -26,10 +26,14 @@ export const EarningSchema = Type.Object({
   commission: Type.Integer({
     description: "The part of the amount that stays with the platform.",
   }),
-  net: Type.Integer({ description: "What the provider gets." }),
+  net: Type.Integer({
+    description: "What the service provider gets: `amount` minus `commission`.",
+  }),
   currency: Currency,
-  dueAt: nullable(described(Time, "The earliest time at which it can be paid out.")),
-  runId: nullable(described(Id, "The payout run that it was paid with.")),
+  dueAt: nullable(
+    described(Time, "The earliest time at which the earning can be paid out."),
+  ),
+  runId: nullable(described(Id, "The id of the payout run that paid the earning.")),
   createdAt: Time,
   updatedAt: Time,
 });

@@ -6,7 +6,12 @@ import { byId, creation, described, Id, nullable, patterned, Time } from "#share
 
 const feed = {
   id: Id,
-  resourceId: nullable(described(Id, "null: the caller's own bookings.")),
+  resourceId: nullable(
+    described(
+      Id,
+      "The resource whose bookings the feed shows, or null if it shows the caller's own bookings.",
+    ),
+  ),
   createdAt: Time,
 };
 const Token = patterned("^[\\w-]{32}$", "must be the secret of a calendar feed", {

@@ -5,10 +5,12 @@ import { byId, creation, Id, oneOf, text } from "#shared/fields";
 import { BookingSchema, BookingTime, ResidentIdParam } from "../schemas.ts";
 
 export const SeriesConflictSchema = Type.Object({
-  from: Type.String({ description: "In the building's time zone." }),
+  from: Type.String({
+    description: "The start of the unavailable date, in the building's time zone.",
+  }),
   to: Type.String(),
   code: Type.String({
-    description: "Error code that booking this date alone would return.",
+    description: "The error code that booking only this date would return.",
   }),
   detail: Type.String(),
 });
@@ -16,7 +18,8 @@ const series = {
   id: Id,
   resourceId: Id,
   bookings: Type.Array(BookingSchema, {
-    description: "Ordered by date. Each can be moved or cancelled separately.",
+    description:
+      "The bookings of the series, ordered by date. Each can be moved or cancelled separately.",
   }),
 };
 const SeriesSchema = Type.Object(series);
@@ -36,7 +39,8 @@ export const seriesActions = {
           minimum: 1,
           maximum: 8,
           default: 1,
-          description: "2 with week: every second week.",
+          description:
+            "The number of days or weeks between two dates. For example, 2 with `every: week` books every second week.",
         }),
       ),
       count: Type.Integer({

@@ -23,7 +23,10 @@ export const WaitingSchema = Type.Object({
   to: Time,
   status: oneOf("waiting", "offered", "booked", "lapsed", "left"),
   offeredUntil: nullable(
-    described(Time, "The time is held for you until then: accept it."),
+    described(
+      Time,
+      "Until when the offered time is reserved for the caller, who must accept the offer by then.",
+    ),
   ),
   bookingId: nullable(Id),
 });
