@@ -3,6 +3,7 @@ import { queries } from "./api/hooks.ts";
 import { reloadWhenReachable } from "./api/reconnect.ts";
 import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
+import { watchPlaces } from "./shell/way-back.ts";
 import { watchHistory } from "./ui/back-closes.ts";
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -15,6 +16,7 @@ setTheme(dark.matches);
 
 addEventListener("sessionchange", () => queries.clear());
 watchHistory();
+watchPlaces();
 loadTexts().then(
   () => render(<App />, document.getElementById("app") as HTMLElement),
   () => reloadWhenReachable(),

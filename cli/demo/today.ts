@@ -1,5 +1,6 @@
 /** The tickets of the day on which the demo begins. */
 
+import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
 import { draw } from "./drawings.ts";
 import type { Stage } from "./stage.ts";
@@ -41,6 +42,16 @@ export async function reportToday({
     description: "Water drips under the sink, more at night.",
   });
   await attach(tap, "tap");
+  await manager.call("POST", `/tickets/${tap.id}/assign`, { assigneeId: staff.id });
+  await step(staff, tap, { to: "in_progress" });
+  await staff.call("POST", `/tickets/${tap.id}/comments`, {
+    body: "It is probably the seal. Could you empty the cupboard under the sink?",
+  });
+  const visitAt = new Date(new Date(Date.now() + 2 * DAY_MS).setUTCHours(8, 0, 0, 0));
+  await staff.call("PATCH", `/tickets/${tap.id}`, { visitAt });
+  await resident.call("POST", `/tickets/${tap.id}/comments`, {
+    body: "Yes, I will. Please ring twice.",
+  });
   const radiator = await report(neighbour, "A 1.02", {
     category: "heating",
     priority: "high",

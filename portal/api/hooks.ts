@@ -20,6 +20,8 @@ export const queries: QueryClient = new QueryClient({
     queries: {
       retry: false,
       staleTime: 5_000,
+      // Back needs all the pages that a list had loaded.
+      gcTime: 30 * 60_000,
       networkMode: "always",
       refetchOnReconnect: true,
     },

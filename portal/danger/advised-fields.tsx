@@ -19,8 +19,12 @@ export function AdvisedFields(
     const field = ref.current?.previousElementSibling;
     if (!field?.contains(document.activeElement)) return;
     const keyboardTop = innerWidth < 768 ? innerHeight / 2 : innerHeight;
-    if ((ref.current?.getBoundingClientRect().bottom ?? 0) > keyboardTop)
-      field.scrollIntoView({ block: "start" });
+    const link = ref.current?.querySelector("a")?.getBoundingClientRect();
+    if (!link || link.bottom <= keyboardTop) return;
+    // The advice rises above the keyboard, but its call button no higher than the field was. A finger may be aiming at a
+    // button above the field.
+    const { top } = field.getBoundingClientRect();
+    scrollBy(0, Math.min(top, link.top - top));
   }, [Boolean(advice), isUnderTitle]);
   const shown = advice && <div ref={ref}>{advice}</div>;
   return (

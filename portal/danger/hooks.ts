@@ -39,7 +39,7 @@ export function useDangerCheck(text: string): Omit<Checked, "text"> {
 }
 
 type Typed = Partial<
-  Record<"title" | "description" | "body" | "reason" | "urgency", string>
+  Record<"title" | "description" | "body" | "urgency" | "outcome" | "internal", string>
 > & {
   /** The name of the text field that the person has last typed in. */
   typedIn?: string | undefined;

@@ -6,7 +6,7 @@ import { Ago } from "../print/print.tsx";
 /** Tells staff in a list which danger it is, and how long it has waited. */
 export const DangerMark = ({ of }: { of: Ticket["danger"] }): VNode | null =>
   of && (
-    <div class="small fw-semibold text-danger-emphasis">
+    <div class="danger-mark small fw-semibold text-danger-emphasis">
       <TriangleAlert aria-hidden="true" /> {of.name} · <Ago at={of.reportedAt} />
     </div>
   );

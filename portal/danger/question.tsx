@@ -7,7 +7,7 @@ import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Advice } from "./advice.tsx";
 import { AdvisedFields, type Fields } from "./advised-fields.tsx";
-import { isTyping, useDangerCheck, useTyped } from "./hooks.ts";
+import { type Danger, isTyping, useDangerCheck, useTyped } from "./hooks.ts";
 import { t } from "./words.ts";
 
 const isDenial = (urgency: string | undefined): boolean =>
@@ -32,10 +32,10 @@ const LAST_CHECK_MS = 2_000;
 export async function isAlarmPromised({ has, text }: Values): Promise<boolean> {
   if (!has("promise")) return false;
   const [judged, body] = [text("promise"), text("body")];
-  if (judged === body) return true;
+  if (judged === body) return body !== "";
   const check = api.post("/danger-checks", { body: { text: body } });
   const answer = await Promise.race([check, pause(LAST_CHECK_MS)]).catch(() => {});
-  return answer ? !!answer.danger : body.includes(judged);
+  return answer ? !!answer.danger : judged !== "" && body.includes(judged);
 }
 
 /** A denial ends when the person changes the text that it was given for. */
@@ -46,35 +46,22 @@ function withdrawDenial(event: Event): void {
     choice.value = choice.value === "no" ? "normal" : "hurry";
 }
 
-interface Props extends Fields {
-  /** People go on talking about a danger that is known or over, so no alarm is promised unless they choose it. */
-  isFollowUp?: boolean;
-  /** The choice also sets the priority. */
-  offersHurry?: boolean;
-}
+/** Returns the danger to advise on: the one found in the text, or a general one if the person has declared an emergency. */
+export const chooseAdvice = (found: Danger, urgency: string | undefined): Danger =>
+  found ??
+  (urgency === "yes" ? { kind: "other", name: t.emergency, advice: t.advice } : null);
 
-export function DangerQuestion({ isFollowUp, offersHurry, ...fields }: Props): VNode {
+/** The fields of a new ticket. The answer also sets its priority. */
+export function DangerQuestion(fields: Fields): VNode {
   const ref = useRef<HTMLDivElement>(null);
-  const {
-    title = "",
-    description,
-    body,
-    reason,
-    urgency,
-    typedIn,
-  } = useTyped(ref, withdrawDenial);
+  const { title = "", description, urgency, typedIn } = useTyped(ref, withdrawDenial);
   // The same text as the server will read: a report without details repeats its title.
-  const text = `${title}\n${description || body || reason || title}`.trim();
-  const { danger: found, judged } = useDangerCheck(text);
-  const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
-  const danger = found ?? (urgency === "yes" ? general : null);
+  const { danger: found } = useDangerCheck(`${title}\n${description || title}`.trim());
+  const danger = chooseAdvice(found, urgency);
   const isDenied = isDenial(urgency);
-  const alarm = isFollowUp && urgency !== "yes" ? t.alarmIfChosen : t.alarm;
   const advice = danger && (
     <Advice of={danger}>
-      <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
-      {!isDenied && <input type="hidden" name="isAlarming" />}
-      {!isDenied && !isFollowUp && <input type="hidden" name="promise" value={judged} />}
+      <div class="small mt-2">{isDenied ? t.noAlarm : t.alarm}</div>
     </Advice>
   );
   // Only an answer that was chosen with the advice in view denies a danger.
@@ -86,12 +73,12 @@ export function DangerQuestion({ isFollowUp, offersHurry, ...fields }: Props): V
         <legend class="form-label fs-6 float-none">{t.question}</legend>
         {/* All options always exist, so that a draft can restore them without a connection. */}
         <div hidden={isAsked}>
-          <Option value="normal" label={offersHurry ? t.normal : t.noEmergency} />
-          {offersHurry && <Option value="hurry" label={t.hurry} />}
+          <Option value="normal" label={t.normal} />
+          <Option value="hurry" label={t.hurry} />
         </div>
         <div hidden={!isAsked}>
           <Option value="no" label={t.no} />
-          {offersHurry && <Option value="harmless-hurry" label={t.hurryWithoutDanger} />}
+          <Option value="harmless-hurry" label={t.hurryWithoutDanger} />
         </div>
         <Option value="yes" label={t.yes} />
       </fieldset>

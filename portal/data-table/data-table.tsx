@@ -40,6 +40,15 @@ interface Props<Row> {
   };
 }
 
+/** How many rows a table showed after "More", so that Back can return to a later row. */
+const drawnByPath = new Map<string, number>();
+
+function useDrawnRows(path: string): [number, (rows: number) => void] {
+  const [drawn, setDrawn] = useState(drawnByPath.get(path) ?? ROWS_AT_ONCE);
+  if (drawn > ROWS_AT_ONCE) drawnByPath.set(path, drawn);
+  return [drawn, setDrawn];
+}
+
 const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =>
   `${numeric || currency ? "numeric" : ""} ${wideOnly ? "d-none d-md-table-cell" : ""}`;
 
@@ -52,7 +61,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
     ...props,
     ...(remote ? { filter: "", sort: "" } : { filter, sort }),
   });
-  const [drawn, setDrawn] = useState(ROWS_AT_ONCE);
+  const [drawn, setDrawn] = useDrawnRows(path);
   const matches = table.getRowModel().rows;
   const found = matches.map(({ original }) => original);
   // An action never reaches a row that the filter hides.

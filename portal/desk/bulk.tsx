@@ -130,14 +130,11 @@ async function setStatus(
   const [to, until] = [text("to") as Ticket["status"], optional("until")];
   const ids = tickets.filter(({ status }) => status !== to).map(({ id }) => id);
   if (ids.length === 0) return { refused: [] };
-  // Only a ticket in progress can be resolved.
-  const waiting = tickets.filter(({ status }) => status === "open").map(({ id }) => id);
-  if (to === "resolved" && waiting.length > 0)
-    await api.post("/tickets/transitions", { body: { ids: waiting, to: "in_progress" } });
   return api.post("/tickets/transitions", {
     body: {
       ids,
       to,
+      skipStart: true,
       reason: optional("reason"),
       resolution: optional("resolution"),
       deferUntil: until && new Date(`${until}T08:00`).toISOString(),

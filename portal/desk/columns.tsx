@@ -8,12 +8,15 @@ import { Ago } from "../print/print.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { TicketCover } from "../tickets/cover.tsx";
 import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
+import { VisitMark } from "../tickets/rows.tsx";
 import {
   categories,
   describeDuplicate,
   isOverdue,
+  isRunning,
   Priority,
   priorities,
+  ReplyMark,
   Status,
   statuses,
   terms,
@@ -21,9 +24,6 @@ import {
 import { t as ticket } from "../tickets/words.ts";
 import { Badge } from "../ui/page.tsx";
 import { t } from "./words.ts";
-
-const isRunning = ({ status }: Ticket): boolean =>
-  status === "open" || status === "in_progress";
 
 const timeColumn = (
   id: string,
@@ -66,6 +66,10 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
           >
             {row.title}
           </a>
+          <div class="d-flex flex-wrap align-items-baseline column-gap-1 small">
+            {row.awaitsReply && <ReplyMark />}
+            <VisitMark of={row} />
+          </div>
           {row.description !== row.title && (
             <div class="d-none d-print-block">{row.description}</div>
           )}

@@ -4,14 +4,14 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
-import { loadAll, useApi } from "../api/hooks.ts";
+import { loadAll, useAll, useApi } from "../api/hooks.ts";
 import { DataTable } from "../data-table/data-table.tsx";
 import { saveCsv } from "../data-table/save-csv.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
+import { Dangers } from "../start/dangers.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
-import { rememberDesk } from "./address.ts";
 import { BulkActions, type Refusal, Refusals } from "./bulk.tsx";
 import { listColumns } from "./columns.tsx";
 import { addressWith, askedBy, Filters, type ListParams } from "./filters.tsx";
@@ -61,10 +61,12 @@ export default function Desk(): VNode {
     );
   const exportAll = async (): Promise<void> =>
     saveCsv(t.desk, columns, await loadTickets());
-  useEffect(() => {
-    rememberDesk(url, buildingId);
-    setRefused([]);
-  }, [url]);
+  useEffect(() => setRefused([]), [url]);
+  // Dangers that the filters exclude are listed apart, so that "Select all" and the count never include them.
+  const otherDangers = useAll("/tickets", {
+    // The index of this order begins with the urgent tickets.
+    query: { buildingId, danger: true, sort: "-priority" },
+  }).data?.filter((danger) => page.data?.items.every(({ id }) => id !== danger.id));
   return (
     <Page
       title={t.desk}
@@ -84,6 +86,7 @@ export default function Desk(): VNode {
       }
     >
       <Filters />
+      {otherDangers?.[0] && <Dangers of={otherDangers} />}
       <Refusals of={refused} />
       <Loaded from={page}>
         {({ items }) =>

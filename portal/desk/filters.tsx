@@ -11,7 +11,7 @@ import { locale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
 import { withQuery } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
-import { categories, priorities, statuses } from "../tickets/terms.tsx";
+import { categories, priorities, statuses, terms } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
 import { Choice } from "../ui/choice.tsx";
 import type { Choices } from "../ui/fields.tsx";
@@ -27,9 +27,21 @@ export const addressWith = (query: Query, changes: Query): string =>
 
 /** The API refuses values that somebody has made up. */
 export function askedBy(query: Query, timeZone: string | undefined): ListParams {
-  const { status, priority, category, assignee, unit, overdue, text, sort, cursor } =
-    query;
-  const some = status ? status.split(",") : ["open", "in_progress"];
+  const {
+    status,
+    priority,
+    category,
+    assignee,
+    unit,
+    overdue,
+    replied,
+    text,
+    sort,
+    cursor,
+  } = query;
+  // A resident also replies on deferred and resolved tickets.
+  const toDo = replied ? undefined : ["open", "in_progress"];
+  const some = status ? status.split(",") : toDo;
   const [created, ended] = [query.created, query.ended]
     .map(parsePeriod)
     .map((period) => period && toInstants(period, timeZone));
@@ -40,6 +52,7 @@ export function askedBy(query: Query, timeZone: string | undefined): ListParams 
     assigneeId: assignee,
     unitId: unit,
     overdue: overdue ? true : undefined,
+    awaitsReply: replied ? true : undefined,
     createdFrom: created?.from,
     createdTo: created?.to,
     endedFrom: ended?.from,
@@ -117,6 +130,7 @@ export function Filters(): VNode {
             tick(name, t.onlyPeriod({ name, period: formatPeriod(period, locale()) }))
           );
         })}
+        {tick("replied", terms.replied)}
         {tick("overdue", t.onlyOverdue)}
         <button
           type="button"

@@ -2,25 +2,23 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { api, type Ticket } from "../api/api.ts";
+import { api } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
-import { readAnswer } from "../danger/question.tsx";
+import { readAnswer, readPriority } from "../danger/question.tsx";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
-import { priorities } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
-import { deskAddress } from "./address.ts";
 import { t } from "./words.ts";
 
 export default function Record(): VNode {
   const { id } = useBuilding();
   return (
-    <Page title={t.record} back={deskAddress(id)}>
+    <Page title={t.record} back="/app/desk">
       <Loaded from={usePlaces(id)}>{(places) => <RecordForm {...places} />}</Loaded>
     </Page>
   );
@@ -55,11 +53,10 @@ function RecordForm({ units, areas }: Places): VNode {
       name || phone
         ? { name: name ?? values.text("phone"), ...(phone && { phone }) }
         : undefined;
-    const priority = values.text("priority") as Ticket["priority"];
     const { id } = await api.post("/tickets", {
       body: {
         ...problemOf(values),
-        priority,
+        priority: readPriority(values),
         caller,
         isEmergency: readAnswer(values),
         reporterId: values.optional("reporterId"),
@@ -123,12 +120,6 @@ function RecordForm({ units, areas }: Places): VNode {
           </div>
         )}
         <ProblemFields />
-        <Select
-          name="priority"
-          label={ticket.priority}
-          choices={Object.entries(priorities)}
-          initial="normal"
-        />
       </Form>
     </Card>
   );

@@ -1,6 +1,5 @@
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
-import { deskAddress } from "../desk/address.ts";
 import { moment } from "../language/format.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { Status } from "../tickets/terms.tsx";
@@ -15,7 +14,7 @@ export default function Incidents(): VNode {
   return (
     <Page
       title={t.incidents}
-      back={isStaff ? deskAddress(id) : "/app/"}
+      back={isStaff ? "/app/desk" : "/app/"}
       actions={isStaff && <DeclareIncident buildingId={id} />}
     >
       <Listed

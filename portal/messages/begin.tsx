@@ -34,7 +34,12 @@ export default function Begin(): VNode {
   const [count, setCount] = useState(AT_ONCE);
   const isOther = ({ userId }: Member): boolean => userId !== me.id;
   const management = staff.data?.filter(isOther);
-  const neighbours = members.data?.filter((one) => isOther(one) && !isStaff(one));
+  const neighbours = members.data?.filter(
+    (one) => isOther(one) && !isStaff(one) && one.roles.includes("resident"),
+  );
+  const providers = members.data?.filter(
+    (member) => isOther(member) && member.roles.every((role) => role === "provider"),
+  );
   const more = neighbours?.[count] && (async () => setCount(count + AT_ONCE));
   return (
     <Page title={t.begin} back="/app/conversations">
@@ -61,6 +66,12 @@ export default function Begin(): VNode {
       >
         {(all) => <People of={all} />}
       </Listed>
+      {providers?.[0] && (
+        <>
+          <h2 class="h5">{t.providers}</h2>
+          <People of={providers} />
+        </>
+      )}
     </Page>
   );
 }

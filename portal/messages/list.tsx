@@ -45,6 +45,7 @@ export default function Conversations(): VNode {
                   )
                 }
               >
+                <LastMessage of={one} />
                 {[
                   buildings.length > 1 &&
                     buildings.find(({ id }) => id === one.buildingId)?.name,
@@ -58,6 +59,22 @@ export default function Conversations(): VNode {
         )}
       </Listed>
     </Page>
+  );
+}
+
+function LastMessage({
+  of: { lastMessage, participants, unread },
+}: {
+  of: Conversation;
+}): VNode | null {
+  const { me } = usePerson();
+  if (!lastMessage) return null;
+  const { senderId, senderName, excerpt } = lastMessage;
+  const sender = senderId === me.id ? t.you : participants.length > 2 && senderName;
+  return (
+    <div class={`text-truncate text-body ${unread > 0 ? "fw-semibold" : ""}`}>
+      {sender ? `${sender}: ${excerpt}` : excerpt}
+    </div>
   );
 }
 

@@ -78,6 +78,12 @@ function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
           <Gallery of={files} />
         </blockquote>
       )}
+      {of.reporterNotes?.map(({ note }) => (
+        <p key={note} class="prose bg-body-tertiary rounded p-2">
+          <span class="d-block small text-body-secondary">{t.reporterNote}</span>
+          {note}
+        </p>
+      ))}
       {of.note && (
         <p class="prose small">
           {t.note}: {of.note}

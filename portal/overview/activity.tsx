@@ -62,10 +62,7 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
       <Heading text={t.lastWeeks({ count: weeks.length })}>
         <span class="text-body-secondary">{formatPeriod({ from, to }, locale())}</span>
       </Heading>
-      <div class="charts">
-        {tickets.length === figures.length && (
-          <Tickets all={tickets} weeks={weeks} period={period} />
-        )}
+      <div class="chart-columns">
         {overdue.length > 0 && (
           <Card title={t.longestOverdue}>
             {overdue
@@ -88,6 +85,9 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
                 </a>
               ))}
           </Card>
+        )}
+        {tickets.length === figures.length && (
+          <Tickets all={tickets} weeks={weeks} period={period} />
         )}
         <Ranking title={t.roomsUsed} rows={rooms} whole={1} note={t.shareOfHours} />
       </div>
@@ -117,6 +117,7 @@ function Tickets({
     <>
       <BarChart
         title={t.ticketsByWeek}
+        unit={t.ticketsPerWeek}
         heading={t.week}
         series={[
           { name: t.opened, color: "--bs-gray-500" },
@@ -134,33 +135,32 @@ function Tickets({
           ],
         }))}
       />
-      <div class="chart-stack">
-        <Card title={t.timeToResolve}>
-          {resolved === 0 ? (
-            <p class="text-body-secondary mb-0">{t.noneResolved}</p>
-          ) : (
-            <a
-              class="text-decoration-none"
-              href={link("/app/desk", { status: "resolved,closed", ended: period })}
-            >
-              <span class="d-block fs-2 fw-semibold">
-                {formatHours(sum(all, (one) => one.minutesToResolve) / 60 / resolved)}
-              </span>{" "}
-              <span class="text-body-secondary">{t.average({ count: resolved })}</span>
-            </a>
-          )}
-        </Card>
-        <Ranking
-          title={t.categories}
-          rows={Object.entries(categories)
-            .map(([category, name]) => ({
-              name,
-              href: link("/app/desk", { status: "all", category, created: period }),
-              value: sum(all, ({ byCategory }) => byCategory[category] ?? 0),
-            }))
-            .filter(({ value }) => value > 0)}
-        />
-      </div>
+      <Card title={t.timeToResolve}>
+        {resolved === 0 ? (
+          <p class="text-body-secondary mb-0">{t.noneResolved}</p>
+        ) : (
+          <a
+            class="text-decoration-none"
+            href={link("/app/desk", { status: "resolved,closed", ended: period })}
+          >
+            <span class="d-block fs-2 fw-semibold">
+              {formatHours(sum(all, (one) => one.minutesToResolve) / 60 / resolved)}
+            </span>{" "}
+            <span class="text-body-secondary">{t.average({ count: resolved })}</span>
+          </a>
+        )}
+      </Card>
+      <Ranking
+        title={t.categories}
+        note={t.ticketCount}
+        rows={Object.entries(categories)
+          .map(([category, name]) => ({
+            name,
+            href: link("/app/desk", { status: "all", category, created: period }),
+            value: sum(all, ({ byCategory }) => byCategory[category] ?? 0),
+          }))
+          .filter(({ value }) => value > 0)}
+      />
     </>
   );
 }

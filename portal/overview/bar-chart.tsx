@@ -13,6 +13,8 @@ const COUNT_STEPS = [1, 10, 100, 1_000, 10_000].flatMap((one) => [one, 2 * one, 
 
 interface Props {
   title: string;
+  /** Names the units of both axes. */
+  unit: string;
   /** What the groups are, such as months. */
   heading: string;
   /** Without it, the amounts are counts. */
@@ -36,6 +38,7 @@ export function BarChart(props: Props): VNode {
   );
   return (
     <Card title={title}>
+      <p class="small text-body-secondary mb-1">{props.unit}</p>
       {hasBars && (
         <div
           ref={ref}

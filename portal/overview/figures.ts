@@ -47,7 +47,7 @@ export const findNextToCharge = ({
 }: Figures): NonNullable<Figures["money"]>["uncharged"] =>
   money?.uncharged.filter(({ planId }, at, all) => planId !== all[at - 1]?.planId) ?? [];
 
-/** Which of the month's steps wait. The overview and the first tab of Money both go by this. */
+/** Which of the month's steps wait. The to-do list and the first tab of Money both go by this. */
 export function findWaitingSteps(money: NonNullable<Figures["money"]>, today: string) {
   const { uncharged, draftRuns, uploadAgain, openTransfers, currencies, closedUntil } =
     money;

@@ -2,7 +2,6 @@
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { today } from "../invoices/fields.tsx";
 import { money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { periodName } from "../money/calendar.ts";
@@ -18,8 +17,6 @@ import { BarChart } from "./bar-chart.tsx";
 import { BuildingTable } from "./building-table.tsx";
 import {
   type Figures,
-  findNextToCharge,
-  findWaitingSteps,
   type Sums,
   sum,
   sumByCurrency,
@@ -114,7 +111,6 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
             );
           })}
       </div>
-      {figures.length === 1 && figures[0] && <ToDo of={figures[0]} />}
       {figures.length > 1 && <BuildingTable figures={figures} />}
       {currencies.map((sums) => (
         <Charts key={sums.currency} of={sums} />
@@ -149,50 +145,6 @@ const Tile = (props: {
   </a>
 );
 
-function ToDo({ of }: { of: Figures }): VNode | null {
-  const { timeZone } = useBuilding();
-  if (!of.money) return null;
-  const { uncharged, openTransfers, failedPayouts = 0 } = of.money;
-  const next = findNextToCharge(of);
-  const waiting = findWaitingSteps(of.money, today(timeZone));
-  const others = [
-    ["fees", next.length === 0 && t.draftsWait],
-    ["bank", t.uploadAgain],
-    ["transfers", t.transfersWait({ count: openTransfers })],
-    ["payers", t.payersLate],
-    ["providers", t.payoutsFailed({ count: failedPayouts })],
-    ["books", t.closeDue],
-  ] as const;
-  if (!Object.values(waiting).includes(true)) return null;
-  return (
-    <section class="alert alert-warning d-grid gap-1">
-      <h2 class="h6 mb-0">{t.dueNow}</h2>
-      {next.map(({ planId, name, period }) => (
-        <a
-          key={planId}
-          class="text-reset"
-          href={`/app/money/plans/${planId}?period=${period}`}
-        >
-          {t.uncharged({
-            name,
-            period: periodName(period),
-            more: uncharged.filter((one) => one.planId === planId).length - 1,
-          })}
-        </a>
-      ))}
-      {others.map(
-        ([step, text]) =>
-          waiting[step] &&
-          text && (
-            <a key={step} class="text-reset" href={`/app/money/${step}`}>
-              {text}
-            </a>
-          ),
-      )}
-    </section>
-  );
-}
-
 function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
   const { link } = useScope();
   const ticks = {
@@ -206,6 +158,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
     <div class="charts">
       <BarChart
         title={t.chargedAndReceived}
+        unit={t.perMonth({ currency })}
         heading={t.month}
         currency={currency}
         series={[
@@ -224,6 +177,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
       />
       <BarChart
         title={t.arrears}
+        unit={t.byDaysOverdue({ currency })}
         heading={t.overdueFor}
         currency={currency}
         series={[{ name: t.unpaid, color: "--bs-orange" }]}

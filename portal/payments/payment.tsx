@@ -7,6 +7,8 @@ import { api, type BegunPayment, type Payment } from "../api/api.ts";
 import { readAgain, useApi } from "../api/hooks.ts";
 import { moment, money, withPeriod } from "../language/format.ts";
 import { pathOf } from "../notifications/subjects.ts";
+import { span } from "../rooms/parts.tsx";
+import { RefundTerms } from "../rooms/refund-terms.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
@@ -48,8 +50,7 @@ export default function OnePayment({ id }: { id: string }): VNode {
       <Loaded from={found}>
         {(one) => (
           <Card>
-            <Subject of={one.subject} />
-            <p class="fs-1 fw-semibold">{money(one.amount, one.currency)}</p>
+            <Purchase of={one} zone={zone} />
             <div role="status">
               {isOpen(one) && isSent && (
                 <p class="alert alert-info">
@@ -83,19 +84,24 @@ export default function OnePayment({ id }: { id: string }): VNode {
   );
 }
 
-function Subject({ of: { type, id } }: { of: Payment["subject"] }): VNode {
+function Purchase({ of, zone }: { of: Payment; zone: string | undefined }): VNode {
+  const { type, id } = of.subject;
   const input = { path: { id } };
   const booking = useApi("/bookings/{id}", input, { enabled: type === "booking" }).data;
   const quote = useApi("/quotes/{id}", input, { enabled: type === "quote" }).data;
   const invoice = useApi("/invoices/{id}", input, { enabled: type === "invoice" }).data;
   return (
-    <p class="text-body-secondary mb-0">
-      {booking?.resourceName ??
-        quote?.title ??
-        (invoice &&
-          `${withPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
-        "\u00a0"}
-    </p>
+    <div class="mb-3">
+      <p class="text-body-secondary mb-0">
+        {(booking && `${booking.resourceName} · ${span(booking, zone)}`) ??
+          quote?.title ??
+          (invoice &&
+            `${withPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
+          "\u00a0"}
+      </p>
+      <p class="fs-1 fw-semibold mb-0">{money(of.amount, of.currency)}</p>
+      {booking && isOpen(of) && <RefundTerms {...booking} timeZone={zone} />}
+    </div>
   );
 }
 

@@ -58,9 +58,29 @@ export function usePhotos(draft: string): Photos {
 
 const isSame = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
 
-export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VNode {
-  const add = (more: File[]): void =>
+const addTo =
+  ({ files, set }: Photos) =>
+  (more: File[]): void =>
     set([...files, ...more.filter((one) => !files.some((old) => isSame(old, one)))]);
+
+/** One small button. A phone offers its camera among the sources of the photos. */
+export const PhotoButton = ({ of }: { of: Photos }): VNode => (
+  <Source icon={Camera} text={t.choose} onPick={addTo(of)} isIconOnly />
+);
+
+export const PhotoPicker = ({ of }: { of: Photos }): VNode => (
+  <div class="mb-3">
+    <ChosenPhotos of={of} />
+    {of.sending === undefined && (
+      <div class="d-flex flex-wrap gap-2">
+        <Source icon={Camera} text={t.take} onPick={addTo(of)} isCamera />
+        <Source icon={ImagePlus} text={t.choose} onPick={addTo(of)} />
+      </div>
+    )}
+  </div>
+);
+
+export function ChosenPhotos({ of: { files, set, sending } }: { of: Photos }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const form = ref.current?.closest("form");
@@ -69,7 +89,7 @@ export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VN
     return () => form?.removeEventListener("discard", discard);
   }, [set]);
   return (
-    <div ref={ref} class="mb-3">
+    <div ref={ref}>
       {files.length > 0 && (
         <div class="d-flex flex-wrap gap-2 mb-2">
           {files.map((file) => (
@@ -81,12 +101,7 @@ export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VN
           ))}
         </div>
       )}
-      {sending === undefined ? (
-        <div class="d-flex flex-wrap gap-2">
-          <Source icon={Camera} text={t.take} onPick={add} isCamera />
-          <Source icon={ImagePlus} text={t.choose} onPick={add} />
-        </div>
-      ) : (
+      {sending !== undefined && (
         <label class="d-block small" aria-live="polite">
           {t.sending({ at: sending, all: files.length })}
           <progress
@@ -105,6 +120,7 @@ export function Source(props: {
   text: string;
   isCamera?: true;
   isSingle?: true;
+  isIconOnly?: true;
   onPick: (files: File[]) => void;
 }): VNode {
   const id = useId();
@@ -123,7 +139,8 @@ export function Source(props: {
         }}
       />
       <label class="btn btn-secondary" for={id}>
-        <props.icon aria-hidden="true" /> {props.text}
+        <props.icon aria-hidden="true" />
+        <span class={props.isIconOnly ? "visually-hidden" : ""}>{props.text}</span>
       </label>
     </span>
   );

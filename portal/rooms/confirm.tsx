@@ -11,6 +11,7 @@ import { Loaded } from "../ui/loaded.tsx";
 import { isTaken, type Slot } from "./days.ts";
 import { toNextStep } from "./next-step.ts";
 import { span } from "./parts.tsx";
+import { RefundTerms } from "./refund-terms.tsx";
 import { explain, t } from "./words.ts";
 
 export type Booker = [userId: string, choose: (userId: string) => void];
@@ -57,6 +58,7 @@ export function ConfirmBooking(
         {waits
           ? t.taken
           : room.price > 0 && money(Math.round(room.price * units), room.currency)}
+        {!waits && room.price > 0 && <RefundTerms {...room} from={times.from} />}
         {!waits && !isOwn && room.price > 0 && (
           <p class="alert alert-warning mt-2 mb-0">{t.mustPay}</p>
         )}

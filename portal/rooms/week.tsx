@@ -9,6 +9,8 @@ import { nameDay, time } from "../language/format.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { daysLater, parseDay, toInstants } from "../language/period.ts";
+import { useIsPaid } from "../payments/paid.ts";
+import { t as payments } from "../payments/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
@@ -166,8 +168,9 @@ function RoomRow({
                 >
                   <b>{nameHours(one)}</b>{" "}
                   {[one.userName, one.unitName].filter(Boolean).join(", ")}
-                  {one.status.startsWith("pending") &&
-                    ` · ${one.status === "pending_payment" && one.holdExpiresAt ? t.payBy({ at: time(one.holdExpiresAt, timeZone) }) : statuses[one.status]}`}
+                  {one.status.startsWith("pending") && (
+                    <Pending of={one} timeZone={timeZone} />
+                  )}
                 </a>
               ))}
             {(day?.closed || (day && room.status === "inactive")) && (
@@ -202,4 +205,19 @@ function RoomRow({
       })}
     </tr>
   );
+}
+
+function Pending({
+  of: { id, status, holdExpiresAt },
+  timeZone,
+}: {
+  of: Booking;
+  timeZone: string;
+}): VNode {
+  const isPaid = useIsPaid(id, status === "pending_payment");
+  const unpaid =
+    status === "pending_payment" &&
+    holdExpiresAt &&
+    t.payBy({ at: time(holdExpiresAt, timeZone) });
+  return <> · {isPaid ? payments.paidUnconfirmed : unpaid || statuses[status]}</>;
 }

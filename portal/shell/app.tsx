@@ -13,6 +13,7 @@ import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { Router } from "./router.tsx";
 import { installed } from "./services.ts";
+import { restoreScroll } from "./way-back.ts";
 import { t } from "./words.ts";
 
 /** Draws again after each of these events of the window. @returns how many have come */
@@ -39,11 +40,12 @@ export const App = (): VNode => (
 );
 
 function Current(): VNode {
-  const { path } = useLocation();
+  const { path, url } = useLocation();
   const sessions = useEvents("sessionchange");
   useEvents("languagechange");
   document.documentElement.lang = language();
-  useEffect(() => scrollTo(0, 0), [path]);
+  useEffect(() => scrollTo({ top: 0, behavior: "instant" }), [path]);
+  useEffect(restoreScroll, [url]);
   const open = match(entrance.views, path);
   if (!open && isLoggedIn()) return <Inside key={`${sessions} ${language()}`} />;
   // The login takes the place of any view, so that a link in an e-mail leads to its target afterwards.

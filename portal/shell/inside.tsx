@@ -1,6 +1,6 @@
 /** The frame around the views of somebody who is logged in. */
 
-import { Search } from "lucide-preact";
+import { Bell, Search } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -76,11 +76,14 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
         <div class="beside">
           <header class="d-flex align-items-center justify-content-between gap-2 d-lg-none bg-body border-bottom px-3 py-2">
             <Place />
-            {person.isStaff && (
-              <a class="btn btn-secondary p-2" href="/app/search" aria-label={t.find}>
-                <Search aria-hidden="true" />
-              </a>
-            )}
+            <div class="d-flex gap-2">
+              {person.isStaff && (
+                <a class="btn btn-secondary p-2" href="/app/search" aria-label={t.find}>
+                  <Search aria-hidden="true" />
+                </a>
+              )}
+              <NotificationBell />
+            </div>
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <ServerNotice />
@@ -92,6 +95,22 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
       </div>
       <PhoneBar />
     </PersonContext.Provider>
+  );
+}
+
+function NotificationBell(): VNode {
+  const count = useApi("/unread").data?.notifications ?? 0;
+  return (
+    <a class="bell btn btn-secondary position-relative p-2" href="/app/notifications">
+      <Bell aria-hidden="true" />
+      <span class="visually-hidden">{t.notifications}</span>
+      {count > 0 && (
+        <span class="badge rounded-pill text-bg-danger">
+          {count}
+          <span class="visually-hidden"> {t.unread}</span>
+        </span>
+      )}
+    </a>
   );
 }
 

@@ -3,13 +3,12 @@ import type { Start } from "../api/api.ts";
 import { day, moment, money, withPeriod } from "../language/format.ts";
 import { pathOf } from "../notifications/subjects.ts";
 import { usePerson } from "../shell/person.ts";
-import { Badge, Row, Rows } from "../ui/page.tsx";
-import { Section } from "./section.tsx";
+import { Badge, Row } from "../ui/page.tsx";
 import { t, toDo } from "./words.ts";
 
-export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
+/** The rows of what the person has to pay, answer or accept. */
+export function Awaiting({ of }: { of: Start["awaiting"] }): VNode {
   const zone = usePerson().building?.timeZone;
-  if (of.length === 0) return null;
   // The kinds come in the order of their urgency. Within each, the next deadline is first.
   const kinds = of.map(({ type }) => type);
   const sorted = of.toSorted(
@@ -18,28 +17,28 @@ export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
       (a.until ?? "").localeCompare(b.until ?? ""),
   );
   return (
-    <Section title={t.awaiting}>
-      <Rows>
-        {sorted.map(({ type, id, status, title, period, until, toPay }) => (
-          <Row
-            key={id}
-            title={toDo[status === "delivered" ? status : type]}
-            href={pathOf({ type, id })}
-            aside={
-              toPay && (
-                <>
-                  {status === "overdue" && <Badge tone="danger">{t.overdue}</Badge>}
-                  <strong>{money(toPay.amount, toPay.currency)}</strong>
-                </>
-              )
-            }
-          >
-            {withPeriod(title, period)}
-            {until &&
-              ` · ${t.until({ when: (type === "invoice" ? day : moment)(until, zone) })}`}
-          </Row>
-        ))}
-      </Rows>
-    </Section>
+    <>
+      {sorted.map(({ type, id, status, title, period, until, toPay, isPaid }) => (
+        <Row
+          key={id}
+          title={isPaid ? toDo.paid : toDo[status === "delivered" ? status : type]}
+          href={pathOf({ type, id })}
+          aside={
+            toPay &&
+            !isPaid && (
+              <>
+                {status === "overdue" && <Badge tone="danger">{t.overdue}</Badge>}
+                <strong>{money(toPay.amount, toPay.currency)}</strong>
+              </>
+            )
+          }
+        >
+          {withPeriod(title, period)}
+          {until &&
+            !isPaid &&
+            ` · ${t.until({ when: (type === "invoice" ? day : moment)(until, zone) })}`}
+        </Row>
+      ))}
+    </>
   );
 }

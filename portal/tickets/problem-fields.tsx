@@ -7,11 +7,9 @@ import type { Values } from "../ui/form.tsx";
 import { categories } from "./terms.tsx";
 import { t } from "./words.ts";
 
-export const ProblemFields = ({ offersHurry = false }): VNode => (
-  <DangerQuestion
-    offersHurry={offersHurry}
-    title={<Field name="title" label={t.title} maxLength={140} autocomplete="off" />}
-  >
+/** The categories come first, so that the advice on a danger never takes their place while the person aims at one. */
+export const ProblemFields = (): VNode => (
+  <>
     <fieldset class="mb-3">
       <legend class="form-label fs-6">{t.category}</legend>
       <div class="d-flex flex-wrap gap-2">
@@ -34,15 +32,19 @@ export const ProblemFields = ({ offersHurry = false }): VNode => (
         ))}
       </div>
     </fieldset>
-    <TextArea
-      name="description"
-      label={t.details}
-      help={t.detailsHelp}
-      rows={2}
-      maxLength={5_000}
-      optional
-    />
-  </DangerQuestion>
+    <DangerQuestion
+      title={<Field name="title" label={t.title} maxLength={140} autocomplete="off" />}
+    >
+      <TextArea
+        name="description"
+        label={t.details}
+        help={t.detailsHelp}
+        rows={2}
+        maxLength={5_000}
+        optional
+      />
+    </DangerQuestion>
+  </>
 );
 
 export const problemOf = ({ text, optional }: Values) => ({

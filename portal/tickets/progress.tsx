@@ -1,12 +1,22 @@
 /** Where a ticket stands, and what happens next. */
-import { CalendarClock } from "lucide-preact";
+import { CalendarClock, Check } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { DangerMark } from "../danger/mark.tsx";
 import { t as danger } from "../danger/words.ts";
 import { day, moment, time } from "../language/format.ts";
-import { Badge, Facts } from "../ui/page.tsx";
-import { isOverdue, Priority, Status } from "./terms.tsx";
+import { Avatar } from "../photos/avatar.tsx";
+import { Badge } from "../ui/page.tsx";
+import {
+  formatVisit,
+  isOverdue,
+  isRunning,
+  Priority,
+  Status,
+  statuses,
+  terms,
+} from "./terms.tsx";
 import { t } from "./words.ts";
 
 interface Props {
@@ -16,50 +26,103 @@ interface Props {
 }
 
 export function Progress({ ticket, zone, isStaff }: Props): VNode {
-  const { status, assigneeName, deferUntil, mergedInto } = ticket;
-  const isRunning = status === "open" || status === "in_progress";
-  const next = assigneeName ? t.takesCare({ name: assigneeName }) : !isStaff && t.waits;
-  // Deadlines count service hours, but a danger does not wait for Monday.
-  const due = ticket.danger ? danger.atOnce : moment(ticket.dueAt, zone);
+  const { status, assigneeId, assigneeName, deferUntil, mergedInto, visitAt } = ticket;
+  const isActive = isRunning(ticket);
+  const outcome =
+    ticket.resolution ?? ((deferUntil || status === "cancelled") && ticket.reasonText);
   return (
-    <div aria-live="polite">
-      <div class="d-flex flex-wrap gap-2 fs-5">
-        <Status of={status} />
-        {isStaff && <Priority of={ticket.priority} />}
-        {isStaff && isOverdue(ticket) && <Badge tone="danger">{t.overdue}</Badge>}
-      </div>
-      {isRunning && next && <p class="mt-2 mb-0">{next}</p>}
-      {isRunning && (ticket.jobId || mergedInto) && <Visit id={ticket.id} zone={zone} />}
-      {deferUntil && (
-        <p class="mt-2 mb-0">{t.deferredUntil({ day: day(deferUntil, zone) })}</p>
+    <div class="d-grid gap-2" aria-live="polite">
+      {isStaff || status === "cancelled" ? (
+        <Marks ticket={ticket} zone={zone} isStaff={isStaff} />
+      ) : (
+        <Stages of={ticket} />
       )}
-      {mergedInto && <p class="mt-2 mb-0">{t.merged({ number: mergedInto.number })}</p>}
-      <Facts
-        of={[
-          [t.due, isStaff && isRunning && due],
-          [
-            t.resolution,
-            ticket.resolution && <span class="prose">{ticket.resolution}</span>,
-          ],
-          [t.reason, ticket.reasonText && <span class="prose">{ticket.reasonText}</span>],
-        ]}
-      />
+      {isActive && assigneeName && (
+        <div class="d-flex align-items-center gap-2">
+          <Avatar name={assigneeName} userId={assigneeId} isSmall />{" "}
+          {t.takesCare({ name: assigneeName })}
+        </div>
+      )}
+      {status === "open" && !assigneeName && !isStaff && !visitAt && <div>{t.waits}</div>}
+      {visitAt && <VisitLine text={terms.visit({ when: formatVisit(visitAt, zone) })} />}
+      {isActive && (ticket.jobId || mergedInto) && (
+        <ProviderVisit id={ticket.id} zone={zone} />
+      )}
+      {deferUntil && <strong>{t.deferredUntil({ day: day(deferUntil, zone) })}</strong>}
+      {outcome && (
+        <div>
+          <div class="small text-body-secondary">
+            {ticket.resolution ? t.resolution : t.reason}
+          </div>
+          <div class="prose">{outcome}</div>
+        </div>
+      )}
+      {mergedInto && (
+        <div class="small text-body-secondary">
+          {t.merged({ number: mergedInto.number })}
+        </div>
+      )}
     </div>
   );
 }
 
-function Visit({ id, zone }: { id: string; zone: string | undefined }): VNode | null {
+const Marks = ({ ticket, zone, isStaff }: Props): VNode => (
+  <div class="d-flex flex-wrap align-items-center gap-2">
+    {isStaff && ticket.danger && (
+      <div class="w-100">
+        <DangerMark of={ticket.danger} />
+      </div>
+    )}
+    <Status of={ticket.status} />
+    {isStaff && <Priority of={ticket.priority} />}
+    {isOverdue(ticket) && <Badge tone="danger">{t.overdue}</Badge>}
+    {isRunning(ticket) && (
+      <span class="small text-body-secondary">
+        {/* Deadlines count service hours, but a danger does not wait for Monday. */}
+        {t.due}: {ticket.danger ? danger.atOnce : moment(ticket.dueAt, zone)}
+      </span>
+    )}
+  </div>
+);
+
+function Stages({ of: { status } }: { of: Ticket }): VNode {
+  const isDone = status === "resolved" || status === "closed";
+  const reached = isDone ? 2 : Number(status === "in_progress");
+  return (
+    <ol class="stages">
+      {[t.received, statuses.in_progress, t.done].map((name, index) => (
+        <li
+          key={name}
+          class={index <= reached ? "is-reached" : ""}
+          aria-current={index === reached ? "step" : undefined}
+        >
+          <span class="stage-dot">
+            {(index < reached || index === 0 || isDone) && <Check aria-hidden="true" />}
+          </span>
+          {name}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+const VisitLine = ({ text }: { text: string }): VNode => (
+  <div class="visit d-flex align-items-center gap-2 fw-semibold rounded p-2">
+    <CalendarClock aria-hidden="true" /> {text}
+  </div>
+);
+
+function ProviderVisit({
+  id,
+  zone,
+}: {
+  id: string;
+  zone: string | undefined;
+}): VNode | null {
   const visit = useApi("/tickets/{id}/visit", { path: { id } }).data?.visit;
   if (!visit) return null;
   const { name, startsAt, endsAt } = visit;
-  const end = day(startsAt, zone) === day(endsAt, zone) ? time : moment;
-  return (
-    <p class="d-flex gap-2 fw-semibold mt-2 mb-0">
-      <CalendarClock aria-hidden="true" />
-      {t.comes({
-        name: name ?? t.provider,
-        when: `${moment(startsAt, zone)} – ${end(endsAt, zone)}`,
-      })}
-    </p>
-  );
+  const end = day(startsAt, zone) === day(endsAt, zone) ? time : formatVisit;
+  const when = `${formatVisit(startsAt, zone)} – ${end(endsAt, zone)}`;
+  return <VisitLine text={t.comes({ name: name ?? t.provider, when })} />;
 }

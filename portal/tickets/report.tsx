@@ -115,7 +115,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
           </>
         ) : (
           <>
-            <ProblemFields offersHurry />
+            <ProblemFields />
             {places.length > 1 ? (
               <Select name="unitId" label={t.place} choices={places} />
             ) : (

@@ -7,10 +7,11 @@ import { t as danger } from "../danger/words.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Problem } from "../ui/problem.tsx";
 import { tell } from "../ui/toast.tsx";
+import { startReopening } from "./composer.tsx";
 import { StepWithReason, takeStep } from "./step.tsx";
 import { explain, t } from "./words.ts";
 
-/** Staff have the same steps among their own. */
+/** Staff close and reopen tickets with their own buttons. */
 export function ReporterSteps({
   ticket,
   isStaff,
@@ -22,17 +23,16 @@ export function ReporterSteps({
   return (
     <>
       {status === "open" && !isStaff && (
-        <div class="mt-3">
-          <StepWithReason
-            ticket={ticket}
-            to="cancelled"
-            title={t.withdraw}
-            help={ticket.danger ? danger.staysOpen : undefined}
-          />
-        </div>
+        <StepWithReason
+          ticket={ticket}
+          to="cancelled"
+          title={t.withdraw}
+          class="btn-sm mt-3"
+          help={ticket.danger ? danger.staysOpen : undefined}
+        />
       )}
       {status === "resolved" && !isStaff && (
-        <div class="d-flex flex-wrap gap-2 mt-3">
+        <div class="d-grid d-sm-flex flex-wrap gap-2 mt-3">
           <ActionButton
             kind="primary"
             explain={explain}
@@ -40,13 +40,9 @@ export function ReporterSteps({
           >
             {t.accept}
           </ActionButton>
-          <StepWithReason
-            ticket={ticket}
-            to="open"
-            title={t.reopen}
-            label={t.stillWrong}
-            asksAboutDanger
-          />
+          <button type="button" class="btn btn-secondary" onClick={startReopening}>
+            {t.reopen}
+          </button>
         </div>
       )}
       {(status === "resolved" || status === "closed") && rating === null && (
@@ -63,9 +59,9 @@ function Rate({ id }: { id: string }): VNode {
     tell(t.thanks);
   }
   return (
-    <fieldset class="mt-3">
+    <fieldset class="mt-3 d-print-none">
       <legend class="fs-6">{t.rate}</legend>
-      <div class="stars d-inline-flex gap-1 mb-2">
+      <div class="stars d-inline-flex gap-1">
         {[1, 2, 3, 4, 5].map((stars) => (
           <button
             key={stars}

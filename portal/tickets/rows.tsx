@@ -1,26 +1,49 @@
+import { CalendarClock } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { ago } from "../language/format.ts";
+import { usePerson } from "../shell/person.ts";
 import { Row, Rows } from "../ui/page.tsx";
 import { TicketCover } from "./cover.tsx";
-import { Status, terms } from "./terms.tsx";
+import { formatVisit, ReplyMark, Status, terms } from "./terms.tsx";
 
 type Listed = Pick<Ticket, "id" | "number" | "title" | "status" | "updatedAt"> &
-  Partial<Pick<Ticket, "category" | "coverUrl">>;
+  Partial<
+    Pick<Ticket, "category" | "coverUrl" | "buildingId" | "visitAt" | "awaitsReply">
+  >;
 
-export const TicketRows = ({ of }: { of: readonly Listed[] }): VNode => (
+/** @param describe what a row says after the ticket's number */
+export const TicketRows = <T extends Listed>({
+  of,
+  describe = ({ updatedAt }) => ago(updatedAt),
+}: {
+  of: readonly T[];
+  describe?: (ticket: T) => string;
+}): VNode => (
   <Rows>
-    {of.map(({ id, number, title, status, updatedAt, ...looks }) => (
+    {of.map((ticket) => (
       <Row
-        key={id}
-        title={title}
-        href={`/app/tickets/${id}`}
-        picture={<TicketCover of={looks} />}
+        key={ticket.id}
+        title={ticket.title}
+        href={`/app/tickets/${ticket.id}`}
+        picture={<TicketCover of={ticket} />}
       >
-        <span class="d-flex flex-wrap align-items-center column-gap-2">
-          <Status of={status} /> {terms.numbered({ number })} · {ago(updatedAt)}
+        <span class="d-flex flex-wrap align-items-center column-gap-2 row-gap-1">
+          <Status of={ticket.status} /> {ticket.awaitsReply && <ReplyMark />}
+          {terms.numbered({ number: ticket.number })} · {describe(ticket)}
         </span>
+        <VisitMark of={ticket} />
       </Row>
     ))}
   </Rows>
 );
+
+export function VisitMark({ of: { visitAt, buildingId } }: { of: Listed }): VNode | null {
+  const zone = usePerson().buildings.find(({ id }) => id === buildingId)?.timeZone;
+  return visitAt ? (
+    <strong class="visit d-inline-flex align-items-center gap-1 rounded px-2 mt-1">
+      <CalendarClock aria-hidden="true" />{" "}
+      {terms.visit({ when: formatVisit(visitAt, zone) })}
+    </strong>
+  ) : null;
+}

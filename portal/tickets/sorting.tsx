@@ -1,4 +1,4 @@
-/** A ticket's assignee, priority, category and place. */
+/** A ticket's assignee, priority and category. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { api, type Ticket } from "../api/api.ts";
@@ -8,7 +8,6 @@ import type { Choices } from "../ui/fields.tsx";
 import { Problem } from "../ui/problem.tsx";
 import { tell } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
-import { CorrectPlace } from "./place-field.tsx";
 import { categories, priorities } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
@@ -19,7 +18,7 @@ export function Sorting({ ticket }: { ticket: Ticket }): VNode {
   const people = new Map(staff.map(({ userId, displayName }) => [userId, displayName]));
   if (assigneeId && assigneeName) people.set(assigneeId, assigneeName);
   return (
-    <div class="d-grid gap-2">
+    <div class="sorting">
       <Saved
         label={t.assignee}
         value={assigneeId ?? ""}
@@ -50,7 +49,6 @@ export function Sorting({ ticket }: { ticket: Ticket }): VNode {
           })
         }
       />
-      <CorrectPlace ticket={ticket} />
     </div>
   );
 }

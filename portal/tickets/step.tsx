@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { api, type Input, type Ticket } from "../api/api.ts";
-import { DangerQuestion, readAnswer } from "../danger/question.tsx";
 import { t as danger } from "../danger/words.ts";
+import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
@@ -10,50 +10,67 @@ import { explain, t } from "./words.ts";
 
 type Step = NonNullable<Input<"post", "/tickets/{id}/transitions">["body"]>;
 
+export const MAX_REASON_LENGTH = 1_000;
+
 export const takeStep = ({ id }: Ticket, body: Step): Promise<Ticket> =>
   api.post("/tickets/{id}/transitions", { path: { id }, body });
+
+/** The steps with which a member of staff also takes a ticket that has no assignee. */
+export function useWork(ticket: Ticket) {
+  const { me } = usePerson();
+  const { id, assigneeId, buildingId } = ticket;
+  // An administrator may work on any ticket, but can't be its assignee.
+  const isHired = me.roles.some(
+    (grant) =>
+      grant.buildingId === buildingId && ["staff", "manager"].includes(grant.role),
+  );
+  async function takeOver(step: Step): Promise<void> {
+    if (!assigneeId && isHired)
+      await api.post("/tickets/{id}/assign", {
+        path: { id },
+        body: { assigneeId: me.id },
+      });
+    await takeStep(ticket, step);
+  }
+  return {
+    begin: () => takeOver({ to: "in_progress" }),
+    resolve: (resolution: string) =>
+      takeOver({ to: "resolved", resolution, skipStart: true }),
+  };
+}
 
 /** A change of status that needs a reason. */
 export function StepWithReason(props: {
   ticket: Ticket;
   to: Ticket["status"];
   title: string;
-  label?: string;
   help?: string | undefined;
-  /** The reason may report a danger. */
-  asksAboutDanger?: boolean;
+  class?: string;
 }): VNode {
   const { ticket, to } = props;
   async function send(values: Values): Promise<void> {
     const step = {
       to,
       reason: values.text("reason"),
-      isEmergency: readAnswer(values),
       ...(to === "cancelled" && ticket.danger && { keepDangerOpen: true }),
     };
     if ((await takeStep(ticket, step)).status !== to) tell(danger.staysOpen);
   }
-  const field = (
-    <TextArea
-      name="reason"
-      label={props.label ?? t.reason}
-      help={props.help}
-      rows={3}
-      maxLength={1_000}
-    />
-  );
   return (
     <DialogButton
       title={props.title}
+      class={props.class ?? ""}
       draft={`ticket/${ticket.id}/${to}`}
       explain={explain}
       onSubmit={send}
     >
-      {props.asksAboutDanger ? (
-        <DangerQuestion isFollowUp>{field}</DangerQuestion>
-      ) : (
-        field
-      )}
+      <TextArea
+        name="reason"
+        label={t.reason}
+        help={props.help}
+        rows={3}
+        maxLength={MAX_REASON_LENGTH}
+      />
     </DialogButton>
   );
 }

@@ -1,6 +1,8 @@
 /** What tickets are called wherever they are listed. */
+import { MessageCircle } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
+import { locale } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
 import { Badge, type Tone } from "../ui/page.tsx";
 
@@ -28,8 +30,28 @@ export const Priority = ({ of }: { of: Ticket["priority"] }): VNode => (
 export const hasEnded = ({ status }: Ticket): boolean =>
   status === "closed" || status === "cancelled";
 
-export const isOverdue = ({ status, dueAt }: Ticket): boolean =>
-  (status === "open" || status === "in_progress") && Date.parse(dueAt) < Date.now();
+export const isRunning = ({ status }: Ticket): boolean =>
+  status === "open" || status === "in_progress";
+
+export const isOverdue = (ticket: Ticket): boolean =>
+  isRunning(ticket) && Date.parse(ticket.dueAt) < Date.now();
+
+/** "Tue, 2 Mar, 09:00" */
+export const formatVisit = (at: string, timeZone: string | undefined): string =>
+  new Date(at).toLocaleString(locale(), {
+    weekday: "short",
+    day: "numeric",
+    month: "short",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZone,
+  });
+
+export const ReplyMark = (): VNode => (
+  <Badge tone="info">
+    <MessageCircle aria-hidden="true" /> {terms.replied}
+  </Badge>
+);
 
 /** Where it was reported, and by whom. */
 export const describeDuplicate = (

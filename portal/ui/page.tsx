@@ -3,6 +3,7 @@ import { ChevronLeft } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { findWayBack } from "../shell/way-back.ts";
 import { SITE_NAME } from "./firm.tsx";
 import { common } from "./words.ts";
 
@@ -12,6 +13,8 @@ interface PageProps {
   printTitle?: string | undefined;
   /** The address of the view above. */
   back?: string;
+  /** A line below the title. */
+  subtitle?: ComponentChildren;
   /** Buttons beside the title. */
   actions?: ComponentChildren;
   /** For tables. */
@@ -23,6 +26,7 @@ export function Page({
   title,
   printTitle,
   back,
+  subtitle,
   actions,
   wide,
   children,
@@ -39,7 +43,11 @@ export function Page({
   return (
     <div class={wide ? "page-wide" : "page"}>
       {back && (
-        <a class="icon-link text-decoration-none mb-1 py-1 d-print-none" href={back}>
+        <a
+          class="icon-link text-decoration-none mb-1 py-1 d-print-none"
+          href={findWayBack(back)}
+          data-back
+        >
           <ChevronLeft /> {common.back}
         </a>
       )}
@@ -53,6 +61,7 @@ export function Page({
         </h1>
         {printTitle && <div class="h3 mb-0 d-none d-print-block">{printTitle}</div>}
         {actions && <div class="d-flex flex-wrap gap-2">{actions}</div>}
+        {subtitle && <div class="w-100 small text-body-secondary">{subtitle}</div>}
       </div>
       {children}
     </div>

@@ -18,6 +18,15 @@ interface Picture {
 
 const PICTURES: readonly Picture[] = [
   { name: "resident", as: "Resident", path: "/", width: 390, height: 760 },
+  {
+    name: "ticket-phone",
+    as: "Resident",
+    path: "/",
+    press: /^Leaking tap/,
+    width: 390,
+    height: 1010,
+  },
+  { name: "ticket", path: "/desk", press: /^Leaking tap/, height: 820 },
   { name: "overview", path: "/overview", height: 820 },
   { name: "setup", path: "/setup", height: 760 },
   { name: "people", path: "/people", height: 600 },
@@ -76,7 +85,7 @@ async function replayFailingEvent(page: Page, url: string): Promise<void> {
   await page.goto(`${url}/console?demo#/failing-event`);
   await page.getByRole("link", { name: "the dead letter" }).click({ timeout: 60_000 });
   const overview = await page.context().newPage();
-  await overview.setViewportSize({ width: 1440, height: 850 });
+  await overview.setViewportSize({ width: 1440, height: 990 });
   await overview.goto(`${url}/console`);
   await overview.getByRole("link", { name: /^[1-9]\d* dead letter/ }).waitFor();
   await save(overview, "console-flow", 100);

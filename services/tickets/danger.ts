@@ -77,6 +77,7 @@ export function raise(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDoc {
     // Another alarm for the same danger must not hide how long it has waited.
     ...(alarm.toldDanger !== findStandingDanger(ticket) && { dangerAt: now }),
     isDangerInherited: false,
+    isReopenedWithoutAlarm: false,
     priority: "urgent",
     sla:
       priority === "urgent"
@@ -113,11 +114,12 @@ export function viewAdvice(kind: Danger, locale?: string): DangerAdvice {
 export function viewDanger(ticket: TicketDoc, locale?: string) {
   const kind = findStandingDanger(ticket);
   if (kind === undefined) return null;
-  const { isAlarmWithheld } = ticket;
+  const { isAlarmWithheld, isReopenedWithoutAlarm } = ticket;
   return {
     ...viewAdvice(kind, locale),
     reportedAt: dangerReportedAt(ticket).toISOString(),
     ...(isAlarmWithheld && { isAlarmWithheld }),
+    ...(isReopenedWithoutAlarm && { isReopenedWithoutAlarm }),
   };
 }
 

@@ -54,6 +54,8 @@ export interface TicketDoc extends ResourceDoc {
   reopenedFrom?: Pick<TicketDoc, "status" | "resolution"> | null;
   /** Its latest emergency has woken nobody, because the person who declared it had reached their limit. */
   isAlarmWithheld?: boolean;
+  /** The ticket was reopened after its danger had ended, and staff have not been alerted again since. */
+  isReopenedWithoutAlarm?: boolean;
   /** Set if its author has said of the present text that nobody is in danger: what the rules found in it. */
   deniedDangers?: Danger[] | null;
   /** When staff last chose its priority. */
@@ -307,7 +309,11 @@ function take(
     stepAt: now,
     ...(ticket.reopenedFrom && { reopenedFrom: null }),
     ...(OVER.includes(to) && { awaitsReply: false, visitAt: null }),
-    ...(returned && (ticket.toldDanger ?? ticket.dangers) && { dangerAt: now }),
+    ...(returned &&
+      (ticket.toldDanger ?? ticket.dangers) && {
+        dangerAt: now,
+        isReopenedWithoutAlarm: true,
+      }),
     sla: ticket.mergedInto ? ticket.sla : clocksAfter(ticket, to, now),
     ...(FINAL.includes(to) && ticket.caller && { caller: { name: ticket.caller.name } }),
   };

@@ -205,6 +205,12 @@ export const TicketSchema = Type.Object({
             description: "true: nobody was woken, because of the daily limit.",
           }),
         ),
+        isReopenedWithoutAlarm: Type.Optional(
+          Type.Boolean({
+            description:
+              "true: staff were alerted only before the ticket was last resolved.",
+          }),
+        ),
       },
       {
         description:

@@ -254,6 +254,16 @@ it.each([
   },
 );
 
+it("says of a reopened gas leak that staff were not alerted again, until somebody alerts them", async () => {
+  const ticket = await openDesk().report(GAS);
+  await STEPS.resolves(ticket);
+  expect((await STEPS.reopens(ticket)).danger.isReopenedWithoutAlarm).toBe(true);
+  await ticket.resident.say(GAS, { isEmergency: true });
+  expect((await ticket.resident.get()).danger).not.toHaveProperty(
+    "isReopenedWithoutAlarm",
+  );
+});
+
 it("gives the system's reasons in a ticket's history in the reader's language", async () => {
   const { buildingId, report } = openDesk();
   const [main, duplicate] = [await report(), await report()];

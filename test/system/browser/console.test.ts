@@ -32,6 +32,9 @@ describeInChromium("in Chromium", () => {
     );
     await payments(world.client.db(`${world.env.DB_PREFIX}_billing`)).insertOne(payment);
     const page = await logIn(ADMIN.email, ADMIN.password);
+    await page.getByRole("link", { name: "1", exact: true }).waitFor();
+    const titles = await page.getByRole("heading", { level: 2 }).allTextContents();
+    expect(titles.slice(0, 3)).toEqual(["State", "Needs action", "Flow"]);
     const asked: string[] = [];
     page.on("dialog", (dialog) => {
       asked.push(dialog.message());
@@ -62,6 +65,9 @@ describeInChromium("in Chromium", () => {
     const part = (name: string) =>
       page.locator("section").filter({ has: page.getByRole("heading", { name }) });
     await part("Flow").getByRole("link", { name: "tickets.q" }).waitFor();
+    expect(await page.getByRole("heading", { level: 2 }).nth(1).textContent()).toBe(
+      "Flow",
+    );
     const hung = mock.method(
       broker.backbone.connection,
       "createChannel",

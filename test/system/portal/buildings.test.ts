@@ -138,10 +138,12 @@ describeInChromium("across buildings", () => {
     expect(await page.locator("main details").count()).toBe(0);
   });
 
-  it("says the same on the overview and under Money", async () => {
-    const page = await openDesk("/overview");
-    await link(page, /is not charged yet$/).waitFor();
-    const due = await page.locator("main section.alert a").count();
+  it("lists the same steps of the month on the start page and under Money", async () => {
+    const page = await openDesk("/");
+    await link(page, /^To charge: /).waitFor();
+    const due = await page
+      .locator(`main li a[href^="/app/b/${buildingId}/money/"]`)
+      .count();
     await page.goto(`${rest.url}/app/b/${buildingId}/money`);
     await row(page, /is not charged yet.*To do/).waitFor();
     expect(await row(page, "To do").count()).toBe(due);

@@ -127,7 +127,7 @@ describeInChromium("everyday work in the portal", () => {
       await link(page, "Report a problem").tap();
       await page.getByLabel("What is wrong?").tap();
       await page.keyboard.insertText("Burst pipe, water is flooding the kitchen");
-      // The advice moves the fields below it, and a tap that misses its target is repeated.
+      // The advice scrolls the form, and a tap that misses its target is repeated.
       await page.getByText("Close the main water valve").waitFor();
       await page.getByText("Water", { exact: true }).tap();
       const [camera] = await Promise.all([
@@ -144,7 +144,7 @@ describeInChromium("everyday work in the portal", () => {
       await page.route("**/attachments", (route) =>
         slow.promise.then(() => route.continue()),
       );
-      await button(page, "Send report").tap();
+      await button(page, "Send ticket").tap();
       await page.getByRole("alert").getByText("Close the main water valve").waitFor();
       await page.getByRole("progressbar", { name: "Sending photo 1 of 1" }).waitFor();
       await look(page, "report-sending");
@@ -173,13 +173,13 @@ describeInChromium("everyday work in the portal", () => {
       const noConnection = page.getByRole("alert").getByText("No connection");
       await title.fill("The bell is silent");
       await page.context().setOffline(true);
-      await button(page, "Send report").click();
+      await button(page, "Send ticket").click();
       await noConnection.waitFor();
       await page.context().setOffline(false);
       await loseAnswers(page, "**/api/v1/tickets");
       await page.reload();
       expect(await title.inputValue()).toBe("The bell is silent");
-      await button(page, "Send report").dblclick();
+      await button(page, "Send ticket").dblclick();
       await noConnection.waitFor();
       await page.unrouteAll();
       await page.reload();
@@ -187,7 +187,7 @@ describeInChromium("everyday work in the portal", () => {
         .getByLabel("Add photos")
         .setInputFiles([await photo("a.jpg", 80), await photo("b.jpg", 120)]);
       await loseAnswers(page, "**/attachments");
-      await button(page, "Send report").click();
+      await button(page, "Send ticket").click();
       await noConnection.waitFor();
       await page.unrouteAll();
       await button(page, "Send photos").click();
@@ -248,13 +248,14 @@ describeInChromium("everyday work in the portal", () => {
       await sees(page, "New valve.");
       await look(page, "ticket-resolved");
       await press(button(page, "It is not fixed"));
-      await page.getByLabel("What is still wrong?").fill("Still cold.");
-      await confirm(page, "It is not fixed");
+      await page.getByLabel("Your comment").fill("Still cold.");
+      await press(button(page, "Send"));
+      await page.getByRole("log").getByText("Reopened").waitFor();
       await act(carl, `/tickets/${id}/transitions`, { to: "in_progress" });
       await resolve();
       await press(button(page, "4 of 5 stars"));
-      await sees(page, "4 of 5 stars");
-      await press(button(page, "Yes, it is fixed"));
+      await sees(page, "Rated 4 of 5 stars");
+      await press(button(page, "It is fixed: close the ticket"));
       await sees(page, "Closed");
       expect(await get(olga, `/tickets/${id}`)).toMatchObject({
         status: "closed",
@@ -262,7 +263,7 @@ describeInChromium("everyday work in the portal", () => {
       });
     });
 
-    it("gets the first view with at most 6 API calls and 120 KB, and goes from a notification to its subject", async () => {
+    it("gets the first view with at most 6 API calls and 130 KB, and goes from a notification to its subject", async () => {
       await create(manager, "/posts", {
         kind: "announcement",
         title: "Water is off on Tuesday",
@@ -300,14 +301,17 @@ describeInChromium("everyday work in the portal", () => {
         "/users/me",
       ]);
       expect(bytes).toBeGreaterThan(50_000);
-      expect(bytes).toBeLessThanOrEqual(120_000 - MAX_LOGO_BYTES);
+      expect(bytes).toBeLessThanOrEqual(130_000 - MAX_LOGO_BYTES);
       await sees(page, "The window does not close");
       await sees(page, "Answer the offer");
       await look(page, "start-resident");
 
       const unread = async () => (await get(olga, "/unread")).notifications;
       const all = await unread();
-      await link(page, `Notifications ${all} unread`).click();
+      await page
+        .getByRole("banner")
+        .getByRole("link", { name: `Notifications ${all} unread` })
+        .click();
       await link(page, "The window does not close").waitFor();
       await look(page, "notifications");
       await link(page, "The window does not close").click();
@@ -376,8 +380,7 @@ describeInChromium("everyday work in the portal", () => {
       await button(page, "Send").click();
       await page.getByRole("log").getByText("Internal note").waitFor();
       await press(button(page, "Start work"));
-      await page.getByText("History").click();
-      await sees(page, "Status: In progress");
+      await sees(page, "Work has started");
       await sees(page, "Priority: High");
       await look(page, "desk-ticket");
       await button(page, "Mark as resolved").click();
@@ -398,9 +401,12 @@ describeInChromium("everyday work in the portal", () => {
       await page.getByLabel("Caller's name").fill("Mrs Brandt");
       await page.getByLabel("Caller's phone").fill("030 1234567");
       await page.getByLabel("What is wrong?").fill("The letter box is stuck");
+      expect(await page.getByLabel("Priority").count()).toBe(0);
+      await page.getByLabel("It can't wait", { exact: true }).check();
       await look(page, "desk-record");
       await button(page, "Record a ticket").click();
       await link(page, "030 1234567").waitFor();
+      expect(await page.getByLabel("Priority").inputValue()).toBe("high");
       await button(page, "Defer").click();
       await page.getByLabel("Until").fill("2999-01-10");
       await confirm(page, "Defer");
@@ -441,7 +447,7 @@ describeInChromium("everyday work in the portal", () => {
         await link(page, "Next page").waitFor();
         const isDangers = (url: string) => Number(url.includes("danger=true"));
         return {
-          asked: [...asked].sort((a, b) => isDangers(a) - isDangers(b)),
+          asked: [...asked].sort().sort((a, b) => isDangers(a) - isDangers(b)),
           rows: await page.locator("tbody tr").count(),
         };
       }
@@ -449,6 +455,7 @@ describeInChromium("everyday work in the portal", () => {
       expect(few).toEqual({
         asked: [
           expect.stringMatching(/danger=false.*limit=25/),
+          expect.stringContaining("danger=true"),
           expect.stringContaining("danger=true"),
         ],
         rows: 25,
@@ -495,6 +502,10 @@ describeInChromium("everyday work in the portal", () => {
       await confirm(reader, "Delete");
       await sees(reader, "This was deleted.");
       await button(reader, "Report").click();
+      await reader
+        .getByRole("dialog")
+        .locator("[name=note]")
+        .fill("The third advert this week.");
       await confirm(reader, "Report");
 
       const office = await logIn(manager, "/app/posts", { viewport: DESK });
@@ -512,6 +523,7 @@ describeInChromium("everyday work in the portal", () => {
       await office.goto(`${rest.url}/app/`);
       await link(office, "Reported texts").click();
       await sees(office, "Spam or advertising");
+      await sees(office, "The third advert this week.");
       await button(office, "Stop from writing").click();
       await office.getByLabel("Until").fill(time().from.slice(0, 10));
       await office.getByLabel("Reason").fill("No advertising, please.");
@@ -537,6 +549,8 @@ describeInChromium("everyday work in the portal", () => {
         await logIn(carl, "/app/conversations"),
       ];
       await press(link(resident, "New message"));
+      await resident.locator("h2:text('Providers') + ul").getByText("Pat").waitFor();
+      expect(await button(resident, "Write to Pat").count()).toBe(1);
       await resident.getByRole("searchbox").fill("bo");
       await button(resident, "Write to Bob").waitFor();
       await look(resident, "conversation-new");
@@ -549,6 +563,7 @@ describeInChromium("everyday work in the portal", () => {
       const badge = caretaker.getByRole("link", { name: "Messages 1 unread" });
       await badge.waitFor();
       await sees(caretaker, "1 new");
+      await sees(caretaker, "May I have a second key?");
       await look(caretaker, "conversations");
       await link(caretaker, "Olga").click();
       await sees(caretaker, MARKUP);

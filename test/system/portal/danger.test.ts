@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { PNG } from "../../../proof/world/product.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
-import { look, openBrowser } from "../../support/fixtures/portal.ts";
+import { look, openBrowser, PHONE } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -123,53 +123,88 @@ describeInChromium("a text that sounds like a danger", () => {
     expect((await rest.as(manager).get(path)).body.danger.kind).toBe("gas");
   });
 
-  async function report(title: string) {
+  async function report(title: string, reporter = ann) {
     const ticket = { unitId, category: "other", title, description: title };
-    return `/tickets/${(await rest.ok(201, rest.as(ann).post("/tickets", ticket))).body.id}`;
+    return `/tickets/${(await rest.ok(201, rest.as(reporter).post("/tickets", ticket))).body.id}`;
   }
 
-  it("on a resolved ticket reopens it only if the emergency is chosen", async () => {
-    const path = await report(GAS);
-    for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Dicht." }])
-      await rest.ok(200, rest.as(manager).post(`${path}/transitions`, step));
-    const page = await open(`/app${path}`);
-    for (const [text, status] of [
-      [`${GAS}, hatte ich gemeldet. Danke!`, "resolved"],
-      [`${GAS}, schon wieder!`, "open"],
+  it("on a resolved ticket is sent only with an answer, and alarms only if the problem is back", async () => {
+    // Ann has used up her alarms.
+    const eva = await rest.newPerson(admin, "Eva");
+    await rest.moveIn(eva, manager, unitId);
+    await rest.ok(200, rest.as(eva).patch("/users/me", { locale: "de" }));
+    const path = await report(GAS, eva);
+    const resolution = { to: "resolved", resolution: "Dicht.", skipStart: true };
+    await rest.ok(200, rest.as(manager).post(`${path}/transitions`, resolution));
+    const page = await logIn(eva, `/app${path}`, { locale: "de" });
+    for (const [text, answer, status, alarms] of [
+      [
+        "Danke, der Aufzug bleibt nicht mehr stecken.",
+        "Ja, es ist behoben",
+        "resolved",
+        1,
+      ],
+      [`${GAS}, schon wieder!`, "Nein, es ist wieder da", "open", 2],
     ]) {
       await page.locator("[name=body]").fill(text);
-      await advice(page, "jetzt sicher alarmiert").waitFor();
-      if (status === "open") await page.getByLabel(YES).check();
+      await page.locator("[name=outcome]:invalid").first().waitFor();
+      await page.getByLabel(answer).check();
+      if (status === "open") await advice(page, "als Notfall gesendet").waitFor();
+      await look(page, `danger-${status}`);
       await submit(page);
       await page.getByRole("log").getByText(text).waitFor();
       await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
       expect((await rest.as(manager).get(path)).body.status).toBe(status);
+      const notices = await listNotices(page);
+      expect(notices.filter((template) => template === "danger_alert")).toHaveLength(
+        alarms,
+      );
     }
   });
 
-  it("in the reason for reopening gets the advice, and alarms again if the emergency is chosen", async () => {
-    const path = await report(GAS);
-    await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
-    for (const priority of ["normal", "urgent"]) {
-      for (const step of [
-        { to: "in_progress" },
-        { to: "resolved", resolution: "Dicht." },
-      ])
-        await rest.ok(200, rest.as(manager).post(`${path}/transitions`, step));
-      const page = await open(`/app${path}`);
-      await page.getByRole("button", { name: "Es ist nicht behoben" }).click();
-      const dialog = page.getByRole("dialog");
-      await dialog.locator("[name=reason]").fill(GAS);
-      await dialog.getByText("jetzt sicher alarmiert").waitFor();
-      if (priority === "urgent") await dialog.getByLabel(YES).check();
-      await look(page, "danger-reopening");
-      await dialog.locator("[type=submit]").click();
-      await dialog.waitFor({ state: "hidden" });
-      expect((await rest.as(manager).get(path)).body).toMatchObject({
-        status: "open",
-        priority,
-      });
-    }
+  it("reopens a resolved ticket without an alarm if its author says that nobody is in danger", async () => {
+    const path = await report("Der Wasserhahn tropft");
+    const resolution = { to: "resolved", resolution: "Dicht.", skipStart: true };
+    await rest.ok(200, rest.as(manager).post(`${path}/transitions`, resolution));
+    const page = await open(`/app${path}`);
+    await page.getByRole("button", { name: "Es ist nicht behoben" }).click();
+    await page.keyboard.insertText(GAS);
+    await page.getByLabel(NO).check();
+    await submit(page);
+    await page.getByRole("log").getByText("Wieder geöffnet").waitFor();
+    expect((await rest.as(manager).get(path)).body).toMatchObject({
+      status: "open",
+      priority: "normal",
+    });
+  });
+
+  it("from a neighbour who confirms the gas keeps her ticket merged, so that she gets the warning", async () => {
+    const [main, own] = [await report(GAS), await report("Seltsamer Geruch im Flur")];
+    await rest.ok(
+      200,
+      rest.as(manager).post(`${main}/merge`, { duplicateIds: [own.slice(-36)] }),
+    );
+    const page = await open(`/app${own}`);
+    await page.locator("[name=body]").fill(GAS);
+    await advice(page, "als Notfall gesendet").waitFor();
+    await submit(page);
+    await advice(page, "Das Personal wurde alarmiert.").waitFor();
+    await rest.ok(
+      201,
+      rest.as(manager).post(`${main}/comments`, { body: "Bitte alle raus." }),
+    );
+    await page.getByRole("log").getByText("Bitte alle raus.").waitFor();
+  });
+
+  it("never puts the call button where a category was", async () => {
+    const page = await open("/app/tickets/new");
+    const title = page.locator("[name=title]");
+    await title.focus();
+    const last = await page.locator("label[for^=category]").last().boundingBox();
+    await title.pressSequentially(GAS);
+    const call = await page.getByRole("link", { name: "112 anrufen" }).boundingBox();
+    expect(call.y).toBeGreaterThanOrEqual(last.y + last.height);
+    expect(call.y).toBeLessThan(PHONE.height / 2);
   });
 
   it("while it is half typed does not make the whole an emergency", async () => {

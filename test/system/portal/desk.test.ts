@@ -91,7 +91,7 @@ describeInChromium("the desk", () => {
     const calls = new Set<string>();
     page.on("request", (one) => one.url().includes("/api/v1/") && calls.add(one.url()));
     await page.reload();
-    await link(page, /House fee: .* is not charged yet$/).waitFor();
+    await sees(page, "EUR, by days overdue");
     await look(page, "overview");
     expect(calls.size).toBeLessThanOrEqual(6);
     expect(await link(page, "31 to 60 days").count()).toBe(0);

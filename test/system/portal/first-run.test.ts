@@ -99,7 +99,7 @@ async function repair(resident: Page, office: Page): Promise<void> {
   await resident.getByLabel("What is wrong?").fill("The light is out");
   await resident.locator("[name=unitId]").selectOption("Staircase");
   await resident.getByText("Electricity", { exact: true }).click();
-  await button(resident, "Send report").click();
+  await button(resident, "Send ticket").click();
   await resident.getByRole("heading", { name: "The light is out" }).waitFor();
   await office.locator("aside a[href$='/desk']").click();
   await row(office, "Staircase").getByRole("link", { name: "The light is out" }).click();

@@ -77,6 +77,14 @@ describeInChromium("paying", () => {
           .count(),
       ).toBe(0);
       await look(page, "booking-paid");
+      const start = await logIn(pia);
+      await link(start, "Paid, being confirmed").waitFor();
+      expect(await start.getByText("Pay for the booking").count()).toBe(0);
+      const { from } = (await rest.as(pia).get(`/bookings/${id}`)).body;
+      const week = await logIn(manager, `/app/rooms/week?day=${from.slice(0, 10)}`, {
+        viewport: DESK,
+      });
+      await link(week, /Pia.*Paid, being confirmed/).waitFor();
     });
     await page.getByText("Confirmed", { exact: true }).waitFor();
   });
@@ -87,8 +95,12 @@ describeInChromium("paying", () => {
     const nextWeek = new Date(Date.now() + 7 * DAY_MS).toISOString().slice(0, 10);
     const page = await logIn(ann, `/app/rooms/${id}?day=${nextWeek}`);
     await page.getByRole("button", { name: "18:00" }).click();
+    await page.getByText(/^If you cancel by .*18:00, everything is refunded/).waitFor();
+    await look(page, "room-terms");
     await page.getByRole("button", { name: /^Book/ }).click();
     await page.getByText("Please pay by").waitFor();
+    await page.getByText(/^Party room · .*18:00/).waitFor();
+    await page.getByText("After that, nothing is refunded.").waitFor();
     // Whoever leaves the payment is not sent back to it.
     await link(page, "Back").click();
     await link(page, "Pay").click();

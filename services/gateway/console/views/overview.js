@@ -55,6 +55,23 @@ const ASKED = [...new Set(SECTIONS.slice(1).flatMap(({ parts }) => parts))];
 /** The last good value of each part in this tab. @type {Map<string, { value: unknown, at: number }>} */
 const latest = new Map();
 
+/** Puts "Needs action" before the diagram while it has entries. */
+function orderSections() {
+  /** @param {string} part @returns {any} */
+  const read = (part) => latest.get(part)?.value;
+  const { stuck, failedRefunds, imbalance } = read("billing") ?? {};
+  const counts = [
+    read("deadLetters")?.items.length,
+    read("sagas")?.items.length,
+    stuck,
+    failedRefunds,
+    imbalance?.length,
+  ];
+  return counts.some(Boolean)
+    ? SECTIONS.toSpliced(1, 2, ...SECTIONS.slice(1, 3).reverse())
+    : SECTIONS;
+}
+
 /** @param {Section} shown @param {Map<string, unknown>} heard each part that has arrived, with its error if any */
 function drawSection({ title, parts, draw }, heard) {
   const known = parts.flatMap((part) => latest.get(part) ?? []);
@@ -75,7 +92,7 @@ function drawSection({ title, parts, draw }, heard) {
 export async function overview(visit) {
   const heard = new Map();
   const page = () =>
-    html`<h1>Overview</h1> ${SECTIONS.map((one) => drawSection(one, heard))}`;
+    html`<h1>Overview</h1> ${orderSections().map((one) => drawSection(one, heard))}`;
   /** @param {string} part @param {{ value?: unknown, problem?: any }} sample */
   const hear = (part, { value, problem }) => {
     if (value) latest.set(part, { value, at: Date.now() });
