@@ -184,7 +184,7 @@ function Questions(props: {
   const { danger: found, judged } = useDangerCheck(isFixed ? "" : body.trim());
   const advice = chooseAdvice(found, urgency);
   const isUndecided = asksOutcome && !outcome && urgency !== "yes";
-  const hasBegun = Boolean(body || outcome) || props.hasPhotos;
+  const hasBegun = [body, outcome, props.hasPhotos].some(Boolean);
   // People go on talking about a known danger, so no alarm is promised unless they choose it.
   const promisesAlarm = urgency === "yes" || (!urgency && !props.hasDanger);
   const notice = urgency === "no" ? danger.noAlarm : danger.alarmIfChosen;
