@@ -9,8 +9,8 @@ import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
 import { backboneMiddlewares } from "#shared/node/backbone";
-import { jsonLine, readableLine } from "#shared/node/log";
-import { CalmLogger } from "#shared/node/logger";
+import { formatJsonLine, formatReadableLine } from "#shared/node/log";
+import { DeduplicatingLogger } from "#shared/node/logger";
 import { loopGuardMiddleware } from "#shared/node/loop-guard";
 import { runtimeMiddleware } from "#shared/node/runtime";
 import { createTransporter } from "#shared/node/transporter";
@@ -27,9 +27,9 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     nodeID: env.NODE_ID,
     // Operators see each node's version, so that they can follow the progress of a rolling update.
     metadata: { version: VERSION },
-    logger: new CalmLogger({
+    logger: new DeduplicatingLogger({
       level: env.LOG_LEVEL,
-      formatter: env.NODE_ENV === "production" ? jsonLine : readableLine,
+      formatter: env.NODE_ENV === "production" ? formatJsonLine : formatReadableLine,
       colors: false,
     }) as never,
     // The transporter carries calls of actions, but not the services' events. Those go through the outbox, because the

@@ -13,13 +13,13 @@
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { fromFiles } from "#shared/settings/setting-files";
+import { resolveFileSettings } from "#shared/settings/setting-files";
 
 const fail = (message) => {
   console.error(`✗ ${message}`);
   process.exit(1);
 };
-const { source, faults } = fromFiles(process.env, [
+const { source, faults } = resolveFileSettings(process.env, [
   "MONGO_ROOT_URL",
   "RABBITMQ_ROOT_URL",
   "MONGO_NODE_PASSWORD",

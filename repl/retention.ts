@@ -10,18 +10,18 @@ import {
   integerOption,
   stringOption,
 } from "#backbone/repl";
-import type { Retained } from "#shared/operations/retention";
+import type { RetentionReport } from "#shared/operations/retention";
 import { replCommand } from "./command.ts";
 
 /**
  * The totals for one type of data, such as published events. Most types exist in every service's database, and the
  * table shows them in one row.
  */
-interface RetentionSummary extends Omit<Retained, "service" | "collection"> {
+interface RetentionSummary extends Omit<RetentionReport, "service" | "collection"> {
   services: number;
 }
 
-function summarizeAcrossServices(items: readonly Retained[]): RetentionSummary[] {
+function summarizeAcrossServices(items: readonly RetentionReport[]): RetentionSummary[] {
   const groups = Map.groupBy(items, ({ what, keptDays }) => `${what}/${keptDays}`);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
@@ -53,7 +53,7 @@ export const retention = replCommand({
   async run(ask, args) {
     const setting = stringOption(args, "setting");
     const days = integerOption(args, "days");
-    const data: { items: Retained[]; unavailable: string[] } = await ask(
+    const data: { items: RetentionReport[]; unavailable: string[] } = await ask(
       "ops.retention",
       {
         ...(setting && { setting }),

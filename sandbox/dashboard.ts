@@ -1,5 +1,5 @@
 /** The sandbox's dashboard page. A developer uses it to trigger refunds, disputes, payouts and account restrictions. */
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import { escapeHtml } from "#shared/text/html";
 import type { Payment, PaymentBook } from "./book.ts";
 import { RefusedError } from "./events.ts";
@@ -25,7 +25,7 @@ function renderAccountRow(
   name: string,
 ): string {
   const balances = [...funds.balances(id)].map(([currency, amount]) =>
-    sumText("en", { amount, currency }),
+    formatCurrency("en", { amount, currency }),
   );
   const reviewActions =
     id === undefined ? {} : { restrict: "Restrict", activate: "Activate" };
@@ -48,7 +48,7 @@ function renderPaymentRow(payment: Payment): string {
         ...(dispute.kind === "inquiry" && { chargeback: "Chargeback" }),
       }
     : { inquiry: "Inquiry", chargeback: "Chargeback", bounce: "Bounce" };
-  return `<h3>${sumText("en", payment)}, ${state}</h3><p class="note">${escapeHtml(reference)}</p>${renderButtons(id, { refund: "Refund", ...actions }, field)}`;
+  return `<h3>${formatCurrency("en", payment)}, ${state}</h3><p class="note">${escapeHtml(reference)}</p>${renderButtons(id, { refund: "Refund", ...actions }, field)}`;
 }
 
 function renderDashboard(book: PaymentBook, errorMessage = ""): string {

@@ -1,6 +1,6 @@
 /** The HTML of the sandbox's payment pages. */
 
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import { escapeHtml } from "#shared/text/html";
 import type { Payment } from "./book.ts";
 import { CARDS } from "./cards.ts";
@@ -42,7 +42,7 @@ export const homePage = (): string =>
 export function payPage(payment: Payment, errorMessage = payment.declined): string {
   return page(
     "Pay",
-    `<p class="sum">${sumText("en", payment)}</p>${errorMessage === null ? "" : `<p role="alert">${escapeHtml(errorMessage)}</p>`}
+    `<p class="sum">${formatCurrency("en", payment)}</p>${errorMessage === null ? "" : `<p role="alert">${escapeHtml(errorMessage)}</p>`}
 <form method="post"><label>Card number${payment.canWait ? " or IBAN" : ""} <input name="number" value="4242424242424242" autocomplete="off"></label>
 <p><button name="do" value="pay">Pay</button><button name="do" value="decline">Decline</button>
 <button name="do" value="3ds">3-D Secure</button><button name="do" value="leave">Leave</button></p></form>
@@ -54,7 +54,7 @@ ${renderCardTable(payment.canWait === true)}`,
 export const threeDSecurePage = (payment: Payment): string =>
   page(
     "Your bank asks",
-    `<p>Do you want to pay <b>${sumText("en", payment)}</b>?</p><form method="post">
+    `<p>Do you want to pay <b>${formatCurrency("en", payment)}</b>?</p><form method="post">
 <button name="do" value="allow">Yes, pay</button><button name="do" value="decline">No</button></form>`,
   );
 
@@ -68,6 +68,6 @@ const RESULT_TITLES = {
 export const resultPage = (payment: Payment): string =>
   page(
     RESULT_TITLES[payment.status],
-    `<p class="sum">${sumText("en", payment)}</p>${renderBackLink(payment)}`,
+    `<p class="sum">${formatCurrency("en", payment)}</p>${renderBackLink(payment)}`,
   );
 export const notFoundPage = (): string => page("There is nothing to pay here", "");

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
-import { isSame } from "#shared/access/signed";
+import { isEqualInConstantTime } from "#shared/access/signed";
 import { type ApiRequest, handleApiRequest } from "./api.ts";
 import { PaymentBook } from "./book.ts";
 import { handleCheckout } from "./checkout.ts";
@@ -202,7 +202,7 @@ function parseRequest({
 }
 
 const isAuthorized = ({ headers }: IncomingMessage, secret: string): boolean =>
-  isSame(headers.authorization ?? "", `Bearer ${secret}`);
+  isEqualInConstantTime(headers.authorization ?? "", `Bearer ${secret}`);
 
 async function readBody(req: IncomingMessage): Promise<string> {
   let body = "";

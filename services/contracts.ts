@@ -1,4 +1,7 @@
-/** Every domain's contract: who owns which event, who consumes what, which actions and routes there are. */
+/**
+ * Lists the contracts of all domains. A contract declares the events that its domain publishes and consumes, and the
+ * domain's actions and REST routes.
+ */
 import type { Contract } from "#shared/contract";
 import { ai } from "./ai/contract.ts";
 import { analytics } from "./analytics/contract.ts";

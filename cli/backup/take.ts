@@ -12,7 +12,7 @@ import {
   MongoServerError,
   type Timestamp,
 } from "mongodb";
-import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
+import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
 import { makeFolder } from "../system/make-folder.ts";
 import { StartError, say, seconds, warn } from "../terminal/say.ts";
 import {
@@ -71,7 +71,7 @@ class CollectionsGoneError extends Error {}
  */
 export async function takeBackup(options: BackupOptions): Promise<Backup> {
   const { client, prefix, backupsDir } = options;
-  await refuseHalfRestored(client, prefix);
+  await assertNoUnfinishedRestore(client, prefix);
   const unfinishedDir = join(backupsDir, getUnfinishedName());
   const window = await HistoryWindow.open(client.db("admin"));
   try {

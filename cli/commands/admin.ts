@@ -4,7 +4,7 @@
  */
 import { parseArgs } from "node:util";
 import { operatorId } from "#backbone/repl";
-import { canonicalEmail, emailFault } from "#shared/formats/email";
+import { canonicalEmail, findEmailProblem } from "#shared/formats/email";
 import { makeAdmin, resetLogin } from "../../services/iam/accounts/admin-commands.ts";
 import { hashPassword } from "../../services/iam/passwords/hash.ts";
 import { users } from "../../services/iam/repository.ts";
@@ -59,7 +59,7 @@ function readArguments(): { email: string; reset: boolean } {
     options: { reset: { type: "boolean", default: false } },
   });
   const email = canonicalEmail(positionals[0] ?? "");
-  if (positionals.length !== 1 || emailFault(email))
+  if (positionals.length !== 1 || findEmailProblem(email))
     throw new StartError(
       "One e-mail address is needed",
       commandLine("admin", "ann@example.com [--reset]"),

@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import { MongoClient } from "mongodb";
 import type { Health } from "#backbone/operations";
 import { loadMongoTlsFiles } from "#backbone/support";
-import { canonicalEmail, emailFault } from "#shared/formats/email";
+import { canonicalEmail, findEmailProblem } from "#shared/formats/email";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import { checkAccessControl } from "../doctor/access-control.ts";
@@ -55,7 +55,7 @@ run(async () => {
   const mailTo = parseArgs({ options: { "mail-to": { type: "string" } } }).values[
     "mail-to"
   ];
-  if (mailTo !== undefined && emailFault(canonicalEmail(mailTo)))
+  if (mailTo !== undefined && findEmailProblem(canonicalEmail(mailTo)))
     throw new StartError(`--mail-to is ${mailTo}`, "give one e-mail address");
   const env = loadSettings(WORK_DIR);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);

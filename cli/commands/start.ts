@@ -8,8 +8,8 @@ import { MongoClient } from "mongodb";
 import { loadMongoTlsFiles } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
-import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
-import { homeUrl } from "#shared/settings/addresses";
+import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
+import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
 import { demoSettings, runDemo } from "../demo/start.ts";
@@ -218,7 +218,7 @@ async function supervise(
       await runDemo(demo, (accounts) => {
         console.log(`ready ${url}`);
         const payments = sandbox ? [["test payments", sandbox.url]] : [];
-        const home = env.PUBLIC_URL ? homeUrl(env) : url;
+        const home = env.PUBLIC_URL ? getServerUrl(env) : url;
         printLinks(home, env, adminPassword, [...payments, ...accounts], startedAt);
       });
     }
@@ -253,7 +253,7 @@ async function checkDatabases(
 ): Promise<void> {
   const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   try {
-    await refuseHalfRestored(client, env.DB_PREFIX);
+    await assertNoUnfinishedRestore(client, env.DB_PREFIX);
     if (services.includes("iam"))
       await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
   } finally {

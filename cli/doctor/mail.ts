@@ -1,4 +1,4 @@
-import { homeUrl } from "#shared/settings/addresses";
+import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { createSmtpTransport } from "../../services/notifications/channels/smtp.ts";
 import type { SmtpFailure } from "../../services/notifications/channels/smtp-verdict.ts";
@@ -28,7 +28,7 @@ export async function checkMail(env: Env, to: string | undefined): Promise<strin
     await transport.sendMail({
       to,
       subject: "Test e-mail from Residents",
-      text: `${homeUrl(env)} can send e-mail.`,
+      text: `${getServerUrl(env)} can send e-mail.`,
     });
     return `the mail server has accepted a test e-mail to ${to}`;
   } catch (error) {

@@ -4,7 +4,7 @@ import { request } from "node:https";
 import { isIP } from "node:net";
 import { connect } from "node:tls";
 import { DAY_MS } from "#backbone/basics";
-import { homeUrl } from "#shared/settings/addresses";
+import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { PROXY_PROBE_PATH } from "../../services/gateway/pages/proxy-probe.ts";
 import { LARGEST_UPLOAD, PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
@@ -18,7 +18,7 @@ const RENEW_DAYS = 10;
 const CLAIMED = "claimed-by-client";
 
 export async function checkProxy(report: Report, env: Env): Promise<void> {
-  const url = homeUrl(env);
+  const url = getServerUrl(env);
   if (!url.startsWith("https://")) {
     await report.check("TLS", () => {
       throw new Advice(

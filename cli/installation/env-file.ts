@@ -3,8 +3,8 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { SettingsError, type Source } from "#shared/settings/env";
-import { fileSettingOf } from "#shared/settings/setting-files";
-import { typosBetween } from "#shared/text/typos";
+import { toFileSettingName } from "#shared/settings/setting-files";
+import { computeEditDistance } from "#shared/text/typos";
 
 /**
  * Matches an unquoted value with a # directly after another character, such as `KEY=abc#def`. Node's parser would
@@ -20,7 +20,7 @@ const findIntendedName = (
 ): string | undefined => {
   const maxTypos = name.length < LONG_NAME_LENGTH ? 1 : 2;
   return knownNames.find(
-    (knownName) => typosBetween(name, knownName, maxTypos) <= maxTypos,
+    (knownName) => computeEditDistance(name, knownName, maxTypos) <= maxTypos,
   );
 };
 
@@ -37,7 +37,7 @@ export function readEnvFile(path: string, knownNames: readonly string[]): Source
     throw new SettingsError([".env must be saved in UTF-8"]);
   const text = bytes.toString().replace(/^\ufeff/, "");
   const values = parseEnv(text);
-  const names = knownNames.flatMap((name) => [name, fileSettingOf(name)]);
+  const names = knownNames.flatMap((name) => [name, toFileSettingName(name)]);
   const faults = [
     ...[...text.matchAll(TRUNCATED_VALUE)].map(
       ([, name]) => `${name} must be in quotes in .env, because it contains #`,

@@ -1,7 +1,7 @@
 /** Loads the settings of a command from `.env`, the environment and files. */
 import { join } from "node:path";
 import { type Env, SettingsError, type Source } from "#shared/settings/env";
-import { fileSettingOf, fromFiles } from "#shared/settings/setting-files";
+import { resolveFileSettings, toFileSettingName } from "#shared/settings/setting-files";
 import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
 import { checkUserAndFolder } from "./installation.ts";
@@ -42,11 +42,11 @@ export function intoEnvironment(root: string, names: readonly string[]): void {
   // A variable in the environment takes precedence over the same setting in `.env`.
   const settings = { ...readEnvFile(join(root, ".env"), SETTING_NAMES), ...process.env };
   Object.assign(process.env, settings);
-  const { source, faults } = fromFiles(settings, names);
+  const { source, faults } = resolveFileSettings(settings, names);
   if (faults.length > 0) throw new SettingsError(faults);
   for (const name of names) {
     const value = source[name];
     if (value !== undefined) process.env[name] = value;
-    delete process.env[fileSettingOf(name)];
+    delete process.env[toFileSettingName(name)];
   }
 }

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseEnv } from "node:util";
-import { fromFiles } from "#shared/settings/setting-files";
+import { resolveFileSettings } from "#shared/settings/setting-files";
 import { readEnv } from "../../services/settings.ts";
 import { BIN_DIR } from "../installation/folders.ts";
 import { findStartTime } from "../installation/run-file.ts";
@@ -16,7 +16,7 @@ const MAIL_SETTINGS = ["DATA_DIR", "SMTP_URL", "SMTP_FROM", "PUBLIC_URL"] as con
 export async function reportBadSettings(root: string, error: unknown): Promise<void> {
   const file = join(root, ".env");
   const fileSettings = existsSync(file) ? parseEnv(readFileSync(file, "utf8")) : {};
-  const { source } = fromFiles({ ...fileSettings, ...process.env }, [
+  const { source } = resolveFileSettings({ ...fileSettings, ...process.env }, [
     ...MAIL_SETTINGS,
     "NODE_ID",
   ]);

@@ -3,7 +3,7 @@
  * the fault may keep the notifications service from working.
  */
 import { messages } from "#shared/messages";
-import { homeUrl } from "#shared/settings/addresses";
+import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { createSmtpTransport } from "../../services/notifications/channels/smtp.ts";
 import { describeFault } from "../../services/ops/self-check.ts";
@@ -59,7 +59,7 @@ export async function mailFaultChanges(
       transport.sendMail({
         to: { name: "", address: email },
         headers: { "Auto-Submitted": "auto-generated" },
-        ...composeMail(changes, locale, homeUrl(env)),
+        ...composeMail(changes, locale, getServerUrl(env)),
       }),
     ),
   );

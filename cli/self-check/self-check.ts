@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { MongoClient } from "mongodb";
 import { MINUTE_MS, withTimeout } from "#backbone/basics";
 import { loadMongoTlsFiles } from "#backbone/support";
-import { textOf } from "#shared/node/log";
+import { formatLogMessage } from "#shared/node/log";
 import { users } from "../../services/iam/repository.ts";
 import {
   describeFault,
@@ -246,7 +246,8 @@ export class SelfCheck {
 }
 
 /** Returns the error's message, with the passwords in any URLs removed. */
-const describeError = (error: unknown): string => textOf([describeFailure(error)]);
+const describeError = (error: unknown): string =>
+  formatLogMessage([describeFailure(error)]);
 
 function readState(file: string): State {
   try {

@@ -3,7 +3,7 @@
  * that fails throws a StartError that says how to fix the fault.
  */
 import { withTimeout } from "#backbone/basics";
-import { textOf } from "#shared/node/log";
+import { formatLogMessage } from "#shared/node/log";
 import { StartError } from "./say.ts";
 
 /** Thrown by a check to print a warning. Unlike other errors, it does not count as a fault, so the exit code stays 0. */
@@ -21,7 +21,7 @@ export class Report {
   /** Runs one check and prints its result. Returns false if the check has found a fault. */
   async check(name: string, check: () => string | Promise<string>): Promise<boolean> {
     const print = (mark: string, text: string): void =>
-      console.log(`${mark} ${name.padEnd(14)} ${textOf([text])}`);
+      console.log(`${mark} ${name.padEnd(14)} ${formatLogMessage([text])}`);
     const createTimeoutError = (): Error =>
       new Error(`No answer within ${this.#timeoutMs / 1_000} s`);
     try {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
 import { LEASE_ID, type LeaseDoc, OUTBOX } from "#backbone/operations";
-import { retentionOf } from "#shared/node/backbone";
+import { getRetentionSettings } from "#shared/node/backbone";
 import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
 import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
 import { countPendingRows } from "../../mixins/outbox/waiting-rows.ts";
@@ -203,7 +203,7 @@ async function drainBacklog(
     // The collections are dropped, because deleting a million rows would be slower and would add load to the relay's
     // change stream.
     await Promise.all([OUTBOX, RECEIPTS].map((name) => db.collection(name).drop()));
-    await ensureBackboneIndexes(db, retentionOf(world.env));
+    await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   }
 }
 

@@ -10,8 +10,8 @@
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
-import { metricsPage } from "#shared/metrics/page";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
+import { renderMetricsPage } from "#shared/metrics/page";
 import { run } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
 import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
@@ -50,7 +50,7 @@ async function writeDocs(): Promise<void> {
   writeFileSync(new URL("developers/limits.md", DOCS_DIR), renderLimitsPage(contracts));
   writeFileSync(
     new URL("operators/metrics.md", DOCS_DIR),
-    metricsPage(metricOptionsOf(contracts)),
+    renderMetricsPage(buildMetricOptions(contracts)),
   );
   writeFileSync(new URL("operators/privacy.md", DOCS_DIR), renderPrivacyPage(contracts));
   writeFileSync(new URL("../.env.example", DOCS_DIR), renderEnvExample());

@@ -4,8 +4,12 @@ import { maxHeaderSize } from "node:http";
 import { MAX_LIMIT } from "#backbone/contracts";
 import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
-import { MAX_TEXT_MS } from "#shared/documents/text-of-pdf";
-import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "#shared/files/pictures";
+import { MAX_EXTRACTION_MS } from "#shared/documents/text-of-pdf";
+import {
+  LARGE_PICTURE_PIXELS,
+  MAX_CONVERSION_SECONDS,
+  MAX_PIXELS,
+} from "#shared/files/pictures";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
 import {
@@ -82,12 +86,12 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ...listRouteLimits(contracts),
     [
       "Picture",
-      `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_SECONDS} s`,
+      `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_CONVERSION_SECONDS} s`,
       "An avatar or logo gets 415 `PICTURE_UNREADABLE`. Other pictures are stored without a thumbnail.",
     ],
     [
       "Text of an uploaded PDF",
-      `${formatCount(MAX_TEXT_LENGTH)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
+      `${formatCount(MAX_TEXT_LENGTH)} characters, read within ${MAX_EXTRACTION_MS / 1_000} s`,
       "The whole file is stored, but the search does not find the rest of its text.",
     ],
     [
@@ -187,7 +191,7 @@ A thread starts when the first task arrives, and ends after a minute without a t
 For example, a bank statement of 20 MiB with 75,000 payments takes 18 seconds if MongoDB has 2 GB of cache (one run of \`npm run bench -- statement\`, on two cores of an AMD EPYC).
 With 1 GB of cache, the same import can fail and delay other writes. On such a server, split the statement into shorter periods.
 
-**Pictures** are converted by the library libvips in its own threads, two at a time. Pictures above ${LARGE_PIXELS / 1e6} megapixels wait in a separate line and are converted one at a time,
+**Pictures** are converted by the library libvips in its own threads, two at a time. Pictures above ${LARGE_PICTURE_PIXELS / 1e6} megapixels wait in a separate line and are converted one at a time,
 because they can need 4 bytes of memory for each pixel.
 
 **The text of an uploaded PDF** is read later by a background job, in a thread of its own.

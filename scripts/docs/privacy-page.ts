@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { TSchema } from "typebox";
 import { listCatalogueEvents } from "#backbone/contracts";
 import type { Contract, Expiring, Processing } from "#shared/contract";
-import { BACKBONE_EXPIRES } from "#shared/domain/retention";
+import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { readEnv } from "../../services/settings.ts";
 import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
@@ -161,7 +161,7 @@ function renderRetention(dataContracts: readonly PersonalDataContract[]): string
   return renderTable(
     ["Data", "Service", "Kept for"],
     [
-      ...Object.values(BACKBONE_EXPIRES).map((expiry) => row("all", expiry)),
+      ...Object.values(BACKBONE_RETENTION).map((expiry) => row("all", expiry)),
       ...dataContracts.flatMap(({ service, processing }) =>
         Object.values(processing.expires ?? {}).map((expiry) => row(service, expiry)),
       ),

@@ -6,7 +6,7 @@
 import { checkAccess } from "#shared/access/access";
 import type { Actor, Role } from "#shared/actor";
 import type { Access, Contract } from "#shared/contract";
-import { questions } from "#shared/operations/dead-letters";
+import { deadLetterSchemas } from "#shared/operations/dead-letters";
 import {
   objectSchema,
   type Surface,
@@ -79,7 +79,10 @@ function toParamsSchema(
  * results without being in a service's contract.
  */
 const EXTRA_RESULT_SCHEMAS = new Map<string, object>(
-  Object.entries(questions).map(([name, { result }]) => [`deadLetters.${name}`, result]),
+  Object.entries(deadLetterSchemas).map(([name, { result }]) => [
+    `deadLetters.${name}`,
+    result,
+  ]),
 );
 
 export function buildActionSurface(

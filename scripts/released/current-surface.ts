@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { listServiceNames } from "../../cli/supervisor/nodes.ts";
@@ -40,7 +40,7 @@ export const services: ServiceLike[] = await Promise.all(
 );
 
 export const newRegistry = (): Registry =>
-  new PrometheusMetrics("node", metricOptionsOf(contracts)).registry as Registry;
+  new PrometheusMetrics("node", buildMetricOptions(contracts)).registry as Registry;
 
 /**
  * Returns each error code with its HTTP status. Errors without a status are left out, because they never reach a

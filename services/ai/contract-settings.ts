@@ -1,5 +1,5 @@
 /** Declares the settings (environment variables) that only the service `ai` reads. */
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
 import { integer, text, url } from "#shared/settings/setting-readers";
 
 const table = {
@@ -39,5 +39,5 @@ export const settings: DomainSettings = {
 };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

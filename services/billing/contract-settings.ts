@@ -1,6 +1,12 @@
 /** The settings that only billing reads. */
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
-import { integer, listOf, pattern, text, url } from "#shared/settings/setting-readers";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
+import {
+  integer,
+  parsedList,
+  pattern,
+  text,
+  url,
+} from "#shared/settings/setting-readers";
 
 const table = {
   STRIPE_SECRET_KEY: {
@@ -13,7 +19,7 @@ const table = {
     example: "sk_live_...",
   },
   STRIPE_WEBHOOK_SECRETS: {
-    read: listOf(
+    read: parsedList(
       (secret) => (secret.startsWith("whsec_") ? secret : undefined),
       "signing secrets of a webhook endpoint: whsec_...",
     ),
@@ -57,5 +63,5 @@ export const settings: DomainSettings = {
 };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

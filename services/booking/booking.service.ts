@@ -1,4 +1,4 @@
-import { followNames } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/follow";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { bookingTimerJob } from "./bookings/timers.ts";
@@ -22,7 +22,7 @@ export default domain(booking, {
   actions,
   handlers: {
     ...onPayment,
-    ...followNames<"booking">(),
+    ...createNameHandlers<"booking">(),
     ...onBuildingUpdated,
     ...onResidentUnverified,
     ...onSaga,

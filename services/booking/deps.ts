@@ -1,7 +1,7 @@
 /** The dependencies that the booking service's actions receive as `deps`. */
 
 import type { ServiceBroker } from "moleculer";
-import { homeUrl } from "#shared/settings/addresses";
+import { getServerUrl } from "#shared/settings/addresses";
 
 export interface BookingDeps {
   /** The public URL of this server, from which the links to calendar feeds are built. */
@@ -15,5 +15,5 @@ declare module "#shared/contract" {
 }
 
 export const createDeps = ({ backbone: { env } }: ServiceBroker): BookingDeps => ({
-  home: homeUrl(env),
+  home: getServerUrl(env),
 });

@@ -1,17 +1,17 @@
 /** Loads the display names of the people, units and buildings that bookings refer to. */
 
 import type { Actor } from "#shared/actor";
-import { type Asking, type Names, namesOf } from "#shared/directory/names";
+import { loadNames, type NameContext, type Names } from "#shared/directory/names";
 import type { BookingDoc } from "./model.ts";
 import { findBooking } from "./repository.ts";
 
 type BookingRefs = Pick<BookingDoc, "userId" | "unitId" | "buildingId" | "bookedBy">;
 
 export const loadBookingNames = (
-  context: Asking,
+  context: NameContext,
   bookings: readonly BookingRefs[],
 ): Promise<Names> =>
-  namesOf(context, {
+  loadNames(context, {
     people: bookings.flatMap(({ userId, bookedBy }) => [userId, bookedBy]),
     units: bookings.map(({ unitId }) => unitId),
     buildings: bookings.map(({ buildingId }) => buildingId),
@@ -23,7 +23,7 @@ export const loadBookingNames = (
  * @throws NotFoundError if the booking doesn't exist, or the actor may not see it
  */
 export async function loadNamesByBookingId(
-  context: Asking & { readonly actor: Actor },
+  context: NameContext & { readonly actor: Actor },
   id: string,
 ): Promise<Names> {
   return loadBookingNames(context, [

@@ -1,5 +1,5 @@
 import { domain } from "#shared/domain/domain";
-import { dropOrphans } from "#shared/files/file";
+import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { community } from "./contract.ts";
 import { dropFileJob } from "./files/files.ts";
@@ -15,7 +15,10 @@ export default domain(community, {
   indexes: ensureIndexes,
   migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds],
   async prepare({ database, clock }) {
-    await dropOrphans(database("community"), FILES, clock(), ["_id", "contentId"]);
+    await deleteOrphanedFiles(database("community"), FILES, clock(), [
+      "_id",
+      "contentId",
+    ]);
   },
   deps: ({ backbone: { env } }) => ({ isLimited: env.RATE_LIMIT_PER_MINUTE > 0 }),
   jobs: [postTimerJob, dropFileJob],

@@ -4,7 +4,7 @@
  */
 
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
+import { mergeRoleStates, UPPER_CASE } from "#shared/mongo/lower-ids";
 import { type BlockDoc, buildBlockId } from "./messages/conversations.ts";
 import type { StoredRole } from "./people/people.ts";
 import { blocks, people } from "./repository.ts";
@@ -61,7 +61,7 @@ function lowercaseRoles(roles: readonly StoredRole[]): StoredRole[] {
     const duplicate = result.find(
       (entry) => entry.role === role && entry.buildingId === buildingId,
     );
-    const { held, version } = mergeHeld(
+    const { held, version } = mergeRoleStates(
       toGrantState(uppercaseRole),
       duplicate && toGrantState(duplicate),
     );

@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { makeIndexes } from "#backbone/support";
-import { homesOrNone } from "#shared/access/homes";
+import { loadHomesOrEmpty } from "#shared/access/homes";
 import { type Actor, isAdmin, isKey } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import type { FileDoc } from "./files/file-doc.ts";
@@ -189,7 +189,7 @@ export async function loadViewer(
   db: Db,
   actor: Actor,
   call: Call,
-  loadHomes = homesOrNone,
+  loadHomes = loadHomesOrEmpty,
 ): Promise<Viewer> {
   if (isAdmin(actor) || isKey(actor))
     return { actor, unverifiedBuildingIds: [], homes: [] };

@@ -5,11 +5,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { checkAccess } from "#shared/access/access";
-import { markLetIn } from "#shared/access/let-in";
+import { markPrechecked } from "#shared/access/let-in";
 import type { Actor } from "#shared/actor";
 import type { CallMeta } from "#shared/domain/action";
 import type { FileInfo } from "#shared/domain/implement";
-import { doorOf } from "#shared/domain/validator";
+import { compileParamsValidator } from "#shared/domain/validator";
 import { type Askers, authenticate } from "./access/auth.ts";
 import { limitAddress, limitRoute } from "./access/limits.ts";
 import type { RateLimiter } from "./access/rate-limit.ts";
@@ -54,7 +54,7 @@ export function pathHandler(
       route,
       {
         read: sentReader(route, settings.bodyLimit),
-        door: doorOf(route.def.params),
+        door: compileParamsValidator(route.def.params),
       },
     ]),
   );
@@ -87,7 +87,7 @@ export function pathHandler(
       return openStream(streams, req, res, { actor, params });
     }
     const params = reader.door(withSessionCookie(req, route, sent));
-    markLetIn(params, route.action);
+    markPrechecked(params, route.action);
     const options = {
       meta,
       ...(file && { stream: streamOf(file) }),

@@ -15,7 +15,7 @@ import {
   withLogContext,
 } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
-import { homeUrl } from "#shared/settings/addresses";
+import { getServerUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
@@ -137,7 +137,7 @@ export default asServiceSchema("api", {
     const { env } = this.broker.backbone;
     if (env.NODE_ENV === "production" && env.TRUST_PROXY && !env.PUBLIC_URL)
       this.logger.warn(
-        `Links and passkeys lead to ${homeUrl(env)}; remedy: set PUBLIC_URL to the address of the proxy.`,
+        `Links and passkeys lead to ${getServerUrl(env)}; remedy: set PUBLIC_URL to the address of the proxy.`,
       );
     await loadFirm(env);
     await startStep(this.broker, () => this.limiter.start());

@@ -1,9 +1,15 @@
 /** Declares the settings (environment variables) that only the iam service reads. */
 import { createPrivateKey } from "node:crypto";
-import { canonicalEmail, emailFault } from "#shared/formats/email";
+import { canonicalEmail, findEmailProblem } from "#shared/formats/email";
 import { normalisePassword } from "#shared/formats/password";
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
-import { checked, integer, oneOf, pattern, text } from "#shared/settings/setting-readers";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
+import {
+  integer,
+  oneOf,
+  pattern,
+  text,
+  validatedText,
+} from "#shared/settings/setting-readers";
 
 /** Returns true if the text is an Ed25519 private key, as a PKCS#8 PEM encoded in base64. */
 function isSigningKey(text: string): boolean {
@@ -17,9 +23,9 @@ function isSigningKey(text: string): boolean {
 
 const table = {
   ADMIN_EMAIL: {
-    read: checked(
+    read: validatedText(
       "admin@example.com",
-      (text) => emailFault(canonicalEmail(text)) === undefined,
+      (text) => findEmailProblem(canonicalEmail(text)) === undefined,
       "an e-mail address, such as admin@example.com",
     ),
     help: [
@@ -28,7 +34,7 @@ const table = {
     ],
   },
   ADMIN_PASSWORD: {
-    read: checked(
+    read: validatedText(
       "",
       (text) => /^$|^.{12,128}$/.test(normalisePassword(text)),
       "12 to 128 characters",
@@ -36,7 +42,7 @@ const table = {
     example: "",
   },
   JWT_PRIVATE_KEY: {
-    read: checked(
+    read: validatedText(
       "",
       (text) => text === "" || isSigningKey(text),
       "an Ed25519 private key, as `openssl genpkey -algorithm ed25519 | base64 -w0` prints it",
@@ -74,5 +80,5 @@ const table = {
 export const settings: DomainSettings = { table };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

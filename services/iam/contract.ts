@@ -1,7 +1,7 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
-import { orStored } from "#shared/domain/or-stored";
+import { allowStoredValue } from "#shared/domain/or-stored";
 import {
   byId,
   creation,
@@ -214,10 +214,10 @@ export const iam = defineContract({
       summary: "Change the caller's account",
       access: "user",
       params: {
-        displayName: Type.Optional(orStored(DisplayName)),
+        displayName: Type.Optional(allowStoredValue(DisplayName)),
         phone: Type.Optional(nullable(Phone)),
         locale: Type.Optional(Locale),
-        timeZone: Type.Optional(orStored(TimeZone)),
+        timeZone: Type.Optional(allowStoredValue(TimeZone)),
       },
       result: UserSchema,
       rest: { method: "PATCH", path: "/users/me" },

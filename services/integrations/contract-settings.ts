@@ -1,5 +1,5 @@
 /** Declares the settings (environment variables) that only the service `integrations` reads. */
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
 import { flag } from "#shared/settings/setting-readers";
 
 const table = {
@@ -15,5 +15,5 @@ const table = {
 export const settings: DomainSettings = { table };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

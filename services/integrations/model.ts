@@ -2,7 +2,7 @@
 
 import { createHash, createHmac } from "node:crypto";
 import { DAY_MS, later } from "#backbone/basics";
-import { isSame } from "#shared/access/signed";
+import { isEqualInConstantTime } from "#shared/access/signed";
 import type { Actor } from "#shared/actor";
 import { isAdmin, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
@@ -101,7 +101,7 @@ export const isValidSecret = (
   { hash, expiresAt }: ApiKeyDoc,
   secret: string,
   now: Date,
-): boolean => isSame(hash, hashKey(secret)) && expiresAt > now;
+): boolean => isEqualInConstantTime(hash, hashKey(secret)) && expiresAt > now;
 
 /**
  * Returns the actor (the identity and roles) with which an API key's requests run. It is a manager of those of the

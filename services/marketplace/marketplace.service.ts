@@ -1,5 +1,5 @@
 import { domain } from "#shared/domain/domain";
-import { dropOrphans } from "#shared/files/file";
+import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { marketplace } from "./contract.ts";
 import { documentTimerJob } from "./documents/expiry.ts";
@@ -23,7 +23,7 @@ export default domain(marketplace, {
   indexes: ensureIndexes,
   migrations: [ensureObjections, markBuildingOrders],
   async prepare(backbone) {
-    await dropOrphans(backbone.database("marketplace"), PHOTOS, backbone.clock());
+    await deleteOrphanedFiles(backbone.database("marketplace"), PHOTOS, backbone.clock());
     await startMetricSampling(backbone);
   },
   jobs: [quoteTimerJob, workTimerJob, revealReviewsJob, documentTimerJob, dropPhotoJob],

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { type Doc, makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
-import { storedFiles } from "#shared/files/stored-files";
+import { createFileStore } from "#shared/files/stored-files";
 import { type DeclaredCollection, declareCollection } from "#shared/mongo/collection";
 import type { DocumentDoc } from "./documents/model.ts";
 import { ensureHistoryIndexes } from "./history.ts";
@@ -26,7 +26,7 @@ export const quotes = declareCollection<QuoteDoc>(QUOTES);
 export const listings = declareCollection<ListingDoc>(LISTINGS);
 export const providers = declareCollection<ProviderDoc>(PROVIDERS);
 export const jobs = declareCollection<JobDoc>(JOBS);
-export const documentFiles = storedFiles("document_files");
+export const documentFiles = createFileStore("document_files");
 
 export type MarketTx = Tx<"marketplace">;
 

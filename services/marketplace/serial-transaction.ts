@@ -2,7 +2,7 @@
 
 import type { Store } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { ContestedError } from "./errors.ts";
 import type { MarketTx } from "./repository.ts";
 
@@ -11,7 +11,7 @@ import type { MarketTx } from "./repository.ts";
  * competing transaction has committed, so the system as a whole makes progress.
  */
 const MAX_ATTEMPTS = 20;
-const queue = new Serial();
+const queue = new KeyedQueue();
 
 /**
  * Runs `work` in a transaction, after all earlier calls with the same key in this process have finished. A race with

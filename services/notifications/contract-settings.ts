@@ -1,8 +1,14 @@
 /** The settings that only notifications reads. */
 import { createECDH } from "node:crypto";
 import { parseHostPattern } from "#backbone/basics";
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
-import { integer, listOf, pattern, text, url } from "#shared/settings/setting-readers";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
+import {
+  integer,
+  parsedList,
+  pattern,
+  text,
+  url,
+} from "#shared/settings/setting-readers";
 
 /** Push services refuse messages signed with another key than the one that the browser has subscribed with. */
 function isVapidPair(publicKey: string, privateKey: string): boolean {
@@ -81,7 +87,7 @@ const table = {
     ),
   },
   PUSH_HOSTS: {
-    read: listOf(
+    read: parsedList(
       parseHostPattern,
       "host names without https://, such as fcm.googleapis.com or *.push.apple.com",
       "fcm.googleapis.com,jmt17.google.com,*.push.services.mozilla.com,*.push.apple.com,*.notify.windows.com",
@@ -115,5 +121,5 @@ export const settings: DomainSettings = {
 };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

@@ -7,7 +7,7 @@ import { createCall } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
 import { isInstalled } from "#shared/installation/optional-services";
-import { appUrl, homeUrl } from "#shared/settings/addresses";
+import { getAppUrl, getServerUrl } from "#shared/settings/addresses";
 import { OUTSIDE } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
 import { FOLLOW_LANE } from "./delivery/follow-job.ts";
@@ -101,7 +101,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
     });
     return loading;
   };
-  const home = homeUrl(env);
+  const home = getServerUrl(env);
   return {
     senders,
     read: readsOf(db),
@@ -115,7 +115,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
     secret,
     unsubscribeUrl: async (userId, topic) =>
       `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,
-    links: linksOf(appUrl(env), home),
+    links: linksOf(getAppUrl(env), home),
     firm: () => loadFirm(env),
     hasBilling: isInstalled(backbone.registry, "billing"),
     pushKey: env.VAPID_PUBLIC_KEY,

@@ -2,7 +2,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import { dropIndexes, makeIndexes, toTtlSeconds } from "#backbone/support";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { declareCollection } from "#shared/mongo/collection";
 import { revise } from "#shared/revise";
 import { PERSONAL } from "./channels/schemas.ts";
@@ -28,11 +28,11 @@ export const deliveries = declareCollection<DeliveryDoc>("deliveries");
 export const preferencesOf = declareCollection<PreferencesDoc>(PREFERENCES);
 /** Combines reads by `_id` of jobs that start together. */
 export const readsOf = (db: Db) => ({
-  notification: byId(notifications(db)),
-  person: byId(people(db)),
-  preferences: byId(preferencesOf(db)),
-  building: byId(buildings(db)),
-  appearance: byId(appearances(db)),
+  notification: createIdLoader(notifications(db)),
+  person: createIdLoader(people(db)),
+  preferences: createIdLoader(preferencesOf(db)),
+  building: createIdLoader(buildings(db)),
+  appearance: createIdLoader(appearances(db)),
 });
 export type Reads = ReturnType<typeof readsOf>;
 export const subscriptionsOf = declareCollection<SubscriptionDoc>(SUBSCRIPTIONS);

@@ -1,5 +1,5 @@
 /** The settings that only ops reads. */
-import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import type { DomainSettings, SettingValues } from "#shared/settings/env";
 import { integer } from "#shared/settings/setting-readers";
 
 const table = {
@@ -12,5 +12,5 @@ const table = {
 export const settings: DomainSettings = { table };
 
 declare module "#shared/settings/env" {
-  interface Env extends ValuesOf<typeof table> {}
+  interface Env extends SettingValues<typeof table> {}
 }

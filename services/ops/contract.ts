@@ -23,9 +23,9 @@ import {
   type RestDef,
 } from "#shared/contract";
 import { byId, described, Email, Id, nullable, Time } from "#shared/fields";
-import { questions } from "#shared/operations/dead-letters";
+import { deadLetterSchemas } from "#shared/operations/dead-letters";
 import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
-import { RetainedSchema, RetentionParams } from "#shared/operations/retention";
+import { RetentionParams, RetentionReportSchema } from "#shared/operations/retention";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
@@ -87,28 +87,28 @@ const actions = {
   listDeadLetters: action({
     summary: "List dead letters, newest first",
     access: observer,
-    params: questions.list.params,
-    result: withGaps(questions.list.result),
+    params: deadLetterSchemas.list.params,
+    result: withGaps(deadLetterSchemas.list.result),
     rest: get("/ops/dead-letters"),
   }),
   groupDeadLetters: action({
     summary: "Group dead letters by cause",
     access: observer,
-    params: questions.groups.params,
-    result: withGaps(questions.groups.result),
+    params: deadLetterSchemas.groups.params,
+    result: withGaps(deadLetterSchemas.groups.result),
     rest: get("/ops/dead-letters/groups"),
   }),
   showDeadLetter: action({
     summary:
       "Show a dead letter with its errors, its audit and the result of contract validation",
     access: observer,
-    ...questions.show,
+    ...deadLetterSchemas.show,
     rest: get(one),
   }),
   editDeadLetter: action({
     summary: "Correct the payload; it must match the contract",
     access: admin,
-    ...questions.edit,
+    ...deadLetterSchemas.edit,
     rest: { method: "PATCH", path: one },
   }),
   replayDeadLetter: action({
@@ -116,24 +116,27 @@ const actions = {
       "Send a dead letter to its consumer again. dryRun only shows what would happen",
     access: admin,
     params: {
-      ...questions.replay.params,
+      ...deadLetterSchemas.replay.params,
       dryRun: Type.Optional(
         Type.Boolean({ description: "Only return what would happen." }),
       ),
     },
-    result: Type.Union([questions.replay.result, questions.dryRun.result]),
+    result: Type.Union([
+      deadLetterSchemas.replay.result,
+      deadLetterSchemas.dryRun.result,
+    ]),
     rest: post(`${one}/replay`),
   }),
   discardDeadLetter: action({
     summary: "Discard a dead letter, with a reason",
     access: admin,
-    ...questions.discard,
+    ...deadLetterSchemas.discard,
     rest: post(`${one}/discard`),
   }),
   restoreDeadLetter: action({
     summary: "Restore a discarded dead letter",
     access: admin,
-    ...questions.restore,
+    ...deadLetterSchemas.restore,
     rest: post(`${one}/restore`),
   }),
   countDeadLetters: action({
@@ -221,8 +224,8 @@ const actions = {
   audit: action({
     summary: "List operators' actions on dead letters, newest first",
     access: observer,
-    params: questions.audit.params,
-    result: withGaps(questions.audit.result),
+    params: deadLetterSchemas.audit.params,
+    result: withGaps(deadLetterSchemas.audit.result),
     rest: get("/ops/audit"),
   }),
   queues: action({
@@ -245,7 +248,7 @@ const actions = {
       "Show what is deleted automatically: retention period, setting, and the amount that expires within a day",
     access: observer,
     params: RetentionParams.properties,
-    result: withGaps(items(RetainedSchema)),
+    result: withGaps(items(RetentionReportSchema)),
     rest: get("/ops/retention"),
   }),
   republish: action({
@@ -311,7 +314,7 @@ export const ops = defineContract({
   settings,
   metrics,
   schemas: {
-    DeadLetter: questions.show.result,
+    DeadLetter: deadLetterSchemas.show.result,
     BulkOperation: bulk.BulkOperation,
     BulkDetail: bulk.BulkDetail,
     StartedReplay: bulk.StartedReplay,

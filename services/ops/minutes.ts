@@ -1,6 +1,6 @@
 /** Converts a stored minute for the console's charts. */
 import type { ResultOf } from "#shared/contract";
-import { type MinuteDoc, quantileOf } from "#shared/metrics/minute";
+import { estimateQuantile, type MinuteDoc } from "#shared/metrics/minute";
 
 export type MinuteView = ResultOf<"ops.metrics">["items"][number];
 
@@ -28,6 +28,6 @@ export function viewMinute({
     deadLetters: deadLettered,
     requestsPerSecond: perSecond(requests),
     failures,
-    p99Seconds: quantileOf(0.99, took),
+    p99Seconds: estimateQuantile(0.99, took),
   };
 }

@@ -10,7 +10,7 @@ import {
   type Gathered,
 } from "#backbone/operations";
 import { callInternal } from "#backbone/support";
-import type { Answer } from "#shared/operations/dead-letters";
+import type { DeadLetterResult } from "#shared/operations/dead-letters";
 
 /** The part of an action's context that is needed. */
 export type Asking = Pick<Tools<"ops">, "registry" | "call" | "deps">;
@@ -45,7 +45,7 @@ export const jobsIn = ({
 
 export const lettersIn = (
   asking: Asking,
-): ClusterLetters<{ [Q in DeadLetterAction]: Answer<Q> }> =>
+): ClusterLetters<{ [Q in DeadLetterAction]: DeadLetterResult<Q> }> =>
   new ClusterLetters(ownersIn(asking), (service, question, params) =>
     asking.registry.contract(service)
       ? callInternal(asking.call, `${service}.deadLetters.${question}`, params)
@@ -60,7 +60,7 @@ export const ask = <Q extends DeadLetterAction>(
   service: string,
   question: Q,
   params: DeadLetterParams<Q>,
-): Promise<Answer<Q>> => lettersIn(asking).ask(service, question, params);
+): Promise<DeadLetterResult<Q>> => lettersIn(asking).ask(service, question, params);
 
 export const gather = <T>(
   asking: Asking,

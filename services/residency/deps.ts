@@ -1,5 +1,5 @@
 import type { ServiceBroker } from "moleculer";
-import { appUrl } from "#shared/settings/addresses";
+import { getAppUrl } from "#shared/settings/addresses";
 
 export interface ResidencyDeps {
   /** The app's base URL, with which the links on printed code sheets begin. */
@@ -13,5 +13,5 @@ declare module "#shared/contract" {
 }
 
 export function createDeps({ backbone: { env } }: ServiceBroker): ResidencyDeps {
-  return { home: appUrl(env) };
+  return { home: getAppUrl(env) };
 }

@@ -7,7 +7,7 @@ import { type Actor, isManagerOf, isPerson } from "#shared/actor";
 import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
 import type { Change, History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
-import { typedCode } from "#shared/formats/typed-code";
+import { normalizeTypedCode } from "#shared/formats/typed-code";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import {
@@ -244,7 +244,7 @@ export const encodeCode = (bytes: Uint8Array): string =>
   ).join("");
 
 export const hashCode = (code: string): string =>
-  createHash("sha256").update(typedCode(code)).digest("base64url");
+  createHash("sha256").update(normalizeTypedCode(code)).digest("base64url");
 
 /**
  * Returns the code if it can still be used.

@@ -1,5 +1,5 @@
 import { domain } from "#shared/domain/domain";
-import { dropOrphans } from "#shared/files/file";
+import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { ensureSearchWords } from "./buildings/search-buildings.ts";
 import { ensureContactIds } from "./contacts/contact-ids.ts";
@@ -31,7 +31,11 @@ export default domain(residency, {
   deps: createDeps,
   migrations: [ensureUnitNames, ensureContactIds, ensureSearchWords],
   async prepare(backbone) {
-    await dropOrphans(backbone.database("residency"), REVISIONS, backbone.clock());
+    await deleteOrphanedFiles(
+      backbone.database("residency"),
+      REVISIONS,
+      backbone.clock(),
+    );
     await reextractOutdatedTexts(backbone);
   },
   jobs: [

@@ -3,8 +3,8 @@
  * indexed texts. The documents with these words are then looked up, together with the caller's permission filters.
  */
 import type { Db, Filter } from "mongodb";
-import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
-import { isPair, type QueryWord } from "#shared/text/words";
+import { getMaxTypos, isAlphabetic, listLetterSwaps } from "#shared/text/typos";
+import { isCharacterPair, type QueryWord } from "#shared/text/words";
 import type { SearchAccess } from "./access.ts";
 import { type Candidate, loadCandidates, loadFullDocs } from "./candidates.ts";
 import {
@@ -174,13 +174,13 @@ function expandWords(
       const prefixes = spellings.filter((word) =>
         word === queryWord.word
           ? isUsableAsPrefix(word)
-          : isSpelt(word) && word.length > 3,
+          : isAlphabetic(word) && word.length > 3,
       );
       const [prefixMatches, stems] = await Promise.all([
         Promise.all(prefixes.map((word) => findByPrefix(vocabulary, vocabularies, word))),
         Promise.all(
           spellings
-            .filter(isSpelt)
+            .filter(isAlphabetic)
             .map((word) => findSameStem(vocabulary, vocabularies, word, languages)),
         ),
       ]);
@@ -194,7 +194,7 @@ function expandWords(
  * words. In scripts without spaces, such as Chinese, only a single character is used as a prefix.
  */
 const isUsableAsPrefix = (word: string): boolean =>
-  isPair(word) ? [...word].length === 1 : word.length > 1;
+  isCharacterPair(word) ? [...word].length === 1 : word.length > 1;
 
 /**
  * Expands each word of the query to the indexed words that the user may have mistyped, and to compound words that
@@ -209,13 +209,14 @@ function expandTypos(
   const vocabulary = vocabularyCollection(db, generation);
   return Promise.all(
     query.map(async (queryWord) => {
-      if (editsIn(queryWord.word) === 0 || !mayBeMistyped(queryWord)) return queryWord;
+      if (getMaxTypos(queryWord.word) === 0 || !mayBeMistyped(queryWord))
+        return queryWord;
       const candidates = await findSimilar(
         vocabulary,
         allowed.vocabularies,
         queryWord.word,
       );
-      return addTypoTerms(queryWord, [...candidates, ...swappedIn(queryWord.word)]);
+      return addTypoTerms(queryWord, [...candidates, ...listLetterSwaps(queryWord.word)]);
     }),
   );
 }

@@ -6,7 +6,7 @@
 import type { Collection, Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
-import { WORD_RULES } from "#shared/text/words";
+import { WORD_RULES_VERSION } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 import { ensureVocabularyIndexes, type WordDoc } from "./vocabulary.ts";
 
@@ -84,7 +84,7 @@ export async function ensureGeneration(db: Db, generation: number): Promise<void
 export async function ensureIndex(db: Db): Promise<void> {
   await indexes(db).updateOne(
     { _id: INDEX_ID },
-    { $setOnInsert: { live: 1, rules: WORD_RULES, rebuild: null, last: null } },
+    { $setOnInsert: { live: 1, rules: WORD_RULES_VERSION, rebuild: null, last: null } },
     { upsert: true },
   );
   const { live, rebuild } = await readIndex(db);
@@ -103,7 +103,7 @@ export const nextGeneration = ({ live, last }: IndexDoc): number =>
   Math.max(live, last?.generation ?? 0) + 1;
 
 export const isOutdated = ({ rules = 1 }: Pick<IndexDoc, "rules">): boolean =>
-  rules < WORD_RULES;
+  rules < WORD_RULES_VERSION;
 
 export async function readIndex(db: Db): Promise<IndexDoc> {
   return (await indexes(db).findOne({ _id: INDEX_ID })) as IndexDoc;

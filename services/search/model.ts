@@ -1,5 +1,5 @@
 /** The documents of the search index, and how a change from an event is applied to them. */
-import { wordOfNumber, wordsOf } from "#shared/text/words";
+import { extractWords, toTicketNumberWord } from "#shared/text/words";
 import { type Audience, computeShelf } from "./shelves.ts";
 
 export type DocumentType =
@@ -182,10 +182,10 @@ function toTextFields(text: Text) {
 /** Returns the words under which a text is indexed. A ticket's number counts as a word of its title. */
 function computeWords({ title, body, number }: Pick<Text, "title" | "body" | "number">) {
   const titleWords = [
-    ...wordsOf(title),
-    ...(number === undefined ? [] : [wordOfNumber(number)]),
+    ...extractWords(title),
+    ...(number === undefined ? [] : [toTicketNumberWord(number)]),
   ];
-  return { titleWords, words: [...new Set([...titleWords, ...wordsOf(body)])] };
+  return { titleWords, words: [...new Set([...titleWords, ...extractWords(body)])] };
 }
 
 function withShelf(doc: SearchDoc): SearchDoc {

@@ -2,7 +2,7 @@
  * Gives a weight to each indexed word that a query's word can match, such as its other forms and synonyms. Ranks the
  * hits by these weights.
  */
-import { editsIn, isPartOf, typosBetween } from "#shared/text/typos";
+import { computeEditDistance, getMaxTypos, isCompoundPart } from "#shared/text/typos";
 import type { QueryWord } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 
@@ -86,13 +86,13 @@ export function addTypoTerms(
   candidates: readonly string[],
 ): ExpandedWord {
   const { word, also: variants, terms } = queryWord;
-  const maxTypos = editsIn(word);
+  const maxTypos = getMaxTypos(word);
   const extendedTerms = new Map(terms);
   for (const candidate of candidates) {
-    const wordTypos = typosBetween(word, candidate, maxTypos);
+    const wordTypos = computeEditDistance(word, candidate, maxTypos);
     const prefixTypos =
       candidate.length > word.length
-        ? typosBetween(word, candidate.slice(0, word.length), maxTypos)
+        ? computeEditDistance(word, candidate.slice(0, word.length), maxTypos)
         : wordTypos;
     const typoWeight = Math.max(
       weighTypos(wordTypos, maxTypos),
@@ -101,7 +101,7 @@ export function addTypoTerms(
     const termWeight =
       typoWeight > 0
         ? typoWeight
-        : [word, ...variants].some((variant) => isPartOf(variant, candidate))
+        : [word, ...variants].some((variant) => isCompoundPart(variant, candidate))
           ? COMPOUND_WEIGHT
           : 0;
     if (termWeight > 0 && !extendedTerms.has(candidate))

@@ -6,7 +6,7 @@
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { backOff, later } from "#backbone/basics";
 import { codeOf, messageOfError } from "#backbone/support";
-import { WORD_RULES } from "#shared/text/words";
+import { WORD_RULES_VERSION } from "#shared/text/words";
 import { RebuildRunningError } from "./errors.ts";
 import { INDEXED_EVENTS, toChanges } from "./event-changes.ts";
 import {
@@ -30,7 +30,7 @@ export const RENEW = "renew";
  * The job that rebuilds an index that was built with older rules for splitting texts into words. Its key contains the
  * rules' version, so the job is not scheduled twice.
  */
-export const renewalJob = { kind: RENEW, key: `rules-${WORD_RULES}`, data: {} };
+export const renewalJob = { kind: RENEW, key: `rules-${WORD_RULES_VERSION}`, data: {} };
 
 const PAGE_SIZE = 200;
 /**
@@ -69,7 +69,7 @@ export async function startRebuild(
   const generation = nextGeneration(index);
   const rebuild: Rebuild = {
     generation,
-    rules: WORD_RULES,
+    rules: WORD_RULES_VERSION,
     phase: "log",
     startedAt: tx.now,
     startedBy,

@@ -3,7 +3,7 @@
  * Searches use the old index until the new one is complete.
  */
 import { type Backbone, type JobKind, untilDone } from "#backbone";
-import { WORD_RULES } from "#shared/text/words";
+import { WORD_RULES_VERSION } from "#shared/text/words";
 import {
   ensureGeneration,
   isOutdated,
@@ -35,7 +35,7 @@ export const renewJob: JobKind<"search"> = {
     return async (tx) => {
       const index = await readIndexInTx(tx);
       if (!index.rebuild && isOutdated(index))
-        await startRebuild(tx, `system:rules-${WORD_RULES}`);
+        await startRebuild(tx, `system:rules-${WORD_RULES_VERSION}`);
     };
   },
   ...untilDone,

@@ -1,7 +1,7 @@
 /** Builds the excerpt that is shown for a search hit. It is the text around the first match, as escaped HTML. */
 import { characterStart } from "#backbone/basics";
 import { escapeHtml } from "#shared/text/html";
-import { tokensOf } from "#shared/text/words";
+import { tokenize } from "#shared/text/words";
 
 const SNIPPET_LENGTH = 160;
 const CONTEXT_BEFORE_MATCH = 40;
@@ -40,7 +40,7 @@ export function buildSnippet(text: string, matchedWords: readonly string[]): str
  */
 function findMarks(text: string, matchedWords: ReadonlySet<string>): Range[] {
   const marks: Range[] = [];
-  for (const { start, end, words } of tokensOf(text)) {
+  for (const { start, end, words } of tokenize(text)) {
     if (!words.some((word) => matchedWords.has(word))) continue;
     const lastMark = marks.at(-1);
     if (lastMark && start < lastMark.end) lastMark.end = end;

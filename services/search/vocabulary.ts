@@ -5,7 +5,7 @@
  */
 import type { Collection } from "mongodb";
 import type { Tx } from "#backbone";
-import { gramsOfWord, isSpelt, sharedAtLeast } from "#shared/text/typos";
+import { getMinSharedTrigrams, isAlphabetic, toTrigrams } from "#shared/text/typos";
 import { ALL_BUILDINGS } from "./access.ts";
 
 export interface WordDoc {
@@ -87,8 +87,8 @@ export const wordDoc = (
   _id: buildWordId(building, word),
   building,
   word,
-  grams: isSpelt(word) ? gramsOfWord(word) : [],
-  forms: isSpelt(word) ? languages.map((language) => ({ language, word })) : [],
+  grams: isAlphabetic(word) ? toTrigrams(word) : [],
+  forms: isAlphabetic(word) ? languages.map((language) => ({ language, word })) : [],
 });
 
 const MAX_STEMS = 200;
@@ -169,13 +169,13 @@ export async function findSimilar(
   buildings: readonly string[],
   word: string,
 ): Promise<string[]> {
-  const grams = gramsOfWord(word);
+  const grams = toTrigrams(word);
   const shared = { $size: { $setIntersection: ["$grams", grams] } };
   const wordDocs = await words
     .aggregate<Pick<WordDoc, "word">>([
       { $match: { building: { $in: [...buildings] }, grams: { $in: grams } } },
       { $set: { shared } },
-      { $match: { shared: { $gte: sharedAtLeast(word) } } },
+      { $match: { shared: { $gte: getMinSharedTrigrams(word) } } },
       { $sort: { shared: -1, _id: 1 } },
       { $limit: MAX_TYPOS },
       { $project: { _id: 0, word: 1 } },
@@ -197,7 +197,7 @@ export async function findByStems(
   { starts, ends }: { starts: readonly string[]; ends: readonly string[] },
 ): Promise<string[]> {
   if (starts.length === 0) return [];
-  const grams = [...starts, ...ends].flatMap((stem) => gramsOfWord(stem).slice(-1));
+  const grams = [...starts, ...ends].flatMap((stem) => toTrigrams(stem).slice(-1));
   const patterns = [
     `^(?:${starts.join("|")})`,
     ...(ends.length > 0 ? [`(?:${ends.join("|")}).{0,3}$`] : []),

@@ -1,7 +1,10 @@
-/** The person or program making a request. The gateway sets it; all calls pass it on in `ctx.meta.actor`. */
+/**
+ * Defines the actor, which is the user or application that makes a request. The gateway sets the actor, and every call
+ * passes it on in `ctx.meta.actor`.
+ */
 import {
+  type AccessProfile,
   can,
-  type Facts,
   hasRole,
   isAdmin,
   isKey,
@@ -19,40 +22,52 @@ export interface Actor {
   userId: string;
   sessionId: string;
   roles: RoleGrant[];
-  /** Verified residencies. */
+  /** The user's verified residencies, which say in which buildings and units they live. */
   memberships: Membership[];
-  /** Language tag for texts. */
+  /** The user's language, as a tag such as `de-AT`. */
   locale?: string;
-  /** Set for an API key. `userId` then names who answers for its changes, and gives no rights. */
+  /**
+   * The id of the API key, if the request was made with a key. `userId` then only names the user who is accountable for
+   * the key's changes, and gives the request none of that user's rights.
+   */
   keyId?: string;
 }
 
 export const isStaffOf = (actor: Actor, buildingId: string): boolean =>
   can(actor, "desk", buildingId);
-export const isManagerOf = (actor: Pick<Facts, "roles">, buildingId: string): boolean =>
-  hasRole(actor, buildingId, RIGHTS.manage);
+export const isManagerOf = (
+  actor: Pick<AccessProfile, "roles">,
+  buildingId: string,
+): boolean => hasRole(actor, buildingId, RIGHTS.manage);
 
-/** Lives there, or is one of its staff. A tradesperson is neither. */
+/**
+ * Returns whether the caller lives in the building, or is one of its staff or managers. Administrators count too, but
+ * tradespeople don't.
+ */
 export const belongsTo = (actor: Actor, buildingId: string): boolean =>
   can(actor, "community", buildingId);
 
-/** Buildings in which the caller has the right. Administrators have it in all. */
+/** Returns the ids of the buildings in which the caller has the right, or "all" for an administrator. */
 export const buildingsOf = (
   actor: Actor,
   right: Right = "community",
 ): string[] | "all" => (isAdmin(actor) ? "all" : listBuildings(actor, right));
 
-/** Buildings in which the caller is staff or manager. */
+/** Returns the ids of the buildings in which the caller is a member of staff or a manager. */
 export const staffBuildingsOf = (actor: Actor): string[] => listBuildings(actor, "desk");
 
 /**
- * A filter for documents that belong to the caller (by the field `owner`) or to buildings in which the caller is staff.
+ * Returns a MongoDB filter for the documents that the caller may see: their own documents, and all documents of the
+ * buildings in which they are staff. Administrators see everything.
+ * @param ownerField the field that holds the id of a document's owner
  */
-export function visibleTo(actor: Actor, owner: string): object {
+export function visibleTo(actor: Actor, ownerField: string): object {
   if (isAdmin(actor)) return {};
-  const own = { [owner]: actor.userId };
-  const staffOf = staffBuildingsOf(actor);
-  const atWork = { buildingId: { $in: staffOf } };
-  if (isKey(actor)) return atWork;
-  return staffOf.length === 0 ? own : { $or: [own, atWork] };
+  const ownerFilter = { [ownerField]: actor.userId };
+  const staffBuildingIds = staffBuildingsOf(actor);
+  const staffFilter = { buildingId: { $in: staffBuildingIds } };
+  if (isKey(actor)) return staffFilter;
+  return staffBuildingIds.length === 0
+    ? ownerFilter
+    : { $or: [ownerFilter, staffFilter] };
 }

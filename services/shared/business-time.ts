@@ -1,4 +1,7 @@
-/** Calculates time that passes only during business hours, in a building's time zone, including daylight saving time. */
+/**
+ * Calculates with business time, which passes only during a building's opening hours. The calculations use the
+ * building's time zone, and take daylight saving time into account.
+ */
 import { DateTime } from "luxon";
 import Type, { type Static } from "typebox";
 import { patterned } from "./fields.ts";
@@ -24,19 +27,24 @@ export const BusinessHoursSchema = Type.Object(
 );
 export type BusinessHours = Static<typeof BusinessHoursSchema>;
 
-/** Opening hours within one day. */
+/** One period of opening hours within a day, such as from `08:00` to `12:00`. */
 export interface OpenSpan {
   from: string;
   to: string;
 }
 
 export interface Calendar {
-  /** IANA name. */
+  /** The IANA name of the time zone, such as `Europe/Berlin`. */
   timeZone: string;
   hours: BusinessHours;
-  /** Replaces `hours` if the days differ. Each day has all entries that name it, in order and without overlaps. */
+  /**
+   * Replaces `hours` if the opening hours differ between weekdays. Several entries may list the same weekday, for
+   * example for a lunch break. Such entries must be in order and must not overlap.
+   */
   week?: readonly BusinessHours[] | undefined;
-  /** Dates (YYYY-MM-DD) with other hours than their weekday. Empty: closed. */
+  /**
+   * The opening hours of exceptional dates, such as holidays, by date (YYYY-MM-DD). An empty list means closed all day.
+   */
   special?: Readonly<Record<string, readonly OpenSpan[]>> | undefined;
 }
 
@@ -46,8 +54,8 @@ export const DEFAULT_HOURS: BusinessHours = {
   to: "18:00",
 };
 
-/** The opening hours of a date, in order. */
-function spansOn(
+/** Returns the opening hours of a date, in order. */
+function getOpeningHours(
   date: Date,
   { hours, week = [hours], special = {} }: Calendar,
 ): readonly OpenSpan[] {
@@ -58,79 +66,85 @@ function spansOn(
   );
 }
 
-interface Window {
+interface OpenPeriod {
   start: number;
   end: number;
 }
 
-/** Limit for the search. */
-const MAX_DAYS = 3_660;
+/** The maximum number of days that are searched for opening hours, which is about ten years. */
+const MAX_SEARCH_DAYS = 3_660;
 
-/** Yields opening periods, beginning with the one that contains or follows `from`. */
-function* windows(from: Date, calendar: Calendar): Generator<Window> {
+/** Yields the periods in which the building is open, starting at the time `from`. */
+function* iterateOpenPeriods(from: Date, calendar: Calendar): Generator<OpenPeriod> {
   const { year, month, day } = DateTime.fromJSDate(from, { zone: calendar.timeZone });
-  for (let index = 0; index < MAX_DAYS; index++) {
-    // A date without a time zone.
+  for (let index = 0; index < MAX_SEARCH_DAYS; index++) {
+    // UTC only serves to represent a calendar date here. `toOpenPeriod` applies the building's time zone.
     const date = new Date(Date.UTC(year, month - 1, day + index));
-    for (const span of spansOn(date, calendar)) {
-      const { start, end } = windowOn(date, calendar.timeZone, span);
+    for (const span of getOpeningHours(date, calendar)) {
+      const { start, end } = toOpenPeriod(date, calendar.timeZone, span);
       if (end > from.getTime() && end > start)
         yield { start: Math.max(start, from.getTime()), end };
     }
   }
 }
 
-/** Cached, because every ticket of a building needs the same days, and time zone calculations are slow. */
-const kept = new Map<string, Window>();
-const MOST_KEPT = 10_000;
+/**
+ * Caches the opening periods, because all tickets of a building need the same days, and time zone calculations are
+ * slow.
+ */
+const periodCache = new Map<string, OpenPeriod>();
+const MAX_CACHED_PERIODS = 10_000;
 
-function windowOn(date: Date, timeZone: string, hours: OpenSpan): Window {
+function toOpenPeriod(date: Date, timeZone: string, hours: OpenSpan): OpenPeriod {
   const key = `${timeZone} ${hours.from} ${hours.to} ${date.getTime()}`;
-  const known = kept.get(key);
-  if (known) return known;
-  const [year, month, number] = [
+  const cachedPeriod = periodCache.get(key);
+  if (cachedPeriod) return cachedPeriod;
+  const [year, month, dayOfMonth] = [
     date.getUTCFullYear(),
     date.getUTCMonth() + 1,
     date.getUTCDate(),
   ];
-  const day = DateTime.fromObject({ year, month, day: number }, { zone: timeZone });
-  const window = { start: momentOf(day, hours.from), end: momentOf(day, hours.to) };
-  if (kept.size >= MOST_KEPT) kept.clear();
-  kept.set(key, window);
-  return window;
+  const day = DateTime.fromObject({ year, month, day: dayOfMonth }, { zone: timeZone });
+  const period = { start: toTimestamp(day, hours.from), end: toTimestamp(day, hours.to) };
+  if (periodCache.size >= MAX_CACHED_PERIODS) periodCache.clear();
+  periodCache.set(key, period);
+  return period;
 }
 
 /**
- * The start of the day `days` later. Where daylight saving time skips midnight (Cairo, Santiago), a day starts at one
- * o'clock, and luxon would use that hour for all following days.
+ * Returns the start of the day that is `days` days after `day`. `startOf` is needed where daylight saving time skips
+ * midnight (Cairo, Santiago): such a day starts at 01:00, and luxon would keep that hour for the following days.
  */
-export const daysLater = (day: DateTime, days: number): DateTime =>
+export const startOfDayAfter = (day: DateTime, days: number): DateTime =>
   day.plus({ days }).startOf("day");
 
 /**
- * Converts `HH:MM` (up to 24:00) of a day to a timestamp. A time skipped by daylight saving time becomes the first one
- * after the gap.
+ * Converts a time of day (`HH:MM`, up to 24:00) on `day` to a timestamp in milliseconds. A time that daylight saving
+ * time skips is moved forward past the gap.
  */
-export function momentOf(day: DateTime, time: string): number {
+export function toTimestamp(day: DateTime, time: string): number {
   const [hour = 0, minute = 0] = time.split(":").map(Number);
-  return (hour === 24 ? daysLater(day, 1) : day.set({ hour, minute })).toMillis();
+  return (hour === 24 ? startOfDayAfter(day, 1) : day.set({ hour, minute })).toMillis();
 }
 
-/** The time at which `ms` of business time have passed since `from`. Returns `from` if `ms` is 0. */
+/**
+ * Returns the time at which `ms` milliseconds of business time have passed since `from`. For example, with hours from
+ * 08:00 to 18:00, two hours after Monday 17:00 is Tuesday 09:00. Returns `from` if `ms` is 0.
+ */
 export function addOpenTime(from: Date, ms: number, calendar: Calendar): Date {
-  let left = ms;
-  if (left <= 0) return from;
-  for (const { start, end } of windows(from, calendar)) {
-    if (left <= end - start) return new Date(start + left);
-    left -= end - start;
+  let remainingMs = ms;
+  if (remainingMs <= 0) return from;
+  for (const { start, end } of iterateOpenPeriods(from, calendar)) {
+    if (remainingMs <= end - start) return new Date(start + remainingMs);
+    remainingMs -= end - start;
   }
-  return DateTime.fromJSDate(from).plus({ days: MAX_DAYS }).toJSDate();
+  return DateTime.fromJSDate(from).plus({ days: MAX_SEARCH_DAYS }).toJSDate();
 }
 
-/** Business time between two timestamps in milliseconds. 0 if the second is not later. */
+/** Returns the business time between `from` and `to` in milliseconds, or 0 if `to` is not later than `from`. */
 export function openTimeBetween(from: Date, to: Date, calendar: Calendar): number {
   let sum = 0;
-  for (const { start, end } of windows(from, calendar)) {
+  for (const { start, end } of iterateOpenPeriods(from, calendar)) {
     if (start >= to.getTime()) break;
     sum += Math.min(end, to.getTime()) - start;
   }

@@ -1,4 +1,4 @@
-/** Reads a `locales/` folder, which has one file of ICU messages for each language. */
+/** Reads the translation catalogues in a `locales/` folder, which has one JSON file of ICU messages for each language. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -8,22 +8,25 @@ import {
   TYPE,
 } from "@formatjs/icu-messageformat-parser";
 
-/** By section and key. */
+/** The messages of one language, indexed first by section and then by key. */
 export type Catalog<T = string> = Record<string, Record<string, T>>;
 
-/** A message without placeholders is its text. */
+/** A parsed ICU message. A message without placeholders is kept as a plain string. */
 export type Message = string | MessageFormatElement[];
 
 export const readCatalog = (folder: string, language: string): Catalog =>
   JSON.parse(readFileSync(join(folder, `${language}.json`), "utf8"));
 
-/** English decides the keys and their order, and stands in for what is not translated yet. */
+/**
+ * Reads and parses the catalogue of a language. The English catalogue determines the keys and their order, and its text
+ * is used for any message that is not translated yet.
+ */
 export function parseCatalog(folder: string, language: string): Catalog<Message> {
-  const translated = readCatalog(folder, language);
+  const translations = readCatalog(folder, language);
   return mapValues(readCatalog(folder, "en"), (messages, section) =>
     mapValues(messages, (english, key) => {
       try {
-        const text = translated[section]?.[key] || english;
+        const text = translations[section]?.[key] || english;
         return hasPlaceholders(english) ? parseMessage(text) : toText(text);
       } catch (cause) {
         const file = join(folder, `${language}.json`);
@@ -33,7 +36,7 @@ export function parseCatalog(folder: string, language: string): Catalog<Message>
   );
 }
 
-/** `<` is a character like any other. */
+/** Parses an ICU message. Tags are turned off, so `<` is an ordinary character. */
 export const parseMessage = (text: string): MessageFormatElement[] =>
   parse(text, { ignoreTag: true });
 
@@ -53,20 +56,23 @@ const VALUE_TYPES: Partial<Record<TYPE, string>> = {
   [TYPE.select]: "string | boolean",
 };
 
-/** @returns the type of each placeholder, by name */
+/** Returns the TypeScript type of each placeholder in a message, by the placeholder's name. */
 export function findPlaceholders(
   message: MessageFormatElement[],
-  found = new Map<string, string>(),
+  placeholderTypes = new Map<string, string>(),
 ): Map<string, string> {
   for (const element of message) {
     if (element.type === TYPE.literal || element.type === TYPE.pound) continue;
     const { type, value } = element;
-    found.set(value, VALUE_TYPES[type] ?? found.get(value) ?? "string | number");
+    placeholderTypes.set(
+      value,
+      VALUE_TYPES[type] ?? placeholderTypes.get(value) ?? "string | number",
+    );
     if ("options" in element)
       for (const option of Object.values(element.options))
-        findPlaceholders(option.value, found);
+        findPlaceholders(option.value, placeholderTypes);
   }
-  return found;
+  return placeholderTypes;
 }
 
 export const mapValues = <T, U>(

@@ -1,7 +1,8 @@
 /**
- * Contracts are the public interface of a domain: its events with versions and upcasters, the events it consumes, and
- * its actions with their REST routes. One schema defines the TypeScript type, the runtime validation, OpenAPI and
- * AsyncAPI. docs/contributors/glossary.md explains the terms.
+ * Defines contracts. A contract is the public interface of a domain: the events that it publishes (with their versions
+ * and upcasters), the events that it consumes, and its actions with their REST routes. Each schema in a contract
+ * provides the TypeScript type, the runtime validation, and the OpenAPI and AsyncAPI documents.
+ * docs/contributors/glossary.md explains the terms.
  */
 import type { Contract as EventContract, EventDef, FieldsOf } from "#backbone/contracts";
 import type { DomainSettings, Env } from "./settings/env.ts";
@@ -36,8 +37,9 @@ export {
 } from "#backbone/contracts";
 
 /**
- * In this order: JSON whose exact text was signed; CSV; the type that browsers on Windows use for CSV; tables with
- * tabs; .xlsx; HTML forms; forms of e-mail programs for one-click unsubscription (RFC 8058).
+ * The media types that a route can receive as raw text. JSON is listed for bodies whose exact text is signed. Browsers
+ * on Windows send CSV files as `application/vnd.ms-excel`. E-mail programs send `multipart/form-data` for one-click
+ * unsubscription (RFC 8058). The other types are CSV, tab-separated tables, .xlsx files and HTML forms.
  */
 export type TextType =
   | "application/json"
@@ -49,63 +51,96 @@ export type TextType =
   | "application/x-www-form-urlencoded"
   | "multipart/form-data";
 
-/** REST parameters come from the path, the query (for GET and DELETE, or if listed), or the body. */
+/**
+ * Describes the REST route of an action. The action's parameters come from the path, and otherwise from the query
+ * string (for GET and DELETE) or from the body.
+ */
 export interface RestDef {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
-  /** Path without `/api/v1`, in OpenAPI style: `/tickets/{id}/assign`. */
+  /** The path without `/api/v1`, in OpenAPI style, such as `/tickets/{id}/assign`. */
   readonly path: string;
-  /** Status of a successful response, default 200. 201 adds `Location`; 204 has no body. */
+  /**
+   * The status of a successful response, by default 200. A 201 response gets a `Location` header, and a 204 has no
+   * body.
+   */
   readonly status?: 200 | 201 | 202 | 204;
-  /** Parameters of a POST, PUT or PATCH that come from the query instead of the body. */
+  /** The names of the parameters that a POST, PUT or PATCH takes from the query string instead of the body. */
   readonly query?: readonly string[];
-  /** Bodies of these media types are accepted in addition to JSON, and passed as text in one parameter. */
+  /**
+   * Makes the route accept bodies of these media types in addition to JSON. The action receives such a body as a
+   * string, in the parameter that `field` names.
+   */
   readonly textBody?: {
     readonly types: readonly TextType[];
     readonly field: string;
     readonly maxBytes: number;
-    /** Also accept a form (`multipart/form-data`) with the file. */
+    /** Makes the route also accept the file inside a form (`multipart/form-data`). */
     readonly form?: true;
-    /** Also accept what is not text in UTF-8: `field` receives it in base64, and `charset` that of the Content-Type. */
+    /**
+     * Makes the route also accept a body that is not UTF-8 text. The parameter named by `field` receives the body in
+     * base64, and the parameter named by `charset` receives the charset of the `Content-Type` header.
+     */
     readonly otherBytes?: { readonly field: string; readonly charset: string };
   };
-  /** Parameters that come from headers: field -> name of the header. */
+  /** The parameters that come from request headers. It maps each parameter's name to the header's name. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Returns one field of the result as an HTML page instead of JSON. The action must escape user input. */
+  /** Makes the route send one field of the result as an HTML page instead of JSON. The action must escape user input. */
   readonly page?: { readonly field: string };
-  /** Returns one field of the result as a file of this media type instead of JSON. */
+  /** Makes the route send one field of the result as a file of this media type instead of JSON. */
   readonly file?: {
     readonly type: "text/csv" | "text/calendar";
     readonly field: string;
     readonly name: string;
   };
   /**
-   * The body is a file of any type, or a form (`multipart/form-data`) with one, passed as a stream. The parameter
-   * `sha256` receives its digest, and `name` the file name from the form, unless it is in the query.
+   * Makes the route accept a file of any type, either as the body or inside a form (`multipart/form-data`). The action
+   * receives the file as a stream, and its digest in the parameter `sha256`. The parameter `name` receives the file
+   * name from the form, unless the query string sets it.
    */
   readonly upload?: { readonly maxBytes: number };
-  /** Requests per minute and account (or address, if nobody is logged in), in addition to the general limits. */
+  /**
+   * The maximum number of requests per minute from one account, or from one IP address if nobody is logged in. It
+   * applies in addition to the general rate limits.
+   */
   readonly perMinute?: number;
-  /** The result is a stream, described by the action's call of `sendFile`. */
+  /** Marks a route whose action returns a file as a stream. The action must call `sendFile` to describe the file. */
   readonly download?: true;
-  /** The response contains a secret, so it is not stored: a request that repeats an `Idempotency-Key` gets 409. */
+  /**
+   * Marks a response that contains a secret and must not be stored. A request that repeats an `Idempotency-Key`
+   * therefore gets 409 instead of the first response.
+   */
   readonly shownOnce?: true;
-  /** The response contains a secret that a repeated request must get too. It is stored encrypted with the `Idempotency-Key`. */
+  /**
+   * Marks a response with a secret that a repeated request must receive too. The response is stored encrypted, with a
+   * key that is derived from the request's `Idempotency-Key`.
+   */
   readonly sealed?: true;
-  /** What the route does to a login. A browser can have its refresh token kept in a cookie. */
+  /**
+   * Says whether the route opens, renews or ends a login session. The gateway needs this to maintain the cookie in
+   * which a browser can keep its refresh token.
+   */
   readonly session?: "opens" | "renews" | "ends";
-  /** The response stays open and sends server-sent events, from this hub of the gateway. */
+  /** Keeps the response open for server-sent events. The value names the gateway's stream that supplies the events. */
   readonly eventStream?: "changes" | "overview";
-  /** Additional error statuses, for the documentation only. */
+  /** Further error statuses that the route can return. They are used only for the API documentation. */
   readonly problems?: readonly number[];
-  /** Path of the created resource for `Location`, such as `/tickets/{id}`, filled from the result. */
+  /**
+   * The path of the created resource for the `Location` header, such as `/tickets/{id}`. The placeholders are filled
+   * from the action's result.
+   */
   readonly location?: string;
 }
 
 /**
- * Who may call an action. It is checked by the gateway and again by the service. `public`: everybody. `user`: a
- * logged-in account. `staff`: staff or manager of any building. `manager`: manager of any building. `observer`:
- * platform-wide read access. `admin`: platform administrator, who may also call all of the above. `internal`: other
- * services only. More specific rules belong to the domain's `model.ts`.
+ * Says who may call an action. The gateway checks it, and a service in another process checks it again. More specific
+ * rules belong in the domain's `model.ts`.
+ * - `public`: everybody.
+ * - `user`: any logged-in account.
+ * - `staff`: the staff or managers of any building.
+ * - `manager`: the managers of any building.
+ * - `observer`: accounts with platform-wide read access.
+ * - `admin`: platform administrators, who may also call all of the above.
+ * - `internal`: other services only.
  */
 export type Access =
   | "public"
@@ -122,19 +157,20 @@ export interface ActionDef<P = unknown, R = unknown> {
   readonly params: TObject;
   readonly result: TSchema;
   readonly rest?: RestDef;
-  /** Exists only for the types. Never read. */
+  /** Carries the TypeScript types of the parameters and the result. It is never read at run time. */
   readonly types?: { params: P; result: R };
 }
 
+/** Declares an action of a contract, with the schemas of its parameters and its result. */
 export function action<
   P extends TProperties,
   R extends TSchema = TObject<Record<never, TSchema>>,
 >(def: {
   summary: string;
   access: Access;
-  /** Any other parameter is refused. */
+  /** The schemas of the parameters, by name. A call with any other parameter is rejected. */
   params: P;
-  /** Absent: the action returns nothing. */
+  /** The schema of the result. Omit it if the action returns nothing. */
   result?: R;
   rest?: RestDef;
 }): ActionDef<FieldsOf<P>, Static<R>> {
@@ -142,55 +178,59 @@ export function action<
   return { result: Type.Object({}), ...def, params };
 }
 
-/** An external recipient of a domain's data. */
+/** An outside party, such as a payment provider, to which a domain sends personal data. */
 export interface Recipient {
   readonly who: string;
   readonly what: string;
-  /** The setting that enables it. Absent: managers or residents decide. */
+  /** The setting that turns the sending on. It is absent if managers or residents decide whether data is sent. */
   readonly setting?: keyof Env;
 }
 
-/** Data that are deleted automatically. */
+/** Describes the data of a collection that is deleted automatically after a retention period. */
 export interface Expiring {
   readonly what: string;
-  /** The setting for the retention period, in days. */
+  /** The name of the setting that holds the retention period in days. */
   readonly setting?: Static<typeof RetentionSetting>;
-  /** The retention period in words, if there is no such setting: `14 days`. */
+  /** The retention period in words, such as `14 days`, if no setting controls it. */
   readonly period?: string;
 }
 
 /**
- * Why a domain stores personal data, for the record of processing activities (GDPR, article 30). The data themselves
- * are listed by `exportPerson`, and their internal recipients follow from the events with `personal`.
+ * Describes why a domain stores personal data, for the record of processing activities (GDPR, article 30). The stored
+ * fields need not be listed here, because they are taken from the action `exportPerson`. The services that receive the
+ * data are derived from the events that declare `personal` fields.
  */
 export interface Processing {
   readonly purpose: string;
-  /** What remains after the account is deleted. */
+  /** Says which data remains after a person has deleted their account. */
   readonly afterDeletion: string;
-  /** Data that `exportPerson` does not include. */
+  /** Describes any further personal data that the action `exportPerson` does not return. */
   readonly data?: readonly string[];
   readonly sentTo?: readonly Recipient[];
-  /** Collections with a limited retention period. */
+  /** The collections that have a limited retention period, by name. */
   readonly expires?: Readonly<Record<string, Expiring>>;
 }
 
 declare module "#backbone/contracts" {
   interface ContractExtras {
     readonly summary: string;
-    /** One sentence that tells an operator what a pause of its consumer stops. */
+    /** One sentence that tells an operator what stops working while this domain's event consumer is paused. */
     readonly whilePaused?: string;
-    /** Required for every domain that stores personal data. */
+    /** Describes how the domain processes personal data. It is required for every domain that stores such data. */
     readonly processing?: Processing;
     readonly actions: Record<string, ActionDef>;
-    /** State machines by name, shown in `docs/contributors/domains`. */
+    /** The domain's state machines, by name. They are drawn as diagrams in `docs/contributors/domains`. */
     readonly states?: Readonly<Record<string, StateMachine>>;
-    /** Schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
+    /** The domain's schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
     readonly schemas?: Readonly<Record<string, TSchema>>;
     /** The settings that only this domain reads. */
     readonly settings?: DomainSettings;
     /** The metrics that only this domain reports. */
     readonly metrics?: MetricTable;
-    /** `false` promises that no function of a transaction changes `params`. The domain's service tests check that. */
+    /**
+     * Set it to `false` to promise that the domain's transaction callbacks never modify `params`, so that `params` need
+     * not be restored before a retry. The domain's service tests check this promise.
+     */
     readonly restoreInput?: boolean;
   }
 }
@@ -213,7 +253,10 @@ export function defineContract<
   return contract;
 }
 
-/** For `interface ActionTypes extends ActionsOf<typeof tickets> {}`. */
+/**
+ * Maps the full name of each action in a contract to its parameter and result types. A domain registers these types
+ * with `interface ActionTypes extends ActionsOf<typeof tickets> {}`.
+ */
 export type ActionsOf<C extends Contract> = {
   [K in Extract<
     keyof C["actions"],

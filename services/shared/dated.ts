@@ -1,16 +1,18 @@
-/** A value that changes over time, such as a flat's share. Pure. */
+/** Pure functions for the history of a value that changes over time, such as a flat's share of the building's costs. */
 import Type, { type TSchema } from "typebox";
 import { nullable, Time } from "./fields.ts";
 
 export interface Change<T> {
-  /** When it was entered. */
+  /** The time at which the change was entered, in ISO 8601. */
   at: string;
-  /** The day from which it holds. null: nobody has named one. */
+  /**
+   * The first day on which the new value applies. It is null if the user gave no day, and the day of `at` is then used.
+   */
   from: string | null;
   value: T;
 }
 
-/** The value before all changes, and the changes. Each overrides those before it in the list. */
+/** The initial value (`first`) and its later changes. Each change overrides the changes before it in the list. */
 export interface History<T> {
   first: T;
   changes: Change<T>[];
@@ -22,38 +24,48 @@ export const historySchema = <S extends TSchema>(value: S) =>
     changes: Type.Array(Type.Object({ at: Time, from: nullable(Type.String()), value })),
   });
 
-const dayOf = ({ at, from }: Change<unknown>): string => from ?? at.slice(0, 10);
+const getEffectiveDay = ({ at, from }: Change<unknown>): string =>
+  from ?? at.slice(0, 10);
 
 /**
- * Adds a change, which holds from its day and leaves the days before it as they are. Only the last change that was entered
- * without a day can be dated back, by sending its value again.
+ * Returns the history with one more change. The change applies from its own day on, so earlier days keep their values.
+ *
+ * A change that was entered without a `from` day can be backdated by sending the same value again with a `from` day.
+ * This works only for the most recently entered change.
  */
 export function withChange<T>(
   { first, changes }: History<T>,
   change: Change<T>,
 ): History<T> {
-  const day = dayOf(change);
-  const isOlder = ({ at }: Change<T>): boolean => at <= change.at;
-  const last = changes
-    .filter(isOlder)
+  const day = getEffectiveDay(change);
+  const wasEnteredEarlier = ({ at }: Change<T>): boolean => at <= change.at;
+  const lastEntered = changes
+    .filter(wasEnteredEarlier)
     .toSorted((a, b) => a.at.localeCompare(b.at))
     .at(-1);
-  const isReplaced = (one: Change<T>): boolean =>
+  const isReplaced = (existing: Change<T>): boolean =>
     change.from !== null &&
-    (one.from === null
-      ? one === last && one.value === change.value && dayOf(one) >= day
-      : one.from === day && isOlder(one));
-  const isLater = (one: Change<T>): boolean =>
-    dayOf(one) + one.at > day + change.at && (one.from !== null || !isOlder(one));
-  const kept = changes.filter((one) => !isReplaced(one));
+    (existing.from === null
+      ? existing === lastEntered &&
+        existing.value === change.value &&
+        getEffectiveDay(existing) >= day
+      : existing.from === day && wasEnteredEarlier(existing));
+  const isLater = (existing: Change<T>): boolean =>
+    getEffectiveDay(existing) + existing.at > day + change.at &&
+    (existing.from !== null || !wasEnteredEarlier(existing));
+  const remainingChanges = changes.filter((existing) => !isReplaced(existing));
   return {
     first,
-    changes: [...kept.filter((one) => !isLater(one)), change, ...kept.filter(isLater)],
+    changes: [
+      ...remainingChanges.filter((existing) => !isLater(existing)),
+      change,
+      ...remainingChanges.filter(isLater),
+    ],
   };
 }
 
-export const unchanged = <T>(first: T): History<T> => ({ first, changes: [] });
+export const createHistory = <T>(first: T): History<T> => ({ first, changes: [] });
 
-/** The value after all changes, also those of future days. */
-export const newestIn = <T>({ first, changes }: History<T>): T =>
+/** Returns the value that results from all changes, including changes that take effect on a future day. */
+export const getLatestValue = <T>({ first, changes }: History<T>): T =>
   (changes.at(-1) ?? { value: first }).value;

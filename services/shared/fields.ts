@@ -1,8 +1,8 @@
-/** Schema pieces shared by all contracts. */
+/** The schemas and schema helpers that the contracts of all domains share. */
 import Type, { type TProperties, type TStringOptions } from "typebox";
 import { Id, nullable, Time } from "#backbone/contracts";
 import { action, type RestDef } from "./contract.ts";
-import { MAX_EMAIL } from "./formats/email.ts";
+import { MAX_EMAIL_LENGTH } from "./formats/email.ts";
 
 export {
   closed,
@@ -16,7 +16,7 @@ export {
   text,
 } from "#backbone/contracts";
 
-/** Single-line text, such as names and titles. */
+/** Returns the schema for a single line of text, such as a name or a title. */
 export const line = (maxLength: number) =>
   Type.String({
     minLength: 1,
@@ -37,7 +37,7 @@ export const PostalAddress = Type.String({
 
 export const Email = Type.String({
   format: "email",
-  maxLength: MAX_EMAIL,
+  maxLength: MAX_EMAIL_LENGTH,
   description:
     "Compared in lower case. International domains are stored in their ASCII form (xn--).",
 });
@@ -48,7 +48,10 @@ export const TimeZone = Type.String({
   description: "IANA name, e.g. Europe/Berlin.",
 });
 
-/** Text with a pattern. `errorMessage` follows the field's name in the error that the client gets. */
+/**
+ * Returns the schema for a string that must match a regular expression.
+ * @param errorMessage the text that follows the field's name in the client's error, such as "must be a time"
+ */
 export const patterned = (
   pattern: string,
   errorMessage: string,
@@ -61,11 +64,12 @@ export const Country = Type.String({
   format: "country",
   examples: ["DE"],
 });
-/** A VAT number, or the number assigned by the tax office. */
+/** The schema of a VAT number, or of a tax number that the tax office has assigned. */
 export const TaxId = line(30);
 
 /**
- * The name of a person, unit or building, as its owner reports it to the services that store copies (services/shared/directory).
+ * The name of a person, unit or building. The service that owns the object returns it in this form to the services that
+ * store copies of names.
  */
 export const NameSchema = Type.Object({
   id: Id,
@@ -75,12 +79,14 @@ export const NameSchema = Type.Object({
   version: Type.Integer({ description: "Version of the named object." }),
 });
 
-/** The name of somebody who may have left. */
+/**
+ * The schema of a person's name in a response. A placeholder replaces the name if the person has deleted their account.
+ */
 export const PersonName = Type.String({
   description: "For people who have left: `Former resident`, in the reader's language.",
 });
 
-/** Fields that every resource has. */
+/** The schemas of the fields that every REST resource has. */
 export const resource = {
   id: Id,
   version: Type.Integer(),
@@ -94,7 +100,10 @@ export interface ResourceDoc {
   createdAt: Date;
   updatedAt: Date;
 }
-/** Names the document that an event is about: `tx.publish("ticket.merged", payload, aggregateOf(ticket))`. */
+/**
+ * Returns the id and version of the document that an event is about, in the form that `publish` expects.
+ * @example tx.publish("ticket.merged", payload, aggregateOf(ticket))
+ */
 export const aggregateOf = ({ _id, version }: Pick<ResourceDoc, "_id" | "version">) => ({
   aggregateId: _id,
   aggregateVersion: version,
@@ -106,9 +115,12 @@ export const viewResource = (doc: ResourceDoc) => ({
   updatedAt: doc.updatedAt.toISOString(),
 });
 
-/** Parameters of an action on one resource. */
+/** The parameters of an action that needs only the id of one resource. */
 export const byId = { id: Id };
-/** Every service that stores personal data has the internal action `exportPerson`, from which iam builds the export. */
+/**
+ * Declares the internal action `exportPerson`, which every service that stores personal data must have. The iam service
+ * combines the results of these actions into a person's data export.
+ */
 export const exportPerson = <R extends TProperties>(result: R) =>
   action({
     summary: "Everything stored about a person",
@@ -117,12 +129,15 @@ export const exportPerson = <R extends TProperties>(result: R) =>
     result: Type.Object(result),
   });
 export const command = (path: string) => ({ method: "POST", path }) as const;
-/** The route that creates something. `location` is the path of the new resource, filled from the result. */
+/**
+ * Declares a POST route that creates a resource and responds with 201.
+ * @param location the path of the new resource, such as `/tickets/{id}`, whose placeholders are filled from the result
+ */
 export const creation = (
   path: string,
   location: string,
-  more: Partial<RestDef> = {},
-): RestDef => ({ method: "POST", path, status: 201, location, ...more });
+  overrides: Partial<RestDef> = {},
+): RestDef => ({ method: "POST", path, status: 201, location, ...overrides });
 
 export const ReasonText = nullable(
   Type.String({

@@ -1,12 +1,12 @@
-/** The firm that runs this installation, as the portal and e-mails show it. */
+/** Loads the name, logo and legal links of the firm that runs this installation. The portal and e-mails show them. */
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { getField } from "#backbone/basics";
 import { PictureUnreadableError } from "./files/errors.ts";
-import { convertLogo, LOGO_BOX, smallPicture } from "./files/pictures.ts";
+import { convertLogo, LOGO_BOX, resizePicture } from "./files/pictures.ts";
 import { type Env, SettingsError } from "./settings/env.ts";
 
-/** A text is empty if it is not set. */
+/** The details of the firm that runs this installation. A string is empty if its setting is not set. */
 export interface Firm {
   name: string;
   imprintUrl: string;
@@ -15,25 +15,29 @@ export interface Firm {
 }
 
 interface Logo {
-  /** For e-mails. */
+  /** The logo as a PNG, for e-mails. */
   png: Buffer;
-  /** For the portal. */
+  /** The logo as a smaller WebP, for the portal. */
   webp: Buffer;
   hash: string;
 }
 
-/** The logo's share of the portal's first view. */
+/**
+ * The maximum size of the portal's logo. It is small because the logo is part of what the portal loads for its first
+ * page.
+ */
 export const MAX_LOGO_BYTES = 6_000;
 
-const loaded = new WeakMap<Env, Promise<Firm>>();
+const firmCache = new WeakMap<Env, Promise<Firm>>();
 
 /**
- * Reads the logo once. The services that show it call this at their start, so other nodes do not need the file.
- * @throws SettingsError
+ * Returns the firm's details, and reads the logo file only at the first call. Only the services that show the logo call
+ * this when they start, so other nodes don't need the file.
+ * @throws SettingsError if the logo can't be read
  */
 export function loadFirm(env: Env): Promise<Firm> {
-  const firm = loaded.get(env) ?? readFirm(env);
-  loaded.set(env, firm);
+  const firm = firmCache.get(env) ?? readFirm(env);
+  firmCache.set(env, firm);
   return firm;
 }
 
@@ -61,6 +65,6 @@ async function loadLogo(path: string): Promise<Logo> {
 }
 
 async function shrinkLogo(png: Buffer, width: number): Promise<Buffer> {
-  const webp = await smallPicture(png, { ...LOGO_BOX, width }, "webp");
+  const webp = await resizePicture(png, { ...LOGO_BOX, width }, "webp");
   return webp.length <= MAX_LOGO_BYTES ? webp : shrinkLogo(png, Math.floor(width * 0.85));
 }

@@ -1,4 +1,7 @@
-/** The languages of the portal, of messages and of PDFs, by their own names. Each has a file in every `locales/` folder. */
+/**
+ * The languages of the portal, of messages and of PDFs, each with its name in that language. Every `locales/` folder
+ * has one file for each language.
+ */
 export const LANGUAGES = {
   en: "English",
   de: "Deutsch",
@@ -9,6 +12,8 @@ export type Language = keyof typeof LANGUAGES;
 
 export const LANGUAGE_CODES = Object.keys(LANGUAGES) as [Language, ...Language[]];
 
-/** `de-AT` is `de`. */
+/**
+ * Returns the supported language of a locale, such as `de` for `de-AT`, or undefined if the language is not supported.
+ */
 export const findLanguage = (locale: string | undefined): Language | undefined =>
   LANGUAGE_CODES.find((code) => code === locale?.split("-")[0]?.toLowerCase());

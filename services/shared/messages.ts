@@ -1,4 +1,7 @@
-/** The texts of notifications, e-mails and PDFs, from `locales/`. A language is read when it is first needed. */
+/**
+ * Provides the translated texts of notifications, e-mails and PDFs. A language's file in `locales/` is read when that
+ * language is first needed.
+ */
 import { fileURLToPath } from "node:url";
 import { IntlMessageFormat } from "intl-messageformat";
 import {
@@ -12,28 +15,29 @@ import type { Messages } from "./locales/messages.d.ts";
 
 export type { Messages };
 
-const FOLDER = fileURLToPath(new URL("locales", import.meta.url));
-const loaded = new Map<Language, Messages>();
+const LOCALES_FOLDER = fileURLToPath(new URL("locales", import.meta.url));
+const messagesByLanguage = new Map<Language, Messages>();
 
-/** @param locale one without a catalogue gets English */
+/** Returns the messages in the locale's language, or in English if that language is not supported. */
 export function messages(locale: string | undefined): Messages {
   const language = findLanguage(locale) ?? "en";
-  const all =
-    loaded.get(language) ??
-    (mapValues(parseCatalog(FOLDER, language), (section) =>
+  const compiledMessages =
+    messagesByLanguage.get(language) ??
+    (mapValues(parseCatalog(LOCALES_FOLDER, language), (section) =>
       mapValues(section, (message) => compile(message, language)),
     ) as Messages);
-  loaded.set(language, all);
-  return all;
+  messagesByLanguage.set(language, compiledMessages);
+  return compiledMessages;
 }
 
 function compile(message: Message, language: Language): unknown {
   if (typeof message === "string") return message;
-  // Notifications that an earlier release has stored can lack a value.
-  const blanks = mapValues(Object.fromEntries(findPlaceholders(message)), () => "");
+  // Every placeholder defaults to an empty string, because a notification that an earlier release has stored may lack
+  // one of the values.
+  const emptyValues = mapValues(Object.fromEntries(findPlaceholders(message)), () => "");
   let format: IntlMessageFormat | undefined;
   return (values: Record<string, string>) => {
     format ??= new IntlMessageFormat(message, language);
-    return format.format({ ...blanks, ...values });
+    return format.format({ ...emptyValues, ...values });
   };
 }

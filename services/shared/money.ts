@@ -1,22 +1,26 @@
 /**
- * Formats amounts with the decimal digits of ISO 4217. `Intl` differs for some currencies: 12,500 forints, stored as
- * 1,250,000 fillér, would be shown as a hundred times as many.
+ * Formats amounts of money with the number of decimal places that ISO 4217 defines. `Intl` uses a different number for
+ * some currencies. For example, 12,500 forints are stored as 1,250,000 minor units, which Intl's number of places (0)
+ * would turn into 1,250,000 forints.
  */
-import { exponentOf } from "./formats/currency.ts";
+import { getCurrencyDigits } from "./formats/currency.ts";
 
 export interface Money {
-  /** Minor units. */
+  /** The amount in the currency's minor units, such as cents. */
   amount: number;
-  /** ISO 4217. */
+  /** The ISO 4217 code of the currency, such as `EUR`. */
   currency: string;
 }
 
-/** Of a building that has not set a currency. */
+/** The currency of a building that has not set a currency. */
 export const DEFAULT_CURRENCY = "EUR";
 
-/** For programs: `12.50`, `1250`, `1.250`. */
-export function decimal({ amount, currency }: Money): string {
-  const digits = exponentOf(currency);
+/**
+ * Formats an amount as a plain decimal number for other programs. For example, 1250 minor units become `12.50` in EUR,
+ * `1250` in JPY and `1.250` in KWD.
+ */
+export function toDecimalString({ amount, currency }: Money): string {
+  const digits = getCurrencyDigits(currency);
   const sign = amount < 0 ? "-" : "";
   const text = String(Math.abs(amount)).padStart(digits + 1, "0");
   return digits === 0
@@ -24,36 +28,42 @@ export function decimal({ amount, currency }: Money): string {
     : `${sign}${text.slice(0, -digits)}.${text.slice(-digits)}`;
 }
 
-const formats = new Map<string, Intl.NumberFormat>();
+const numberFormatCache = new Map<string, Intl.NumberFormat>();
 
-/** Cached, because creating a formatter costs as much as a hundred uses. */
-export function numberFormat(
+/** Returns a cached `Intl.NumberFormat`, because creating a formatter takes as long as using it a hundred times. */
+export function getNumberFormat(
   locale: string,
   options: Intl.NumberFormatOptions,
 ): Intl.NumberFormat {
   const key = `${locale} ${JSON.stringify(options)}`;
-  const known = formats.get(key) ?? new Intl.NumberFormat(locale, options);
-  formats.set(key, known);
-  return known;
+  const format = numberFormatCache.get(key) ?? new Intl.NumberFormat(locale, options);
+  numberFormatCache.set(key, format);
+  return format;
 }
 
-/** Numbers in strings are formatted exactly, without floating-point arithmetic. */
-export const exact = (text: string) => text as `${number}`;
+/**
+ * Casts a decimal string to the type that `Intl.NumberFormat` accepts. Intl formats such a string exactly, without
+ * floating-point errors.
+ */
+export const asNumericString = (text: string) => text as `${number}`;
 
-/** For people, in their language: `€12.50`, or with `code` `12,50 EUR`. */
-export function sumText(
+/**
+ * Formats an amount for people, in their language. Examples are `€12.50` in English, or `12,50 EUR` in German if
+ * `currencyDisplay` is `code`.
+ */
+export function formatCurrency(
   locale: string,
   money: Money,
   currencyDisplay: "symbol" | "code" = "symbol",
 ): string {
   const { currency } = money;
-  const digits = exponentOf(currency);
-  const format = numberFormat(locale, {
+  const digits = getCurrencyDigits(currency);
+  const format = getNumberFormat(locale, {
     style: "currency",
     currency,
     currencyDisplay,
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,
   });
-  return format.format(exact(decimal(money)));
+  return format.format(asNumericString(toDecimalString(money)));
 }

@@ -1,6 +1,7 @@
 /**
- * The reasons that the system gives for a change of status. Documents and events hold these sentences in the same field as
- * people's own reasons, so a sentence must never change. Readers get its message from the catalogues.
+ * Lists the reasons that the system gives for a change of status, and translates them. Documents and events store the
+ * English sentence in the same field as reasons that people have typed. A stored reason is recognised by its exact
+ * text, so these sentences must never change.
  */
 import { typedKeys } from "#backbone/basics";
 import { type Messages, messages } from "./messages.ts";
@@ -45,21 +46,24 @@ export const fillReason = (
   value: string | number,
 ): string => reason.split("{value}").join(String(value));
 
-/** A person's own reason stays as it is. */
+/**
+ * Translates a stored reason into the locale's language if it is one of the system's `REASONS`. A reason that a person
+ * has typed is returned unchanged.
+ */
 export function translateReason(
   reason: string | null,
   locale: string | undefined,
 ): string | null {
   if (reason === null) return null;
   for (const key of typedKeys(REASONS)) {
-    const [start = "", end] = REASONS[key].split("{value}");
-    const fits =
-      end === undefined
-        ? reason === start
-        : reason.startsWith(start) && reason.endsWith(end);
-    if (!fits) continue;
+    const [prefix = "", suffix] = REASONS[key].split("{value}");
+    const isMatch =
+      suffix === undefined
+        ? reason === prefix
+        : reason.startsWith(prefix) && reason.endsWith(suffix);
+    if (!isMatch) continue;
     const message = messages(locale).reasons[key];
-    const value = reason.slice(start.length, reason.length - (end ?? "").length);
+    const value = reason.slice(prefix.length, reason.length - (suffix ?? "").length);
     return typeof message === "string" ? message : message({ value });
   }
   return reason;

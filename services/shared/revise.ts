@@ -1,4 +1,7 @@
-/** Returns the next version of a document, with these changes. It is for pure decisions; `save` also writes the result. */
+/**
+ * Returns a copy of a document with the changes applied, the version incremented and `updatedAt` set. It writes
+ * nothing, so pure functions can use it. Use `save` to also write the result.
+ */
 export const revise = <T extends { version: number; updatedAt: Date }>(
   before: T,
   now: Date,

@@ -1,4 +1,7 @@
-/** billing knows these figures of a unit, and residency lists them with its people. */
+/**
+ * The schema of a unit's area, fee share and balances. The billing service provides these figures, and the residency
+ * service shows them in its list of units and residents.
+ */
 import Type, { type Static } from "typebox";
 import { nullable } from "#shared/fields";
 

@@ -1,7 +1,7 @@
 /** Tells the hits that a caller's words name from those that only begin alike: "Müller" is a person, "Müll" is not. */
 import { parseCallerWords } from "#shared/text/caller-words";
 import { fold } from "#shared/text/fold";
-import { matchSpellings } from "#shared/text/spellings";
+import { buildSpellingPatterns } from "#shared/text/spellings";
 
 /** `W2` is the flat `W 2`. */
 const splitWords = (text: string): string[] => fold(text).match(/\p{L}+|\p{N}+/gu) ?? [];
@@ -14,7 +14,7 @@ export function findExact<T>(
 ): T[] {
   const asked = parseCallerWords(q)
     .flatMap(splitWords)
-    .flatMap(matchSpellings)
+    .flatMap(buildSpellingPatterns)
     .map((pattern) => new RegExp(`^${pattern}$`, "i"));
   const counts = hits.map((hit) => {
     const words = splitWords(listNames(hit).join(" "));

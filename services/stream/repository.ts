@@ -7,7 +7,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
-import type { Hearing } from "#shared/access/audience";
+import type { AudienceAccess } from "#shared/access/audience";
 import { declareCollection } from "#shared/mongo/collection";
 import type { Entry } from "./model.ts";
 
@@ -91,7 +91,7 @@ export const readAll = (
 
 export function readHeard(
   db: Db,
-  { keys, buildings }: Hearing,
+  { keys, buildings }: AudienceAccess,
   after: string,
   upTo: string,
   limit: number,

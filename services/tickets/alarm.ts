@@ -4,7 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
-import type { Danger, Finding } from "#shared/danger/kinds";
+import type { Danger, DetectedDanger } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
 import { claimAlarm } from "./alarm-limit.ts";
 import {
@@ -44,7 +44,7 @@ export async function alertStaff(
 export async function raiseFor(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  dangers: readonly Finding[],
+  dangers: readonly DetectedDanger[],
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
   const alarm = findNewDanger(ticket, dangers);
@@ -65,7 +65,7 @@ export async function raiseFor(
 async function staysInPlace(
   tx: Tx<"tickets">,
   { _id, status, mergedInto }: TicketDoc,
-  dangers: readonly Finding[],
+  dangers: readonly DetectedDanger[],
 ): Promise<boolean> {
   // Its duplicates would be reopened with it, and their reporters could not rate or close them.
   if (!mergedInto)
@@ -92,7 +92,7 @@ async function confirmsDanger(
 export async function raiseDeclared(
   tx: Tx<"tickets">,
   before: TicketDoc,
-  dangers: readonly Finding[],
+  dangers: readonly DetectedDanger[],
   actor: Actor,
   names: Pick<Names, "place">,
   { keepMerged }: { keepMerged?: boolean | undefined } = {},

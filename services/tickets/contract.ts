@@ -13,7 +13,12 @@ import {
   Time,
   text,
 } from "#shared/fields";
-import { FileName, openByLink, PhotoLinksSchema, Sha256 } from "#shared/files/file-links";
+import {
+  defineLinkDownload,
+  FileName,
+  PhotoLinksSchema,
+  Sha256,
+} from "#shared/files/file-links";
 import { areaActions } from "./areas/contract.ts";
 import { AreaSchema } from "./areas/schemas.ts";
 import { events } from "./contract-events.ts";
@@ -222,7 +227,7 @@ export const tickets = defineContract({
         status: 204,
       },
     }),
-    openFile: openByLink("an attachment", "/ticket-files/{token}"),
+    openFile: defineLinkDownload("an attachment", "/ticket-files/{token}"),
     createComment: action({
       summary: "Comment on a ticket. `internal` comments are for staff only",
       access: "user",

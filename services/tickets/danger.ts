@@ -1,7 +1,7 @@
 /** A report of danger makes its ticket urgent, without waiting for a person or an AI provider. */
-import { adviceOn } from "#shared/danger/advice";
-import { type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
-import { dangersIn } from "#shared/danger/recognise";
+import { getDangerAdvice } from "#shared/danger/advice";
+import { type Danger, type DetectedDanger, toReportedDanger } from "#shared/danger/kinds";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { revise } from "#shared/revise";
 import type { TicketDoc } from "./model.ts";
 import type { DangerAdvice } from "./schemas.ts";
@@ -11,8 +11,8 @@ import { OVER } from "./states.ts";
 export const dangersOf = ({
   title,
   description,
-}: Pick<TicketDoc, "title" | "description">): Finding[] =>
-  dangersIn(`${title}\n${description}`);
+}: Pick<TicketDoc, "title" | "description">): DetectedDanger[] =>
+  recogniseDangers(`${title}\n${description}`);
 
 /** The danger that alerts and advice name. */
 export const toldDanger = (ticket: TicketDoc): Danger | undefined =>
@@ -24,13 +24,13 @@ export const findAlarm = (ticket: TicketDoc): Danger | undefined =>
 
 /** What a ticket keeps of these findings. @param found the gravest first */
 export const noteDangers = (
-  found: readonly Finding[],
+  found: readonly DetectedDanger[],
   earlier: readonly Danger[] = [],
 ): Pick<TicketDoc, "dangers" | "toldDanger"> =>
   found[0]
     ? {
         dangers: [...new Set([...found.map(({ kind }) => kind), ...earlier])],
-        toldDanger: nameDanger(found[0]),
+        toldDanger: toReportedDanger(found[0]),
       }
     : {};
 
@@ -42,13 +42,14 @@ export type Alarm = Pick<TicketDoc, "dangers" | "toldDanger" | "isAlarmWithheld"
  */
 export function findNewDanger(
   ticket: TicketDoc,
-  reported: readonly Finding[],
+  reported: readonly DetectedDanger[],
 ): Alarm | undefined {
   const { dangers = [] } = ticket;
   // A text that confirms a guess is news too, because everybody has had only the general advice.
   const isGuessed = findStandingDanger(ticket) === "other";
   const fresh = reported.filter(
-    (one) => !dangers.includes(one.kind) || (isGuessed && nameDanger(one) !== "other"),
+    (one) =>
+      !dangers.includes(one.kind) || (isGuessed && toReportedDanger(one) !== "other"),
   );
   if (!fresh[0]) return undefined;
   // A guess does not replace the advice on a danger that is known and not over.
@@ -63,7 +64,7 @@ export function findNewDanger(
 /** A person's word raises a ticket every time. It adds nothing to `dangers`, so each kind can still raise it later. */
 export const declareEmergency = (
   ticket: TicketDoc,
-  [found]: readonly Finding[],
+  [found]: readonly DetectedDanger[],
   isAlarmWithheld: boolean,
 ): Alarm => ({
   toldDanger: found?.isSure ? found.kind : (findStandingDanger(ticket) ?? "other"),
@@ -107,7 +108,7 @@ export const dangerReportedAt = (ticket: TicketDoc): Date =>
   ticket.dangerAt ?? ticket.createdAt;
 
 export function viewAdvice(kind: Danger, locale?: string): DangerAdvice {
-  const { name, now } = adviceOn(kind, locale);
+  const { name, now } = getDangerAdvice(kind, locale);
   return { kind, name, advice: now };
 }
 

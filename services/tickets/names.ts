@@ -2,7 +2,7 @@
 
 import type { Actor } from "#shared/actor";
 import type { NameDoc } from "#shared/directory/name";
-import { type Asking, type Names, namesOf } from "#shared/directory/names";
+import { loadNames, type NameContext, type Names } from "#shared/directory/names";
 import type { TicketDoc } from "./model.ts";
 import { findVisible } from "./repository.ts";
 
@@ -14,12 +14,12 @@ export type Named = Pick<
 
 /** @param others additional people to name */
 export const namesOfTickets = (
-  context: Asking,
+  context: NameContext,
   tickets: readonly Named[],
   others: readonly (string | null)[] = [],
   atHand: readonly NameDoc[] = [],
 ): Promise<Names> =>
-  namesOf(context, {
+  loadNames(context, {
     people: [
       ...others,
       ...tickets.flatMap(({ reporterId, assigneeId, recordedById = null }) => [
@@ -36,7 +36,7 @@ export const namesOfTickets = (
 
 /** Loads the names before a command's transaction, in which no other service may be called. @throws NotFoundError */
 export async function namesBefore(
-  context: Asking & { readonly actor: Actor },
+  context: NameContext & { readonly actor: Actor },
   ticketId: string,
   others: readonly (string | null)[] = [],
 ): Promise<Names> {

@@ -1,6 +1,6 @@
-import { followNames } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/follow";
 import { domain } from "#shared/domain/domain";
-import { dropOrphans } from "#shared/files/file";
+import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { ensureAreaIndexes } from "./areas/area.ts";
 import { ATTACHMENTS } from "./attachments.ts";
@@ -36,13 +36,17 @@ export default domain(tickets, {
   },
   migrations: [upgradeTickets, upgradeDesk, upgradeReplyMarks],
   async prepare(backbone) {
-    await dropOrphans(backbone.database("tickets"), ATTACHMENTS, backbone.clock());
+    await deleteOrphanedFiles(
+      backbone.database("tickets"),
+      ATTACHMENTS,
+      backbone.clock(),
+    );
     await planEarlierJobs(backbone);
   },
   jobs: [...ticketTimers, recalculateTickets, checkEarlierJobs],
   actions,
   handlers: {
-    ...followNames<"tickets">(),
+    ...createNameHandlers<"tickets">(),
     ...onBuildingUpdated,
     ...onAi,
     ...onDangerFound,

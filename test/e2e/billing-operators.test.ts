@@ -1,7 +1,7 @@
 /** What operators see of billing: its metrics, and the REPL's `billing` command. */
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
@@ -50,7 +50,7 @@ const byOutcome = (name: string, ...outcomes: string[]) =>
 async function gauge(name: string): Promise<number> {
   const metrics = new PrometheusMetrics(
     "new",
-    metricOptionsOf(backbone.registry.contracts),
+    buildMetricOptions(backbone.registry.contracts),
   );
   sampleBilling(backbone.database("billing"), { ...createDeps({ backbone }), metrics });
   await metrics.sampleNow();

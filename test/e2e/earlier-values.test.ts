@@ -1,6 +1,6 @@
 /** Values that an earlier version stored, and that today's input rules would not let in. */
 import { describe, expect, it } from "@jest/globals";
-import { mergeHeld } from "#shared/mongo/lower-ids";
+import { mergeRoleStates } from "#shared/mongo/lower-ids";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -157,7 +157,7 @@ describe("an id that was stored in upper case", () => {
       { held: true, version: 3 },
       { held: false, version: 4 },
     ];
-    expect(mergeHeld(revoked, held)).toEqual({ held: true, version: 4 });
-    expect(mergeHeld(held, revoked)).toEqual(revoked);
+    expect(mergeRoleStates(revoked, held)).toEqual({ held: true, version: 4 });
+    expect(mergeRoleStates(held, revoked)).toEqual(revoked);
   });
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import type { Contract } from "#shared/contract";
-import { BACKBONE_EXPIRES } from "#shared/domain/retention";
+import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import { databasesOf } from "../../proof/world/databases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { STAFF_INVITATION_TTL_MS } from "../../services/iam/invitations/staff-invitations.ts";
@@ -129,7 +129,10 @@ describe("the stated retention periods", () => {
     challenges: CHALLENGE_TTL_MS,
   };
   const stated = (contracts as readonly Contract[]).flatMap(({ service, processing }) =>
-    Object.entries({ ...(service === "iam" && BACKBONE_EXPIRES), ...processing?.expires })
+    Object.entries({
+      ...(service === "iam" && BACKBONE_RETENTION),
+      ...processing?.expires,
+    })
       .filter(([, { setting }]) => setting === undefined)
       .map(([name, { period }]) => ({ service, name, period })),
   );

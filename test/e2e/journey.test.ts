@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { hasOutbox } from "#backbone/contracts";
 import { OUTBOX } from "#backbone/operations";
-import { BACKBONE_EXPIRES } from "#shared/domain/retention";
-import type { Retained } from "#shared/operations/retention";
+import { BACKBONE_RETENTION } from "#shared/domain/retention";
+import type { RetentionReport } from "#shared/operations/retention";
 import { ticketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
 import { openProduct } from "../support/fixtures/product.ts";
@@ -33,7 +33,7 @@ describe("one ticket on its way through the house", () => {
     journey.search());
 
   it("an operator sees what goes by itself, and what another setting would delete", async () => {
-    const ask = async (query = ""): Promise<Retained[]> => {
+    const ask = async (query = ""): Promise<RetentionReport[]> => {
       const { body } = await rest.ok(200, rest.as(admin).get(`/ops/retention${query}`));
       expect(body.unavailable).toEqual([]);
       return body.items;
@@ -66,7 +66,7 @@ describe("one ticket on its way through the house", () => {
     });
     const gone = all.filter((path) => !path.endsWith("/backbone.locks"));
     // The relay deletes published events (test/integration/retention.test.ts).
-    const ofAll = Object.keys(BACKBONE_EXPIRES).filter((name) => name !== OUTBOX);
+    const ofAll = Object.keys(BACKBONE_RETENTION).filter((name) => name !== OUTBOX);
     const named = contracts
       .filter((one) => one.processing ?? hasOutbox(one))
       .flatMap(({ service, processing }) =>

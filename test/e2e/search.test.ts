@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import type { Doc } from "#backbone/support";
-import { WORD_RULES } from "#shared/text/words";
+import { WORD_RULES_VERSION } from "#shared/text/words";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import {
@@ -292,7 +292,10 @@ describe("search", () => {
     expect(await titles(home.manager, "q=lantern&type=ticket")).toEqual(["Dark stairs"]);
     await clock.advance(11_000);
     expect((await readIndex(db)).live).toBe(live + 1);
-    expect(await readIndex(db)).toMatchObject({ rules: WORD_RULES, rebuild: null });
+    expect(await readIndex(db)).toMatchObject({
+      rules: WORD_RULES_VERSION,
+      rebuild: null,
+    });
     expect(await titles(home.manager, "q=wifi")).toEqual(["Wi-Fi"]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Errors, ServiceBroker } from "moleculer";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { isReady, readinessMiddleware } from "#shared/node/readiness";
-import { RequestsOnce } from "#shared/node/transporter";
+import { AtMostOnceTransporter } from "#shared/node/transporter";
 import { createVhost, uniquePrefix } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
@@ -33,7 +33,7 @@ function createNode(namespace, nodeID, options) {
   node.broker = new ServiceBroker({
     namespace,
     nodeID,
-    transporter: new RequestsOnce({ url: [vhost.amqpUrl], socketOptions: {} }),
+    transporter: new AtMostOnceTransporter({ url: [vhost.amqpUrl], socketOptions: {} }),
     errorRegenerator: new AppErrorRegenerator(),
     logger: false,
     skipProcessEventRegistration: true,

@@ -2,8 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { DEAD_LETTERS } from "#backbone/operations";
 import { readRetention } from "#shared/domain/retention";
-import { retentionOf } from "#shared/node/backbone";
-import type { RetentionQuestion } from "#shared/operations/retention";
+import { getRetentionSettings } from "#shared/node/backbone";
+import type { RetentionQuery } from "#shared/operations/retention";
 import { deleteOrphanedChunks } from "../../mixins/dead-letters/body.ts";
 import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
@@ -28,7 +28,7 @@ const { db, of } = await setUp(async (defer) => {
   const db = client.db(`${uniquePrefix()}_things`);
   defer(() => db.dropDatabase());
   const of = (name: string) => db.collection<Doc>(name);
-  await ensureBackboneIndexes(db, retentionOf(readEnv({})));
+  await ensureBackboneIndexes(db, getRetentionSettings(readEnv({})));
   const published = [ago(0), ago(2), ago(4), ago(6.5)];
   const receipts = published.map((at, n) => ({ _id: `r${n}`, at, rows: [`${n}`] }));
   await of(RECEIPTS).insertMany(receipts);
@@ -41,7 +41,7 @@ const { db, of } = await setUp(async (defer) => {
 });
 
 describe("what goes by itself", () => {
-  const ask = async (question: RetentionQuestion) =>
+  const ask = async (question: RetentionQuery) =>
     (await readRetention(owner(), question, now)).map(
       ({ collection, keptDays, goes }) => [collection, keptDays, goes],
     );

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
 import { destroyConnection } from "#backbone/support";
-import { queueOptionsFor, RequestsOnce } from "#shared/node/transporter";
+import { AtMostOnceTransporter, buildQueueOptions } from "#shared/node/transporter";
 import { TcpProxy } from "../../proof/world/proxy.ts";
 import { createVhost, management, uniquePrefix } from "../../proof/world/servers.ts";
 import { waitFor, within } from "../../proof/world/waits.ts";
@@ -17,8 +17,8 @@ const vhost = await setUp(async (defer) => {
 const afterTest = deferPerTest();
 const { rabbitmq_version } = await management("GET", "/api/overview");
 
-const ours = (url = vhost.amqpUrl): RequestsOnce =>
-  new RequestsOnce({ url: [url], socketOptions: {} });
+const ours = (url = vhost.amqpUrl): AtMostOnceTransporter =>
+  new AtMostOnceTransporter({ url: [url], socketOptions: {} });
 /** As earlier releases declared them. The test server of version 4 refuses them unless they are durable. */
 const earlierTransporter = () => ({
   type: "AMQP",
@@ -63,7 +63,10 @@ async function nameOf(caller: ServiceBroker, nodeID: string): Promise<unknown> {
   return caller.call(`${nodeID}.name`);
 }
 
-async function proxied(): Promise<{ proxy: TcpProxy; transporter: RequestsOnce }> {
+async function proxied(): Promise<{
+  proxy: TcpProxy;
+  transporter: AtMostOnceTransporter;
+}> {
   const proxy = await TcpProxy.to(vhost.amqpUrl);
   afterTest(() => proxy.close());
   return { proxy, transporter: ours(proxy.through(vhost.amqpUrl)) };
@@ -99,7 +102,7 @@ describe("the transporter", () => {
     ["4.10.0", true],
     ["5.0.0-rc.1", true],
   ])("has queues on %s that are durable instead of exclusive: %s", (version, durable) => {
-    expect(queueOptionsFor(version)).toMatchObject({ durable, exclusive: !durable });
+    expect(buildQueueOptions(version)).toMatchObject({ durable, exclusive: !durable });
   });
 
   it("lets a node stop whose connection is lost while it closes", async () => {
@@ -140,7 +143,7 @@ describe("the transporter", () => {
     const namespace = uniquePrefix();
     const { proxy } = await proxied();
     const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];
-    const transporter = new RequestsOnce({ url, socketOptions: {} });
+    const transporter = new AtMostOnceTransporter({ url, socketOptions: {} });
     await start(namespace, "b", transporter);
     await delay(5_100);
     proxy.cut();

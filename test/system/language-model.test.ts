@@ -14,8 +14,8 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { nameDanger } from "#shared/danger/kinds";
-import { dangersIn } from "#shared/danger/recognise";
+import { toReportedDanger } from "#shared/danger/kinds";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { ROOT } from "../../proof/world/root.ts";
 import { copyVendored } from "../../scripts/build/vendored.ts";
 import { judgeAbuse, judgeDanger } from "../../scripts/training/model/figures.ts";
@@ -203,9 +203,9 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
     const dangers = reports.filter((row) => row[2] !== "-");
     const told = await encoder.use((embed) =>
       Array.fromAsync(dangers, async ([, , kind, text = ""]) => {
-        const [byRules] = dangersIn(text);
+        const [byRules] = recogniseDangers(text);
         const named = byRules
-          ? nameDanger(byRules)
+          ? toReportedDanger(byRules)
           : findDanger(text, await embedChunks(embed, text));
         return { kind, named: named ?? "other" };
       }),

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { parseQueryWords, wordsOf } from "#shared/text/words";
+import { extractWords, parseQueryWords } from "#shared/text/words";
 import { createMask } from "../../services/ai/http/masking.ts";
 import { answer } from "../../services/ai/local/answer.ts";
 import { hasOnlyQuestions, isQuestion } from "../../services/ai/local/questions.ts";
@@ -95,7 +95,7 @@ describe("summaries", () => {
 
 describe("answers", () => {
   const passage = (question: string, title: string, text: string) => {
-    const own = wordsOf(`${title} ${text}`);
+    const own = extractWords(`${title} ${text}`);
     const matches = parseQueryWords(question).flatMap(({ word: asked }) => {
       const words = own.filter((word) => word.startsWith(asked.slice(0, 5)));
       return words.length > 0 ? [{ asked, words }] : [];

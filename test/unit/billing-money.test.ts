@@ -1,8 +1,8 @@
 /** Money is whole minor units: nothing is lost or made by dividing it. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { currencyFault, exponentOf } from "#shared/formats/currency";
-import { decimal, sumText } from "#shared/money";
+import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
+import { formatCurrency, toDecimalString } from "#shared/money";
 import {
   computeShare,
   MAX_AMOUNT,
@@ -26,8 +26,9 @@ const rates = fc.integer({ min: 0, max: 10_000 });
 
 describe("money", () => {
   it("has the digits of its currency: two of EUR, none of JPY, three of KWD", () => {
-    expect(["EUR", "JPY", "KWD"].map(exponentOf)).toEqual([2, 0, 3]);
-    const of = (amount: number, currency: string) => decimal({ amount, currency });
+    expect(["EUR", "JPY", "KWD"].map(getCurrencyDigits)).toEqual([2, 0, 3]);
+    const of = (amount: number, currency: string) =>
+      toDecimalString({ amount, currency });
     expect([
       of(1250, "EUR"),
       of(5, "EUR"),
@@ -35,7 +36,7 @@ describe("money", () => {
       of(1250, "JPY"),
       of(1250, "KWD"),
     ]).toEqual(["12.50", "0.05", "-0.05", "1250", "1.250"]);
-    expect(() => exponentOf("XXQ")).toThrow(RangeError);
+    expect(() => getCurrencyDigits("XXQ")).toThrow(RangeError);
   });
 
   it("is told with the digits of ISO 4217, whatever Intl thinks of forints", async () => {
@@ -47,14 +48,16 @@ describe("money", () => {
       [-0, "EUR", "€0.00"],
     ];
     for (const [amount, currency, text] of sums)
-      expect(sumText("en", { amount, currency }).replace("\u00a0", " ")).toBe(text);
+      expect(formatCurrency("en", { amount, currency }).replace("\u00a0", " ")).toBe(
+        text,
+      );
     const page = new URL("../../services/gateway/console/money.js", import.meta.url);
     const { money } = await import(page.href);
     for (const currency of Intl.supportedValuesOf("currency").filter(
-      (code) => currencyFault(code) === undefined,
+      (code) => findCurrencyProblem(code) === undefined,
     ))
       expect(money(1_234_567, currency)).toBe(
-        sumText("en", { amount: 1_234_567, currency }),
+        formatCurrency("en", { amount: 1_234_567, currency }),
       );
   });
 

@@ -3,11 +3,11 @@ import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, type Context, ServiceBroker } from "moleculer";
 import type { Registry } from "prom-client";
 import { asMiddleware } from "#backbone/support";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
-import { Durations } from "#shared/metrics/classic/durations";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
+import { DurationHistogram } from "#shared/metrics/classic/durations";
 import { gauge, withRate } from "#shared/metrics/classic/family";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
-import { Traffic } from "#shared/metrics/classic/traffic";
+import { TrafficMetrics } from "#shared/metrics/classic/traffic";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -18,9 +18,9 @@ interface Theirs {
 }
 
 const { metrics, registry, theirs } = await setUp(async (defer) => {
-  const metrics = new PrometheusMetrics("near", metricOptionsOf([]));
+  const metrics = new PrometheusMetrics("near", buildMetricOptions([]));
   const registry = metrics.registry as Registry;
-  const traffic = new Traffic();
+  const traffic = new TrafficMetrics();
   const ours = asMiddleware({
     ...traffic.brokerHooks(),
     created: (broker: ServiceBroker) => serveClassicMetrics(broker, metrics, traffic),
@@ -141,7 +141,7 @@ describe("the classic metrics", () => {
   });
 
   it("take quantiles from the last minute, and buckets from all time", () => {
-    const durations = new Durations();
+    const durations = new DurationHistogram();
     durations.add(20_000, 0);
     for (let ms = 1; ms <= 100; ms++) durations.add(ms, 50_000);
     const samples = durations.samples({}, 70_000);

@@ -1,13 +1,17 @@
 /** What counts as danger or as a case for a moderator, beyond the measured sets. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
-import { adviceOn } from "#shared/danger/advice";
-import { AMBIGUOUS, CONCEPTS } from "#shared/danger/concepts";
+import { getDangerAdvice } from "#shared/danger/advice";
+import { AMBIGUOUS_ENTRIES, CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
-import { dangersIn } from "#shared/danger/recognise";
-import { DECISIVE, DOUBTS, SIGNS } from "#shared/danger/signs";
+import { recogniseDangers } from "#shared/danger/recognise";
+import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "#shared/danger/signs";
 import { WEIGHTS } from "#shared/danger/weights";
-import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
+import {
+  createPhraseFinder,
+  getOriginalText,
+  splitIntoWords,
+} from "#shared/text/wording";
 import { isDanger, readReports, train } from "../../scripts/training/triage/train.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure } from "../support/sets/triage-and-moderation.ts";
@@ -22,8 +26,10 @@ describe("wordings", () => {
     ["dich um .", "dich um 8, dich um", ["dich um"]],
     ["вбю", "Вб’ю", ["вб’ю"]],
   ])("%s in %s", (list, text, found) => {
-    const words = wordsIn(text);
-    expect(finderOf(list)(words).map((span) => writtenIn(words, span))).toEqual(found);
+    const words = splitIntoWords(text);
+    expect(
+      createPhraseFinder(list)(words).map((span) => getOriginalText(words, span)),
+    ).toEqual(found);
   });
 });
 
@@ -62,7 +68,7 @@ describe("danger", () => {
     ["Ein Baum ist auf die Garage gestürzt", "falling"],
     ["Mein Vater ist vom Balkon gestürzt", "medical"],
   ])("is not talked away by other words: %s", (text, kind) =>
-    expect(dangersIn(text)[0]?.kind).toBe(kind),
+    expect(recogniseDangers(text)[0]?.kind).toBe(kind),
   );
 
   it.each([
@@ -91,7 +97,7 @@ describe("danger", () => {
     "Тече під мийкою\nПід мийкою потроху капає вода, підставили відро, виливаємо раз на день.",
     "Please don't close the front door so loudly",
     "",
-  ])("is not in: %s", (text) => expect(dangersIn(text)).toEqual([]));
+  ])("is not in: %s", (text) => expect(recogniseDangers(text)).toEqual([]));
 
   it.each([
     ["It smells of gas in the cellar", true],
@@ -99,7 +105,7 @@ describe("danger", () => {
     ["Aus dem Heizungskeller kommt heißer Dampf.", false],
     ["smok in bin room\ncant see the back wall, door is hot", false],
   ])("is sure of its kind only on good evidence: %s", (text, isSure) =>
-    expect(dangersIn(text)).toMatchObject([{ isSure }]),
+    expect(recogniseDangers(text)).toMatchObject([{ isSure }]),
   );
 
   describe.each([
@@ -470,7 +476,7 @@ describe("danger", () => {
       ],
     ],
   ])("%s", (_, harmless, dangers) => {
-    const isRaised = (text: string): boolean => dangersIn(text).length > 0;
+    const isRaised = (text: string): boolean => recogniseDangers(text).length > 0;
     it("so these raise nothing", () => expect(harmless.filter(isRaised)).toEqual([]));
     it("and these still do", () => expect(dangers.filter(isRaised)).toEqual(dangers));
   });
@@ -478,13 +484,17 @@ describe("danger", () => {
   it("is found at the end of a long report, and not in its harmless beginning", () => {
     const long =
       "The tap in the kitchen drips, and the hall could do with paint. ".repeat(30);
-    expect(dangersIn(long)).toEqual([]);
-    expect(dangersIn(`${long}Also, it smells of gas.`)).toMatchObject([{ kind: "gas" }]);
+    expect(recogniseDangers(long)).toEqual([]);
+    expect(recogniseDangers(`${long}Also, it smells of gas.`)).toMatchObject([
+      { kind: "gas" },
+    ]);
   });
 
   it("is told for each of its kinds, the gravest first", () =>
     expect(
-      dangersIn("The front door does not lock. And I smell gas.").map(({ kind }) => kind),
+      recogniseDangers("The front door does not lock. And I smell gas.").map(
+        ({ kind }) => kind,
+      ),
     ).toEqual(["gas", "entrance"]));
 
   it("is weighed as the examples say: run `npm run triage:train`", () => {
@@ -493,7 +503,7 @@ describe("danger", () => {
 
   it("is raised for every example of one", () => {
     const dangers = readReports().filter(({ label }) => isDanger(label));
-    expect(dangers.filter(({ text }) => dangersIn(text).length === 0)).toEqual([]);
+    expect(dangers.filter(({ text }) => recogniseDangers(text).length === 0)).toEqual([]);
   });
 
   it("is measured on no text that it has learnt from", () => {
@@ -505,19 +515,23 @@ describe("danger", () => {
   });
 
   it("has signs and partners of known concepts only", () => {
-    const named = [...Object.values(SIGNS), DECISIVE, DOUBTS].flatMap((signs) =>
-      signs.join(" ").split(/[ /]/),
-    );
-    for (const [concept, , partners] of AMBIGUOUS)
+    const named = [
+      ...Object.values(DANGER_PATTERNS),
+      DECISIVE_PATTERNS,
+      DOUBT_CONCEPTS,
+    ].flatMap((signs) => signs.join(" ").split(/[ /]/));
+    for (const [concept, , partners] of AMBIGUOUS_ENTRIES)
       named.push(concept, ...partners.split(" "));
     expect(named.filter((name) => !(name.replace("not-", "") in CONCEPTS))).toEqual([]);
   });
 
   it("has advice in three languages, and in English for others", () => {
     for (const kind of DANGERS) {
-      const all = ["en", "de-AT", "uk"].map((locale) => adviceOn(kind, locale).now);
+      const all = ["en", "de-AT", "uk"].map(
+        (locale) => getDangerAdvice(kind, locale).now,
+      );
       expect(new Set(all).size).toBe(3);
-      expect(adviceOn(kind, "fr").now).toBe(all[0]);
+      expect(getDangerAdvice(kind, "fr").now).toBe(all[0]);
     }
   });
 });

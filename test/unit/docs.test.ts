@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { compileCheck } from "#backbone/contracts";
 import { mainQueueName } from "#backbone/operations";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
-import { metricsPage } from "#shared/metrics/page";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
+import { renderMetricsPage } from "#shared/metrics/page";
 import { SettingsError } from "#shared/settings/env";
 import { stateDiagram, stateMachine } from "#shared/states";
 import { ROOT } from "../../proof/world/root.ts";
@@ -132,7 +132,7 @@ describe("docs/developers/limits.md", () => {
 describe("docs/operators/metrics.md", () => {
   it("is what the table of the code makes it", () =>
     expect(read("docs/operators/metrics.md")).toBe(
-      metricsPage(metricOptionsOf(contracts)),
+      renderMetricsPage(buildMetricOptions(contracts)),
     ));
 });
 

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "@jest/globals";
 import {
   type DomainSettings,
+  mergeSettings,
   readSettings,
   type SettingsError,
   type Source,
-  settingsOf,
 } from "#shared/settings/env";
 import { integer, text } from "#shared/settings/setting-readers";
 import { readEnv } from "../../services/settings.ts";
@@ -43,11 +43,11 @@ describe("the settings of a new domain", () => {
   });
 
   it("can't take a name that exists", () => {
-    expect(() => settingsOf([parcels, { service: "mail", settings }])).toThrow(
+    expect(() => mergeSettings([parcels, { service: "mail", settings }])).toThrow(
       "mail declares the setting LOCKERS, which exists already.",
     );
     const table = { PORT: { read: text("") } };
-    expect(() => settingsOf([{ service: "mail", settings: { table } }])).toThrow(
+    expect(() => mergeSettings([{ service: "mail", settings: { table } }])).toThrow(
       "mail declares the setting PORT, which exists already.",
     );
   });

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { newId } from "#backbone/basics";
-import { namedByType } from "#shared/files/file-name";
-import { fileToken, readFileToken } from "#shared/files/links";
-import { smallPicture, withoutTraces } from "#shared/files/pictures";
-import { partOf } from "#shared/files/serve";
+import { withMatchingExtension } from "#shared/files/file-name";
+import { createFileToken, readFileToken } from "#shared/files/links";
+import { removeMetadata, resizePicture } from "#shared/files/pictures";
+import { parseRange } from "#shared/files/serve";
 import { codeOf } from "../support/code-of.ts";
 import { HEIC } from "../support/heic.ts";
 
@@ -19,7 +19,7 @@ it.each([
   ["tap.PNG", "tap.PNG"],
   [".exe", "file.png"],
 ])("a PNG that is called %s is kept as %s", (asked, kept) => {
-  expect(namedByType(asked, "png")).toBe(kept);
+  expect(withMatchingExtension(asked, "png")).toBe(kept);
 });
 
 describe("a range", () => {
@@ -34,11 +34,11 @@ describe("a range", () => {
     ["bytes=9-1", undefined],
     ["lines=1-2", undefined],
     ["bytes=-", undefined],
-  ])("%s of 100 bytes", (range, part) => expect(partOf(range, 100)).toEqual(part));
+  ])("%s of 100 bytes", (range, part) => expect(parseRange(range, 100)).toEqual(part));
 
   it("outside of the file is refused", () => {
-    expect(codeOf(() => partOf("bytes=100-", 100))).toBe("RANGE_NOT_SATISFIABLE");
-    expect(codeOf(() => partOf("bytes=-0", 100))).toBe("RANGE_NOT_SATISFIABLE");
+    expect(codeOf(() => parseRange("bytes=100-", 100))).toBe("RANGE_NOT_SATISFIABLE");
+    expect(codeOf(() => parseRange("bytes=-0", 100))).toBe("RANGE_NOT_SATISFIABLE");
   });
 });
 
@@ -47,7 +47,7 @@ describe("a link to a file", () => {
   const later = (minutes: number) => new Date(now.getTime() + minutes * 60_000);
   const id = newId();
   it("works for 15 minutes, for that file alone", () => {
-    const token = fileToken("secret", id, true, now);
+    const token = createFileToken("secret", id, true, now);
     expect(token).toMatch(/^[\w.-]{80,120}$/);
     expect(readFileToken("secret", token, later(15))).toEqual({ id, small: true });
     expect(codeOf(() => readFileToken("secret", token, later(16)))).toBe(
@@ -77,10 +77,10 @@ describe("a photo", () => {
   it("keeps nothing of where it was taken, and stands upright", async () => {
     const taken = await photo();
     expect((await sharp(taken).metadata()).exif).toBeDefined();
-    const clean = await sharp(await withoutTraces(taken, "image/jpeg")).metadata();
+    const clean = await sharp(await removeMetadata(taken, "image/jpeg")).metadata();
     expect([clean.exif, clean.width, clean.height]).toEqual([undefined, 600, 1_200]);
     const small = await sharp(
-      await smallPicture(taken, { width: 480, height: 480 }, "webp"),
+      await resizePicture(taken, { width: 480, height: 480 }, "webp"),
     ).metadata();
     expect([small.exif, small.format, small.width, small.height]).toEqual([
       undefined,
@@ -100,12 +100,12 @@ describe("a photo", () => {
       .jpeg()
       .toBuffer();
     for (const taken of [whole.subarray(0, whole.length - 200), large]) {
-      const clean = await withoutTraces(taken, "image/jpeg");
+      const clean = await removeMetadata(taken, "image/jpeg");
       expect([taken.includes("Camera"), clean.includes("Camera")]).toEqual([true, false]);
       const { orientation } = await sharp(clean, { limitInputPixels: false }).metadata();
       expect([clean.length, orientation]).toEqual([taken.length, 6]);
     }
-    await expect(smallPicture(large, { width: 9, height: 9 }, "png")).rejects.toThrow(
+    await expect(resizePicture(large, { width: 9, height: 9 }, "png")).rejects.toThrow(
       "at most 100 megapixels",
     );
   });
@@ -116,11 +116,11 @@ describe("a photo", () => {
     })
       .png()
       .toBuffer();
-    expect(await withoutTraces(plain, "image/png")).toBe(plain);
+    expect(await removeMetadata(plain, "image/png")).toBe(plain);
     const broken = Buffer.from("ffd8ffe0rubbish", "latin1");
-    expect(await withoutTraces(broken, "image/jpeg")).toBe(broken);
+    expect(await removeMetadata(broken, "image/jpeg")).toBe(broken);
     await expect(
-      smallPicture(broken, { width: 9, height: 9 }, "png"),
+      resizePicture(broken, { width: 9, height: 9 }, "png"),
     ).rejects.toMatchObject({
       code: "PICTURE_UNREADABLE",
     });
@@ -148,7 +148,7 @@ describe("what phones write into their files", () => {
       ["image/avif", avif],
     ] as const) {
       expect(picture.includes("Camera")).toBe(true);
-      const clean = await withoutTraces(picture, type);
+      const clean = await removeMetadata(picture, type);
       expect([clean.includes("Camera"), clean.length]).toEqual([false, picture.length]);
       const [before, after] = [
         await sharp(picture).metadata(),
@@ -158,12 +158,12 @@ describe("what phones write into their files", () => {
       expect(after.exif?.subarray(14).some((byte) => byte !== 0)).toBe(false);
     }
     expect(
-      await sharp(await withoutTraces(avif, "image/avif"))
+      await sharp(await removeMetadata(avif, "image/avif"))
         .raw()
         .toBuffer(),
     ).toEqual(await sharp(avif).raw().toBuffer());
     await expect(
-      withoutTraces(Buffer.from("no picture"), "image/heic"),
+      removeMetadata(Buffer.from("no picture"), "image/heic"),
     ).rejects.toMatchObject({
       code: "PICTURE_UNREADABLE",
     });
@@ -174,7 +174,7 @@ describe("what phones write into their files", () => {
       "moov \u00a9xyz+52.5200+013.4050+034.500/ mdat +1.5 -2/",
       "latin1",
     );
-    const clean = await withoutTraces(film, "video/mp4");
+    const clean = await removeMetadata(film, "video/mp4");
     expect(clean.toString("latin1")).toBe(
       "moov \u00a9xyz+00.0000+000.0000+000.000/ mdat +1.5 -2/",
     );

@@ -10,7 +10,7 @@ import Type from "typebox";
 import { type AppError, InvalidInputError, newId } from "#backbone/basics";
 import { decodeCursor, encodeCursor, toPage } from "#backbone/contracts";
 import { isInfrastructureFailure } from "#backbone/support";
-import { markLetIn } from "#shared/access/let-in";
+import { markPrechecked } from "#shared/access/let-in";
 import { AppErrorRegenerator, isAppError } from "#shared/domain/app-error-regenerator";
 import { TypeBoxValidator } from "#shared/domain/validator";
 import { ConflictError } from "../../mixins/util/errors/errors.ts";
@@ -51,11 +51,11 @@ const fault = (action: string, params: object): Promise<AppError> =>
 describe("the validator", () => {
   it("does not ask twice in one process: only params that were let in for this very action pass unseen", async () => {
     const params = { name: "x", nested: { n: "not looked at" } };
-    markLetIn(params, "probe.other");
+    markPrechecked(params, "probe.other");
     await expect(broker.call("probe.typed", params)).rejects.toMatchObject({
       code: "INVALID_INPUT",
     });
-    markLetIn(params, "probe.typed");
+    markPrechecked(params, "probe.typed");
     expect(await broker.call("probe.typed", params)).toBe("ok");
     await expect(broker.call("probe.typed", { ...params })).rejects.toMatchObject({
       code: "INVALID_INPUT",

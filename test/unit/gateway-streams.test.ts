@@ -1,7 +1,7 @@
 /** The hub of open streams, with a log of entries in place of the stream service. */
 import { describe, expect, it } from "@jest/globals";
 import { UnauthenticatedError } from "#backbone/basics";
-import { hearingOf, mayHear } from "#shared/access/audience";
+import { getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { Actor } from "#shared/actor";
 import { waitFor } from "../../proof/world/waits.ts";
 import { StreamHub } from "../../services/gateway/streams/hub.ts";
@@ -45,7 +45,9 @@ function house() {
       isMore: false,
     }),
     missed: async ({ after }, actor) => {
-      const heard = items(after).filter((one) => mayHear(hearingOf(actor), one));
+      const heard = items(after).filter((one) =>
+        isInAudience(getAudienceAccess(actor), one),
+      );
       return {
         items: heard.flatMap(({ position, event }) =>
           event ? [{ position, event }] : [],

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { withLogContext } from "#backbone/support";
-import { jsonLine, readableLine, redact } from "#shared/node/log";
+import { formatJsonLine, formatReadableLine, redact } from "#shared/node/log";
 import type { LogContext } from "../../mixins/util/process/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const lineOf = (...args: unknown[]) =>
-  JSON.parse(jsonLine("warn", args, bindings)[0] as string);
+  JSON.parse(formatJsonLine("warn", args, bindings)[0] as string);
 
 describe("a line of the log", () => {
   it("is one JSON object with level, node and text", () => {
@@ -54,7 +54,7 @@ describe("a line of the log", () => {
 
   it("names the ids for people", () => {
     const [line] = withLogContext({ requestId: "r-1", jobId: "j-1" }, () =>
-      readableLine("info", ["sent"], bindings),
+      formatReadableLine("info", ["sent"], bindings),
     );
     expect(line).toMatch(
       /^\[\d\d:\d\d:\d\d\.\d{3}Z\] INFO {2}RELAY: sent \(request r-1, job j-1\)$/,

@@ -1,7 +1,7 @@
 /** An application names the metrics with its prefix, and adds its own to the backbone's. */
 import { describe, expect, it } from "@jest/globals";
 import type { MetricsOf, MetricTable } from "#backbone/support";
-import { readingOf } from "#shared/metrics/minute";
+import { takeSnapshot } from "#shared/metrics/minute";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 
 const table = {
@@ -26,7 +26,7 @@ describe("metrics with options", () => {
   it("give a reading without requests if the application names none", async () => {
     const metrics = new PrometheusMetrics("one");
     metrics.set("relay.published", 5, {});
-    expect(await readingOf(metrics)).toMatchObject({
+    expect(await takeSnapshot(metrics)).toMatchObject({
       published: 5,
       requests: 0,
       failures: 0,

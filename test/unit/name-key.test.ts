@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { nameKey, unitKey } from "#shared/text/name-key";
-import { matchSpellings, parsePhoneDigits } from "#shared/text/spellings";
+import { buildSpellingPatterns, parsePhoneDigits } from "#shared/text/spellings";
 
 const SAME: [what: string, a: string, b: string][] = [
   ["case", "WE 1a", "we 1A"],
@@ -75,7 +75,7 @@ it("a key's key is the key, and no form of a name has another one", () => {
 
 describe("a name that is looked for", () => {
   const finds = (typed: string, name: string): boolean =>
-    matchSpellings(typed).every((word) => new RegExp(word, "iu").test(name));
+    buildSpellingPatterns(typed).every((word) => new RegExp(word, "iu").test(name));
 
   it.each([
     ["Doerfler", "Ingrid Dörfler"],

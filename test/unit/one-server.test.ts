@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
-import { jsonLine, readableLine } from "#shared/node/log";
+import { formatJsonLine, formatReadableLine } from "#shared/node/log";
 import { checkBackup, checkDisk } from "../../cli/doctor/storage.ts";
 import { checkVersions } from "../../cli/doctor/versions.ts";
 import { getAnswer, parseOptions } from "../../cli/init/questions.ts";
@@ -170,7 +170,7 @@ describe("doctor", () => {
 });
 
 describe("logs", () => {
-  it.each([jsonLine, readableLine])(
+  it.each([formatJsonLine, formatReadableLine])(
     "show their warnings in the format of %p",
     (format) => {
       const shown = ["debug", "info", "warn", "error", "fatal"].filter((level) =>

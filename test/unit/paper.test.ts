@@ -2,17 +2,17 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { getDocumentProxy } from "unpdf";
-import { drawWindow, splitAddress } from "#shared/documents/envelope";
+import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
 import { loadFonts } from "#shared/documents/fonts";
 import { drawPdf } from "#shared/documents/pdf";
-import { runsOf } from "#shared/documents/runs";
-import { textOfPdf } from "#shared/documents/text-of-pdf";
+import { splitIntoRuns } from "#shared/documents/runs";
+import { extractPdfText } from "#shared/documents/text-of-pdf";
 
 const read = async (text: string, font = "regular"): Promise<string> => {
   const pdf = await drawPdf({ title: "Names", language: "en" }, (paper) => {
     paper.addPage().font(font).text(text);
   });
-  return textOfPdf(pdf, { maxLength: 1_000 });
+  return extractPdfText(pdf, { maxLength: 1_000 });
 };
 
 describe("text on a PDF", () => {
@@ -38,7 +38,7 @@ describe("text on a PDF", () => {
     const rare = Array.from({ length: 100 }, (_, n) =>
       String.fromCodePoint(0x4e00 + 200 * n),
     );
-    const runs = runsOf(rare.join(""), loadFonts().regular);
+    const runs = splitIntoRuns(rare.join(""), loadFonts().regular);
     expect(new Set(runs.map(({ font }) => font)).size).toBe(21);
   });
 });
@@ -62,7 +62,11 @@ describe("a postal address", () => {
     [["Erbengemeinschaft ".repeat(10), ...Array(9).fill("Lindenstraße 12, Hinterhaus")]],
   ])("lies in the window of an envelope (%#)", async (lines) => {
     const pdf = await drawPdf({ title: "Letter", language: "de" }, (paper) => {
-      drawWindow(paper.addPage(), { name: "Owners", address: "1 Elm Street" }, lines);
+      drawAddressWindow(
+        paper.addPage(),
+        { name: "Owners", address: "1 Elm Street" },
+        lines,
+      );
     });
     const page = await (await getDocumentProxy(new Uint8Array(pdf))).getPage(1);
     const toMm = (points: number): number => (points * 25.4) / 72;

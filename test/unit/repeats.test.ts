@@ -1,8 +1,8 @@
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { toMessageKey, withLogContext } from "#backbone/support";
-import { readableLine } from "#shared/node/log";
-import { CalmLogger } from "#shared/node/logger";
+import { formatReadableLine } from "#shared/node/log";
+import { DeduplicatingLogger } from "#shared/node/logger";
 
 const MINUTE_MS = 60_000;
 
@@ -10,7 +10,11 @@ describe("what comes again and again in the log", () => {
   const lines: string[] = [];
 
   const open = (level: string) => {
-    const logger = new CalmLogger({ level, formatter: readableLine, colors: false });
+    const logger = new DeduplicatingLogger({
+      level,
+      formatter: formatReadableLine,
+      colors: false,
+    });
     const put = (line: unknown): void =>
       void lines.push(String(line).replace(/^\[[^\]]*\] /, ""));
     for (const name of ["log", "warn", "error"] as const) mock.method(console, name, put);

@@ -1,7 +1,7 @@
 /** Residencies and codes. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { typedCode } from "#shared/formats/typed-code";
+import { normalizeTypedCode } from "#shared/formats/typed-code";
 import {
   buildLiveKey,
   changeStatus,
@@ -102,7 +102,8 @@ describe("a code", () => {
         const arabic = typed.replace(/\d/g, (digit) =>
           "٠١٢٣٤٥٦٧٨٩".charAt(Number(digit)),
         );
-        for (const one of [typed, cyrillic, arabic]) expect(typedCode(one)).toBe(made);
+        for (const one of [typed, cyrillic, arabic])
+          expect(normalizeTypedCode(one)).toBe(made);
         expect(hashCode(cyrillic)).toBe(hashCode(made));
       }),
     );

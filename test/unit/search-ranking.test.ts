@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { swappedIn } from "#shared/text/typos";
-import { parseQueryWords, wordsOf } from "#shared/text/words";
+import { listLetterSwaps } from "#shared/text/typos";
+import { extractWords, parseQueryWords } from "#shared/text/words";
 import { applyChange, type SearchDoc } from "../../services/search/model.ts";
 import {
   addTypoTerms,
@@ -19,11 +19,11 @@ describe("ranking", () => {
   const only = (word: string) => ({ word, also: [] });
   const at = new Date("2030-01-01");
   const doc = (title: string, body: string, when = at) => {
-    const titleWords = wordsOf(title);
+    const titleWords = extractWords(title);
     return {
       _id: newId(),
       titleWords,
-      words: [...new Set([...titleWords, ...wordsOf(body)])],
+      words: [...new Set([...titleWords, ...extractWords(body)])],
       at: when,
     };
   };
@@ -54,11 +54,11 @@ describe("ranking", () => {
     ["o brien", "O’Brien"],
     ["OBrien", "O'Brien"],
   ])("%s asks for %s, and the word itself comes before", (query, text) => {
-    const candidates = wordsOf(text);
+    const candidates = extractWords(text);
     const widened = parseQueryWords(query).map((asked) =>
       addTypoTerms(buildCloseTerms(asked, [], []), [
         ...candidates,
-        ...swappedIn(asked.word),
+        ...listLetterSwaps(asked.word),
       ]),
     );
     const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
@@ -137,7 +137,7 @@ describe("a snippet", () => {
     });
     fc.assert(
       fc.property(nasty, nasty, (text, query) => {
-        const left = buildSnippet(text, wordsOf(query))
+        const left = buildSnippet(text, extractWords(query))
           .replaceAll("<mark>", "")
           .replaceAll("</mark>", "");
         expect(left).not.toMatch(/[<>"]/);

@@ -1,6 +1,6 @@
 /** The thesaurus: its data, the forms of its words, compounds, phrases and a building's own words. */
 import { describe, expect, it } from "@jest/globals";
-import { wordsOf } from "#shared/text/words";
+import { extractWords } from "#shared/text/words";
 import { normaliseGroups } from "../../services/search/building-synonyms.ts";
 import { addSynonymTerms, buildCloseTerms, rank } from "../../services/search/ranking.ts";
 import {
@@ -12,7 +12,7 @@ import { CONCEPTS } from "../../services/search/thesaurus/thesaurus.ts";
 /** Whether every word of the query means some word of the text. */
 function means(query: string, text: string, groups: string[][] = []): boolean {
   const meanings = new Meanings(normaliseGroups(groups));
-  const relatedTo = meanings.createMatcher(wordsOf(text));
+  const relatedTo = meanings.createMatcher(extractWords(text));
   return meanings
     .resolve(query, parseSignificantWords(query))
     .flat()
@@ -29,7 +29,7 @@ describe("the thesaurus", () => {
         3,
       ]);
       for (const { word, language } of all) {
-        expect(wordsOf(word)).toEqual([word]);
+        expect(extractWords(word)).toEqual([word]);
         expect(word).toMatch(language === "uk" ? /^\p{Script=Cyrillic}+$/u : /^[a-z]+$/);
       }
     }

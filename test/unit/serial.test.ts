@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 
 it("works of one key run in turn, those of others beside them, and a failure stops nobody", async () => {
-  const serial = new Serial();
+  const serial = new KeyedQueue();
   const said: string[] = [];
   const work =
     (name: string, fails = false) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { sheetNumber, sheetOf, sheetSums } from "#shared/text/spreadsheet";
+import { formatCsvAmounts, formatCsvNumber, sheetOf } from "#shared/text/spreadsheet";
 
 describe("a spreadsheet", () => {
   const rows = [{ name: "Їжак; Ärger", sum: "=1+1" }];
@@ -15,12 +15,12 @@ describe("a spreadsheet", () => {
     const [header, row] = sheetOf(rows, ["name", "sum"], asked).split("\r\n");
     expect(header).toBe(`\uFEFFname${delimiter}sum`);
     expect(row).toContain("'=1+1");
-    expect(sheetNumber("12.50", asked)).toBe(sum);
+    expect(formatCsvNumber("12.50", asked)).toBe(sum);
   });
 
   it("has sums in whole units, as people transfer them", () => {
-    expect(sheetSums("EUR", { amount: 9_000 })).toEqual({ amount: "90.00" });
-    expect(sheetSums("EUR", { amount: 9_000 }, "de")).toEqual({ amount: "90,00" });
-    expect(sheetSums("JPY", { amount: 9_000 })).toEqual({ amount: "9000" });
+    expect(formatCsvAmounts("EUR", { amount: 9_000 })).toEqual({ amount: "90.00" });
+    expect(formatCsvAmounts("EUR", { amount: 9_000 }, "de")).toEqual({ amount: "90,00" });
+    expect(formatCsvAmounts("JPY", { amount: 9_000 })).toEqual({ amount: "9000" });
   });
 });

@@ -1,7 +1,7 @@
 /** The reader of uploaded tables: what it reads, what it leaves out and says so, and what it asks. */
 import { describe, expect, it } from "@jest/globals";
-import type { Columns, Values } from "#shared/tables/columns";
-import { countryOfZone } from "#shared/tables/conventions";
+import type { CellValues, Columns } from "#shared/tables/columns";
+import { findCountryByTimeZone } from "#shared/tables/conventions";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
 import type { TableOptions } from "#shared/tables/schemas";
@@ -31,7 +31,7 @@ const asked = (path: string, message = "") => ({
 const fault = (part: string) => ({ fault: expect.stringContaining(part) });
 
 describe("the cells of a column", () => {
-  it.each<[keyof Values, string[], TableOptions, unknown[]]>([
+  it.each<[keyof CellValues, string[], TableOptions, unknown[]]>([
     [
       "decimal",
       ["85,32", "1.234,5", "1 000", "85,320"],
@@ -166,7 +166,9 @@ describe("the cells of a column", () => {
 
   it("have the country of a time zone", () => {
     expect(
-      ["Europe/Berlin", "Europe/Kyiv", "America/New_York", "UTC"].map(countryOfZone),
+      ["Europe/Berlin", "Europe/Kyiv", "America/New_York", "UTC"].map(
+        findCountryByTimeZone,
+      ),
     ).toEqual(["DE", "UA", "US", undefined]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { joinParagraphs } from "#shared/documents/paragraphs";
 import { drawPdf } from "#shared/documents/pdf";
-import { readable, textOfPdf } from "#shared/documents/text-of-pdf";
+import { cleanUpText, extractPdfText } from "#shared/documents/text-of-pdf";
 import { splitIntoChunks } from "../../services/residency/documents/model.ts";
 import { DOCUMENTS } from "../support/sets/house-rules.ts";
 
@@ -14,20 +14,22 @@ describe("the text of a PDF", () => {
     const pdf = await drawPdf({ title: "Rules", language: "uk" }, (sheet) => {
       sheet.addPage().font("regular").text("Größe des Kellers").text("Тиша з десятої");
     });
-    expect(await textOfPdf(pdf, { maxLength })).toBe("Größe des Kellers\nТиша з десятої");
-    expect(await textOfPdf(pdf, { maxLength: 5 })).toBe("Größe");
-    expect(await textOfPdf(pdf, { maxLength, maxMs: 1 })).toBe("");
-    expect(await textOfPdf(pdf, { maxLength, maxBytes: 1 })).toBe("");
+    expect(await extractPdfText(pdf, { maxLength })).toBe(
+      "Größe des Kellers\nТиша з десятої",
+    );
+    expect(await extractPdfText(pdf, { maxLength: 5 })).toBe("Größe");
+    expect(await extractPdfText(pdf, { maxLength, maxMs: 1 })).toBe("");
+    expect(await extractPdfText(pdf, { maxLength, maxBytes: 1 })).toBe("");
   });
 
   it("is none where the file is broken", async () => {
-    expect(await textOfPdf(Buffer.from("%PDF-1.4 and nothing else"), { maxLength })).toBe(
-      "",
-    );
+    expect(
+      await extractPdfText(Buffer.from("%PDF-1.4 and nothing else"), { maxLength }),
+    ).toBe("");
   });
 
   it("has nothing that is not seen", () => {
-    expect(readable("Haus\u00adordnung  gilt\u0000 \n\n für alle ")).toBe(
+    expect(cleanUpText("Haus\u00adordnung  gilt\u0000 \n\n für alle ")).toBe(
       "Hausordnung gilt\nfür alle",
     );
   });
@@ -47,7 +49,7 @@ describe("the text of a PDF", () => {
         sheet.addPage({ size: "A4", margin: 72 }).font("regular").fontSize(size);
         sheet.text(paragraphs.join("\n"), options);
       });
-      const read = (await textOfPdf(pdf, { maxLength: 10_000 })).split("\n");
+      const read = (await extractPdfText(pdf, { maxLength: 10_000 })).split("\n");
       // Two paragraphs may be joined, but none is divided.
       expect(
         paragraphs.filter((one) => !read.some((line) => line.includes(one))),

@@ -1,9 +1,12 @@
 /** What Moleculer's transporter does not do by itself. */
 import { expect, it } from "@jest/globals";
-import { RequestsOnce } from "#shared/node/transporter";
+import { AtMostOnceTransporter } from "#shared/node/transporter";
 
 it("a heartbeat on a channel that is closing rejects, and does not throw", async () => {
-  const transporter = new RequestsOnce({ url: ["amqp://localhost"], socketOptions: {} });
+  const transporter = new AtMostOnceTransporter({
+    url: ["amqp://localhost"],
+    socketOptions: {},
+  });
   const publish = (): never => {
     throw new Error("Channel closing");
   };

@@ -3,14 +3,14 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { fold } from "#shared/text/fold";
 import {
-  gramsOfWord,
-  isPartOf,
-  isSpelt,
-  sharedAtLeast,
-  swappedIn,
-  typosBetween,
+  computeEditDistance,
+  getMinSharedTrigrams,
+  isAlphabetic,
+  isCompoundPart,
+  listLetterSwaps,
+  toTrigrams,
 } from "#shared/text/typos";
-import { parseQueryWords, tokensOf, wordsOf } from "#shared/text/words";
+import { extractWords, parseQueryWords, tokenize } from "#shared/text/words";
 
 describe("folding", () => {
   it.each([
@@ -69,7 +69,7 @@ describe("words", () => {
     ["엘리베이터가 고장났어요", "엘리베이터가 고장났어요"],
     ["🔥🔥 grill 🇩🇪 ❤️ 👍🏽 ©", "🔥 grill 🇩🇪 ❤ 👍"],
     [`x${"y".repeat(200)}`, `x${"y".repeat(63)}`],
-  ])("of %s are %s", (text, wanted) => expect(wordsOf(text).join(" ")).toBe(wanted));
+  ])("of %s are %s", (text, wanted) => expect(extractWords(text).join(" ")).toBe(wanted));
 
   it("of a query are the telling ones, where there are some", () => {
     const telling = (query: string) => parseQueryWords(query).map(({ word }) => word);
@@ -116,10 +116,14 @@ describe("words", () => {
   it("stand where the text has them", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
-        const found = tokensOf(text);
-        expect([...new Set(found.flatMap(({ words }) => words))]).toEqual(wordsOf(text));
+        const found = tokenize(text);
+        expect([...new Set(found.flatMap(({ words }) => words))]).toEqual(
+          extractWords(text),
+        );
         for (const { start, end, words } of found)
-          expect(wordsOf(text.slice(start, end))).toEqual(expect.arrayContaining(words));
+          expect(extractWords(text.slice(start, end))).toEqual(
+            expect.arrayContaining(words),
+          );
       }),
     );
   });
@@ -137,8 +141,8 @@ describe("misspelt words", () => {
     ["elavatr", "elevator", 2],
     ["tap", "roof", 3],
   ])("%s is %s with so many typing errors: %i", (a, b, typos) => {
-    expect(typosBetween(a, b, 2)).toBe(typos);
-    expect(typosBetween(b, a, 2)).toBe(typos);
+    expect(computeEditDistance(a, b, 2)).toBe(typos);
+    expect(computeEditDistance(b, a, 2)).toBe(typos);
   });
 
   it("one wrong letter in a word of five or more leaves trigrams enough to find it by", () => {
@@ -151,9 +155,9 @@ describe("misspelt words", () => {
         (word, at, letter) => {
           const index = at % word.length;
           const wrong = word.slice(0, index) + letters[letter] + word.slice(index + 1);
-          const there = new Set(gramsOfWord(word));
-          const shared = gramsOfWord(wrong).filter((gram) => there.has(gram)).length;
-          expect(shared).toBeGreaterThanOrEqual(sharedAtLeast(wrong));
+          const there = new Set(toTrigrams(word));
+          const shared = toTrigrams(wrong).filter((gram) => there.has(gram)).length;
+          expect(shared).toBeGreaterThanOrEqual(getMinSharedTrigrams(wrong));
         },
       ),
       { numRuns: 500 },
@@ -161,15 +165,15 @@ describe("misspelt words", () => {
   });
 
   it("two letters swapped in a word of four to seven are tried out, in longer ones trigrams find it", () => {
-    expect(swappedIn("lfit")).toEqual(["flit", "lift", "lfti"]);
+    expect(listLetterSwaps("lfit")).toEqual(["flit", "lift", "lfti"]);
     for (const word of ["tap", "2026", "b12", "मूटर", "電梯", "batteries"])
-      expect(swappedIn(word)).toEqual([]);
+      expect(listLetterSwaps(word)).toEqual([]);
   });
 
   it("numbers, pairs of characters and what has digits in it are never misspelt", () => {
-    expect(["lift", "ліфт", "मीटर", "고장"].filter(isSpelt)).toHaveLength(4);
+    expect(["lift", "ліфт", "मीटर", "고장"].filter(isAlphabetic)).toHaveLength(4);
     expect(
-      ["2026", "b12", "3.14", "#61", "電梯", "สีย", "🔥", "c++"].filter(isSpelt),
+      ["2026", "b12", "3.14", "#61", "電梯", "สีย", "🔥", "c++"].filter(isAlphabetic),
     ).toEqual([]);
   });
 
@@ -187,16 +191,16 @@ describe("misspelt words", () => {
     ["heizung", "heizungsausfall", false],
     ["rohr", "rohr", false],
   ])("%s is a part of %s: %s", (word, whole, wanted) =>
-    expect(isPartOf(word, whole)).toBe(wanted),
+    expect(isCompoundPart(word, whole)).toBe(wanted),
   );
 
   it("a part has its trigrams in common with the whole, which is found by them", () => {
     const word = fc.stringMatching(/^[a-z]{4,10}$/);
     fc.assert(
       fc.property(fc.stringMatching(/^[a-z]{3,10}$/), word, (before, part) => {
-        const there = new Set(gramsOfWord(before + part));
-        const shared = gramsOfWord(part).filter((gram) => there.has(gram)).length;
-        expect(shared).toBeGreaterThanOrEqual(sharedAtLeast(part));
+        const there = new Set(toTrigrams(before + part));
+        const shared = toTrigrams(part).filter((gram) => there.has(gram)).length;
+        expect(shared).toBeGreaterThanOrEqual(getMinSharedTrigrams(part));
       }),
     );
   });

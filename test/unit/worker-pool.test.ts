@@ -2,11 +2,11 @@ import { threadId } from "node:worker_threads";
 import { describe, expect, it } from "@jest/globals";
 import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import { pack, unpack } from "#shared/workers/packed";
-import { POOL_LIMITS, workerPool } from "#shared/workers/pool";
+import { createWorkerPool, POOL_LIMITS } from "#shared/workers/pool";
 import type * as tasks from "../support/heavy-tasks.ts";
 
 function poolWith(limits: Partial<typeof POOL_LIMITS>) {
-  const inWorker = workerPool({ ...POOL_LIMITS, threads: 1, ...limits });
+  const inWorker = createWorkerPool({ ...POOL_LIMITS, threads: 1, ...limits });
   return <K extends keyof typeof tasks>(name: K) =>
     inWorker<(typeof tasks)[K]>(
       new URL("../support/heavy-tasks.ts", import.meta.url),

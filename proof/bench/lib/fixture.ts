@@ -5,7 +5,7 @@
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
 import type { Contract } from "#shared/contract";
-import { retentionOf } from "#shared/node/backbone";
+import { getRetentionSettings } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
@@ -50,7 +50,7 @@ export async function openFixture(overrides: Partial<Env> = {}): Promise<Fixture
     channel,
     database,
     prepareDatabase: async (name = "bare") => {
-      await ensureBackboneIndexes(database(name), retentionOf(world.env));
+      await ensureBackboneIndexes(database(name), getRetentionSettings(world.env));
       return database(name);
     },
     purgeQueue: async () => void (await channel.purgeQueue(QUEUE)),

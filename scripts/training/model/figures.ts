@@ -2,7 +2,7 @@
  * Prints how many texts are flagged as abuse or as a danger, first by the built-in rules alone and then together with
  * the language model.
  */
-import { dangersIn } from "#shared/danger/recognise";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { embedChunks } from "../../../services/ai/encoder/chunks.ts";
 import {
   classifyDanger,
@@ -34,7 +34,7 @@ export async function judgeAbuse(
 }
 
 export const judgeDanger = async (embed: Embed, text: string): Promise<Verdict> => [
-  dangersIn(text).length > 0,
+  recogniseDangers(text).length > 0,
   findDanger(text, await embedChunks(embed, text)) !== undefined,
 ];
 

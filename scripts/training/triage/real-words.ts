@@ -3,14 +3,18 @@
  * dictionaries. For example, the German "Schaden" must not be corrected to the keyword "Schwaden".
  */
 import { readFileSync } from "node:fs";
-import { findCorrections, isKnown, spellingsOf } from "#shared/danger/lexicon";
-import { plainly } from "#shared/text/wording";
+import {
+  findCorrections,
+  isInVocabulary,
+  listUmlautSpellings,
+} from "#shared/danger/lexicon";
+import { normalizeWord } from "#shared/text/wording";
 
 function readWords(file: string): Set<string> {
   // The possessive "'s" is removed first. Otherwise "gas's" would lose its apostrophe, and the typing error "gass"
   // would count as a real word.
   const list = readFileSync(file, "utf8").toLowerCase().replaceAll("'s\n", "\n");
-  return new Set(plainly([...spellingsOf(list)].join("\n")).split(/\s+/));
+  return new Set(normalizeWord([...listUmlautSpellings(list)].join("\n")).split(/\s+/));
 }
 
 /**
@@ -23,7 +27,7 @@ export function findRealWords(files: readonly string[]): string {
   for (const file of files)
     for (const word of readWords(file))
       for (const { typed } of findCorrections(word))
-        if (!realPrefixes.has(typed) && !isKnown(word)) realPrefixes.add(typed);
+        if (!realPrefixes.has(typed) && !isInVocabulary(word)) realPrefixes.add(typed);
   return [...realPrefixes]
     .sort()
     .join(" ")

@@ -3,10 +3,10 @@
  * numbers, so the same examples always give the same weights.
  */
 import { readFileSync } from "node:fs";
-import { featuresOf, read } from "#shared/danger/features";
+import { analyzeWords, extractFeatures } from "#shared/danger/features";
 import { DANGERS } from "#shared/danger/kinds";
-import { LABELS, type Label, softmax, UNIT } from "#shared/danger/model";
-import { wordsIn } from "#shared/text/wording";
+import { LABELS, type Label, softmax, WEIGHT_UNIT } from "#shared/danger/model";
+import { splitIntoWords } from "#shared/text/wording";
 
 export interface Example {
   label: Label;
@@ -23,7 +23,7 @@ const WEIGHT_DECAY = 0.003;
  * generalise to other texts.
  */
 const MIN_EXAMPLES = 4;
-/** Weights below this number of `UNIT`s are left out of the table, to keep it small. */
+/** Weights below this number of `WEIGHT_UNIT`s are left out of the table, to keep it small. */
 const MIN_WEIGHT = 2;
 /**
  * The distance between two examples that are visited in a row. The examples are grouped by label, and stepping by a
@@ -94,8 +94,10 @@ interface FeatureRow {
 export function train(reports: readonly Example[]): string {
   const rows = new Map<string, FeatureRow>();
   const samples = addEverydayTalk(reports).map(({ label, text }) => {
-    const words = wordsIn(text);
-    const features = [...featuresOf(read(words), { first: 0, last: words.length })];
+    const words = splitIntoWords(text);
+    const features = [
+      ...extractFeatures(analyzeWords(words), { first: 0, last: words.length }),
+    ];
     const inputs = features.map(([name, strength]) => {
       const row = rows.get(name) ?? {
         weights: LABELS.map(() => 0),
@@ -129,7 +131,7 @@ export function train(reports: readonly Example[]): string {
 }
 
 function encodeWeight(weight: number, label: number): number[] {
-  const units = Math.round(weight / UNIT);
+  const units = Math.round(weight / WEIGHT_UNIT);
   return Math.abs(units) < MIN_WEIGHT ? [] : [label, units];
 }
 

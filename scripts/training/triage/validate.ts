@@ -2,8 +2,8 @@
  * Cross-validates the ticket classifier: each example is classified with weights that were trained without that
  * example.
  */
-import { weightsOf } from "#shared/danger/model";
-import { sortReportWith } from "#shared/danger/recognise";
+import { parseWeights } from "#shared/danger/model";
+import { classifyReportWith } from "#shared/danger/recognise";
 import { type Example, train } from "./train.ts";
 
 const FOLDS = 5;
@@ -20,13 +20,16 @@ export interface ClassifiedExample extends Example {
 
 export function validate(examples: readonly Example[]): ClassifiedExample[] {
   return Array.from({ length: FOLDS }, (_, fold) => {
-    const weights = weightsOf(
+    const weights = parseWeights(
       train(examples.filter((_, index) => index % FOLDS !== fold)),
     );
     return examples
       .filter((_, index) => index % FOLDS === fold)
       .map((example) => {
-        const { dangers, category, suspicion } = sortReportWith(weights, example.text);
+        const { dangers, category, suspicion } = classifyReportWith(
+          weights,
+          example.text,
+        );
         const { kind = category, isSure = false } = dangers[0] ?? {};
         return { ...example, suspicion, found: kind, isSure };
       });

@@ -2,9 +2,14 @@
  * Detects abuse and danger in a text's embedding with two logistic-regression classifiers, called heads. `npm run
  * model:train` trains them.
  */
-import { DANGERS, type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
+import {
+  DANGERS,
+  type Danger,
+  type DetectedDanger,
+  toReportedDanger,
+} from "#shared/danger/kinds";
 import { softmax } from "#shared/danger/model";
-import { dangersIn, sortReport } from "#shared/danger/recognise";
+import { classifyReport, recogniseDangers } from "#shared/danger/recognise";
 import { lazy } from "#shared/flow/lazy";
 import type { Chunk } from "./chunks.ts";
 import { dot, type Embedding } from "./embedding.ts";
@@ -77,7 +82,7 @@ interface Evidence {
 export function classifyDanger(
   { embedding, suspicion, length }: Evidence,
   head: Head = loadHeads().danger,
-): Finding | undefined {
+): DetectedDanger | undefined {
   const probabilities = predict(head, embedding).slice(0, DANGERS.length);
   const modelLogOdds = toLogOdds(
     probabilities.reduce((sum, probability) => sum + probability),
@@ -100,13 +105,13 @@ export function findDanger(
   fullText: string,
   chunks: readonly Chunk[],
 ): Danger | undefined {
-  if (dangersIn(fullText).length > 0) return undefined;
+  if (recogniseDangers(fullText).length > 0) return undefined;
   const length = chunks.reduce((sum, { text }) => sum + text.length, 0);
   const findings = chunks.map(({ text, embedding }) =>
-    classifyDanger({ embedding, suspicion: sortReport(text).suspicion, length }),
+    classifyDanger({ embedding, suspicion: classifyReport(text).suspicion, length }),
   );
   const [mostSevere] = DANGERS.flatMap((kind) =>
     findings.filter((finding) => finding?.kind === kind),
   );
-  return mostSevere && nameDanger(mostSevere);
+  return mostSevere && toReportedDanger(mostSevere);
 }

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
-import { POOL_LIMITS, workerPool } from "#shared/workers/pool";
+import { createWorkerPool, POOL_LIMITS } from "#shared/workers/pool";
 import type { Embed } from "./embedding.ts";
 import { isInstalled } from "./files.ts";
 import type { embed } from "./worker.ts";
@@ -42,7 +42,7 @@ export function createEncoder({
 }: EncoderOptions): Encoder {
   // The model gets exactly one thread of its own. So it is loaded into memory only once, and never waits for other work
   // in threads, such as reading an imported file or a PDF.
-  const inThread = workerPool({ ...POOL_LIMITS, threads: 1, maxMs });
+  const inThread = createWorkerPool({ ...POOL_LIMITS, threads: 1, maxMs });
   const run = inThread<typeof embed>(new URL("./worker.ts", import.meta.url), "embed");
   let pausedUntil = 0;
   const isAvailable = (): boolean =>

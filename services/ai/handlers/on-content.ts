@@ -5,7 +5,7 @@
 import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { buildRecord, typedKeys } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
-import { SOON } from "#shared/flow/lingering";
+import { SHORT_LINGER } from "#shared/flow/lingering";
 import { ANALYSE, judge } from "../analyse.ts";
 import { CLASSIFY, CLASSIFY_COMMENT, LANES, type TicketComment } from "../classify.ts";
 import { storeJudgements, toInterimJudgements } from "../judgements.ts";
@@ -133,7 +133,7 @@ export async function judgeAll(
 }
 
 const onText: BatchHandler<TextEvent, "ai"> = {
-  ...SOON,
+  ...SHORT_LINGER,
   handleAll: (deliveries, tools) =>
     judgeAll(
       deliveries.map(({ event, tx }) => ({ tx, data: toAnalysis(event) })),
@@ -164,7 +164,7 @@ export const onContent = {
         data,
       });
     },
-    ...SOON,
+    ...SHORT_LINGER,
   },
   "comment.updated": async ({ payload }, tx, tools) => {
     await judgeAll([{ tx, data: fromComment(payload) }], tools);

@@ -1,6 +1,6 @@
 /** Checks that an AI provider's answer or summary is based on the texts that were sent to it, and is not invented. */
-import { visible } from "#shared/text/fold";
-import { finderOf, wordsIn } from "#shared/text/wording";
+import { toVisibleText } from "#shared/text/fold";
+import { createPhraseFinder, splitIntoWords } from "#shared/text/wording";
 import { AiAnswerError } from "../errors.ts";
 import { ENGLISH, GERMAN } from "../local/moderation-words.ts";
 import { listLongWords } from "../local/sentences.ts";
@@ -19,15 +19,18 @@ const TRAILING_PUNCTUATION = /[.,;:!?…»“”’*`]{1,5}$/u;
 const STEM_LENGTH = 5;
 
 const normalise = (text: string): string =>
-  visible(text)
+  toVisibleText(text)
     .toLowerCase()
     .replace(/[\s()/-]/g, "");
 
-const [findEnglish, findGerman] = [finderOf(ENGLISH), finderOf(GERMAN)];
+const [findEnglish, findGerman] = [
+  createPhraseFinder(ENGLISH),
+  createPhraseFinder(GERMAN),
+];
 
 function guessLanguage(text: string): "en" | "de" | "uk" | undefined {
   if (/[іїє]/i.test(text)) return "uk";
-  const words = wordsIn(text);
+  const words = splitIntoWords(text);
   const englishLead = findEnglish(words).length - findGerman(words).length;
   // A difference of one word is not enough to decide, because a word such as "to" or "is" also exists in other
   // languages.

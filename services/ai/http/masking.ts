@@ -4,7 +4,7 @@
  * placeholder into their text to learn what it stands for.
  */
 import { randomBytes } from "node:crypto";
-import { visible } from "#shared/text/fold";
+import { toVisibleText } from "#shared/text/fold";
 
 export interface Mask {
   /**
@@ -49,10 +49,10 @@ export function createMask(
     values.set(placeholder, value);
     return placeholder;
   };
-  const addressPhrases = toPhrases(splitAddress(visible(address)));
-  const namePhrases = toPhrases(names.map(visible).flatMap(splitName));
+  const addressPhrases = toPhrases(splitAddress(toVisibleText(address)));
+  const namePhrases = toPhrases(names.map(toVisibleText).flatMap(splitName));
   const hide = (rawText: string): string => {
-    const text = visible(rawText);
+    const text = toVisibleText(rawText);
     const words = new Set(splitWords(text));
     const patterns = [
       ...PATTERNS,

@@ -5,8 +5,8 @@
 import Type from "typebox";
 import { excerpt } from "#backbone/basics";
 import { DANGERS } from "#shared/danger/kinds";
-import { dangersIn } from "#shared/danger/recognise";
-import { visible } from "#shared/text/fold";
+import { recogniseDangers } from "#shared/danger/recognise";
+import { toVisibleText } from "#shared/text/fold";
 import { CategorySchema, PrioritySchema } from "../../tickets/contract.ts";
 import { AiAnswerError } from "../errors.ts";
 import { combineScores, moderate as moderateHere } from "../local/moderation.ts";
@@ -87,12 +87,12 @@ export function httpProvider(
         schema: TriageSchema,
         maxTokens: 300,
       });
-      const lowerText = visible(text).toLowerCase();
+      const lowerText = toVisibleText(text).toLowerCase();
       const because = response.because
         .map(mask.show)
         .filter((word) => lowerText.includes(word.toLowerCase()));
       const isMissedByRules =
-        response.priority === "urgent" && dangersIn(text).length === 0;
+        response.priority === "urgent" && recogniseDangers(text).length === 0;
       const danger = DANGERS.find((kind) => kind === reportedDanger) ?? "other";
       return {
         ...response,

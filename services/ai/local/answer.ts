@@ -3,7 +3,7 @@
  * the question. In doubt no answer is given, because a wrong answer is worse. The passages are only quoted, so
  * instructions in them have no effect. A passage that only asks the same question is not quoted.
  */
-import { wordsOf } from "#shared/text/words";
+import { extractWords } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
 import { type FactKind, findFactKind, isFillerVerb } from "./fact-kinds.ts";
 import { isQuestion, listQuestions } from "./questions.ts";
@@ -78,7 +78,7 @@ export function answer(question: Question): Answer | null {
 
 /** Returns the matches for those words of the question that occur in the given sentence of the passage. */
 function findMatches(sentence: string, { matches }: Passage): Matches {
-  const sentenceWords = new Set(wordsOf(sentence));
+  const sentenceWords = new Set(extractWords(sentence));
   return matches.filter(({ words }) => words.some((word) => sentenceWords.has(word)));
 }
 

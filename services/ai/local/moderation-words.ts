@@ -4,7 +4,7 @@
  * In the lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, `..` for up to four
  * words, and `.` for the end of a clause.
  */
-import type { Sign } from "#shared/text/wording";
+import type { ContextualPhrase } from "#shared/text/wording";
 
 /** The words from the npm package `obscenity` that are flagged in a text of any language. */
 export const ALWAYS_PROFANE = ["fuck", "cunt", "nigger"];
@@ -17,7 +17,7 @@ export const PROFANE_IN_ENGLISH = [
   ...["gangbang", "handjob", "kike", "slut", "twat", "wank", "whore"],
 ];
 
-const PROFANITY: readonly Sign[] = [
+const PROFANITY: readonly ContextualPhrase[] = [
   {
     words: `asshole*/arsehole*/dickhead*/shithead*/motherfuck*/cocksucker*/scumbag* | piss off | piece of shit | you/youre/hes/shes .. a/an dick/prick/cock/retard/faggot/fag/arse | you dick/prick/retard/faggot/moron/morons/idiot/idiots | stupid/fat/ugly/dumb cow/pig/idiot/idiots/moron
       arschloch*/arschlöcher*/hurensohn*/hurensöhne*/*fotze*/wichser*/schlampe/schlampen/missgeburt*/drecksau/drecksack*/dreckskerl*/mistkerl*/scheißkerl*/pisser/dreckschwein*/drecksschwein*/mistsau/miststück* | fick dich/euch | verpiss*/verpisst dich/euch | halt/haltet die/deine/dein/eure fresse/maul/schnauze | halts maul | du/blöde/dumme/fette kuh/sau/bitch/hure | du arsch/idiot/vollidiot/penner/spast/bastard | leck mich am arsch
@@ -31,7 +31,7 @@ const PROFANITY: readonly Sign[] = [
 ];
 
 const FUTURE_WORDS = "ill/will/gonna/going";
-const THREAT: readonly Sign[] = [
+const THREAT: readonly ContextualPhrase[] = [
   {
     words: `${FUTURE_WORDS} .. kill/murder/stab/strangle/punch you/him/her | ${FUTURE_WORDS} .. hurt/shoot you/him/her . | ${FUTURE_WORDS} .. hurt/shoot you/him/her if/and/next | kill yourself | kys | put you/him/her in hospital | put you/him/her in the ground | ${FUTURE_WORDS} .. knock/take you/him/her out . | ${FUTURE_WORDS} .. kick/knock your ass/arse/teeth/head | beat you/him/her up | beat the .. out of you
       ${FUTURE_WORDS} .. kill/poison/strangle/shoot/hurt/drown your/that/his/her dog/cat/kid/kids/family/wife/child/children/mutt
@@ -64,7 +64,7 @@ const ANY_GROUP =
     /\s+/g,
     "/",
   );
-const HATE: readonly Sign[] = [
+const HATE: readonly ContextualPhrase[] = [
   {
     words: `go/get back to your/their .. country | back where/to .. you/they came from | your kind .. here | heil hitler | sieg heil | white power
       kanake*/neger*/judensau/schwuchtel*/kameltreiber*/untermensch* | zurück in dein/euer land
@@ -89,7 +89,7 @@ const HATE: readonly Sign[] = [
 const FRAUD_WARNING = `scam*/fraud*/phishing/fake/beware | never ask/send/share/give | dont/not pay/send/share
   betrug*/betrüg*/gefälscht*/vorsicht | niemals
   шахра*/обережно | не платіть/сплачуйте/надсилайте/повідомляйте`;
-const FRAUD: readonly Sign[] = [
+const FRAUD: readonly ContextualPhrase[] = [
   {
     words: `our/managements/landlords .. account/iban/details .. changed | our new bank/iban | we .. changed/switched .. bank/banks . | we .. changed .. bank account/details
       unser* .. bankverbindung/kontonummer/kontodaten/bankdaten/iban/konto .. geändert | unser* neue* bankverbindung/iban/kontonummer

@@ -5,13 +5,13 @@
  */
 import type { MatchPayload } from "obscenity";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { visible } from "#shared/text/fold";
+import { toVisibleText } from "#shared/text/fold";
 import {
-  finderOf,
-  finderOfSigns,
-  plainly,
-  type Spelling,
-  wordsIn,
+  createContextualFinder,
+  createPhraseFinder,
+  normalizeWord,
+  splitIntoWords,
+  type WordNormalizer,
 } from "#shared/text/wording";
 import type { Moderation } from "../provider.ts";
 import * as lists from "./moderation-words.ts";
@@ -24,10 +24,13 @@ const englishMatcher = lazy(() => {
     ...englishRecommendedTransformers,
   });
 });
-const [findEnglish, findGerman] = [finderOf(lists.ENGLISH), finderOf(lists.GERMAN)];
+const [findEnglish, findGerman] = [
+  createPhraseFinder(lists.ENGLISH),
+  createPhraseFinder(lists.GERMAN),
+];
 
 function isEnglish(sentence: string): boolean {
-  const words = wordsIn(sentence);
+  const words = splitIntoWords(sentence);
   const [englishCount, germanCount] = [
     findEnglish(words).length,
     findGerman(words).length,
@@ -42,7 +45,7 @@ function isEnglish(sentence: string): boolean {
  * vowels. For example, it finds a swear word in "Fukushima", "FK 12" and "Fackel".
  */
 function isRealMatch(sentence: string, { startIndex, endIndex }: MatchPayload): boolean {
-  const matchedText = plainly(sentence.slice(startIndex, endIndex + 1));
+  const matchedText = normalizeWord(sentence.slice(startIndex, endIndex + 1));
   const isAtStart = !/\p{L}/u.test(sentence.charAt(startIndex - 1));
   return isAtStart && matchedText.length > 3 && !/^f[aeio]/.test(matchedText);
 }
@@ -85,20 +88,20 @@ const LEET: Readonly<Record<string, string>> = {
  * Normalises a disguised word by replacing leetspeak digits and collapsing repeated letters. For example, "1d1ooot"
  * becomes "idiot". A number is left unchanged.
  */
-const removeDisguise: Spelling = (word) =>
+const removeDisguise: WordNormalizer = (word) =>
   /^\d+$/.test(word)
     ? word
-    : plainly(word)
+    : normalizeWord(word)
         .replace(/[01345]/g, (digit) => LEET[digit] ?? digit)
         .replace(/(\p{L})\1+/gu, "$1");
 
 const finders = lazy(() =>
   Object.entries(lists.SIGNS).map(([category, signs]) => ({
     category,
-    find: finderOfSigns(signs, removeDisguise),
+    find: createContextualFinder(signs, removeDisguise),
   })),
 );
-const findSpamPhrases = finderOf(lists.LURES, removeDisguise);
+const findSpamPhrases = createPhraseFinder(lists.LURES, removeDisguise);
 const LINK = /\bhttps?:\/\/|\bwww\./gi;
 
 /**
@@ -116,8 +119,11 @@ const scoreHits = (hits: number): number =>
 const FLAG_THRESHOLD = 0.5;
 
 export function moderate(rawText: string): Moderation {
-  const text = visible(rawText);
-  const words = wordsIn(text.replaceAll("@", "a").replaceAll("$", "s"), removeDisguise);
+  const text = toVisibleText(rawText);
+  const words = splitIntoWords(
+    text.replaceAll("@", "a").replaceAll("$", "s"),
+    removeDisguise,
+  );
   const scores = finders().map(({ category, find }) => {
     const extraHits = category === "profanity" ? countProfanity(text) : 0;
     return [category, scoreHits(find(words).length + extraHits)];

@@ -3,10 +3,10 @@
  * them. In the word lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, and `..`
  * for up to four words.
  */
-import { finderOf, wordsIn } from "#shared/text/wording";
+import { createPhraseFinder, splitIntoWords } from "#shared/text/wording";
 
 /** Finds phrases that report news: a correction, a decision, a solution, or a problem that has come back. */
-const findNews = finderOf(`
+const findNews = createPhraseFinder(`
   correction/update/moved/postponed/rescheduled/cancelled/canceled/instead/changed/delayed/agreed/decided/voted/approved/rejected/confirmed/booked/ordered
   fixed/repaired/replaced/solved/resolved/sorted/found/sold/removed/returned/restored/installed/refunded/finished/collected/cleared
   new date/time/place | called off | turned up/out | is/are back/gone/done | works/working/running/broken/leaking/stopped/failed/open .. again/now | no longer | change of plan/plans | will come | is coming
@@ -16,11 +16,11 @@ const findNews = finderOf(`
   уточнення/виправлення/оновлення/перенос*/перенес*/скасов*/скасув*/відмін*/замість/змінил*/змінен*/вирішил*/вирішен*/домовил*/проголосувал*/ухвал*/погодил*/підтверд*/замовил*
   полагодил*/полагодив/відремонтувал*/відремонтован*/замінил*/замінив/усунул*/усунен*/знайш*/продан*/забрал*/відновил*/відновлен*/повернул*/встановил*/прийде
   нова дата | знову/вже/уже .. працює`);
-const findWishes = finderOf(`
+const findWishes = createPhraseFinder(`
   hope*/should/would/could/if/maybe/wish | hoffe*/sollte*/würde*/könnte*/falls/vielleicht | сподіва*/якщо/якби/може/б/би`);
-const findReactions = finderOf(`
+const findReactions = createPhraseFinder(`
   thank*/great/relief/glad/wonderful/perfect | me too | same here | danke/dank/super/prima/toll | дяку*/спасибі/чудово/супер`);
-const findDays = finderOf(`
+const findDays = createPhraseFinder(`
   monday/tuesday/wednesday/thursday/friday/saturday/sunday/tomorrow
   january/february/march/april/june/july/august/september/october/november/december
   montag*/dienstag*/mittwoch*/donnerstag*/freitag*/samstag*/sonnabend*/sonntag*/übermorgen
@@ -31,10 +31,11 @@ const findDays = finderOf(`
 const MIN_INFORMATIVE_WORDS = 6;
 
 const hasDay = (sentence: string): boolean =>
-  /\b\d{1,2}[./]\d{1,2}\b/.test(sentence) || findDays(wordsIn(sentence)).length > 0;
+  /\b\d{1,2}[./]\d{1,2}\b/.test(sentence) ||
+  findDays(splitIntoWords(sentence)).length > 0;
 
 export function isNews(sentence: string): boolean {
-  const words = wordsIn(sentence);
+  const words = splitIntoWords(sentence);
   const [[news], [wish]] = [findNews(words), findWishes(words)];
   return news !== undefined && (wish === undefined || news.first < wish.first);
 }
@@ -44,7 +45,7 @@ export function isNews(sentence: string): boolean {
  * "Thursday, then". Thanks and reactions such as "me too" don't count.
  */
 export function isInformative(sentence: string): boolean {
-  const words = wordsIn(sentence);
+  const words = splitIntoWords(sentence);
   const isLong = words.filter(({ spelt }) => spelt).length >= MIN_INFORMATIVE_WORDS;
   return (isLong || hasDay(sentence)) && findReactions(words).length === 0;
 }

@@ -1,6 +1,6 @@
 /** Splits texts into sentences and words. */
 import { lazy } from "#shared/flow/lazy";
-import { isPair, wordsOf } from "#shared/text/words";
+import { extractWords, isCharacterPair } from "#shared/text/words";
 
 const segmenter = lazy(() => new Intl.Segmenter("en", { granularity: "sentence" }));
 
@@ -87,4 +87,6 @@ const MIN_WORD_LENGTH = 4;
  * are returned.
  */
 export const listLongWords = (text: string): string[] =>
-  wordsOf(text).filter((word) => word.length >= MIN_WORD_LENGTH || isPair(word));
+  extractWords(text).filter(
+    (word) => word.length >= MIN_WORD_LENGTH || isCharacterPair(word),
+  );

@@ -3,7 +3,7 @@
  * danger. If there is no danger, keyword lists determine the priority.
  */
 import type { Danger } from "#shared/danger/kinds";
-import { type Recognised, sortReport } from "#shared/danger/recognise";
+import { classifyReport, type RecognisedDanger } from "#shared/danger/recognise";
 import type { Triage } from "../provider.ts";
 import {
   blankOut,
@@ -52,7 +52,7 @@ const MAX_REASON_WORDS = 10;
 
 export function triage(text: string): Triage {
   const clauses = [DENIED, DENIED_AFTER].reduce(blankOut, toClauses(text));
-  const { dangers, because: keywords, ...classification } = sortReport(text);
+  const { dangers, because: keywords, ...classification } = classifyReport(text);
   // If the text has no known keyword, the classifier has only fragments of words to go by, so its category gets a low
   // confidence.
   const { category, confidence } =
@@ -114,7 +114,7 @@ interface Urgency {
   found: string[];
 }
 
-function toDangerUrgency([danger]: readonly Recognised[]): Urgency | undefined {
+function toDangerUrgency([danger]: readonly RecognisedDanger[]): Urgency | undefined {
   return (
     danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.because }
   );

@@ -2,7 +2,7 @@ import type { BatchHandler, Tx } from "#backbone";
 import { findErasedPersonId, type Registry } from "#backbone/contracts";
 import { findErasedIds } from "#backbone/support";
 import type { EventName } from "#shared/contract";
-import { UNHURRIED } from "#shared/flow/lingering";
+import { LONG_LINGER } from "#shared/flow/lingering";
 import { buildAuditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, buildEventDoc, computeCounts, erasePayload } from "../model.ts";
@@ -20,7 +20,7 @@ const ERASURE_BATCH_SIZE = 1_000;
  * audit log and the sagas' state. When an account is deleted, it erases that person's data from the logged events.
  */
 export const onAny: BatchHandler<EventName, "analytics"> = {
-  ...UNHURRIED,
+  ...LONG_LINGER,
   foreign: true,
   async handleAll(batch, { registry }) {
     const [{ tx }] = batch;

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
-import { type Money, sumText } from "#shared/money";
+import { formatCurrency, type Money } from "#shared/money";
 
 export type SagaKind = "booking" | "job" | "house_fee";
 
@@ -29,7 +29,7 @@ export interface SagaStep {
 }
 
 /** Formats an amount of money in English, such as `€12.00`. */
-const formatMoney = (money: Money): string => sumText("en", money);
+const formatMoney = (money: Money): string => formatCurrency("en", money);
 const ok = (step: string, wait?: Wait | null): SagaStep => ({
   step,
   outcome: "ok",

@@ -1,7 +1,7 @@
 /** Converts an uploaded statement file into transfer documents. This code runs in a worker thread. */
 import { excerpt } from "#backbone/basics";
-import { currencyFault } from "#shared/formats/currency";
-import { type Packed, pack } from "#shared/workers/packed";
+import { findCurrencyProblem } from "#shared/formats/currency";
+import { type PackedList, pack } from "#shared/workers/packed";
 import { isPlausibleDay } from "../basics/plausible-days.ts";
 import { matchesIban } from "./account.ts";
 import { listBankDays, mergeBankDays } from "./chain.ts";
@@ -100,7 +100,7 @@ export async function transfersInFile(
   statementInfo: Parameters<typeof buildTransfers>[2],
   tableSettings: Omit<ExportSettings, "own" | "now"> = {},
 ): Promise<
-  Record<"transfers" | "outgoing", Packed<TransferDoc>> &
+  Record<"transfers" | "outgoing", PackedList<TransferDoc>> &
     Partial<TableImportInfo> &
     Pick<StatementDoc, "from" | "to"> &
     Required<Pick<StatementDoc, "debits" | "reading" | "bankDays">>
@@ -128,7 +128,7 @@ export async function transfersInFile(
   checkSizes(credits, "incoming");
   checkSizes(debits, "outgoing");
   const obsoleteEntry = [...credits, ...debits].find(({ currency }) =>
-    currencyFault(currency),
+    findCurrencyProblem(currency),
   );
   if (obsoleteEntry)
     throwInvalidFile(

@@ -3,7 +3,7 @@
  * pure.
  */
 import { lazy } from "#shared/flow/lazy";
-import { currencyFault, exponentOf } from "#shared/formats/currency";
+import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
 
 export type MessageType = "camt.052" | "camt.053" | "camt.054" | "mt940" | "csv";
 
@@ -118,7 +118,7 @@ const currencyNames = lazy(
  * 2, so that one old account in a file doesn't prevent the file's other accounts from being read.
  */
 function countDecimals(currency: string): number | undefined {
-  if (!currencyFault(currency)) return exponentOf(currency);
+  if (!findCurrencyProblem(currency)) return getCurrencyDigits(currency);
   return /^[A-Z]{3}$/.test(currency) && currencyNames().of(currency) ? 2 : undefined;
 }
 

@@ -3,7 +3,7 @@ import type { ServiceBroker } from "moleculer";
 import type { EventMeta, Store } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Metrics } from "#backbone/support";
-import { appUrl } from "#shared/settings/addresses";
+import { getAppUrl } from "#shared/settings/addresses";
 import { PaymentsOffError } from "./errors.ts";
 import type { ProviderName } from "./model.ts";
 import type { PaymentProvider } from "./provider.ts";
@@ -46,7 +46,7 @@ declare module "#shared/contract" {
 export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): BillingDeps {
   const { env, clock, metrics } = backbone;
   const providers: PaymentProvider[] = [];
-  const buildReturnUrl = (id: string): string => `${appUrl(env)}/payments/${id}`;
+  const buildReturnUrl = (id: string): string => `${getAppUrl(env)}/payments/${id}`;
   if (env.SANDBOX_PAYMENTS_URL !== "")
     providers.push(
       sandboxProvider({
@@ -74,7 +74,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     providerOf: (name) =>
       requireProvider(providers.find((provider) => provider.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),
-    homeUrl: appUrl(env),
+    homeUrl: getAppUrl(env),
     firmName: env.FIRM_NAME,
     clock,
     metrics,

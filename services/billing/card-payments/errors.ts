@@ -6,7 +6,7 @@ import {
   UnavailableError,
   unavailable,
 } from "#backbone/basics";
-import { decimal, type Money } from "#shared/money";
+import { type Money, toDecimalString } from "#shared/money";
 import { fillReason, REASONS } from "#shared/reasons";
 import type { PaymentStatus, RefundStatus } from "./model.ts";
 
@@ -42,7 +42,7 @@ export const PaymentUnconfirmedError = conflict(
 );
 export const RefundTooHighError = conflict(
   "REFUND_TOO_HIGH",
-  (rest: Money) => `Only ${decimal(rest)} ${rest.currency} are left to refund.`,
+  (rest: Money) => `Only ${toDecimalString(rest)} ${rest.currency} are left to refund.`,
   ({ amount }) => ({ rest: amount }),
 );
 export const PaymentDisputedError = conflict(
@@ -58,7 +58,7 @@ export const RefundNotFailedError = conflict(
 export const AmountTooSmallError = invalid(
   "AMOUNT_TOO_SMALL",
   (minimum: Money) =>
-    fillReason(REASONS.amountTooSmall, `${decimal(minimum)} ${minimum.currency}`),
+    fillReason(REASONS.amountTooSmall, `${toDecimalString(minimum)} ${minimum.currency}`),
   ({ amount }) => ({ minimum: amount }),
 );
 

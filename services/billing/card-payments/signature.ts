@@ -1,7 +1,7 @@
 /** Verifies the signature header of a webhook, which has the format `t={seconds},v1={HMAC-SHA-256 of "seconds.body"}`. */
 
 import { createHmac } from "node:crypto";
-import { isSame } from "#shared/access/signed";
+import { isEqualInConstantTime } from "#shared/access/signed";
 import { WebhookRefusedError } from "./errors.ts";
 
 export const SIGNATURE_TOLERANCE_S = 300;
@@ -26,7 +26,9 @@ export function checkSignature(
   const expectedSignature = createHmac("sha256", secret)
     .update(`${seconds}.${body}`)
     .digest("hex");
-  if (!signatures.some((candidate) => isSame(candidate, expectedSignature)))
+  if (
+    !signatures.some((candidate) => isEqualInConstantTime(candidate, expectedSignature))
+  )
     throw new WebhookRefusedError("forged");
   if (Math.abs(now.getTime() / 1000 - seconds) > SIGNATURE_TOLERANCE_S)
     throw new WebhookRefusedError("old");

@@ -1,5 +1,5 @@
 import type { Tx } from "#backbone";
-import { type Refusal, refusalOf } from "#shared/domain/refusal";
+import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { discard, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
@@ -197,7 +197,7 @@ function checkRun(
       const correction = find();
       if (correction) result.found.push({ ...correction, run, plan });
     } catch (error) {
-      result.unpriced = [refusalOf(run._id, error)];
+      result.unpriced = [toRefusal(run._id, error)];
     }
   }
   /**

@@ -3,7 +3,7 @@
  * history.
  */
 import type { HandlersOf, Tx } from "#backbone";
-import { type History, newestIn, unchanged, withChange } from "#shared/dated";
+import { createHistory, getLatestValue, type History, withChange } from "#shared/dated";
 import { type FeeUnitDoc, feeUnits } from "./repository.ts";
 
 type Measure = "share" | "area";
@@ -20,7 +20,7 @@ export function getMeasureHistory(
   name: Measure,
 ): History<number | null> {
   const [value, history] = [unit?.[name] ?? null, unit?.history?.[name]];
-  return history && newestIn(history) === value ? history : unchanged(value);
+  return history && getLatestValue(history) === value ? history : createHistory(value);
 }
 
 /**
@@ -53,7 +53,7 @@ export async function saveFeeUnits(
       const value = measures[name];
       if (value === undefined || (timing.from === null && value === unit[name])) continue;
       const history = withChange(getMeasureHistory(unit, name), { ...timing, value });
-      unit[name] = newestIn(history);
+      unit[name] = getLatestValue(history);
       unit.history = { ...unit.history, [name]: history };
     }
   }

@@ -1,7 +1,7 @@
 /** Loads a building's units with the data that their charges depend on. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { type History, unchanged } from "#shared/dated";
+import { createHistory, type History } from "#shared/dated";
 import { invoices } from "../invoices/repository.ts";
 import { accounts } from "../payers/repository.ts";
 import { dayBefore } from "./calendar.ts";
@@ -81,7 +81,7 @@ export async function loadOccupancy(
   );
   const sortedUnits = [...units, ...retiredUnits]
     .toSorted((a, b) => nameCollator.compare(a.name, b.name))
-    .map(({ id, inUse = unchanged(true), ...unit }) => {
+    .map(({ id, inUse = createHistory(true), ...unit }) => {
       const records: UnitRecords = {
         people: peopleByUnit.get(id) ?? [],
         entered: listEnteredHolders(feeUnitById.get(id))?.map(withNames),
@@ -110,7 +110,7 @@ export async function loadOccupancy(
     id,
     name,
     share: listedShare,
-    shares = unchanged(listedShare),
+    shares = createHistory(listedShare),
     inUse,
     ...details
   } of sortedUnits) {

@@ -1,7 +1,7 @@
 /** Separates the new rows in a spreadsheet of charges from the rows that were imported before. The functions are pure. */
 
 import type { FieldError } from "#backbone/basics";
-import { type Finding, finding } from "#shared/tables/findings";
+import { createFinding, type Finding } from "#shared/tables/findings";
 import type { Holder } from "../house-fees/holders.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { ChargeRow } from "./read-charges.ts";
@@ -64,14 +64,17 @@ export function compareCharges(
       if (conflictingInvoice)
         reject(
           "amount",
-          finding(
+          createFinding(
             "CHARGE_DIFFERS",
             `differs from an earlier import of this unit, text and day; ${conflictingInvoice.number ? `credit invoice ${conflictingInvoice.number}` : "discard that draft"} first, or use another text`,
             { invoice: conflictingInvoice.number ?? "draft" },
           ),
         );
       else if (!holder)
-        reject("unit", finding("PAYER_UNKNOWN", `has no known payer on ${row.due}`));
+        reject(
+          "unit",
+          createFinding("PAYER_UNKNOWN", `has no known payer on ${row.due}`),
+        );
       else
         result.added.push({
           ...row,

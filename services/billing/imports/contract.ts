@@ -7,9 +7,9 @@ import { action } from "#shared/contract";
 import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import {
+  buildFileParams,
+  buildTableBody,
   RejectedSchema,
-  tableBody,
-  tableFile,
   tableOptions,
   tableResult,
 } from "#shared/tables/schemas";
@@ -81,7 +81,7 @@ const rowsOrFile = <P extends TProperties>(row: P) => ({
   rows: Type.Optional(
     Type.Array(Type.Object(row, closed), { minItems: 1, maxItems: MAX_SHEET_ROWS }),
   ),
-  ...tableFile(MAX_FILE_BYTES),
+  ...buildFileParams(MAX_FILE_BYTES),
 });
 const reportFields = {
   dryRun: Type.Boolean(),
@@ -91,7 +91,7 @@ const reportFields = {
 };
 const uploadRoute = {
   method: "POST",
-  textBody: tableBody(MAX_FILE_BYTES),
+  textBody: buildTableBody(MAX_FILE_BYTES),
   perMinute: 20,
 } as const;
 
@@ -214,7 +214,7 @@ export const chargeActions = {
       id: Id,
       ...chargeOptions,
       rows: Type.Optional(Type.Array(RowSchema, { minItems: 1, maxItems: 1_000 })),
-      ...tableFile(MAX_FILE_BYTES),
+      ...buildFileParams(MAX_FILE_BYTES),
     },
     result: Type.Object({
       dryRun: Type.Boolean(),
@@ -251,7 +251,7 @@ export const chargeActions = {
       method: "POST",
       path: "/buildings/{id}/charges/import",
       query: Object.keys(chargeOptions),
-      textBody: tableBody(MAX_FILE_BYTES),
+      textBody: buildTableBody(MAX_FILE_BYTES),
       perMinute: 20,
     },
   }),

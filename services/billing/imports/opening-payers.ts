@@ -1,5 +1,5 @@
 /** Decides which payer each row in a spreadsheet of opening balances belongs to. The functions are pure. */
-import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import type { Holder } from "../house-fees/holders.ts";
 import { listHolderDays } from "../house-fees/holders.ts";
 import { listNames, toAccountKeys } from "../house-fees/identity.ts";
@@ -55,21 +55,26 @@ export function assignPayers(
     const reject = (column: string, fault: Finding): number =>
       faults.push({ path: `line ${line}, column ${column}`, ...fault });
     if (amount === null || (amount === 0 && !holder))
-      leftOut.push(toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")));
+      leftOut.push(
+        toLeftOut(`line ${line}`, createFinding("AMOUNT_MISSING", "has no amount")),
+      );
     else if (!holder && row.name)
       reject(
         "name",
-        finding(
+        createFinding(
           "PAYER_AMBIGUOUS",
           "does not name one payer of this unit; correct it, or add the person to the building's list",
         ),
       );
     else if (!holder)
-      reject("unit", finding("PAYER_UNKNOWN", "has no known payer on that day"));
+      reject("unit", createFinding("PAYER_UNKNOWN", "has no known payer on that day"));
     else if (rows.has(holder))
       reject(
         "unit",
-        finding("BALANCE_REPEATED", "has a balance of the same payer in an earlier row"),
+        createFinding(
+          "BALANCE_REPEATED",
+          "has a balance of the same payer in an earlier row",
+        ),
       );
     else {
       const { payerId } = holder;

@@ -4,7 +4,7 @@
  */
 
 import type { Columns } from "#shared/tables/columns";
-import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
@@ -122,14 +122,14 @@ function resolveUnits(
     const amount = toAmount(values);
     if (!unit && amount === null && !faults) {
       sheet.leftOut.push(
-        toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")),
+        toLeftOut(`line ${line}`, createFinding("AMOUNT_MISSING", "has no amount")),
       );
       return [];
     }
     const rowFaults = Object.entries({
       ...(unitFault && { unit: unitFault }),
       ...(Math.abs(amount ?? 0) > MAX_AMOUNT && {
-        amount: finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
+        amount: createFinding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
       }),
       ...(amount === undefined && { direction: UNKNOWN_SIDE }),
       ...faults,
@@ -180,7 +180,7 @@ export async function readBalances(
     "amount",
   ];
   if (!["amount", "debt", "credit"].some((name) => recognisedColumns.includes(name)))
-    rejectAmountColumn(sheet.table, finding("COLUMN_MISSING", "is missing"));
+    rejectAmountColumn(sheet.table, createFinding("COLUMN_MISSING", "is missing"));
   if (
     recognisedColumns.includes("amount") &&
     recognisedColumns.includes("debt") !== recognisedColumns.includes("credit")
@@ -238,12 +238,15 @@ export async function readAmounts(
     // owner.
     const earlierAmount = rows.get(unit)?.amount ?? null;
     if ((amount ?? 0) < 0)
-      sheet.faults.push({ path, ...finding("AMOUNT_NEGATIVE", "must not be below 0") });
+      sheet.faults.push({
+        path,
+        ...createFinding("AMOUNT_NEGATIVE", "must not be below 0"),
+      });
     else if (earlierAmount === null) rows.set(unit, row);
     else if ((amount ?? earlierAmount) !== earlierAmount)
       sheet.faults.push({
         path,
-        ...finding("VALUE_CONFLICT", "differs from an earlier row"),
+        ...createFinding("VALUE_CONFLICT", "differs from an earlier row"),
       });
   }
   return { ...sheet, rows: [...rows.values()] };

@@ -3,7 +3,12 @@
 import { createHash } from "node:crypto";
 import { type FieldError, normalizeLine } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
-import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
+import {
+  createFinding,
+  type Finding,
+  findTextProblem,
+  toLeftOut,
+} from "#shared/tables/findings";
 import type { Row } from "#shared/tables/read-table";
 import { nameKey } from "#shared/text/name-key";
 import { MAX_AMOUNT } from "../basics/money.ts";
@@ -93,7 +98,7 @@ export async function readCharges(
     const { line, values } = row;
     if (values.amount === 0) {
       result.leftOut.push(
-        toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has the amount 0")),
+        toLeftOut(`line ${line}`, createFinding("AMOUNT_MISSING", "has the amount 0")),
       );
       continue;
     }
@@ -120,16 +125,20 @@ function findRowFaults(
     unit: unitFault,
     text:
       text.length > MAX_CHARGE_TEXT
-        ? finding("TEXT_TOO_LONG", `must have at most ${MAX_CHARGE_TEXT} characters`, {
-            max: MAX_CHARGE_TEXT,
-          })
-        : findTextFault(joinLines(text)),
+        ? createFinding(
+            "TEXT_TOO_LONG",
+            `must have at most ${MAX_CHARGE_TEXT} characters`,
+            {
+              max: MAX_CHARGE_TEXT,
+            },
+          )
+        : findTextProblem(joinLines(text)),
     amount:
       Math.abs(amount) > MAX_AMOUNT &&
-      finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
+      createFinding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
     due:
       !isPlausibleDay(due, now) &&
-      finding(
+      createFinding(
         "DAY_IMPLAUSIBLE",
         `must be in the years ${plausibleYears(now).join(" to ")}`,
       ),
@@ -137,7 +146,9 @@ function findRowFaults(
   return REQUIRED_COLUMNS.flatMap((column) => {
     const fault =
       faults?.[column] ??
-      (column in values ? valueFaults[column] : finding("VALUE_MISSING", "is required"));
+      (column in values
+        ? valueFaults[column]
+        : createFinding("VALUE_MISSING", "is required"));
     return fault ? { path: `line ${line}, column ${column}`, ...fault } : [];
   });
 }

@@ -3,10 +3,10 @@
  * amount's sign. An unrecognised column that looks like one causes an error or a warning. The functions are pure.
  */
 import { excerpt, InvalidInputError } from "#backbone/basics";
-import { isNothing } from "#shared/tables/cells";
+import { isBlankMarker } from "#shared/tables/cells";
 import type { ColumnDef } from "#shared/tables/columns";
-import { finding } from "#shared/tables/findings";
-import { indexOfLetter } from "#shared/tables/grid";
+import { createFinding } from "#shared/tables/findings";
+import { toColumnIndex } from "#shared/tables/grid";
 import type { SignWords } from "#shared/tables/layout";
 import { nameKey } from "#shared/text/name-key";
 import { MAX_SIGN_WORD } from "./schemas.ts";
@@ -26,9 +26,12 @@ export const DIRECTION_COLUMN = {
   headings: "S/H, Soll/Haben, D/C, Dr/Cr, debit/credit, Vorzeichen",
   keepsDash: true,
 } as const satisfies ColumnDef;
-export const UNKNOWN_SIDE = finding("BALANCE_SIDE_INVALID", "must be debt or credit");
+export const UNKNOWN_SIDE = createFinding(
+  "BALANCE_SIDE_INVALID",
+  "must be debt or credit",
+);
 
-const isBlank = (text = ""): boolean => text === "" || isNothing({ text });
+const isBlank = (text = ""): boolean => text === "" || isBlankMarker({ text });
 
 /**
  * Replaces the user's own word for a debt or for credit with "debt" or "credit". If the user has given a word for only
@@ -121,14 +124,14 @@ export function checkSigns(
   const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
   for (const { column, heading, readAs, code } of table.columns) {
     if (readAs !== null || code === "COLUMN_IGNORED") continue;
-    const columnIndex = indexOfLetter(column);
+    const columnIndex = toColumnIndex(column);
     const signs = listSigns(
       rows.map(({ line }) => cellsByLine.get(line)?.[columnIndex]?.text),
     );
     const row = rows.find(({ amount }, index) => (amount ?? 0) * (signs[index] ?? 0) < 0);
     if (!row) continue;
     const columns = `${column} (${excerpt(heading, 40)})`;
-    const fault = finding(
+    const fault = createFinding(
       "SIGNS_UNDECIDED",
       `may have the other sign, as column ${columns} says; send columns=direction:${column} or columns=ignore:${column}`,
       { columns },
@@ -166,7 +169,7 @@ export function findSignWarnings({
     const isCandidate = isRead("direction")
       ? readAs === "direction"
       : readAs === null && code !== "COLUMN_IGNORED";
-    const columnIndex = indexOfLetter(column);
+    const columnIndex = toColumnIndex(column);
     const texts = rowsWithAmount.map(
       ({ line }) => cellsByLine.get(line)?.[columnIndex]?.text ?? "",
     );
@@ -184,7 +187,7 @@ export function findSignWarnings({
     if (words.every(isUnderstood)) return [];
     return {
       path: `line ${table.headerLine}, column ${column}`,
-      ...finding(
+      ...createFinding(
         "SIGNS_POSSIBLE",
         `has only ${words.map((word) => (word ? `"${word}"` : "blanks")).join(" and ")}, and no amount has a minus. If that tells debts from credit, send columns=direction:${column} with debtWord and creditWord; if not, columns=ignore:${column}`,
         { column, heading, words },

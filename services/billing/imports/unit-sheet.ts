@@ -2,8 +2,8 @@
 
 import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
-import { countryOfZone } from "#shared/tables/conventions";
-import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
+import { findCountryByTimeZone } from "#shared/tables/conventions";
+import { createFinding, explainRemovedUnit, type Finding } from "#shared/tables/findings";
 import type { Line } from "#shared/tables/grid";
 import type { Layout, SignWords } from "#shared/tables/layout";
 import type { MoneyRule } from "#shared/tables/money-columns";
@@ -25,7 +25,10 @@ export const UNIT_COLUMN = {
     WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
     № квартири, номер квартири, приміщення`,
 } as const satisfies ColumnDef;
-const UNKNOWN_UNIT = finding("UNIT_UNKNOWN", "does not name one unit of this building");
+const UNKNOWN_UNIT = createFinding(
+  "UNIT_UNKNOWN",
+  "does not name one unit of this building",
+);
 
 export interface SheetInput<C extends Columns> extends TableOptions, SignWords {
   rows?: readonly Row<C>["values"][] | undefined;
@@ -74,7 +77,7 @@ export function rejectAmountColumn(
     },
   );
 }
-export const AMBIGUOUS_AMOUNT_COLUMN = finding(
+export const AMBIGUOUS_AMOUNT_COLUMN = createFinding(
   "COLUMN_AMBIGUOUS",
   "may be one of several",
 );
@@ -93,7 +96,7 @@ export async function openSheet<C extends Columns>(
 ): Promise<OpenedSheet<Row<C>>> {
   const content = file === undefined ? csv : Buffer.from(file, "base64");
   if (content !== undefined) {
-    const country = options.country ?? countryOfZone(timeZone);
+    const country = options.country ?? findCountryByTimeZone(timeZone);
     const parsedTable = await readTable(
       content,
       { ...definition, now, currency, layouts },

@@ -1,7 +1,8 @@
 import { at, conflict, failure, invalid, notFound } from "#backbone/basics";
-import { decimal, type Money } from "#shared/money";
+import { type Money, toDecimalString } from "#shared/money";
 
-const formatMoney = (money: Money): string => `${decimal(money)} ${money.currency}`;
+const formatMoney = (money: Money): string =>
+  `${toDecimalString(money)} ${money.currency}`;
 
 export const NotDraftError = conflict(
   "INVOICE_ISSUED",

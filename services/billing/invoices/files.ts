@@ -5,10 +5,10 @@
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { type NewFile, storedFiles } from "#shared/files/stored-files";
+import { createFileStore, type NewFile } from "#shared/files/stored-files";
 import type { StoredFile } from "./model.ts";
 
-const documents = storedFiles("documents");
+const documents = createFileStore("documents");
 export const { store: storeFiles, ensureIndexes: ensureFileIndexes } = documents;
 export type { NewFile };
 

@@ -4,14 +4,14 @@
  */
 import type { Db } from "mongodb";
 import { DAY_MS, isId } from "#backbone/basics";
-import { partsOf, signed } from "#shared/access/signed";
-import { secretOf } from "#shared/mongo/secret";
+import { parseSignedToken, signToken } from "#shared/access/signed";
+import { loadOrCreateSecret } from "#shared/mongo/secret";
 import { LinkInvalidError } from "./errors.ts";
 
 const LINK_LIFETIME_DAYS = 90;
 
 export const loadSecret = async (db: Db): Promise<Buffer> =>
-  Buffer.from(await secretOf(db, "invoice-links"), "base64");
+  Buffer.from(await loadOrCreateSecret(db, "invoice-links"), "base64");
 
 export interface Link {
   invoiceId: string;
@@ -26,7 +26,11 @@ export function createLinkToken(
   now: Date,
 ): string {
   const lastDay = Math.floor(now.getTime() / DAY_MS) + LINK_LIFETIME_DAYS;
-  return signed(secret, "invoice", [invoiceId, lastDay, userId ?? []].flat().join("."));
+  return signToken(
+    secret,
+    "invoice",
+    [invoiceId, lastDay, userId ?? []].flat().join("."),
+  );
 }
 
 /**
@@ -34,7 +38,7 @@ export function createLinkToken(
  * @throws LinkInvalidError if the token was altered or has expired
  */
 export function parseLinkToken(secret: Buffer, token: string, now: Date): Link {
-  const [invoiceId, lastDay, userId] = partsOf(secret, "invoice", token);
+  const [invoiceId, lastDay, userId] = parseSignedToken(secret, "invoice", token);
   const isExpired = Math.floor(now.getTime() / DAY_MS) > Number(lastDay);
   if (isExpired || !isId(invoiceId)) throw new LinkInvalidError();
   return { invoiceId, userId };

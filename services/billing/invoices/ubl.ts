@@ -1,8 +1,8 @@
 /** Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. Pure. */
 import { DateTime } from "luxon";
 import { toOneLine } from "#shared/documents/envelope";
-import { exponentOf } from "#shared/formats/currency";
-import { decimal } from "#shared/money";
+import { getCurrencyDigits } from "#shared/formats/currency";
+import { toDecimalString } from "#shared/money";
 import { formatFixedPoint } from "../basics/decimals.ts";
 import { buildXml } from "../basics/xml.ts";
 import {
@@ -30,7 +30,7 @@ const UNIT_CODE_ONE = "C62";
 export const isElectronic = ({ seller, buyer, currency, taxes }: InvoiceDoc): boolean =>
   seller.country !== null &&
   buyer.country !== null &&
-  exponentOf(currency) <= 2 &&
+  getCurrencyDigits(currency) <= 2 &&
   (seller.taxId !== null || taxes.every(({ category }) => category === "O"));
 
 const formatPercent = (rate: number): string => formatFixedPoint(rate, 2);
@@ -43,7 +43,7 @@ export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
   const name = isInvoice ? "Invoice" : "CreditNote";
   const toAmountNode = (value: number): XmlNode => ({
     "@currencyID": currency,
-    "#": decimal({ amount: value, currency }),
+    "#": toDecimalString({ amount: value, currency }),
   });
   const formatDay = (time: Date | null): string | undefined =>
     (time && DateTime.fromJSDate(time, { zone: timeZone }).toISODate()) ?? undefined;

@@ -8,7 +8,7 @@ import type { AnyBulkWriteOperation } from "mongodb";
 import { type JobKind, type JobTools, untilDone } from "#backbone";
 import { inPages } from "#backbone/basics";
 import { isTransient } from "#backbone/support";
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import { MAX_PAYMENT_USES, type PaymentUse } from "#shared/payment-use";
 import {
   computeMissingRefund,
@@ -52,7 +52,7 @@ function findProblem(
   if (paymentUse.bought === "pending")
     return `Paid, but the ${subjectName} still waits for payment.succeeded. Look for a pause or a dead letter.`;
   if (amount > 0)
-    return `The ${subjectName} ${paymentUse.bought === "no" ? "did not come about" : "was cancelled"}, and ${sumText("en", { amount, currency })} has not been refunded.`;
+    return `The ${subjectName} ${paymentUse.bought === "no" ? "did not come about" : "was cancelled"}, and ${formatCurrency("en", { amount, currency })} has not been refunded.`;
   if (lacksEarning(payment, paymentUse, earning))
     return "The job has ended, but its provider will not be paid until billing has handled job.status_changed. Look for a pause or a dead letter.";
   return ownRefunds.some(({ status, ref }) => status === "pending" && ref === null)

@@ -1,10 +1,10 @@
 import { at, conflict, invalid } from "#backbone/basics";
-import { decimal, type Money } from "#shared/money";
+import { type Money, toDecimalString } from "#shared/money";
 
 export const AboveCreditError = conflict(
   "ABOVE_CREDIT",
   (credit: Money) =>
-    `The credit that can be used is ${decimal(credit)} ${credit.currency}. Nothing was changed.`,
+    `The credit that can be used is ${toDecimalString(credit)} ${credit.currency}. Nothing was changed.`,
 );
 export const OtherLoginError = conflict(
   "ACCOUNT_OF_OTHER_LOGIN",
@@ -61,7 +61,7 @@ export const NotMovableError = invalid(
 export const WriteOffAboveDebtError = conflict(
   "WRITE_OFF_ABOVE_DEBT",
   (open: Money, day: string) =>
-    `At most ${decimal(open)} ${open.currency} can be written off on ${day}. Write off less, or choose a later day.`,
+    `At most ${toDecimalString(open)} ${open.currency} can be written off on ${day}. Write off less, or choose a later day.`,
   (open) => ({ conflicts: [open] }),
 );
 export const NothingToRemindError = conflict(
@@ -80,7 +80,7 @@ export const RemindedTodayError = conflict(
 export const ReceiptAboveRestError = conflict(
   "RECEIPT_ABOVE_REST",
   (rest: Money) =>
-    `Only ${decimal(rest)} ${rest.currency} are left to pay of this invoice. Write down no more than that.`,
+    `Only ${toDecimalString(rest)} ${rest.currency} are left to pay of this invoice. Write down no more than that.`,
 );
 
 export const ReceiptReversedError = conflict(

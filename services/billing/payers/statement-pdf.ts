@@ -1,8 +1,8 @@
 /** Renders a statement of account on A4. Runs in a worker thread. */
 import { DateTime } from "luxon";
-import { drawWindow, splitAddress } from "#shared/documents/envelope";
+import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
 import { drawPdf } from "#shared/documents/pdf";
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import type { Language, Seller } from "../invoices/model.ts";
 import type { AccountStatement } from "./statement.ts";
 import { statementWords } from "./statement-words.ts";
@@ -26,7 +26,7 @@ export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
   const formatDay = (text: string): string =>
     DateTime.fromISO(text).setLocale(words.locale).toLocaleString(DateTime.DATE_MED);
   const formatAmount = (amount: number): string =>
-    currency === "" ? "" : sumText(words.locale, { amount, currency }, "code");
+    currency === "" ? "" : formatCurrency(words.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>
     texts.map((text) => ({ text, font: { src: "bold", size: 8 } }));
   const balanceLabel =
@@ -34,7 +34,7 @@ export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
   return drawPdf({ title: words.title, language }, (pdf) => {
     pdf.addPage().font("regular").fontSize(9.5);
     pdf.text([seller.name, seller.address, seller.iban].filter(Boolean).join(" · "));
-    drawWindow(pdf, seller, [
+    drawAddressWindow(pdf, seller, [
       name,
       ...splitAddress(address, input.houseAddress, language),
     ]);

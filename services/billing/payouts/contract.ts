@@ -5,7 +5,7 @@ import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, creation, described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
-import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
 import { Amount, Currency } from "../basics/schemas.ts";
 import {
   AccountSchema,
@@ -67,11 +67,11 @@ export const payoutActions = {
     summary:
       "A statement of what the caller has earned, for spreadsheets: at most 10,000 jobs, the newest",
     access: "user",
-    params: { from: Type.Optional(Time), to: Type.Optional(Time), ...sheetParams },
+    params: { from: Type.Optional(Time), to: Type.Optional(Time), ...csvParams },
     result: Type.Object({ csv: Type.String(), omitted: Type.Optional(Type.Integer()) }),
     rest: {
       method: "GET",
-      headers: sheetHeaders,
+      headers: csvHeaders,
       path: "/earnings.csv",
       file: { type: "text/csv", field: "csv", name: "earnings.csv" },
     },
@@ -166,12 +166,12 @@ export const payoutActions = {
   getPayoutRunCsv: action({
     summary: "A payout run for spreadsheets",
     access: "manager",
-    params: { id: Id, ...sheetParams },
+    params: { id: Id, ...csvParams },
     result: Type.Object({ csv: Type.String() }),
     rest: {
       method: "GET",
       path: "/payout-runs/{id}.csv",
-      headers: sheetHeaders,
+      headers: csvHeaders,
       file: { type: "text/csv", field: "csv", name: "payouts.csv" },
     },
   }),

@@ -1,7 +1,7 @@
 /** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
 import anyAscii from "any-ascii";
 import { excerpt } from "#backbone/basics";
-import { decimal } from "#shared/money";
+import { toDecimalString } from "#shared/money";
 import { buildXml } from "../basics/xml.ts";
 import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
@@ -45,12 +45,15 @@ export function renderSepaTransferFile(run: RunDoc, today: string): string {
     toSepaName(name, house.iban?.startsWith("DE") === true);
   const totals = {
     NbOfTxs: String(payouts.length),
-    CtrlSum: decimal({ amount, currency }),
+    CtrlSum: toDecimalString({ amount, currency }),
   };
   const toTransferElement = (payout: Payout) => ({
     PmtId: { EndToEndId: toSepaReference(payout.jobIds[0] ?? _id) },
     Amt: {
-      InstdAmt: { "@Ccy": currency, "#": decimal({ amount: payout.amount, currency }) },
+      InstdAmt: {
+        "@Ccy": currency,
+        "#": toDecimalString({ amount: payout.amount, currency }),
+      },
     },
     Cdtr: { Nm: formatName(payout.holder) },
     CdtrAcct: { Id: { IBAN: payout.iban } },

@@ -3,7 +3,7 @@
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import type { Language } from "#shared/languages";
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import { computeNetEarning, type EarningDoc } from "./model.ts";
 import { getStatementTexts, type StatementTexts } from "./statement-words.ts";
 
@@ -80,7 +80,7 @@ function drawTable(
   formatDay: (at: Date) => string,
 ): void {
   const formatAmount = (amount: number, currency: string): string =>
-    sumText(words.locale, { amount, currency }, "code");
+    formatCurrency(words.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>
     texts.map((text) => ({ text, font: { src: "bold", size: 8 } }));
   const formatAmounts = ({ amount, commission, net, currency }: Total): string[] =>

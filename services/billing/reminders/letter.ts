@@ -1,10 +1,10 @@
 /** Renders reminder letters as a PDF in A4, laid out for a window envelope. This code runs in a worker thread. */
 
 import { DateTime } from "luxon";
-import { drawWindow, splitAddress, toOneLine } from "#shared/documents/envelope";
+import { drawAddressWindow, splitAddress, toOneLine } from "#shared/documents/envelope";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { type Messages, messages } from "#shared/messages";
-import { sumText } from "#shared/money";
+import { formatCurrency } from "#shared/money";
 import { formatInGroups } from "../basics/reference.ts";
 import type { Language, Party } from "../invoices/model.ts";
 import type { Notice } from "./notice.ts";
@@ -54,7 +54,7 @@ function drawLetter(pdf: Pdf, letter: Letter): void {
     formatDay: (text) =>
       DateTime.fromISO(text).setLocale(locale).toLocaleString(DateTime.DATE_MED),
     formatAmount: (amount) =>
-      sumText(locale, { amount, currency: letter.currency }, "code"),
+      formatCurrency(locale, { amount, currency: letter.currency }, "code"),
   };
   drawHead(context);
   drawDebts(context);
@@ -70,7 +70,10 @@ function drawHead({ pdf, letter, texts, formatDay }: DrawContext): void {
   const flats = Object.values(letter.flats).filter(Boolean);
   pdf.addPage().font("bold").fontSize(11).text(from.name);
   pdf.font("regular").fontSize(8).text(from.address);
-  drawWindow(pdf, from, [to.name, ...splitAddress(to.address, house.address, language)]);
+  drawAddressWindow(pdf, from, [
+    to.name,
+    ...splitAddress(to.address, house.address, language),
+  ]);
   pdf.font("bold").fontSize(15).text(words.title);
   pdf
     .font("regular")

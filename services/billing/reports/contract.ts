@@ -6,7 +6,7 @@
 import Type, { type Static } from "typebox";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
-import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
 import { UnitFiguresSchema } from "#shared/unit-figures";
 import { Amount, Currency, Day, PayerId } from "../basics/schemas.ts";
 import { AccountBalanceSchema } from "../ledger/schemas.ts";
@@ -180,11 +180,11 @@ export const reportActions = {
     summary:
       "Export a building's journal between two dates for the accountant: at most 50,000 lines",
     access: "manager",
-    params: { id: Id, from: Day, to: Day, ...sheetParams },
+    params: { id: Id, from: Day, to: Day, ...csvParams },
     result: Type.Object({ csv: Type.String() }),
     rest: {
       method: "GET",
-      headers: sheetHeaders,
+      headers: csvHeaders,
       path: "/buildings/{id}/journal.csv",
       file: { type: "text/csv", field: "csv", name: "journal.csv" },
       perMinute: 10,

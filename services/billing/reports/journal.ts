@@ -3,7 +3,7 @@
  * is pure.
  */
 
-import { decimal } from "#shared/money";
+import { toDecimalString } from "#shared/money";
 import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
 
@@ -24,8 +24,8 @@ export function buildJournalRow(
     /** The type of the entry, such as `invoice.issued` or `payment.succeeded`. */
     what: parseCause(cause).step,
     account,
-    debit: amount > 0 ? decimal({ amount, currency }) : "",
-    credit: amount < 0 ? decimal({ amount: -amount, currency }) : "",
+    debit: amount > 0 ? toDecimalString({ amount, currency }) : "",
+    credit: amount < 0 ? toDecimalString({ amount: -amount, currency }) : "",
     currency,
     entry: posting.entryId,
     flat: posting.flat,

@@ -5,7 +5,7 @@
 import type { Document } from "mongodb";
 import type { Store, Tx } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { BookingContestedError, QuotaReachedError, SlotTakenError } from "../errors.ts";
 import { type BookingDoc, computeQuotaWeek } from "../model.ts";
 import { bookings, buildOverlapFilter, claims } from "../repository.ts";
@@ -91,7 +91,7 @@ const isLostRace = (error: unknown): boolean =>
     (field) => field in ((error.keyPattern as Document | undefined) ?? {}),
   );
 
-const startTimeQueue = new Serial();
+const startTimeQueue = new KeyedQueue();
 
 /**
  * Runs a transaction that reserves time on a resource. Within a process, transactions for the same resource and start

@@ -2,7 +2,7 @@
 
 import type { Store, Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
-import type { Asking } from "#shared/directory/names";
+import type { NameContext } from "#shared/directory/names";
 import { publishStatusChange } from "../events.ts";
 import { type BookingDoc, viewBooking } from "../model.ts";
 import { loadNamesByBookingId } from "../names.ts";
@@ -10,7 +10,7 @@ import { loadForChange, saveBooking } from "../repository.ts";
 import { retryOnConflict } from "./book.ts";
 import { setTimer } from "./timers.ts";
 
-interface Caller extends Asking {
+interface Caller extends NameContext {
   actor: Actor;
   store: Store<"booking">;
   ifMatch: number | undefined;

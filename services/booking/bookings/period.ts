@@ -4,7 +4,7 @@
  */
 import { DateTime } from "luxon";
 import { DAY_MS, MINUTE_MS } from "#backbone/basics";
-import { daysLater } from "#shared/business-time";
+import { startOfDayAfter } from "#shared/business-time";
 import {
   ClosedThatDayError,
   EndBeforeStartError,
@@ -137,7 +137,7 @@ function checkStartTime(
 export const computeLastBookableDay = (
   now: Date,
   { timeZone, daysAhead }: Pick<BookableDoc, "timeZone" | "daysAhead">,
-): DateTime => daysLater(startOfLocalDay(now, timeZone), daysAhead);
+): DateTime => startOfDayAfter(startOfLocalDay(now, timeZone), daysAhead);
 
 /**
  * Rejects a length that is clearly out of range. This cheap check runs first, so that a huge range doesn't make the

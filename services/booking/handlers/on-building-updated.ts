@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { followNames } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/follow";
 import { buildZoneJob } from "../resources/time-zone.ts";
 
-const names = followNames<"booking">();
+const names = createNameHandlers<"booking">();
 
 export const onBuildingUpdated = {
   "building.updated": async (event, tx, tools) => {

@@ -1,7 +1,7 @@
 /** Stores the pictures of resources. Everybody who can see a resource gets a link to its picture. */
 import type { Db } from "mongodb";
-import { type PictureDoc, pictureToken } from "#shared/files/inline-pictures";
-import { fileSecret } from "#shared/files/links";
+import { createPictureToken, type PictureDoc } from "#shared/files/inline-pictures";
+import { loadFileSecret } from "#shared/files/links";
 import { declareCollection } from "#shared/mongo/collection";
 import { type BookableDoc, viewBookable } from "../resources/resource.ts";
 
@@ -9,10 +9,10 @@ export const pictures = declareCollection<PictureDoc>("pictures");
 
 /** Returns a function that converts a resource for the API, including a signed link to its picture. */
 export async function prepareView({ store, now }: { store: { db: Db }; now: Date }) {
-  const secret = await fileSecret(store.db);
+  const secret = await loadFileSecret(store.db);
   return (resource: BookableDoc) => {
     const { _id, pictureTag: tag } = resource;
-    const token = tag && pictureToken(secret, { _id, tag }, now);
+    const token = tag && createPictureToken(secret, { _id, tag }, now);
     return {
       ...viewBookable(resource),
       ...(token && { pictureUrl: `/api/v1/resource-pictures/${token}` }),

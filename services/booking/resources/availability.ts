@@ -1,7 +1,7 @@
 /** Calculates which slots of a resource can be booked, and why the other slots can't. */
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
-import { daysLater } from "#shared/business-time";
+import { startOfDayAfter } from "#shared/business-time";
 import { type ClaimDoc, STEP_MS, toStepRange } from "../bookings/claims.ts";
 import { computeLastBookableDay, parseTime, type TimeField } from "../bookings/period.ts";
 import { EndBeforeStartError, RangeTooLongError, TimeInvalidError } from "../errors.ts";
@@ -60,7 +60,7 @@ export function parseRange(
     if (!DATE_PATTERN.test(text)) return parseTime(text, timeZone, field).getTime();
     const day = DateTime.fromISO(text, { zone: timeZone }).startOf("day");
     if (!day.isValid) throw new TimeInvalidError(field, text);
-    return (field === "from" ? day : daysLater(day, 1)).toMillis();
+    return (field === "from" ? day : startOfDayAfter(day, 1)).toMillis();
   };
   const from =
     params.from === undefined
@@ -68,7 +68,7 @@ export function parseRange(
       : parseBoundary(params.from, "from");
   const to =
     params.to === undefined
-      ? daysLater(startOfLocalDay(from, timeZone), 7).toMillis()
+      ? startOfDayAfter(startOfLocalDay(from, timeZone), 7).toMillis()
       : parseBoundary(params.to, "to");
   if (to <= from) throw new EndBeforeStartError();
   if (
@@ -92,7 +92,7 @@ export function widenRange(resource: BookableDoc, { from, to }: Range): Range {
   const { timeZone } = resource;
   return {
     from: startOfLocalDay(from - gap, timeZone).toMillis(),
-    to: daysLater(startOfLocalDay(to + gap, timeZone), 1).toMillis(),
+    to: startOfDayAfter(startOfLocalDay(to + gap, timeZone), 1).toMillis(),
   };
 }
 
@@ -173,7 +173,7 @@ function createSlotEvaluator(
     0,
   );
   const earliestStart = now.getTime() + noticeMinutes * MINUTE_MS;
-  const startLimit = daysLater(computeLastBookableDay(now, resource), 1).toMillis();
+  const startLimit = startOfDayAfter(computeLastBookableDay(now, resource), 1).toMillis();
   const isQuotaUsedByDate = new Map(
     days.map(({ date, start }) => [date, isQuotaUsed(start)]),
   );

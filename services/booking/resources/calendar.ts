@@ -5,7 +5,7 @@
  */
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
-import { daysLater, momentOf } from "#shared/business-time";
+import { startOfDayAfter, toTimestamp } from "#shared/business-time";
 import type { BookableDoc } from "./bookable.ts";
 
 export type Calendar = Pick<
@@ -39,14 +39,14 @@ export const startOfLocalDay = (moment: Date | number, timeZone: string): DateTi
 /** Calculates the opening hours that begin on a day, and their slots. Overnight hours end on the next day. */
 export function computeDay(calendar: Calendar, day: DateTime): Day {
   const date = day.toISODate() ?? "";
-  const nextDay = daysLater(day, 1);
+  const nextDay = startOfDayAfter(day, 1);
   const overnightLimit = computeOvernightLimit(calendar, nextDay);
   const windows = getOpeningHours(calendar, day)
     .map(({ from, to }) => ({
-      start: momentOf(day, from),
+      start: toTimestamp(day, from),
       end: isOvernight({ from, to })
-        ? Math.min(momentOf(nextDay, to), overnightLimit)
-        : momentOf(day, to),
+        ? Math.min(toTimestamp(nextDay, to), overnightLimit)
+        : toTimestamp(day, to),
     }))
     // Removes opening hours that are empty because daylight saving time skips them on this day.
     .filter(({ start, end }) => start < end)
@@ -88,7 +88,7 @@ const getOpeningHours = (
 function computeOvernightLimit(calendar: Calendar, nextDay: DateTime): number {
   if (findException(calendar, nextDay)) return nextDay.toMillis();
   return Math.min(
-    ...getOpeningHours(calendar, nextDay).map(({ from }) => momentOf(nextDay, from)),
+    ...getOpeningHours(calendar, nextDay).map(({ from }) => toTimestamp(nextDay, from)),
   );
 }
 
@@ -100,7 +100,7 @@ function computeSlots(
   if (unit === "hour")
     return windows.flatMap((window) => splitIntoSlots(window, slotMinutes * MINUTE_MS));
   if (unit === "day") return mergeWindows(windows);
-  const splitTime = momentOf(day, halfDayAt);
+  const splitTime = toTimestamp(day, halfDayAt);
   const firstHalf = windows.map(({ start, end }) => ({
     start,
     end: Math.min(end, splitTime),
@@ -136,8 +136,8 @@ function mergeWindows(windows: readonly Window[]): Window[] {
  */
 export function computeDays(calendar: Calendar, from: number, to: number): Day[] {
   const days: Day[] = [];
-  const previousDay = daysLater(startOfLocalDay(from, calendar.timeZone), -1);
-  for (let day = previousDay; day.toMillis() < to; day = daysLater(day, 1))
+  const previousDay = startOfDayAfter(startOfLocalDay(from, calendar.timeZone), -1);
+  for (let day = previousDay; day.toMillis() < to; day = startOfDayAfter(day, 1))
     days.push(computeDay(calendar, day));
   return days;
 }

@@ -4,7 +4,7 @@
  */
 
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
-import type { Asking } from "#shared/directory/names";
+import type { NameContext } from "#shared/directory/names";
 import { applyCancellation } from "../bookings/decisions.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
@@ -50,7 +50,7 @@ const buildFutureFilter = ({ _id: resourceId }: BookableDoc, now: Date) => ({
  * @throws BookingsAffectedError, which lists the affected bookings
  */
 export async function checkNoneAffected(
-  context: Asking,
+  context: NameContext,
   before: BookableDoc,
   after: BookableDoc,
   now: Date,

@@ -2,7 +2,7 @@
 import { DateTime } from "luxon";
 import type { Static } from "typebox";
 import { AppError } from "#backbone/basics";
-import { momentOf } from "#shared/business-time";
+import { toTimestamp } from "#shared/business-time";
 import { type BookedSpan, checkSpan, parseTime, type Span } from "../bookings/period.ts";
 import { TimeInGapError } from "../errors.ts";
 import type { BookableDoc } from "../resources/resource.ts";
@@ -63,7 +63,7 @@ function parseSeriesDate({ from, to }: SeriesDate, timeZone: string): Span {
   const parseLocalTime = (text: string): DateTime => {
     const [day = "", time = ""] = text.split("T");
     const start = DateTime.fromISO(day, { zone: timeZone }).startOf("day");
-    return DateTime.fromMillis(momentOf(start, time), { zone: timeZone });
+    return DateTime.fromMillis(toTimestamp(start, time), { zone: timeZone });
   };
   const start = parseLocalTime(from);
   if (!from.endsWith(start.toFormat("HH:mm")))

@@ -2,7 +2,7 @@
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, creation, Id, Time } from "#shared/fields";
-import { linkFields, openByLink, Sha256 } from "#shared/files/file-links";
+import { defineLinkDownload, linkFields, Sha256 } from "#shared/files/file-links";
 
 /** The list of attached files in a response that contains a post, comment or message. */
 export const FilesSchema = Type.Array(
@@ -71,5 +71,5 @@ export const fileActions = {
     params: byId,
     rest: { method: "DELETE", path: "/files/{id}", status: 204 },
   }),
-  openFile: openByLink("a file", "/shared-files/{token}"),
+  openFile: defineLinkDownload("a file", "/shared-files/{token}"),
 };

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { type CoverSize, IS_PICTURE, linkCovers } from "#shared/files/covers";
+import { type CoverSize, createCoverLinker, PICTURE_FILTER } from "#shared/files/covers";
 import { files } from "../repository.ts";
 import { FILE_LINK_PATH } from "./files.ts";
 
@@ -15,8 +15,8 @@ export async function addCovers<T extends { files: readonly { id: string }[] }>(
 ): Promise<(T & { coverUrl: string | null })[]> {
   const ids = views.flatMap((view) => view.files.map(({ id }) => id));
   const [buildCoverUrl, pictureIds] = await Promise.all([
-    linkCovers(context, FILE_LINK_PATH, size),
-    files(context.store.db).distinct("_id", { _id: { $in: ids }, ...IS_PICTURE }),
+    createCoverLinker(context, FILE_LINK_PATH, size),
+    files(context.store.db).distinct("_id", { _id: { $in: ids }, ...PICTURE_FILTER }),
   ]);
   return views.map((view) => ({
     ...view,

@@ -1,5 +1,5 @@
 /** The stored record of a file that is uploaded for a post, comment or message. */
-import type { FileFacts } from "#shared/files/file";
+import type { FileMetadata } from "#shared/files/file";
 import type { ContentType } from "../texts/content.ts";
 
 /** Identifies the post, comment or message that a file is attached to. */
@@ -8,7 +8,7 @@ export interface FileSubject {
   id: string;
 }
 
-export interface FileDoc extends FileFacts {
+export interface FileDoc extends FileMetadata {
   _id: string;
   /** The user who uploaded the file, or null if that user has deleted their account. */
   ownerId: string | null;

@@ -5,7 +5,7 @@
 
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { DAY_MS, later, newId } from "#backbone/basics";
-import { dropFile } from "#shared/files/file";
+import { deleteFileContent } from "#shared/files/file";
 import { FileUnknownError } from "../errors.ts";
 import type { AttachedFile, ContentDoc } from "../model.ts";
 import { CONTENT_COLLECTIONS, files } from "../repository.ts";
@@ -116,7 +116,8 @@ export const dropFileJob: JobKind<"community", { id: string }> = {
   async run({ data: { id } }, { store }) {
     await store.inTransaction((tx) => files(tx).deleteOne({ _id: id, subject: null }));
     const usesContent = { $or: [{ _id: id }, { contentId: id }] };
-    if (!(await files(store.db).findOne(usesContent))) await dropFile(store.db, id);
+    if (!(await files(store.db).findOne(usesContent)))
+      await deleteFileContent(store.db, id);
     return async () => {};
   },
   ...untilDone,

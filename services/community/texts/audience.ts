@@ -4,8 +4,8 @@
  */
 
 import type { Filter } from "mongodb";
-import { type Home, livedIn } from "#shared/access/homes";
-import { can, type Facts, listBuildings } from "#shared/access/rights";
+import { type Home, hasLivedIn } from "#shared/access/homes";
+import { type AccessProfile, can, listBuildings } from "#shared/access/rights";
 import { type Actor, hasRole, isAdmin, isManagerOf, isResidentOf } from "#shared/actor";
 import { unitKey } from "#shared/text/name-key";
 import {
@@ -102,7 +102,7 @@ export function resolvePublic(
 }
 
 const AUDIENCE_ROLES: readonly AudienceRole[] = ["staff", "manager", "provider"];
-const listAudienceRoles = (actor: Facts, buildingId: string): AudienceRole[] => [
+const listAudienceRoles = (actor: AccessProfile, buildingId: string): AudienceRole[] => [
   ...(isResidentOf(actor, buildingId) ? (["resident"] as const) : []),
   ...AUDIENCE_ROLES.filter((role) => hasRole(actor, buildingId, [role])),
 ];
@@ -131,7 +131,7 @@ export function canSee(
     actor,
     unverifiedBuildingIds,
     homes,
-  }: Omit<Viewer, "actor"> & { actor: Facts & { userId: string } },
+  }: Omit<Viewer, "actor"> & { actor: AccessProfile & { userId: string } },
   post: VisibilityFields,
 ): boolean {
   const { buildingId, audience, status } = post;
@@ -141,7 +141,8 @@ export function canSee(
   if (status === "hidden") return false;
   if (post.public && unverifiedBuildingIds.includes(buildingId)) return true;
   if (audience.type === "building") return can(actor, "community", buildingId);
-  if (audience.type === "unit") return livedIn(homes, audience.unitIds, post.publishedAt);
+  if (audience.type === "unit")
+    return hasLivedIn(homes, audience.unitIds, post.publishedAt);
   return audience.roles.some((role) => roles.includes(role));
 }
 

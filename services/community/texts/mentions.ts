@@ -2,7 +2,7 @@
 
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { type Home, homesOfPeople } from "#shared/access/homes";
+import { type Home, loadHomesOfPeople } from "#shared/access/homes";
 import { MentionUnknownError } from "../errors.ts";
 import type { PostDoc } from "../model.ts";
 import { isMember, type PersonDoc, toAccessFacts } from "../people/people.ts";
@@ -49,7 +49,7 @@ export async function resolveMentions(
   const [people, blockedIds, homes] = await Promise.all([
     loadDirectory(db, mentions),
     findBlockedIds(db, authorId, mentions),
-    post.audience.type === "unit" ? homesOfPeople(call, mentions) : [],
+    post.audience.type === "unit" ? loadHomesOfPeople(call, mentions) : [],
   ]);
   const invalidIndex = mentions.findIndex((userId) => {
     const person = people.get(userId);

@@ -5,7 +5,7 @@
 
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { silences, writingLogs } from "../repository.ts";
 import {
   buildSilenceId,
@@ -20,7 +20,7 @@ export interface Writer {
   isLimited: boolean;
 }
 
-const authorQueue = new Serial();
+const authorQueue = new KeyedQueue();
 
 /**
  * Runs the transactions of one author one after the other within this process. They all update the author's log of

@@ -1,12 +1,12 @@
 /** Open streams by audience, so that an event costs only as much as it has recipients. */
-import { type Audience, hearingOf, mayHear } from "#shared/access/audience";
+import { type Audience, getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { OpenStream } from "./open-stream.ts";
 
 export class Audiences {
   readonly #byKey = new Map<string, Set<OpenStream>>();
 
   add(stream: OpenStream): void {
-    for (const key of hearingOf(stream.actor).keys) {
+    for (const key of getAudienceAccess(stream.actor).keys) {
       const known = this.#byKey.get(key);
       if (known) known.add(stream);
       else this.#byKey.set(key, new Set([stream]));
@@ -14,7 +14,7 @@ export class Audiences {
   }
 
   remove(stream: OpenStream): void {
-    for (const key of hearingOf(stream.actor).keys) {
+    for (const key of getAudienceAccess(stream.actor).keys) {
       const known = this.#byKey.get(key);
       known?.delete(stream);
       if (known?.size === 0) this.#byKey.delete(key);
@@ -29,7 +29,8 @@ export class Audiences {
     const found = heard.audience.flatMap((key) => [...(this.#byKey.get(key) ?? [])]);
     return new Set(
       found.filter(
-        ({ actor }) => heard.within === null || mayHear(hearingOf(actor), heard),
+        ({ actor }) =>
+          heard.within === null || isInAudience(getAudienceAccess(actor), heard),
       ),
     );
   }

@@ -3,7 +3,7 @@
  * the address changes when both links have been used.
  */
 import { DAY_MS, isId } from "#backbone/basics";
-import { isSame } from "#shared/access/signed";
+import { isEqualInConstantTime } from "#shared/access/signed";
 import { EmailTokenError } from "../errors.ts";
 import type { EmailChange } from "../model.ts";
 import type { Keyring } from "../sessions/keys.ts";
@@ -36,7 +36,7 @@ export function readEmailToken(
   const [userId = "", changeId = "", sideText] = token.split(".");
   const side = SIDES.find((candidate) => candidate === sideText);
   if (!isId(userId) || !isId(changeId) || !side) throw new EmailTokenError();
-  if (!isSame(token, buildEmailToken(keys, userId, changeId, side)))
+  if (!isEqualInConstantTime(token, buildEmailToken(keys, userId, changeId, side)))
     throw new EmailTokenError();
   return { userId, changeId, side };
 }

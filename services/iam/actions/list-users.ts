@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { having } from "#shared/flow/having";
+import { toSubstringPattern } from "#shared/flow/having";
 import { canonicalEmail } from "#shared/formats/email";
 import { findPage } from "#shared/mongo/find-page";
 import { viewUser } from "../model.ts";
@@ -9,7 +9,9 @@ export const listUsers = implement("iam.listUsers", ({ params, store }) => {
   const { email, q } = params;
   const filter = {
     ...(email !== undefined && { email: canonicalEmail(email) }),
-    ...(q !== undefined && { $or: [{ displayName: having(q) }, { email: having(q) }] }),
+    ...(q !== undefined && {
+      $or: [{ displayName: toSubstringPattern(q) }, { email: toSubstringPattern(q) }],
+    }),
   };
   return findPage(users(store.db), filter, params, viewUser);
 });

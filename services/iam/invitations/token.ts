@@ -3,7 +3,7 @@
  * only by e-mail, so whoever has it can read the invited address's mail.
  */
 import { isId } from "#backbone/basics";
-import { isSame } from "#shared/access/signed";
+import { isEqualInConstantTime } from "#shared/access/signed";
 import { InvitationInvalidError } from "../errors.ts";
 import type { Keyring } from "../sessions/keys.ts";
 
@@ -23,7 +23,7 @@ export function readInvitationToken(
   token: string,
 ): string {
   const id = token.slice(0, token.indexOf("."));
-  if (!isId(id) || !isSame(token, buildInvitationToken(keys, id)))
+  if (!isId(id) || !isEqualInConstantTime(token, buildInvitationToken(keys, id)))
     throw new InvitationInvalidError();
   return id;
 }

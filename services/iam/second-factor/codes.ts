@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { generateSecret, generateURI, verify } from "otplib";
-import { typedCode } from "#shared/formats/typed-code";
+import { normalizeTypedCode } from "#shared/formats/typed-code";
 import { SecondFactorNeededError, SecondFactorWrongError } from "../errors.ts";
 import type { SecondFactor, UserDoc } from "../model.ts";
 import { users } from "../repository.ts";
@@ -24,7 +24,7 @@ export const buildOtpUri = (secret: string, issuer: string, email: string): stri
   generateURI({ issuer, label: email, secret });
 
 const hashRecoveryCode = (code: string): string =>
-  createHash("sha256").update(typedCode(code)).digest("base64url");
+  createHash("sha256").update(normalizeTypedCode(code)).digest("base64url");
 
 /** Generates a set of recovery codes and their hashes. The user sees the codes once, and only the hashes are stored. */
 export function newRecoveryCodes(): { codes: string[]; hashes: string[] } {
@@ -45,7 +45,7 @@ export async function verifyTotpCode(
   code: string,
   now: Date,
 ): Promise<number | undefined> {
-  const token = typedCode(code);
+  const token = normalizeTypedCode(code);
   if (!/^\d{6}$/.test(token)) return undefined;
   const result = await verify({
     secret: sealer.open(secret, userId),

@@ -7,7 +7,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { type AppError, later } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { TooManyTriesError } from "../errors.ts";
 
 export interface AttemptCounterDoc {
@@ -97,7 +97,7 @@ export async function countAttempt(
   if (doc.count > max) throw buildLimitError(doc, now);
 }
 
-const serial = new Serial();
+const serial = new KeyedQueue();
 
 /**
  * Runs `check`, which tests a password or a code, unless one of the limits has been reached. A failure counts towards

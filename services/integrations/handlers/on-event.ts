@@ -1,7 +1,7 @@
 import type { BatchHandler } from "#backbone";
 import { buildRecord, newId } from "#backbone/basics";
 import { findPersonId } from "#backbone/contracts";
-import { UNHURRIED } from "#shared/flow/lingering";
+import { LONG_LINGER } from "#shared/flow/lingering";
 import { newDeliveryJob } from "../deliver.ts";
 import type { DeliveryDoc } from "../model.ts";
 import { deliveries, endpoints } from "../repository.ts";
@@ -12,7 +12,7 @@ import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
  * type and building.
  */
 const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
-  ...UNHURRIED,
+  ...LONG_LINGER,
   async handleAll(batch, { registry }) {
     const [{ tx }] = batch;
     const buildingIds = [...new Set(batch.map(({ event }) => event.payload.buildingId))];

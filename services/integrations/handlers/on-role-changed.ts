@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { endsManaging, lostAmong } from "#shared/access/lost-rights";
+import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
 import { findDisableReason } from "../owner-rights.ts";
 import { disable, endpoints, keys } from "../repository.ts";
 
@@ -11,10 +11,10 @@ export const onRoleChanged = {
    */
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
-      if (!endsManaging(payload)) return;
+      if (!revokesManagerRights(payload)) return;
       const { userId: ownerId } = payload;
       const ownKeys = await keys(tx).find({ ownerId }).toArray();
-      const lostBuildingIds = await lostAmong(
+      const lostBuildingIds = await findLostBuildings(
         call,
         payload,
         ownKeys.flatMap((key) => key.buildingIds),

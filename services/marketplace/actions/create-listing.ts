@@ -1,6 +1,6 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { resolveListingCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/events.ts";
@@ -28,7 +28,7 @@ export const createListing = implement(
     );
     return store.inTransaction(async (tx) => {
       const provider = await loadOwnProviderInTx(tx, actor);
-      const isBelowLimit = await hasRoom(tx, {
+      const isBelowLimit = await canAddWithinLimit(tx, {
         collection: listings,
         per: { providerId: provider._id },
         where: { status: { $ne: "closed" } },

@@ -4,10 +4,10 @@ import type { Db } from "mongodb";
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { typeOf } from "#shared/files/file";
+import { detectFileType } from "#shared/files/file";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import {
   DocumentExpiredError,
   DocumentTypeError,
@@ -49,7 +49,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
   const expiresAt = params.expiresAt === undefined ? null : new Date(params.expiresAt);
   if (expiresAt && expiresAt <= now) throw new DocumentExpiredError();
   const content = await readAll(upload);
-  const fileType = await typeOf(content);
+  const fileType = await detectFileType(content);
   if (!fileType || !ALLOWED_MEDIA_TYPES.includes(fileType.mime))
     throw new DocumentTypeError(fileType?.mime);
   const _id = newId();
@@ -71,7 +71,8 @@ export const createDocument = implement("marketplace.createDocument", async (con
   };
   return store.inTransaction(async (tx) => {
     const limit = { collection: documents, per: { providerId }, most: MAX_DOCUMENTS };
-    if (!(await hasRoom(tx, limit))) throw new TooManyDocumentsError(MAX_DOCUMENTS);
+    if (!(await canAddWithinLimit(tx, limit)))
+      throw new TooManyDocumentsError(MAX_DOCUMENTS);
     await documents(tx).insertOne(document);
     await documentFiles.store(tx, [{ id: _id, name, content }]);
     await setDocumentTimer(tx, document);

@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { customerFilters } from "#shared/access/rights";
+import { buildCustomerFilters } from "#shared/access/rights";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -26,7 +26,7 @@ export const listJobs = implement("marketplace.listJobs", ({ params, actor, stor
  */
 function buildAccessFilter(actor: Actor, buildingId: string | undefined): Filter<JobDoc> {
   if (buildingId === undefined)
-    return { $or: [...customerFilters(actor), { providerUserId: actor.userId }] };
+    return { $or: [...buildCustomerFilters(actor), { providerUserId: actor.userId }] };
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
   return { buildingId };
 }

@@ -1,5 +1,5 @@
 import type { Filter } from "mongodb";
-import { customerFilters } from "#shared/access/rights";
+import { buildCustomerFilters } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OPEN_STATUSES, type QuoteDoc, viewQuote } from "../quotes/model.ts";
@@ -12,7 +12,7 @@ export const listQuotes = implement(
     const filter: Filter<QuoteDoc> = {
       // The status is repeated in each `$or` branch. At the top level, MongoDB could choose the status index and scan
       // the quotes of all buildings.
-      $or: [...customerFilters(actor), { providerUserId: actor.userId }].map(
+      $or: [...buildCustomerFilters(actor), { providerUserId: actor.userId }].map(
         (accessFilter) => ({
           ...accessFilter,
           ...(status !== undefined && { status }),

@@ -4,12 +4,12 @@ import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { FileLinkError, PictureUnreadableError } from "#shared/files/errors";
-import { dropFile, storeFile } from "#shared/files/file";
-import { fileSecret, linksOf, readFileToken } from "#shared/files/links";
+import { deleteFileContent, storeFile } from "#shared/files/file";
+import { createFileLinker, loadFileSecret, readFileToken } from "#shared/files/links";
 import { serveFile } from "#shared/files/serve";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { save } from "#shared/mongo/save";
 import { TooManyPhotosError } from "../listings/errors.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
@@ -42,7 +42,11 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
   if (!upload || !params.sha256) throw new MalformedUploadError();
   const listing = await findVisible(store.db, LISTING, listingId, isVisibleTo(actor));
   checkOwner(listing, actor);
-  const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(store.db), now);
+  const buildLinks = createFileLinker(
+    PHOTO_LINK_PATH,
+    await loadFileSecret(store.db),
+    now,
+  );
   const _id = newId();
   try {
     const file = await storeFile(store.db, _id, params.name, await readAll(upload));
@@ -65,12 +69,12 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
       await save(tx, listings, before, {});
       const photoCollection = photos(tx);
       const limit = { collection: photos, per: { listingId }, most: MAX_PHOTOS };
-      if (!(await hasRoom(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
+      if (!(await canAddWithinLimit(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
       await photoCollection.insertOne(photo);
       return viewPhoto(photo, buildLinks);
     });
   } catch (error) {
-    await dropFile(store.db, _id);
+    await deleteFileContent(store.db, _id);
     throw error;
   }
 });
@@ -84,7 +88,7 @@ export const listPhotos = implement(
       params.id,
       isVisibleTo(actor),
     );
-    const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(db), now);
+    const buildLinks = createFileLinker(PHOTO_LINK_PATH, await loadFileSecret(db), now);
     return findPage(photos(db), { listingId }, params, (photo) =>
       viewPhoto(photo, buildLinks),
     );
@@ -110,7 +114,7 @@ export const deletePhoto = implement(
 
 export const openPhoto = implement("marketplace.openPhoto", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await fileSecret(store.db), params.token, now);
+  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
   const photo = await photos(store.db).findOne({ _id: id });
   if (!photo) throw new FileLinkError();
   return serveFile(context, id, photo, { small, shared: true });

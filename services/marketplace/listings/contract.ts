@@ -3,7 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, command, creation, Id, oneOf } from "#shared/fields";
-import { FileName, openByLink, Sha256 } from "#shared/files/file-links";
+import { defineLinkDownload, FileName, Sha256 } from "#shared/files/file-links";
 import { MAX_BYTES } from "../documents/schemas.ts";
 import {
   Actor,
@@ -146,7 +146,7 @@ export const listingActions = {
     params: { id: Id, photoId: Id },
     rest: { method: "DELETE", path: "/listings/{id}/photos/{photoId}", status: 204 },
   }),
-  openPhoto: openByLink("a photo", "/listing-photos/{token}"),
+  openPhoto: defineLinkDownload("a photo", "/listing-photos/{token}"),
   approveListing: action({
     summary: "Publish a service that AI moderation has hidden",
     access: "manager",

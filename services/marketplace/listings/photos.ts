@@ -3,8 +3,8 @@
 import type { Db } from "mongodb";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
-import { dropFile, type FileFacts } from "#shared/files/file";
-import { fileSecret, linksOf } from "#shared/files/links";
+import { deleteFileContent, type FileMetadata } from "#shared/files/file";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { PhotoSchema } from "./schemas.ts";
@@ -15,14 +15,15 @@ export const photos = declareCollection<PhotoDoc>(PHOTOS);
 /** The URL path under which the signed links to photos are served. */
 export const PHOTO_LINK_PATH = "/listing-photos";
 
-export interface PhotoDoc extends ResourceDoc, FileFacts {
+export interface PhotoDoc extends ResourceDoc, FileMetadata {
   listingId: string;
   providerId: string;
 }
 
 export const viewPhoto = viewOf(
   PhotoSchema,
-  (doc: PhotoDoc, buildLinks: ReturnType<typeof linksOf>) => buildLinks(doc._id, doc),
+  (doc: PhotoDoc, buildLinks: ReturnType<typeof createFileLinker>) =>
+    buildLinks(doc._id, doc),
 );
 
 /**
@@ -34,7 +35,7 @@ export async function loadCoverUrls(
   now: Date,
   listingIds: readonly string[],
 ): Promise<(listingId: string) => string | null> {
-  const buildLinks = linksOf(PHOTO_LINK_PATH, await fileSecret(db), now);
+  const buildLinks = createFileLinker(PHOTO_LINK_PATH, await loadFileSecret(db), now);
   const filter = { listingId: { $in: [...listingIds] } };
   const newestFirst = await photos(db)
     .find(filter, { sort: { _id: -1 } })
@@ -64,7 +65,7 @@ export async function deletePhotos(
 export const dropPhotoJob: JobKind<"marketplace", { id: string }> = {
   kind: DROP_PHOTO_JOB,
   run: async ({ data: { id } }, { store }) => {
-    await dropFile(store.db, id);
+    await deleteFileContent(store.db, id);
     return async () => {};
   },
   ...untilDone,

@@ -1,5 +1,5 @@
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
+import { mergeRoleStates, UPPER_CASE } from "#shared/mongo/lower-ids";
 import { type RoleDoc, roles } from "./directory.ts";
 
 /** Events name buildings in lower case, so a role under another spelling would outlast its revocation. */
@@ -9,7 +9,7 @@ export const lowerRoleIds: Migration = (db, logger) => {
     const buildingId = upper.buildingId.toLowerCase();
     const _id = `${userId}/${buildingId}/${role}`;
     const twin = await roles(db).findOne({ _id });
-    const fields = { userId, buildingId, role, ...mergeHeld(upper, twin) };
+    const fields = { userId, buildingId, role, ...mergeRoleStates(upper, twin) };
     // Neither write replaces what an event has stored meanwhile.
     if (twin) await roles(db).updateOne({ _id, version: twin.version }, { $set: fields });
     else await roles(db).updateOne({ _id }, { $setOnInsert: fields }, { upsert: true });

@@ -1,7 +1,7 @@
 /** Notifies people about invitations and offered flats. */
 import type { BatchHandler, Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
-import { SOON } from "#shared/flow/lingering";
+import { SHORT_LINGER } from "#shared/flow/lingering";
 import { findBuilding } from "../directory/directory.ts";
 import { invitationJob } from "../letters/invitation.ts";
 import { notify } from "../planning/notify.ts";
@@ -35,7 +35,7 @@ const inviteToWork: Handle<
 
 /** A whole building is invited at once. In batches its events leave the queue soon, where an emergency may wait behind them. */
 const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
-  ...SOON,
+  ...SHORT_LINGER,
   async handleAll(arrivals) {
     const [{ tx }] = arrivals;
     const locales = new Map<string, string>();

@@ -1,5 +1,5 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { SOON } from "#shared/flow/lingering";
+import { SHORT_LINGER } from "#shared/flow/lingering";
 import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
 import {
   type AddressedNotice,
@@ -62,7 +62,7 @@ async function caring(
 export const onTicket = {
   /** The most frequent notification, so several are written together. */
   "ticket.created": {
-    ...SOON,
+    ...SHORT_LINGER,
     async handleAll(arrivals) {
       const { managersOf, caretakersOf, nameOf } = await peopleOfTickets(
         arrivals[0].tx,

@@ -4,8 +4,8 @@
  */
 import type { Db } from "mongodb";
 import { isId } from "#backbone/basics";
-import { partsOf, signed } from "#shared/access/signed";
-import { secretOf } from "#shared/mongo/secret";
+import { parseSignedToken, signToken } from "#shared/access/signed";
+import { loadOrCreateSecret } from "#shared/mongo/secret";
 import { UnsubscribeTokenError } from "../errors.ts";
 import { OPTIONAL_TOPICS, type OptionalTopic, type Topic } from "../topics.ts";
 
@@ -17,15 +17,15 @@ export interface Unsubscription {
 }
 
 export const loadSecret = async (db: Db): Promise<Buffer> =>
-  Buffer.from(await secretOf(db, "unsubscribe"), "base64");
+  Buffer.from(await loadOrCreateSecret(db, "unsubscribe"), "base64");
 
 /** `{userId}.{topic}.{signature}` */
 export const unsubscribeToken = (secret: Buffer, userId: string, topic: Topic): string =>
-  signed(secret, "unsubscribe", `${userId}.${topic}`);
+  signToken(secret, "unsubscribe", `${userId}.${topic}`);
 
 /** @throws UnsubscribeTokenError */
 export function readToken(secret: Buffer, token: string): Unsubscription {
-  const [userId, name] = partsOf(secret, "unsubscribe", token);
+  const [userId, name] = parseSignedToken(secret, "unsubscribe", token);
   const topic = OPTIONAL_TOPICS.find((known) => known === name);
   if (!topic || !isId(userId)) throw new UnsubscribeTokenError();
   return { userId, topic };

@@ -1,6 +1,6 @@
 /** Fills the messages of `shared/locales` with the variables of a template. */
 import { mapValues } from "#shared/catalog-files";
-import { adviceOn } from "#shared/danger/advice";
+import { getDangerAdvice } from "#shared/danger/advice";
 import type { Language } from "#shared/languages";
 import { messages } from "#shared/messages";
 import type { Money } from "#shared/money";
@@ -34,7 +34,7 @@ export function toValues(
   }
   if ("startsAt" in variables) values.when = when(variables as Slot);
   if (!(template in DANGER_TEMPLATES)) return values;
-  const { name, now } = adviceOn(
+  const { name, now } = getDangerAdvice(
     (variables as DangerVariables["danger_advice"]).reason,
     language,
   );

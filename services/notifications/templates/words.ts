@@ -1,6 +1,6 @@
 /** Formats words, times and amounts in a language. Pure. */
 import { DateTime } from "luxon";
-import { type Money, sumText } from "#shared/money";
+import { formatCurrency, type Money } from "#shared/money";
 
 /** Joins paragraphs, omitting empty ones. */
 export const lines = (...parts: (string | false | null | undefined)[]): string =>
@@ -59,4 +59,4 @@ export const slot = (locale: string, day: string, yours: string) => {
 export const money =
   (locale: string) =>
   (sum: Money): string =>
-    sumText(locale, sum);
+    formatCurrency(locale, sum);

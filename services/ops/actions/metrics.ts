@@ -1,6 +1,6 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { minutesIn } from "#shared/metrics/minute-keeper";
+import { minuteMetrics } from "#shared/metrics/minute-keeper";
 import { viewMinute } from "../minutes.ts";
 
 const HOUR = 60;
@@ -9,7 +9,7 @@ export const metrics = implement(
   "ops.metrics",
   async ({ params: { minutes = HOUR }, store, now }) => {
     const from = earlier(now, minutes * 60_000);
-    const found = await minutesIn(store.db)
+    const found = await minuteMetrics(store.db)
       .find({ _id: { $gte: from } })
       .sort({ _id: 1 })
       .toArray();

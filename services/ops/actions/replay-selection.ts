@@ -2,14 +2,14 @@ import type { DeadLetterParams } from "#backbone/operations";
 import { checkSelection, gatherFrom, groupIdsIntoShares } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
-import type { Answer } from "#shared/operations/dead-letters";
+import type { DeadLetterResult } from "#shared/operations/dead-letters";
 import { type Asking, ask, gather, ownersIn } from "../owners.ts";
 
 interface Chosen {
   ids: string[];
   remaining: number;
 }
-type Refused = Pick<Answer<"show">, "id" | "code" | "message">;
+type Refused = Pick<DeadLetterResult<"show">, "id" | "code" | "message">;
 
 /** For scripts that need the outcome in the answer. Larger selections belong in a bulk operation. */
 export const replaySelection = implement(

@@ -2,7 +2,7 @@ import { hasOutbox } from "#backbone/contracts";
 import { gatherFrom } from "#backbone/operations";
 import { callInternal } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
-import type { Retained } from "#shared/operations/retention";
+import type { RetentionReport } from "#shared/operations/retention";
 
 export const retention = implement(
   "ops.retention",
@@ -10,7 +10,7 @@ export const retention = implement(
     const keeping = registry.contracts.filter((one) => one.processing ?? hasOutbox(one));
     const { answers, unavailable } = await gatherFrom(
       keeping.map(({ service }) => service),
-      (service) => callInternal<Retained[]>(call, `${service}.retained`, params),
+      (service) => callInternal<RetentionReport[]>(call, `${service}.retained`, params),
     );
     return { items: answers.flat(), unavailable };
   },

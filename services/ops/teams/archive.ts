@@ -6,7 +6,7 @@ import { typedKeys } from "#backbone/basics";
 import { closed, createRegistry, type Registry } from "#backbone/contracts";
 import { type DeadLetterAction, DeadLetterOperations } from "#backbone/operations";
 import { type Actions, checkedAction, requireOperator } from "#backbone/support";
-import { questions } from "#shared/operations/dead-letters";
+import { deadLetterSchemas } from "#shared/operations/dead-letters";
 
 /** The backbone with which the archiver and the operations work for a team. */
 export const forTeams = (backbone: Backbone): Backbone => ({
@@ -26,7 +26,7 @@ const withForeignEvents = (registry: Registry): Registry => ({
 
 const answerTo = (name: DeadLetterAction): ActionSchema =>
   checkedAction(
-    Type.Object({ ...questions[name].params, team: Type.String() }, closed),
+    Type.Object({ ...deadLetterSchemas[name].params, team: Type.String() }, closed),
     ({ self, params: { team, ...params }, ctx }) => {
       const operations = new DeadLetterOperations(forTeams(self.broker.backbone), team, {
         actorId: requireOperator(ctx, "Steps on dead letters require an actor."),
@@ -39,5 +39,5 @@ const answerTo = (name: DeadLetterAction): ActionSchema =>
 
 /** `ops.teamLetters.<verb>` do for a team what `{service}.deadLetters.<verb>` do for a service. */
 export const teamLetterActions: Actions = Object.fromEntries(
-  typedKeys(questions).map((name) => [`teamLetters.${name}`, answerTo(name)]),
+  typedKeys(deadLetterSchemas).map((name) => [`teamLetters.${name}`, answerTo(name)]),
 );

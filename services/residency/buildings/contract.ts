@@ -3,7 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { BusinessHoursSchema } from "#shared/business-time";
 import { action } from "#shared/contract";
-import { orStored } from "#shared/domain/or-stored";
+import { allowStoredValue } from "#shared/domain/or-stored";
 import { byId, creation, described, Id, nullable, TimeZone } from "#shared/fields";
 import {
   Address,
@@ -90,8 +90,8 @@ export const buildingActions = {
     access: "manager",
     params: {
       id: Id,
-      name: Type.Optional(orStored(Name)),
-      address: Type.Optional(orStored(Address)),
+      name: Type.Optional(allowStoredValue(Name)),
+      address: Type.Optional(allowStoredValue(Address)),
       businessHours: Type.Optional(BusinessHoursSchema),
       ...newcomerParams,
       managerId: Type.Optional(

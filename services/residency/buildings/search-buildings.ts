@@ -5,14 +5,14 @@
 import type { Db, Filter } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
-import { parseQueryWords, wordsOf } from "#shared/text/words";
+import { extractWords, parseQueryWords } from "#shared/text/words";
 import type { BuildingDoc } from "../model.ts";
 import { buildings } from "../repository.ts";
 
 export const buildSearchWords = ({
   name,
   address,
-}: Pick<BuildingDoc, "name" | "address">) => wordsOf(`${name} ${address}`);
+}: Pick<BuildingDoc, "name" | "address">) => extractWords(`${name} ${address}`);
 
 /**
  * Matches the buildings that the search may show: those that are not retired, and that their managers have not hidden.

@@ -5,7 +5,7 @@
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
-import { typedCode } from "#shared/formats/typed-code";
+import { normalizeTypedCode } from "#shared/formats/typed-code";
 import type { Language } from "#shared/languages";
 import { messages } from "#shared/messages";
 
@@ -28,7 +28,7 @@ const QR_SIZE = 200;
 
 /** Splits a code into groups of five characters, such as `7KQ2M-X9RTD`, so that it is easier to type. */
 const formatCode = (code: string): string =>
-  typedCode(code).replace(/(.{5})(?=.)/g, "$1-");
+  normalizeTypedCode(code).replace(/(.{5})(?=.)/g, "$1-");
 /**
  * Builds the link for the QR code. The code is in the URL's fragment, which browsers don't send, so no server logs it.
  */

@@ -21,13 +21,13 @@ import {
 } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
 import {
+  buildFileParams,
+  buildTableBody,
   RejectedSchema,
-  tableBody,
-  tableFile,
   tableOptions,
   tableResult,
 } from "#shared/tables/schemas";
-import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
 import {
   CodeSchema,
   ContactRowSchema,
@@ -156,7 +156,7 @@ const importResult = {
 const importRoute = {
   method: "POST",
   query: Object.keys(importOptions),
-  textBody: tableBody(MAX_SPREADSHEET_BYTES),
+  textBody: buildTableBody(MAX_SPREADSHEET_BYTES),
 } as const;
 
 export const contactActions = {
@@ -215,7 +215,7 @@ export const contactActions = {
       id: Id,
       ...importOptions,
       rows: Type.Optional(Type.Array(HouseRowSchema, { minItems: 1, maxItems: 1_000 })),
-      ...tableFile(MAX_SPREADSHEET_BYTES),
+      ...buildFileParams(MAX_SPREADSHEET_BYTES),
     },
     result: Type.Object(importResult),
     rest: { ...importRoute, path: "/buildings/{id}/import", perMinute: 20 },
@@ -224,12 +224,12 @@ export const contactActions = {
     summary:
       "Export the units and people of a building as a spreadsheet (CSV), which can be edited and imported again",
     access: "manager",
-    params: { id: Id, ...sheetParams },
+    params: { id: Id, ...csvParams },
     result: Type.Object({ csv: Type.String() }),
     rest: {
       method: "GET",
       path: "/buildings/{id}/people.csv",
-      headers: sheetHeaders,
+      headers: csvHeaders,
       file: { type: "text/csv", field: "csv", name: "people.csv" },
       perMinute: 10,
     },
@@ -244,7 +244,7 @@ export const contactActions = {
       contacts: Type.Optional(
         Type.Array(ContactRowSchema, { minItems: 1, maxItems: 1_000 }),
       ),
-      ...tableFile(MAX_SPREADSHEET_BYTES),
+      ...buildFileParams(MAX_SPREADSHEET_BYTES),
     },
     result: Type.Object({ imported: Type.Integer(), ...importResult }),
     rest: { ...importRoute, path: "/buildings/{id}/contacts", perMinute: 10 },

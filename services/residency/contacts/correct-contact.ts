@@ -1,4 +1,4 @@
-import { type Finding, finding } from "#shared/tables/findings";
+import { createFinding, type Finding } from "#shared/tables/findings";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc, ContactFields, Predecessor } from "./contacts.ts";
 
@@ -16,7 +16,7 @@ export const mayBeNewPerson = (
   nameKey(old.name) !== nameKey(name ?? "");
 
 export const buildSaleWarning = (formerName: string, name: string): Finding =>
-  finding(
+  createFinding(
     "PERSON_REPLACED",
     `is read as a sale or a move: what ${formerName} was charged before the new first day stays on a separate account. Say which it is with isSamePerson. To undo a saved change, first send the earlier name by itself`,
     { formerName, name },

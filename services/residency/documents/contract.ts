@@ -3,7 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, creation, Id, line, nullable, text } from "#shared/fields";
-import { openByLink, Sha256 } from "#shared/files/file-links";
+import { defineLinkDownload, Sha256 } from "#shared/files/file-links";
 import {
   BuildingDocumentSchema,
   DocumentAudienceSchema,
@@ -146,5 +146,5 @@ export const documentActions = {
     params: byId,
     rest: { method: "DELETE", path: "/documents/{id}", status: 204 },
   }),
-  openFile: openByLink("a document", "/document-files/{token}"),
+  openFile: defineLinkDownload("a document", "/document-files/{token}"),
 };

@@ -5,10 +5,10 @@
 
 import type { Static } from "typebox";
 import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
-import { findCut } from "#shared/documents/text-of-pdf";
+import { findCutPosition } from "#shared/documents/text-of-pdf";
 import type { ResourceDoc } from "#shared/fields";
-import type { FileFacts } from "#shared/files/file";
-import type { linksOf } from "#shared/files/links";
+import type { FileMetadata } from "#shared/files/file";
+import type { createFileLinker } from "#shared/files/links";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import {
@@ -37,7 +37,7 @@ export interface DocumentDoc extends ResourceDoc {
    */
   hasParagraphs?: true;
 }
-interface RevisionFile extends FileFacts {
+interface RevisionFile extends FileMetadata {
   revision: number;
 }
 /** One version of a document's file. Its `_id` is also the id of the stored file. */
@@ -84,14 +84,14 @@ export function splitIntoChunks(text: string): string[] {
   const chunks: string[] = [];
   let rest = text;
   while (rest.length > MAX_CHUNK_LENGTH) {
-    const end = findCut(rest, MAX_CHUNK_LENGTH);
+    const end = findCutPosition(rest, MAX_CHUNK_LENGTH);
     chunks.push(rest.slice(0, end));
     rest = rest.slice(end).trimStart();
   }
   return rest === "" ? chunks : [...chunks, rest];
 }
 
-export const canExtractText = ({ type }: Pick<FileFacts, "type">): boolean =>
+export const canExtractText = ({ type }: Pick<FileMetadata, "type">): boolean =>
   type === "application/pdf";
 
 export const applyChanges = (
@@ -100,7 +100,7 @@ export const applyChanges = (
   now: Date,
 ): DocumentDoc => revise(document, now, changes);
 
-type Links = ReturnType<typeof linksOf>;
+type Links = ReturnType<typeof createFileLinker>;
 const viewFile = viewOf(
   BuildingDocumentSchema.properties.file,
   (file: DocumentDoc["file"], links: Links) => links(file.id, file),

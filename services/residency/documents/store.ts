@@ -8,9 +8,9 @@ import type { Db } from "mongodb";
 import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { textOfPdf } from "#shared/documents/text-of-pdf";
-import { dropFile, openFile } from "#shared/files/file";
-import { fileSecret, linksOf } from "#shared/files/links";
+import { extractPdfText } from "#shared/documents/text-of-pdf";
+import { deleteFileContent, openFile } from "#shared/files/file";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { declareCollection } from "#shared/mongo/collection";
 import { publishDocumentChange } from "./events.ts";
 import {
@@ -61,7 +61,7 @@ export async function saveDocument(
 }
 
 export const loadFileLinks = async (db: Db, now: Date) =>
-  linksOf("/document-files", await fileSecret(db), now);
+  createFileLinker("/document-files", await loadFileSecret(db), now);
 
 const EXTRACT_TEXT_JOB = "document-text";
 const DELETE_FILE_JOB = "document-drop";
@@ -80,7 +80,7 @@ export const buildDeleteJobs = (fileIds: readonly string[]) =>
 
 async function extractChunks(db: Db, fileId: string, bytes: number): Promise<string[]> {
   const content = await buffer(openFile(db, fileId, { start: 0, end: bytes }));
-  return splitIntoChunks(await textOfPdf(content, { maxLength: MAX_TEXT_LENGTH }));
+  return splitIntoChunks(await extractPdfText(content, { maxLength: MAX_TEXT_LENGTH }));
 }
 
 /**
@@ -165,7 +165,7 @@ export const reextractTextJob: JobKind<"residency", FileJobData> = {
 export const deleteDocumentFileJob: JobKind<"residency", { fileId: string }> = {
   kind: DELETE_FILE_JOB,
   async run({ data: { fileId } }, { store: { db } }) {
-    await dropFile(db, fileId);
+    await deleteFileContent(db, fileId);
     return async () => {};
   },
   ...untilDone,

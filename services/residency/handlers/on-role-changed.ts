@@ -1,16 +1,16 @@
 import type { HandlersOf } from "#backbone";
-import { endsManaging, lostAmong } from "#shared/access/lost-rights";
+import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
 import { revokeAdmissions } from "../contacts/revoke-admissions.ts";
 
 export const onRoleChanged = {
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
-      if (!endsManaging(payload)) return;
+      if (!revokesManagerRights(payload)) return;
       const { userId, actorId } = payload;
       await revokeAdmissions(tx, {
         userId,
         actorId,
-        filterLostBuildings: (ids) => lostAmong(call, payload, ids),
+        filterLostBuildings: (ids) => findLostBuildings(call, payload, ids),
       });
     },
     batch: false,

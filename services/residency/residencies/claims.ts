@@ -5,7 +5,7 @@
 
 import type { Tx } from "#backbone";
 import { DAY_MS, earlier, newId } from "#backbone/basics";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { loadResidencyView } from "../buildings/place-names.ts";
 import {
   type ContactDoc,
@@ -155,7 +155,7 @@ const CLAIM_WINDOW_DAYS = 30;
  */
 async function checkClaimLimit(tx: Tx<"residency">, userId: string): Promise<void> {
   const since = earlier(tx.now, CLAIM_WINDOW_DAYS * DAY_MS);
-  const isBelowLimit = await hasRoom(tx, {
+  const isBelowLimit = await canAddWithinLimit(tx, {
     collection: residencies,
     per: { userId },
     where: { method: null, createdAt: { $gt: since } },

@@ -1,6 +1,6 @@
 /** Date helpers for a "stay": the first and last day of a person in a unit, as whole days in the building's time zone. */
 import { DateTime } from "luxon";
-import { daysLater } from "#shared/business-time";
+import { startOfDayAfter } from "#shared/business-time";
 import { StayEmptyError, StayOverError } from "../errors.ts";
 import type { ResidencyDoc } from "../model.ts";
 
@@ -24,7 +24,7 @@ export const startOfDay = (day: string, timeZone: string): Date =>
   parseDay(day, timeZone).toJSDate();
 /** Returns the moment at which the day ends in the time zone, which is the start of the next day. */
 export const endOfDay = (day: string, timeZone: string): Date =>
-  daysLater(parseDay(day, timeZone), 1).toJSDate();
+  startOfDayAfter(parseDay(day, timeZone), 1).toJSDate();
 
 export const hasBegun = ({ from }: Stay, timeZone: string, now: Date): boolean =>
   from === null || startOfDay(from, timeZone) <= now;

@@ -3,15 +3,15 @@
  * names would block the event loop.
  */
 import { sheetOf } from "#shared/text/spreadsheet";
-import { type Packed, unpack } from "#shared/workers/packed";
+import { type PackedList, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { ResidencyDoc, UnitDoc } from "../model.ts";
 import { type BuildingData, buildExportRows } from "./export-rows.ts";
 
 interface PackedBuildingData extends Pick<BuildingData, "accounts"> {
-  units: Packed<UnitDoc>;
-  listed: Packed<ContactDoc>;
-  residents: Packed<ResidencyDoc>;
+  units: PackedList<UnitDoc>;
+  listed: PackedList<ContactDoc>;
+  residents: PackedList<ResidencyDoc>;
 }
 
 export async function buildExportCsv(

@@ -4,12 +4,12 @@
  */
 import { DateTime } from "luxon";
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
-import { phoneReader } from "#shared/formats/phone";
-import { countryOfZone } from "#shared/tables/conventions";
-import { finding, toLeftOut } from "#shared/tables/findings";
+import { loadPhoneParser } from "#shared/formats/phone";
+import { findCountryByTimeZone } from "#shared/tables/conventions";
+import { createFinding, toLeftOut } from "#shared/tables/findings";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
-import { type Packed, pack, unpack } from "#shared/workers/packed";
+import { type PackedList, pack, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
 import { type Changes, type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
@@ -35,14 +35,14 @@ export interface ImportInput extends TableOptions {
 export interface PackedBuilding {
   buildingId: string;
   timeZone: string;
-  units: Packed<UnitDoc>;
-  people: Packed<ContactDoc>;
-  joined: Packed<JoinedResident>;
+  units: PackedList<UnitDoc>;
+  people: PackedList<ContactDoc>;
+  joined: PackedList<JoinedResident>;
 }
 
 export interface PackedChanges<D> {
-  added: Packed<D>;
-  changed: Packed<D>;
+  added: PackedList<D>;
+  changed: PackedList<D>;
   counts: Record<keyof Changes<D>, number>;
 }
 
@@ -71,7 +71,7 @@ interface ImportRules
 
 const AREAS_LEFT_OUT = toLeftOut(
   "column area",
-  finding(
+  createFinding(
     "AREAS_NEED_BILLING",
     "is not imported, because areas need the service billing. Import the list again once it is added.",
   ),
@@ -86,7 +86,7 @@ export async function planImport(
   { buildingId, timeZone, units, people, joined }: PackedBuilding,
   rules: ImportRules,
 ): Promise<ImportPlan> {
-  const country = list.country ?? countryOfZone(timeZone);
+  const country = list.country ?? findCountryByTimeZone(timeZone);
   const {
     rows,
     table,
@@ -105,7 +105,7 @@ export async function planImport(
       newId,
       validFrom: list.validFrom,
       isSamePerson: list.isSamePerson,
-      readPhone: await phoneReader(country),
+      readPhone: await loadPhoneParser(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
       // Shares in JSON rows are already whole numbers as stored, so only a file's shares get a factor automatically.
       shareFactor: list.shareFactor ?? (table ? undefined : 1),

@@ -2,7 +2,7 @@
  * Detects a footer in an imported spreadsheet: lines at the end that have text in the column of the units, but contain
  * the firm's name or address.
  */
-import { finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { fold } from "#shared/text/fold";
 
@@ -64,7 +64,7 @@ export function removeFooter<L extends Line>(
     leftOut.push(
       toLeftOut(
         `line ${line}`,
-        finding(
+        createFinding(
           "LINE_IS_FOOTER",
           "is a footer; if it is a unit, give it a floor or a share",
         ),

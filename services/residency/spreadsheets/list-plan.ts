@@ -4,9 +4,14 @@
  */
 
 import { type FieldError, normalizeLine } from "#backbone/basics";
-import type { ReadPhone } from "#shared/formats/phone";
-import type { Read } from "#shared/tables/columns";
-import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
+import type { PhoneParser } from "#shared/formats/phone";
+import type { CellResult } from "#shared/tables/columns";
+import {
+  createFinding,
+  type Finding,
+  findTextProblem,
+  toLeftOut,
+} from "#shared/tables/findings";
 import { readFloor } from "#shared/tables/floors";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey, unitKey } from "#shared/text/name-key";
@@ -58,7 +63,7 @@ export interface PlanOptions {
   today: string;
   newId: () => string;
   required: readonly Column[];
-  readPhone: ReadPhone;
+  readPhone: PhoneParser;
   /** If true, units that don't exist yet are created. Otherwise an unknown unit is an error. */
   addsUnits: boolean;
   /**
@@ -138,7 +143,7 @@ function planRows(
     )
       rowFaults.push({
         path: formatCellPath(row, "name"),
-        ...finding("NAME_MISSING", "is required without an e-mail address"),
+        ...createFinding("NAME_MISSING", "is required without an e-mail address"),
       });
     faults.push(...rowFaults);
     if (rowFaults.length > 0 || !read) continue;
@@ -232,9 +237,12 @@ interface ParsedUnit {
 }
 
 /** Returns the parsed value, or an error if an earlier row gave the same unit a different value. */
-function checkConsistent<T>(parsed: Read<T>, earlierValue: T | undefined): Read<T> {
+function checkConsistent<T>(
+  parsed: CellResult<T>,
+  earlierValue: T | undefined,
+): CellResult<T> {
   return "value" in parsed && (earlierValue ?? parsed.value) !== parsed.value
-    ? { fault: finding("VALUE_CONFLICT", "differs from an earlier row") }
+    ? { fault: createFinding("VALUE_CONFLICT", "differs from an earlier row") }
     : parsed;
 }
 
@@ -314,7 +322,10 @@ class UnitPlanner {
     );
 
   /** Parses one of the row's cells about the unit. Returns undefined if the cell is blank. */
-  #readCell(row: ImportRow, column: keyof UnitValues): Read<number | string> | undefined {
+  #readCell(
+    row: ImportRow,
+    column: keyof UnitValues,
+  ): CellResult<number | string> | undefined {
     const [text, fault] = [getCellText(row, column), row.faults?.[column]];
     if (fault) return { fault };
     if (text === "") return undefined;
@@ -330,14 +341,14 @@ class UnitPlanner {
     if ("_id" in match) return this.#tracker.get(match._id) ?? match;
     if (!this.#options.addsUnits || !this.#byName.isNameAvailable(name)) return match;
     if (name.length > MAX_UNIT_NAME_LENGTH)
-      return finding(
+      return createFinding(
         "TEXT_TOO_LONG",
         `has more than ${MAX_UNIT_NAME_LENGTH} characters`,
         {
           max: MAX_UNIT_NAME_LENGTH,
         },
       );
-    return findTextFault(name) ?? this.#buildUnit(name);
+    return findTextProblem(name) ?? this.#buildUnit(name);
   }
 
   #buildUnit(name: string): UnitDoc {
@@ -417,7 +428,7 @@ class ContactPlanner {
     this.#leftOut.push(
       toLeftOut(
         formatCellPath(row, "email"),
-        finding(
+        createFinding(
           "EMAIL_SHARED",
           "is the address of another person in this unit, so this one is listed without it",
         ),
@@ -438,7 +449,7 @@ class ContactPlanner {
       this.#leftOut.push(
         toLeftOut(
           row.place,
-          finding(
+          createFinding(
             "PERSON_REPEATED",
             `names the same person as ${place}, so both make one entry`,
           ),

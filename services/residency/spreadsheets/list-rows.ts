@@ -1,12 +1,12 @@
 /** Parses the person in one row of an imported list. Every error names its column. */
 
 import { type FieldError, normalizeLine, typedKeys } from "#backbone/basics";
-import { canonicalEmail, emailFault } from "#shared/formats/email";
-import type { ReadPhone } from "#shared/formats/phone";
-import type { Read } from "#shared/tables/columns";
+import { canonicalEmail, findEmailProblem } from "#shared/formats/email";
+import type { PhoneParser } from "#shared/formats/phone";
+import type { CellResult } from "#shared/tables/columns";
 import { readDate } from "#shared/tables/dates";
-import { type Finding, finding, findTextFault } from "#shared/tables/findings";
-import { withoutEdges } from "#shared/tables/grid";
+import { createFinding, type Finding, findTextProblem } from "#shared/tables/findings";
+import { trimInvisible } from "#shared/tables/grid";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactFields } from "../contacts/contacts.ts";
 import type { Relation } from "../model.ts";
@@ -45,7 +45,7 @@ export const formatCellPath = ({ place }: ImportRow, column: Column): string =>
  */
 const FORMULA_ESCAPE = /^'(?=[=+@-])/;
 export const getCellText = ({ row }: ImportRow, column: Column): string =>
-  withoutEdges(String(row[column] ?? "")).replace(FORMULA_ESCAPE, "");
+  trimInvisible(String(row[column] ?? "")).replace(FORMULA_ESCAPE, "");
 
 const RELATION_WORDS: Readonly<Record<Relation, string>> = {
   owner:
@@ -63,28 +63,30 @@ const RELATION_BY_WORD = new Map(
   ),
 );
 
-export function readRelation(text: string): Read<Relation> {
+export function readRelation(text: string): CellResult<Relation> {
   const value = RELATION_BY_WORD.get(nameKey(text).replace(/[/*:_]-?in$|\(in\)$/, ""));
   return value
     ? { value }
-    : { fault: finding("RELATION_INVALID", "must be owner, tenant or family") };
+    : { fault: createFinding("RELATION_INVALID", "must be owner, tenant or family") };
 }
 
-function readEmail(text: string): Read<string> {
+function readEmail(text: string): CellResult<string> {
   const value = canonicalEmail(text);
-  return emailFault(value) === undefined ? { value } : { fault: diagnoseEmail(text) };
+  return findEmailProblem(value) === undefined
+    ? { value }
+    : { fault: diagnoseEmail(text) };
 }
 
 const MAX_NAME_LENGTH = 80;
 
-export function readLine(text: string, max: number): Read<string> {
+export function readLine(text: string, max: number): CellResult<string> {
   const value = normalizeLine(text);
   const fault =
     value.length > max
-      ? finding("TEXT_TOO_LONG", `has more than ${max} characters`, {
+      ? createFinding("TEXT_TOO_LONG", `has more than ${max} characters`, {
           max,
         })
-      : findTextFault(value);
+      : findTextProblem(value);
   return fault ? { fault } : { value };
 }
 
@@ -94,23 +96,23 @@ const MAX_DIAGNOSED_LENGTH = 1_000;
 /** Returns the error for an invalid e-mail address, with a specific hint for common mistakes. */
 function diagnoseEmail(text: string): Finding {
   if (text.length > MAX_DIAGNOSED_LENGTH)
-    return finding("EMAIL_INVALID", "is not an e-mail address");
+    return createFinding("EMAIL_INVALID", "is not an e-mail address");
   if (/[;,\s][^;,\s]*@/.test(text) && (text.match(/@/g) ?? []).length > 1)
-    return finding(
+    return createFinding(
       "EMAIL_SEVERAL",
       "contains more than one e-mail address; use one row for each",
     );
   if (/^\s*mailto:/i.test(text))
-    return finding("EMAIL_INVALID", "is not an e-mail address: remove mailto:");
+    return createFinding("EMAIL_INVALID", "is not an e-mail address: remove mailto:");
   if (/<[^<>@]+@[^<>]+>/.test(text))
-    return finding(
+    return createFinding(
       "EMAIL_INVALID",
       "is not an e-mail address: use only the part between < and >",
     );
-  return finding("EMAIL_INVALID", "is not an e-mail address");
+  return createFinding("EMAIL_INVALID", "is not an e-mail address");
 }
 
-const buildCellReaders = (readPhone: ReadPhone, now: Date) => ({
+const buildCellReaders = (readPhone: PhoneParser, now: Date) => ({
   name: (text: string) => readLine(text, MAX_NAME_LENGTH),
   email: readEmail,
   phone: readPhone,
@@ -128,7 +130,7 @@ export function readPerson(
     required,
     readPhone,
     now,
-  }: { required: readonly Column[]; readPhone: ReadPhone; now: Date },
+  }: { required: readonly Column[]; readPhone: PhoneParser; now: Date },
 ): { person: RowPerson; faults: FieldError[] } {
   const person: Record<string, string> = {};
   const faults: FieldError[] = [];
@@ -146,7 +148,7 @@ export function readPerson(
   if (from && to && to < from)
     faults.push({
       path: formatCellPath(row, "to"),
-      ...finding("END_BEFORE_START", "is before the first day"),
+      ...createFinding("END_BEFORE_START", "is before the first day"),
     });
   return { person: person as RowPerson, faults };
 }

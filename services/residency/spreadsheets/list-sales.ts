@@ -3,7 +3,7 @@
  * moves anybody out, so it only warns.
  */
 import type { FieldError } from "#backbone/basics";
-import { finding } from "#shared/tables/findings";
+import { createFinding } from "#shared/tables/findings";
 import type { ContactDoc, ContactFields } from "../contacts/contacts.ts";
 import { mayBeNewPerson } from "../contacts/correct-contact.ts";
 import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
@@ -64,7 +64,7 @@ export const warnAboutSellerDetails = (
     .filter((column) => buyer[column] && buyer[column] === seller[column])
     .map((column) => ({
       path: formatCellPath(row, column),
-      ...finding(
+      ...createFinding(
         "DETAIL_OF_PREDECESSOR",
         "was the previous person's, and is now the new person's. Unless both share it, change it on the contact",
       ),
@@ -88,6 +88,9 @@ export function warnAboutOmittedOwner(
   };
   const message = `becomes a joint owner with ${names.formerName}, whom the list omits and who is still charged. After a sale, enter the seller's last day`;
   return [
-    { path: formatCellPath(row, "name"), ...finding("OWNER_OMITTED", message, names) },
+    {
+      path: formatCellPath(row, "name"),
+      ...createFinding("OWNER_OMITTED", message, names),
+    },
   ];
 }

@@ -3,10 +3,10 @@
  * so a file's decimal shares are multiplied: 85,32 becomes 8532. All shares of a building must use the same factor.
  */
 
-import type { Read } from "#shared/tables/columns";
-import { finding } from "#shared/tables/findings";
-import { optionFault } from "#shared/tables/grid";
-import { placesOf, shifted } from "#shared/tables/numbers";
+import type { CellResult } from "#shared/tables/columns";
+import { createFinding } from "#shared/tables/findings";
+import { createOptionError } from "#shared/tables/grid";
+import { countDecimalPlaces, scaleToInteger } from "#shared/tables/numbers";
 import type { UnitDoc } from "../model.ts";
 import { getCellText, type ImportRow } from "./list-rows.ts";
 
@@ -19,27 +19,29 @@ const DECIMAL = /^\d{1,9}(\.\d+)?$/;
 export const computeShareFactor = (rows: readonly ImportRow[]): number =>
   10 **
   rows
-    .map((row) => placesOf(getCellText(row, "share")))
+    .map((row) => countDecimalPlaces(getCellText(row, "share")))
     .reduce(
       (max, places) => (places > MAX_DECIMAL_PLACES ? max : Math.max(max, places)),
       0,
     );
 
-export function readShare(text: string, factor: number): Read<number> {
-  if (placesOf(text) > MAX_DECIMAL_PLACES)
+export function readShare(text: string, factor: number): CellResult<number> {
+  if (countDecimalPlaces(text) > MAX_DECIMAL_PLACES)
     return {
-      fault: finding(
+      fault: createFinding(
         "SHARE_TOO_PRECISE",
         `has more than ${MAX_DECIMAL_PLACES} decimal places; round it`,
         { max: MAX_DECIMAL_PLACES },
       ),
     };
-  const scaledShare = DECIMAL.test(text) ? shifted(text, MAX_DECIMAL_PLACES) : undefined;
+  const scaledShare = DECIMAL.test(text)
+    ? scaleToInteger(text, MAX_DECIMAL_PLACES)
+    : undefined;
   const value = ((scaledShare ?? 0) * factor) / 10 ** MAX_DECIMAL_PLACES;
   if (Number.isInteger(value) && value >= 1 && value <= MAX_SHARE) return { value };
   const factorHint = factor > 1 ? ` when multiplied by ${factor}` : "";
   return {
-    fault: finding(
+    fault: createFinding(
       "SHARE_INVALID",
       `must be a whole number from 1 to ${MAX_SHARE}${factorHint}`,
       { min: 1 / factor, max: MAX_SHARE / factor },
@@ -48,11 +50,13 @@ export function readShare(text: string, factor: number): Read<number> {
 }
 
 /** Parses an area in square metres, and returns it rounded to hundredths of a square metre: 72.456 becomes 7246. */
-export function readArea(text: string): Read<number> {
+export function readArea(text: string): CellResult<number> {
   const value = DECIMAL.test(text) ? Math.round(Number(`${text}e2`)) : 0;
   return value >= 1 && value <= MAX_AREA
     ? { value }
-    : { fault: finding("AREA_INVALID", "must be a number of square metres above 0") };
+    : {
+        fault: createFinding("AREA_INVALID", "must be a number of square metres above 0"),
+      };
 }
 
 /**
@@ -72,15 +76,15 @@ export function reconcileShareFactor(
   );
   if (storedFactor === fileFactor || (fileFactor > 1 && storedFactor > fileFactor))
     return storedFactor;
-  throw optionFault(
+  throw createOptionError(
     "shareFactor",
     fileFactor > 1
-      ? finding(
+      ? createFinding(
           "SHARES_INCOMPLETE",
           `is required: the shares of the file must be multiplied by ${fileFactor} to be whole, but it has none for ${first.name}, which keeps ${first.share}. Import the shares of all units, or send shareFactor=${fileFactor} if they fit`,
           { factor: fileFactor, unit: first.name },
         )
-      : finding(
+      : createFinding(
           "SHARE_FACTOR_UNKNOWN",
           `is required: the building's shares were multiplied by ${storedFactor} to be whole. Send shareFactor=${storedFactor} to multiply those of the file too, or shareFactor=1 if they already are`,
           { factor: storedFactor },

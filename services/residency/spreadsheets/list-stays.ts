@@ -2,7 +2,7 @@
  * Plans the changes that an import makes to the residencies of people who have already joined: their relation, first
  * day and last day.
  */
-import { finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc } from "../contacts/contacts.ts";
@@ -53,7 +53,7 @@ export class StayPlanner {
       this.#leftOut.push(
         toLeftOut(
           formatCellPath(row, column),
-          finding(
+          createFinding(
             "RESIDENCY_UNCHANGED",
             `does not change the residency, ${reason}; use /residencies/${residencyId}`,
           ),

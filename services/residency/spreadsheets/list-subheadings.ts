@@ -2,7 +2,7 @@
  * Detects subheadings in an imported spreadsheet: lines whose unit column names a section of the building, such as
  * `Haus A` (house A) or `Erdgeschoss` (ground floor).
  */
-import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import { readFloor } from "#shared/tables/floors";
 import type { LeftOut } from "#shared/tables/schemas";
 import { fold } from "#shared/text/fold";
@@ -74,7 +74,7 @@ export function removeSubheadings<L extends Line>(
   return lines.flatMap((line) => {
     if (subheadings.has(line)) {
       section = line.line;
-      const reason = finding(
+      const reason = createFinding(
         "LINE_IS_SUBHEADING",
         "is a subheading; if it is a unit, fill another of its cells",
       );
@@ -86,7 +86,7 @@ export function removeSubheadings<L extends Line>(
     if (!sectionByUnit.has(key)) sectionByUnit.set(key, section);
     if (sectionByUnit.get(key) === section) return line;
     const { unit: _, ...values } = line.values;
-    const unit = finding(
+    const unit = createFinding(
       "UNIT_AMBIGUOUS",
       "also stands below another subheading; give each unit a name of its own",
     );

@@ -5,7 +5,7 @@
 
 import { typedKeys } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
-import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
@@ -180,7 +180,7 @@ export async function readList(
       leftOut.unshift(
         toLeftOut(
           `column ${column}`,
-          finding("COLUMN_LEFT_OUT", `is not imported: ${heading}`, { heading }),
+          createFinding("COLUMN_LEFT_OUT", `is not imported: ${heading}`, { heading }),
         ),
       );
   const area = report.columns.find(({ readAs }) => readAs === "area");
@@ -263,7 +263,7 @@ function toImportRows(
       leftOut.push(
         toLeftOut(
           `${place}, column name`,
-          finding("UNIT_VACANT", "says that nobody lives there"),
+          createFinding("UNIT_VACANT", "says that nobody lives there"),
         ),
       );
     return (person.name || person.email || person.phone) && !isVacant;
@@ -274,7 +274,7 @@ function toImportRows(
   );
   if (!personalColumn)
     return people.map((person) => ({ place, row: { ...person, ...row }, faults }));
-  faults[personalColumn] = finding(
+  faults[personalColumn] = createFinding(
     "PERSON_AMBIGUOUS",
     "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…",
   );

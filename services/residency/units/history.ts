@@ -4,9 +4,9 @@
  */
 import {
   type Change,
+  createHistory,
+  getLatestValue,
   type History,
-  newestIn,
-  unchanged,
   withChange,
 } from "#shared/dated";
 import type { UnitDoc, UnitUseChange } from "../model.ts";
@@ -76,7 +76,9 @@ export const getShareHistory = ({
   share = null,
   shareHistory,
 }: UnitDoc): History<number | null> =>
-  shareHistory && newestIn(shareHistory) === share ? shareHistory : unchanged(share);
+  shareHistory && getLatestValue(shareHistory) === share
+    ? shareHistory
+    : createHistory(share);
 
 /**
  * Returns the fields to update for a new share, or an empty object if the share and its history would not change.
@@ -99,5 +101,5 @@ export function changeShare(
     from: from ?? null,
     value,
   });
-  return { share: newestIn(shareHistory), shareHistory };
+  return { share: getLatestValue(shareHistory), shareHistory };
 }

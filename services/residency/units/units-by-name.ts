@@ -1,7 +1,7 @@
 /** An in-memory index that finds a building's units by name, whatever case and spacing people use. */
 
 import { normalizeLine } from "#backbone/basics";
-import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
+import { createFinding, explainRemovedUnit, type Finding } from "#shared/tables/findings";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
 import { findLastDay } from "./days.ts";
@@ -55,7 +55,7 @@ export class UnitsByName {
     const [unit, secondMatch] = exactMatches.length === 1 ? exactMatches : sameKeyUnits;
     if (!unit) return this.#explainUnknown(key);
     return secondMatch
-      ? finding(
+      ? createFinding(
           "UNIT_AMBIGUOUS",
           "is the name of several units in this building; rename one",
         )
@@ -73,9 +73,9 @@ export class UnitsByName {
     const message = "is not a unit of this building";
     const [suggestion, ...otherMatches] = this.#byNumberKey.get(toNumberKey(key)) ?? [];
     return suggestion && otherMatches.length === 0
-      ? finding("UNIT_MISSPELLED", `${message}; did you mean ${suggestion.name}?`, {
+      ? createFinding("UNIT_MISSPELLED", `${message}; did you mean ${suggestion.name}?`, {
           unit: suggestion.name,
         })
-      : finding("UNIT_UNKNOWN", message);
+      : createFinding("UNIT_UNKNOWN", message);
   }
 }

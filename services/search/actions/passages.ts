@@ -1,5 +1,5 @@
 import { NotFoundError } from "#backbone/basics";
-import { homesOrNone } from "#shared/access/homes";
+import { loadHomesOrEmpty } from "#shared/access/homes";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { buildSearchAccess } from "../access.ts";
@@ -15,7 +15,7 @@ export const passages = implement(
   async ({ deps: { languages }, params, actor, store, call }) => {
     const { buildingId, question, limit } = params;
     const [residencies, pendingBuildingIds] = await Promise.all([
-      homesOrNone(call, actor),
+      loadHomesOrEmpty(call, actor),
       loadPendingBuildingIds(call),
     ]);
     if (!belongsTo(actor, buildingId) && !pendingBuildingIds.includes(buildingId))

@@ -1,7 +1,7 @@
 import type { Filter } from "mongodb";
 import { UUID } from "#backbone/basics";
 import { DEFAULT_LIMIT, decodeCursor, encodeCursor } from "#backbone/contracts";
-import { homesOrNone } from "#shared/access/homes";
+import { loadHomesOrEmpty } from "#shared/access/homes";
 import { implement } from "#shared/domain/implement";
 import { buildSearchAccess } from "../access.ts";
 import { type Candidate, type FullCandidate, loadHitTexts } from "../candidates.ts";
@@ -23,7 +23,7 @@ export const query = implement(
     const { q, type, status, buildingId, cursor, limit = DEFAULT_LIMIT } = params;
     const cursorPosition = cursor === undefined ? undefined : parseCursor(cursor);
     const [residencies, pendingBuildingIds] = await Promise.all([
-      homesOrNone(call, actor),
+      loadHomesOrEmpty(call, actor),
       loadPendingBuildingIds(call),
     ]);
     const allowed = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);

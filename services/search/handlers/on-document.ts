@@ -1,11 +1,11 @@
 import type { BatchHandler } from "#backbone";
 import { buildRecord } from "#backbone/basics";
-import { SOON } from "#shared/flow/lingering";
+import { SHORT_LINGER } from "#shared/flow/lingering";
 import { INDEXED_EVENTS, type IndexedEvent, toChanges } from "../event-changes.ts";
 import { saveChanges } from "../repository.ts";
 
 const updateIndex: BatchHandler<IndexedEvent, "search"> = {
-  ...SOON,
+  ...SHORT_LINGER,
   handleAll: (batch, { deps }) =>
     saveChanges(
       batch[0].tx,

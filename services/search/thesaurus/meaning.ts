@@ -2,8 +2,13 @@
  * Looks up the concepts (groups of synonyms) to which a query's words belong, and finds the indexed words that belong
  * to the same concepts.
  */
-import { isSpelt } from "#shared/text/typos";
-import { parseQueryWords, type QueryWord, tokensOf, wordsOf } from "#shared/text/words";
+import { isAlphabetic } from "#shared/text/typos";
+import {
+  extractWords,
+  parseQueryWords,
+  type QueryWord,
+  tokenize,
+} from "#shared/text/words";
 import { guessLanguages, listStems } from "./forms.ts";
 import { FILLERS } from "./general.ts";
 import {
@@ -14,7 +19,7 @@ import {
   type WordMeaning,
 } from "./thesaurus.ts";
 
-const FILLER_WORDS = new Set(wordsOf(FILLERS));
+const FILLER_WORDS = new Set(extractWords(FILLERS));
 
 /**
  * Splits a query into its significant words. Stop words and fillers such as "really" are dropped, unless the query has
@@ -68,7 +73,7 @@ export class Meanings {
    */
   resolve(query: string, queryWords: readonly QueryWord[]): WordMeaning[][] {
     const phrases = BUILT_IN_THESAURUS.findPhrases(
-      tokensOf(query).flatMap(({ words }) => words),
+      tokenize(query).flatMap(({ words }) => words),
     );
     return queryWords.map(({ word, also: variants }) => {
       const containingPhrases = phrases.filter(({ words }) => words.includes(word));
@@ -130,7 +135,7 @@ export interface RelatedWords {
  */
 export function collectStems(concepts: readonly Concept[]) {
   const entries = concepts.flatMap(({ words }) => words);
-  const alphabeticEntries = entries.filter(({ word }) => isSpelt(word));
+  const alphabeticEntries = entries.filter(({ word }) => isAlphabetic(word));
   const toStems = (words: readonly ThesaurusWord[]): string[] => [
     ...new Set(
       words.flatMap(({ word, language }) =>
@@ -141,6 +146,6 @@ export function collectStems(concepts: readonly Concept[]) {
   return {
     starts: toStems(alphabeticEntries),
     ends: toStems(alphabeticEntries.filter(({ language }) => language === "de")),
-    literal: entries.map(({ word }) => word).filter((word) => !isSpelt(word)),
+    literal: entries.map(({ word }) => word).filter((word) => !isAlphabetic(word)),
   };
 }

@@ -1,25 +1,33 @@
-/** The general permission for an action. It is checked once per process, by the gateway or by the called service. */
+/**
+ * Checks whether the caller has a role that may call an action at all. The check runs once per process: in the gateway,
+ * or in the called service.
+ */
 
 import { ForbiddenError, UnauthenticatedError } from "#backbone/basics";
 import { type Actor, isAdmin, type Role } from "#shared/actor";
 import type { Access } from "#shared/contract";
 
-/** @throws UnauthenticatedError (no actor), ForbiddenError (not allowed) */
+/**
+ * Checks that the caller (`actor`) satisfies the access level that an action declares.
+ * @throws UnauthenticatedError if the action requires a login and there is no actor
+ * @throws ForbiddenError if the actor has none of the required roles
+ */
 export function checkAccess(access: Access, actor: Actor | undefined): void {
   if (access === "public" || access === "internal") return;
   if (!actor)
     throw new UnauthenticatedError("This requires an access token. Log in first.");
-  if (!allowed(access, actor)) throw new ForbiddenError("Your role does not allow this.");
+  if (!isAllowed(access, actor))
+    throw new ForbiddenError("Your role does not allow this.");
 }
 
-/** Roles that may call an action, in addition to administrators. */
-const ROLES: Readonly<Partial<Record<Access, readonly Role[]>>> = {
+/** The roles that satisfy each access level. Administrators satisfy every level, so they are not listed. */
+const ROLES_BY_ACCESS: Readonly<Partial<Record<Access, readonly Role[]>>> = {
   staff: ["staff", "manager"],
   manager: ["manager"],
   observer: ["observer"],
 };
 
-function allowed(access: Access, actor: Actor): boolean {
+function isAllowed(access: Access, actor: Actor): boolean {
   if (access === "user" || isAdmin(actor)) return true;
-  return actor.roles.some(({ role }) => ROLES[access]?.includes(role));
+  return actor.roles.some(({ role }) => ROLES_BY_ACCESS[access]?.includes(role));
 }

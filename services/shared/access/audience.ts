@@ -1,21 +1,24 @@
-/** The people whom an event concerns, as keys that are stored with it and used for lookups. */
+/**
+ * Decides who may see an event. Each event is stored with keys that name its audience, such as `user:<id>`, so that a
+ * query can find the events for one person.
+ */
 import { type Actor, buildingsOf, isAdmin, staffBuildingsOf } from "#shared/actor";
 
 export interface Audience {
-  /** `user:<id>`, `staff:<building>`, `admin`. */
+  /** The keys of the people who may see the event: `user:<id>`, `staff:<building id>` or `admin`. */
   audience: string[];
-  /** Only people who still belong to this building may see it. */
+  /** The id of a building. If it is set, a person also needs current access to that building to see the event. */
   within: string | null;
 }
 
-/** What a person may see with their current rights. */
-export interface Hearing {
-  /** The audience keys that apply to them. */
+/** Describes which events a person may see with their current rights. */
+export interface AudienceAccess {
+  /** The audience keys that apply to the person, such as `user:<id>` and `staff:<building id>`. */
   keys: readonly string[];
   buildings: readonly string[] | "all";
 }
 
-export const hearingOf = (actor: Actor): Hearing => ({
+export const getAudienceAccess = (actor: Actor): AudienceAccess => ({
   keys: [
     `user:${actor.userId}`,
     ...new Set(staffBuildingsOf(actor).map((id) => `staff:${id}`)),
@@ -24,6 +27,9 @@ export const hearingOf = (actor: Actor): Hearing => ({
   buildings: buildingsOf(actor, "visit"),
 });
 
-export const mayHear = ({ keys, buildings }: Hearing, { audience, within }: Audience) =>
+export const isInAudience = (
+  { keys, buildings }: AudienceAccess,
+  { audience, within }: Audience,
+) =>
   audience.some((key) => keys.includes(key)) &&
   (within === null || buildings === "all" || buildings.includes(within));

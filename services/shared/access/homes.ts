@@ -1,10 +1,13 @@
-/** What is addressed to a unit belongs to those who lived there at that time. residency knows since when they do. */
+/**
+ * Finds out since when people have lived in their units (flats), by asking the residency service. The dates are needed
+ * because a post or document that is addressed to a unit is meant only for the people who lived there at that time.
+ */
 
 import type { Call } from "#backbone";
 import type { Actor } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 
-/** A verified residency. */
+/** A unit in which a user is verified to live, with the time since which they have lived there. */
 export interface Home {
   userId: string;
   buildingId: string;
@@ -12,7 +15,7 @@ export interface Home {
   since: Date;
 }
 
-export async function homesOfPeople(
+export async function loadHomesOfPeople(
   call: Call,
   userIds: readonly string[],
 ): Promise<Home[]> {
@@ -20,23 +23,31 @@ export async function homesOfPeople(
   return homes.map((home) => ({ ...home, since: new Date(home.since) }));
 }
 
-/** Only those that the caller's memberships confirm. @throws an error with status 503 if residency is unavailable */
-export async function homesOf(call: Call, actor: Actor): Promise<Home[]> {
+/**
+ * Returns the caller's homes. A home is included only if `actor.memberships` lists its unit too.
+ * @throws an error with status 503 if the residency service is unavailable
+ */
+export async function loadHomes(call: Call, actor: Actor): Promise<Home[]> {
   if (actor.memberships.length === 0) return [];
-  const homes = await homesOfPeople(call, [actor.userId]);
+  const homes = await loadHomesOfPeople(call, [actor.userId]);
   return homes.filter(({ unitId }) =>
     actor.memberships.some((membership) => membership.unitId === unitId),
   );
 }
 
-/** Empty if residency is unavailable, so that what is addressed to everybody can still be read. */
-export const homesOrNone = (call: Call, actor: Actor): Promise<Home[]> =>
-  homesOf(call, actor).catch((error: unknown) =>
+/**
+ * Returns the caller's homes, or an empty list if the residency service is unavailable. During such an outage, the
+ * caller can then still read the content that is addressed to the whole building.
+ */
+export const loadHomesOrEmpty = (call: Call, actor: Actor): Promise<Home[]> =>
+  loadHomes(call, actor).catch((error: unknown) =>
     isAppError(error) && error.status === 503 ? [] : Promise.reject(error),
   );
 
-export const livedIn = (
+/** Returns whether one of the `homes` is among the given units, and was already the person's home at `time`. */
+export const hasLivedIn = (
   homes: readonly Home[],
   unitIds: readonly string[],
-  at: Date,
-): boolean => homes.some(({ unitId, since }) => since <= at && unitIds.includes(unitId));
+  time: Date,
+): boolean =>
+  homes.some(({ unitId, since }) => since <= time && unitIds.includes(unitId));

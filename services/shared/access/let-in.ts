@@ -1,15 +1,16 @@
 /**
- * The gateway checks access and parameters before it reads an upload, and actions in the same process skip these
- * checks. Calls through the transporter arrive as new objects and are always checked.
+ * Maps a parameters object that the gateway has already checked to the name of its action. The gateway checks
+ * permission and parameters before it reads an upload, so an action in the same process can skip both checks. A call
+ * from another node arrives as a new object, so it is always checked.
  */
-const letIn = new WeakMap<object, string>();
+const precheckedActions = new WeakMap<object, string>();
 
-/** Records that parameters and permission for this action were checked. */
-export const markLetIn = (params: object, action: string): void =>
-  void letIn.set(params, action);
+/** Records that the caller's permission and these parameters have been checked for this action. */
+export const markPrechecked = (params: object, action: string): void =>
+  void precheckedActions.set(params, action);
 
-export const isLetIn = (params: unknown, action: string | undefined): boolean =>
+export const isPrechecked = (params: unknown, action: string | undefined): boolean =>
   typeof params === "object" &&
   params !== null &&
   action !== undefined &&
-  letIn.get(params) === action;
+  precheckedActions.get(params) === action;

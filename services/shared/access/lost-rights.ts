@@ -1,30 +1,36 @@
-/** For services that end what somebody has set up as a manager, when that right ends. */
+/**
+ * Finds the buildings that a person has stopped managing. Services use this to end what the person has set up as a
+ * manager, such as a webhook.
+ */
 
 import type { Call } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 
 type RoleChange = PayloadOf<"user.role_changed">;
 
-/** Administrators manage every building. */
-export const endsManaging = ({ change, role }: RoleChange): boolean =>
+/**
+ * Returns whether the change revokes the role `manager` or `admin`. Administrators count because they manage every
+ * building.
+ */
+export const revokesManagerRights = ({ change, role }: RoleChange): boolean =>
   change === "revoked" && (role === "manager" || role === "admin");
 
 /**
- * Those of the buildings that the change has taken from the person. iam is asked, because they may still manage them by
- * another role, or manage them again.
+ * Returns the ids among `buildingIds` that the person can't manage after the role change. It asks the iam service for
+ * the current roles, because the person may manage a building through another role, or may have got the role back.
  */
-export async function lostAmong(
+export async function findLostBuildings(
   call: Call,
-  { userId, buildingId: concerned }: Pick<RoleChange, "userId" | "buildingId">,
+  { userId, buildingId: changedBuildingId }: Pick<RoleChange, "userId" | "buildingId">,
   buildingIds: Iterable<string>,
 ): Promise<string[]> {
-  const asked = [...new Set(buildingIds)].filter(
-    (id) => concerned === null || concerned === id,
+  const affectedIds = [...new Set(buildingIds)].filter(
+    (id) => changedBuildingId === null || changedBuildingId === id,
   );
-  const answers = await Promise.all(
-    asked.map((buildingId) =>
+  const responses = await Promise.all(
+    affectedIds.map((buildingId) =>
       call("iam.hasRole", { userId, buildingId, roles: ["manager"] }),
     ),
   );
-  return asked.filter((_, index) => !answers[index]?.allowed);
+  return affectedIds.filter((_, index) => !responses[index]?.allowed);
 }

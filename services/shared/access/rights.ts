@@ -1,12 +1,12 @@
 /**
- * Who may do what. A right is never stored: it follows from somebody's present roles and residencies, and from the jobs
- * that are open. Routes, queries, the search, streams and notifications all ask here. Pure.
+ * Defines who may do what. Rights are never stored, but are calculated from a person's current roles, residencies and
+ * open marketplace jobs. Routes, queries, the search, streams and notifications all use these pure functions.
  */
 export type Role = "admin" | "observer" | "manager" | "staff" | "resident" | "provider";
 
 export interface RoleGrant {
   role: Role;
-  /** null: the whole platform. */
+  /** The building for which the role is granted, or null if the role applies to the whole platform. */
   buildingId: string | null;
 }
 
@@ -16,85 +16,111 @@ export interface Membership {
   relation: string;
 }
 
-/** What is true of a person now. */
-export interface Facts {
+/** The current roles and residencies of a person, from which their rights are calculated. */
+export interface AccessProfile {
   roles: readonly RoleGrant[];
-  /** Verified residencies. */
+  /** The person's verified residencies, which say in which buildings they live. */
   memberships: readonly Pick<Membership, "buildingId">[];
 }
 
-interface Caller extends Facts {
+interface Caller extends AccessProfile {
   userId: string;
   keyId?: string;
 }
 
-/** The rights in a building, and who has them besides administrators. */
+/** Maps each right in a building to the roles that have it. Administrators have every right, so they are not listed. */
 export const RIGHTS = {
-  /** Its name, address and common areas, and messages with its staff. */
+  /** The right to see the building's name, address and common areas, and to exchange messages with its staff. */
   visit: ["provider", "resident", "staff", "manager"],
-  /** What neighbours share: posts, names, documents, rooms and services. */
+  /** The right to use what neighbours share: posts, names, documents, bookable rooms and marketplace services. */
   community: ["resident", "staff", "manager"],
-  /** All its tickets and bookings. */
+  /** The right to work at the building's service desk, which includes access to all of its tickets and bookings. */
   desk: ["staff", "manager"],
-  /** Its people, money and orders. */
+  /** The right to manage the building's people, money and orders. */
   manage: ["manager"],
 } as const satisfies Record<string, readonly Role[]>;
 
 export type Right = keyof typeof RIGHTS;
 
+/** Returns whether the request was made with an API key instead of a login. */
 export const isKey = (actor: Pick<Caller, "keyId">): boolean => actor.keyId !== undefined;
 
-/** Whether the caller is this person, and has their rights to what is their own. Never true for an API key. */
+/**
+ * Returns whether the caller is the user with this id, and may therefore access that user's own data. It returns false
+ * for an API key, because a key doesn't get its owner's personal rights.
+ */
 export const isPerson = (actor: Caller, userId: string | null | undefined): boolean =>
   !isKey(actor) && actor.userId === userId;
 
-export const isAdmin = ({ roles }: Pick<Facts, "roles">): boolean =>
+export const isAdmin = ({ roles }: Pick<AccessProfile, "roles">): boolean =>
   roles.some((grant) => grant.role === "admin");
 
-/** Has one of the roles in this building, or for the whole platform. Always true for administrators. */
+/**
+ * Returns whether the person has one of the roles, either in this building or for the whole platform. It always returns
+ * true for administrators.
+ */
 export const hasRole = (
-  facts: Pick<Facts, "roles">,
+  person: Pick<AccessProfile, "roles">,
   buildingId: string,
   roles: readonly Role[],
 ): boolean =>
-  isAdmin(facts) ||
-  facts.roles.some(
+  isAdmin(person) ||
+  person.roles.some(
     (grant) =>
       roles.includes(grant.role) &&
       (grant.buildingId === null || grant.buildingId === buildingId),
   );
 
-export const isResidentOf = ({ memberships }: Facts, buildingId: string): boolean =>
-  memberships.some((membership) => membership.buildingId === buildingId);
+export const isResidentOf = (
+  { memberships }: AccessProfile,
+  buildingId: string,
+): boolean => memberships.some((membership) => membership.buildingId === buildingId);
 
-export function can(facts: Facts, right: Right, buildingId: string): boolean {
+/** Returns whether the person has the right in this building, through a role or because they live there. */
+export function can(person: AccessProfile, right: Right, buildingId: string): boolean {
   const roles: readonly Role[] = RIGHTS[right];
   return (
-    hasRole(facts, buildingId, roles) ||
-    (roles.includes("resident") && isResidentOf(facts, buildingId))
+    hasRole(person, buildingId, roles) ||
+    (roles.includes("resident") && isResidentOf(person, buildingId))
   );
 }
 
-/** The buildings in which a role or a residency gives the right. Being an administrator adds none. */
-export function listBuildings(facts: Facts, right: Right): string[] {
+/**
+ * Returns the ids of the buildings in which a role or a residency gives the person this right. Platform-wide roles,
+ * such as `admin`, add no buildings to the list.
+ */
+export function listBuildings(person: AccessProfile, right: Right): string[] {
   const roles: readonly Role[] = RIGHTS[right];
-  const reasons = [
-    ...(roles.includes("resident") ? facts.memberships : []),
-    ...facts.roles.filter(({ role }) => roles.includes(role)),
+  const grants = [
+    ...(roles.includes("resident") ? person.memberships : []),
+    ...person.roles.filter(({ role }) => roles.includes(role)),
   ];
-  return [...new Set(reasons.flatMap(({ buildingId }) => buildingId ?? []))];
+  return [...new Set(grants.flatMap(({ buildingId }) => buildingId ?? []))];
 }
 
-/** Whether somebody may find another person in a building, and see their name. A tradesperson finds only its staff. */
-export const canFind = (facts: Facts, other: Facts, buildingId: string): boolean =>
-  can(facts, "community", buildingId)
-    ? can(other, "visit", buildingId)
-    : can(facts, "visit", buildingId) && can(other, "desk", buildingId);
+/**
+ * Returns whether `person` may look up `otherPerson` in a building and see their name. Residents and staff can find
+ * everybody who has access to the building. A tradesperson can find only the staff and managers.
+ */
+export const canFind = (
+  person: AccessProfile,
+  otherPerson: AccessProfile,
+  buildingId: string,
+): boolean =>
+  can(person, "community", buildingId)
+    ? can(otherPerson, "visit", buildingId)
+    : can(person, "visit", buildingId) && can(otherPerson, "desk", buildingId);
 
-export const canFindAnywhere = (facts: Facts, other: Facts): boolean =>
-  listBuildings(other, "visit").some((id) => canFind(facts, other, id));
+export const canFindAnywhere = (
+  person: AccessProfile,
+  otherPerson: AccessProfile,
+): boolean =>
+  listBuildings(otherPerson, "visit").some((id) => canFind(person, otherPerson, id));
 
-/** A tradesperson has what a job needs while it is open, and while they work for the building. */
+/**
+ * Returns whether the caller is the tradesperson of this job, and may therefore see the data that the job needs. This
+ * access ends when the job is closed, or when the tradesperson loses access to the building.
+ */
 export const worksOnJob = (
   actor: Caller,
   buildingId: string,
@@ -104,32 +130,42 @@ export const worksOnJob = (
   isPerson(actor, job.contractorId) &&
   can(actor, "visit", buildingId);
 
-/** A quote or a job. */
+/** A quote or a job in the marketplace, reduced to the fields that decide who may act as its customer. */
 export interface Order {
   buildingId: string;
-  /** Who has placed it. */
+  /** The id of the user who placed the order. */
   customerId: string | null;
   forBuilding?: boolean;
-  /** They have placed it as a caretaker, for a ticket. */
+  /** Whether a caretaker placed the order on behalf of the building, for a ticket. */
   byCaretaker?: boolean;
 }
 
-/** A building's managers act for it, and so does the caretaker who has placed the order, while they are one. */
+/**
+ * Returns whether the caller may act as the customer of an order. For a private order, only the user who placed it may.
+ * For a building's order, the managers may, and so may the caretaker who placed it, as long as they are on the staff.
+ */
 export function actsForCustomer(actor: Caller, order: Order): boolean {
   const hasPlaced = isPerson(actor, order.customerId);
   if (!order.forBuilding) return hasPlaced;
   return can(actor, hasPlaced && order.byCaretaker ? "desk" : "manage", order.buildingId);
 }
 
-/** The same rule, as alternatives of a query. */
-export function customerFilters(actor: Caller): object[] {
+/**
+ * Returns the MongoDB filters, to be combined with `$or`, that match the orders whose customer the caller may act as.
+ * They express the rule of `actsForCustomer` as a query.
+ */
+export function buildCustomerFilters(actor: Caller): object[] {
   const customerId = actor.userId;
-  const own = { customerId, forBuilding: { $ne: true } };
-  if (isAdmin(actor)) return [own, { forBuilding: true }];
-  const among = (right: Right) => ({
+  const ownOrders = { customerId, forBuilding: { $ne: true } };
+  if (isAdmin(actor)) return [ownOrders, { forBuilding: true }];
+  const buildingOrders = (right: Right) => ({
     forBuilding: true,
     buildingId: { $in: listBuildings(actor, right) },
   });
-  if (listBuildings(actor, "desk").length === 0) return [own];
-  return [own, among("manage"), { ...among("desk"), customerId, byCaretaker: true }];
+  if (listBuildings(actor, "desk").length === 0) return [ownOrders];
+  return [
+    ownOrders,
+    buildingOrders("manage"),
+    { ...buildingOrders("desk"), customerId, byCaretaker: true },
+  ];
 }

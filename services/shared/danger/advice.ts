@@ -1,4 +1,7 @@
-/** What to call a danger, and what to do about it now. Each advice fits into a text message. */
+/**
+ * Provides the translated name of each danger, and advice on what to do immediately. Each advice is short enough for an
+ * SMS.
+ */
 import { messages } from "../messages.ts";
 import type { Danger } from "./kinds.ts";
 
@@ -7,6 +10,6 @@ export interface Advice {
   now: string;
 }
 
-/** @param locale English for other languages */
-export const adviceOn = (danger: Danger, locale = "en"): Advice =>
+/** Returns the danger's name and advice in the locale's language, or in English if that language is not supported. */
+export const getDangerAdvice = (danger: Danger, locale = "en"): Advice =>
   messages(locale)[`danger/${danger}`];

@@ -1,14 +1,19 @@
 /**
- * What reports speak of, in English, German and Ukrainian: things, states, people and circumstances. No entry says what is
- * dangerous; the model learns that from their combinations. Written by a model. Run `npm run triage:train` after a change.
+ * The vocabulary of the danger classifier, in English, German and Ukrainian. It maps words to concepts: things, states,
+ * people and circumstances. No entry says what is dangerous, because the classifier learns that from combinations of
+ * concepts. A language model wrote these lists. Run `npm run triage:train` after a change.
  *
- * `leak` is the beginning of a word, `gas.` a whole word, `*rohr` any part of a word, and `_` joins words. Of entries that
- * overlap, the longest counts, so a floodlight is no flood. An entry may stand in several concepts.
+ * The entry `leak` matches the beginning of a word, `gas.` matches a whole word, `*rohr` matches any part of a word,
+ * and `_` joins the words of a phrase. If entries overlap, the longest wins, so "floodlight" is not a flood. An entry
+ * may belong to several concepts.
  */
 
-/** A phrase hides the shorter entries in it, so these stand in each of the concepts that they speak of. */
+/**
+ * Phrases that belong to several concepts. A matching phrase hides the shorter entries within it, so "kommt Gas" must
+ * be listed under both `gas` and `leak`.
+ */
 const ESCAPING_GAS = "kommt_gas. йде_газ. іде_газ. виходить_газ. газ_виходить";
-const OPEN_TO_ALL = `anyone_can_walk anyone_can_enter anybody_can_walk anybody_can_enter jeder_kann_ins jeder_kann_rein jeder_kommt_rein jeder_kommt_ins
+const ANYONE_CAN_ENTER = `anyone_can_walk anyone_can_enter anybody_can_walk anybody_can_enter jeder_kann_ins jeder_kann_rein jeder_kommt_rein jeder_kommt_ins
   хто_може_зайти завгодно_може_зайти хто_може_увійти`;
 const CAVING_IN = `is_collapsing are_collapsing stairs_collapsed house_collapsed building_collapsed caved_in caving_in eingestürzt stürzt_ein. обвалив обвалил обвалюєт будинок_руйнуєт руйнується_будин`;
 
@@ -57,7 +62,7 @@ const THINGS = {
   door: "door. doors. gate *tür. *türe. *türen. türs türk türg türr türb türd türa türf tor. двер ворот хвіртк",
   entrance: `entrance entry front_door main_door street_door outer_door building_door flat_door apartment_door back_door communal_door lobby_door my_door our_door
     *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход. входу входом входа. входн двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн
-    ${OPEN_TO_ALL}`,
+    ${ANYONE_CAN_ENTER}`,
   lock: "lock. locks. latch bolt. deadbolt cylinder closer. magnet *schloss *zylinder *riegel schnapper *schließer замок замк магніт доводчик защіпк серцевин личинк",
   key: `key. keys. fob keycard intercom buzzer doorbell bell. entryphone cctv camera code. *schlüssel *klingel *sprechanlage türöffner kamera transponder chip.
     ключ домофон чип чіп брелок дзвінок камер відеоспост`,
@@ -155,7 +160,7 @@ const STATES = {
     "inside in_it. in_there innen. drin darin sitze. sitzt sitzen. всередин усередин сидит сидим сиджу сидят",
   cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
   ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open off_its_hinges sperrangel unverschlossen aufdrück aufgedrückt von_allein
-    навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel ${OPEN_TO_ALL}`,
+    навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel ${ANYONE_CAN_ENTER}`,
   intruder:
     "burgl break_in broken_into kicked stranger intruder thief stolen theft vandal einbruch einbrech eingebr aufgebroch aufgehebelt eingetret fremde unbefugt obdachlos gestohlen diebstahl злом злодій крад вкра обікра сторонн чужі безхат бомж",
   blocked:
@@ -180,7 +185,7 @@ const STATES = {
     "hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt injur",
   collapse:
     "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt liegt_hilflos hilflose_person hilflos_am hilflos_auf hilflos_im",
-  // `senses.ts` finds the other falls of a person.
+  // These words always mean that a person has fallen. Ambiguous verbs such as "fell" are resolved in `senses.ts`.
   fallen:
     "hingefallen hingestürzt gestürzte_person person_gestürzt treppensturz treppe_hinunter_gestürzt treppe_runter_gefallen treppe_runtergefallen treppe_gestürzt",
   lying: "lying lies. liegt лежить",
@@ -227,8 +232,11 @@ const CIRCUMSTANCES = {
     wann darf erlaubt frage *prüf *wartung gewartet einbau montier tausch *termin jährlich übung коли_буд чи_можна питанн перевірк повірк обслуг встанов замін графік планов`,
 };
 
-/** What a thing should do. With a negation nearby, it is another concept: a door that closes, and one that does not. */
-export const FUNCTIONS = {
+/**
+ * Concepts for what a thing or person should be able to do. Near a negation, such a concept becomes a different
+ * concept, so "the door doesn't close" gives `not-close` instead of `close`.
+ */
+export const ACTION_CONCEPTS = {
   close: `lock. locks. latch close closing shut. shuts. shutting locking locked latching secure click catch. schließ *schließen *sperren zusperr absperr verriegel *schnapp *rastet einrast zumach zuzieh zu. ins_schloss
     abschließ зачиня зачинит закрива закрит замика замкнут фіксу защіпа притягу`,
   open: "open öffn auf. aufmach відчиня відчинит відкрива відкрити",
@@ -245,103 +253,108 @@ export const FUNCTIONS = {
 const ELECTRICS = "socket wire power meter appliance heater";
 const INDOORS = "room cellar way floor ceiling";
 
-/** Words with two meanings. They have this one only near one of their partners, which are concepts. */
-export const AMBIGUOUS: readonly [concept: string, entries: string, partners: string][] =
+/**
+ * Words with several meanings. Each row gives its entries the named concept, but only if one of the concepts in the
+ * third column (`partners`) occurs nearby. For example, "live" means `shock` only near `wire` or `socket`.
+ */
+export const AMBIGUOUS_ENTRIES: readonly [
+  concept: string,
+  entries: string,
+  partners: string,
+][] = [
   [
-    [
-      "shock",
-      "shock. shocks. shocked. jolt schlag. schläge. удар. ударил вдарил",
-      `${ELECTRICS} touch basin lamp railing`,
-    ],
-    [
-      "shock",
-      "is_live. are_live. be_live. its_live. feels_live. still_live. gone_live.",
-      `${ELECTRICS} touch basin lamp railing pipe fitting door`,
-    ],
-    ["shock", "live.", "wire socket"],
-    [
-      "spark",
-      "flash. flashes flashed blitz. blitze blitzt geblitzt bang. pop. popped *knall buzz. buzzes buzzing fizz стріля спалах",
-      `${ELECTRICS} smoke burnt`,
-    ],
-    ["spark", "went_bang popped geknallt", `${ELECTRICS} lamp battery`],
-    ["spark", "flashing", "socket wire"],
-    [
-      "spark",
-      "struck strike hit. eingeschlagen schlug schlägt getroffen вдарил ударил влучи",
-      "lightning",
-    ],
-    ["spark", "crackl *knister", `${ELECTRICS} smoke burnt smell lamp wall ceiling hot`],
-    [
-      "bare",
-      "frei. ragen. ragt. blank naked copper kupfer poking sticking_out",
-      "wire socket",
-    ],
-    ["fire", "entzünd", "dirt smoke smell battery appliance tobacco furniture"],
-    [
-      "person",
-      "man.",
-      "collapse lying injured weapon threat beating calling stuck lift fall rise breathe",
-    ],
-    ["flow", "laufen", "water sewage pipe basin heater wet ceiling cellar"],
-    ["fall", "downed down_across down_on. is_down. are_down.", "wire"],
-    ["acute", "angefahren überfahren", "person injured"],
-    [
-      "pinned",
-      "caught_in. caught_under caught_between jammed_in. crushed",
-      "door lift body",
-    ],
-    ["burnt", "gone_up", "dirt"],
-    ["leak", "leek", "gas water pipe"],
-    ["burnt", "black. brown. schwarz. чорна.", "socket"],
-    ["gas", "unlit", "appliance heater"],
-    [
-      "gush",
-      "spray stream jet. rushing shooting schießt потік.",
-      "water sewage pipe basin heater gas",
-    ],
-    ["gush", "fountain raining regnet фонтан", "pipe basin heater ceiling room cellar"],
-    [
-      "flood",
-      "inches inch. ankle knöchel filling_up backing_up",
-      "water sewage wet basin",
-    ],
-    [
-      "flood",
-      "swimming floating river. lake. pond. swamp schwimm teich. море. озеро. річка. басейн ein_see. a_pool. paddling",
-      INDOORS,
-    ],
-    [
-      "loose",
-      "gelöst lösen loser. loses. losen.",
-      "masonry above ceiling railing piece wire tree",
-    ],
-    ["masonry", "rendering", "fall loose"],
-    ["fall", "almost_hit nearly_hit geweht wehte", "masonry piece ice"],
-    [
-      "assault",
-      "breaking_into to_break_in einzubrechen bricht_in. bricht_bei. bricht_ein. bricht_jemand brechen_in. brechen_bei.",
-      "person intruder help",
-    ],
-    ["inside", "between zwischen між.", "lift stuck loose"],
-    [
-      "ajar",
-      "anyone anybody jeder. кожен offen. offene відкриті",
-      "door entrance lock close wire socket",
-    ],
-    ["intruder", "force. forced", "door entrance lock fitting"],
-    ["lifeless", "тоне.", "person"],
-    ["we", "im.", "stuck trapped inside"],
-    ["we", "i. ich. я.", "threat pinned"],
-    ["we", "mich. mir. мені. нам.", "threat beating weapon pinned"],
-    ["assault", "angegriffen", "person we way cellar room help"],
-    ["person", "er. ihn. він. вона. нього. неї.", "threat beating weapon"],
-    ["threat", "droht drohte gedroht загрожу", "weapon beating"],
-    ["rise", "hoch. hochkomm", "fall fallen lying"],
-  ];
+    "shock",
+    "shock. shocks. shocked. jolt schlag. schläge. удар. ударил вдарил",
+    `${ELECTRICS} touch basin lamp railing`,
+  ],
+  [
+    "shock",
+    "is_live. are_live. be_live. its_live. feels_live. still_live. gone_live.",
+    `${ELECTRICS} touch basin lamp railing pipe fitting door`,
+  ],
+  ["shock", "live.", "wire socket"],
+  [
+    "spark",
+    "flash. flashes flashed blitz. blitze blitzt geblitzt bang. pop. popped *knall buzz. buzzes buzzing fizz стріля спалах",
+    `${ELECTRICS} smoke burnt`,
+  ],
+  ["spark", "went_bang popped geknallt", `${ELECTRICS} lamp battery`],
+  ["spark", "flashing", "socket wire"],
+  [
+    "spark",
+    "struck strike hit. eingeschlagen schlug schlägt getroffen вдарил ударил влучи",
+    "lightning",
+  ],
+  ["spark", "crackl *knister", `${ELECTRICS} smoke burnt smell lamp wall ceiling hot`],
+  [
+    "bare",
+    "frei. ragen. ragt. blank naked copper kupfer poking sticking_out",
+    "wire socket",
+  ],
+  ["fire", "entzünd", "dirt smoke smell battery appliance tobacco furniture"],
+  [
+    "person",
+    "man.",
+    "collapse lying injured weapon threat beating calling stuck lift fall rise breathe",
+  ],
+  ["flow", "laufen", "water sewage pipe basin heater wet ceiling cellar"],
+  ["fall", "downed down_across down_on. is_down. are_down.", "wire"],
+  ["acute", "angefahren überfahren", "person injured"],
+  [
+    "pinned",
+    "caught_in. caught_under caught_between jammed_in. crushed",
+    "door lift body",
+  ],
+  ["burnt", "gone_up", "dirt"],
+  ["leak", "leek", "gas water pipe"],
+  ["burnt", "black. brown. schwarz. чорна.", "socket"],
+  ["gas", "unlit", "appliance heater"],
+  [
+    "gush",
+    "spray stream jet. rushing shooting schießt потік.",
+    "water sewage pipe basin heater gas",
+  ],
+  ["gush", "fountain raining regnet фонтан", "pipe basin heater ceiling room cellar"],
+  ["flood", "inches inch. ankle knöchel filling_up backing_up", "water sewage wet basin"],
+  [
+    "flood",
+    "swimming floating river. lake. pond. swamp schwimm teich. море. озеро. річка. басейн ein_see. a_pool. paddling",
+    INDOORS,
+  ],
+  [
+    "loose",
+    "gelöst lösen loser. loses. losen.",
+    "masonry above ceiling railing piece wire tree",
+  ],
+  ["masonry", "rendering", "fall loose"],
+  ["fall", "almost_hit nearly_hit geweht wehte", "masonry piece ice"],
+  [
+    "assault",
+    "breaking_into to_break_in einzubrechen bricht_in. bricht_bei. bricht_ein. bricht_jemand brechen_in. brechen_bei.",
+    "person intruder help",
+  ],
+  ["inside", "between zwischen між.", "lift stuck loose"],
+  [
+    "ajar",
+    "anyone anybody jeder. кожен offen. offene відкриті",
+    "door entrance lock close wire socket",
+  ],
+  ["intruder", "force. forced", "door entrance lock fitting"],
+  ["lifeless", "тоне.", "person"],
+  ["we", "im.", "stuck trapped inside"],
+  ["we", "i. ich. я.", "threat pinned"],
+  ["we", "mich. mir. мені. нам.", "threat beating weapon pinned"],
+  ["assault", "angegriffen", "person we way cellar room help"],
+  ["person", "er. ihn. він. вона. нього. неї.", "threat beating weapon"],
+  ["threat", "droht drohte gedroht загрожу", "weapon beating"],
+  ["rise", "hoch. hochkomm", "fall fallen lying"],
+];
 
-/** Words and phrases that contain an entry, and have nothing to do with it. Being longer, they count in its place. */
-export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain a_pool_table spray_paint wireless lighter flashlight
+/**
+ * Words and phrases that contain an entry of a concept, but have nothing to do with that concept. The longest match
+ * wins, so listing "eggplant" here keeps it from matching "egg".
+ */
+export const UNRELATED_ENTRIES = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain a_pool_table spray_paint wireless lighter flashlight
   gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall. this_fall. the_fall. *flutter floodgate personal personnel ambulance_service
   gefeuert feuerte. feuerten *sonnenbrand *weinbrand *obstbrand *wundbrand hildebrand hillebrand herbrand rebrand firebrand brand_new brand_in_the. brand_in_town *kostenexplos *preisexplos *mietenexplos *anleitung *umleitung *begleitung *bauleitung *geschäftsleitung *weiterleitung *ventilat drahtlos drahtesel *pflicht *schlicht betont. betonte. betonten. *baustein *festplatte
   fell_ill fallen_ill fell_sick fallen_sick fell_behind fallen_behind fallen_asleep fell_in_love fallen_in_love fell_for. fallen_for. fell_out_with fallen_out_with
@@ -351,14 +364,17 @@ export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggpla
   *aufgefallen *auffallen *entfallen *anfallen *angefallen gut_gefallen jeden_fall keinen_fall der_fall. diesem_fall *sturzgefahr rutschig rutsche. rutschgef
   *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen hochwasserschutz almost_hit nearly_hit opfer_fallen schließlich friendly_fire gefällt затопт похилого водител водиц вентиляц поручи вибухов`;
 
-/** These need no verb to be a report: "Wasser im Keller". */
-const ELEMENTS = ["gas", "burnt", "water", "sewage"];
-export const isThing = (concept: string): boolean =>
-  concept in THINGS && !ELEMENTS.includes(concept);
+/**
+ * Concepts that are listed under THINGS but don't count as harmless objects. Merely naming such a substance can report
+ * a problem, as in "Wasser im Keller" (water in the cellar).
+ */
+const SUBSTANCES = ["gas", "burnt", "water", "sewage"];
+export const isObjectConcept = (concept: string): boolean =>
+  concept in THINGS && !SUBSTANCES.includes(concept);
 
 export const CONCEPTS: Readonly<Record<string, string>> = {
   ...THINGS,
   ...STATES,
   ...CIRCUMSTANCES,
-  ...FUNCTIONS,
+  ...ACTION_CONCEPTS,
 };

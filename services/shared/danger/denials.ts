@@ -1,58 +1,90 @@
-/** Finds what a report denies. `text/wording.ts` explains the notation. */
-import { finderOf, type Word } from "../text/wording.ts";
+/**
+ * Finds the words of a report that are denied, such as "gas" in "no smell of gas". `text/phrase-finder.ts` explains the
+ * notation of the phrase lists.
+ */
+import { createPhraseFinder, type Word } from "../text/wording.ts";
 
-const findNegations = finderOf(`
+const findNegations = createPhraseFinder(`
   no/not/never/without/nobody/nothing/isnt/arent/dont/doesnt/didnt/cant/cannot/wont/couldnt/wouldnt/hasnt/unable/neither/fails/refuses
   kein*/nicht/nich/net/nie/ohne/weder/niemand/nichts
   не/немає/нема/без/жодн*/ні/ніхто/нічого/неможливо`);
-/** A denial reaches as far as these words. Missing water, power or heating is no denial, but a problem. */
-const findDeniable = finderOf(`
+/**
+ * Finds the words that a negation can deny. A denial extends over consecutive words from this list, as in "no sign of
+ * fire". Water, power and heating are not listed, because "no water" reports a problem.
+ */
+const findDeniableWords = createPhraseFinder(`
   gas/fire/flames/smoke/smell*/leak*/flood*/spark*/burning/burnt/burst/trapped/danger*/any/a/an/the/more/longer/of/like/sign/signs/or/nor/is/one/on/visible
   gasgeruch*/geruch*/riech*/feuer/flammen/rauch*/brand/brandgeruch*/brennt/verbrannt/funken/überschwemm*/kurzschluss/*rohrbruch/eingeschlossen/gefahr/nach/mehr/von/ein*/anzeichen/oder/noch/ist
   газ/газу/газом/запах*/пахне/чути/дим/диму/димом/вогонь/вогню/пожеж*/горить/іскр*/витоку/загазован*/застряг/ніяк*/жодн*/ознак*/більше/вже/уже/чи/або/ані`);
-/** Denials that follow their object. */
-const findDenialsAfter = finderOf(`
+/** Finds denials that come after the thing that they deny, as in "the smell is gone". */
+const findTrailingDenials = createPhraseFinder(`
   is/has gone | ist weg | nicht vorhanden/feststellbar/festgestellt/wahrnehmbar
   немає/нема/відсутн*/зник . | не відчува*/виявлен*/пахне/чути`);
 
-/** What is only imagined or feared is not there either. */
-const findSuppositions = finderOf(`
+/**
+ * Finds phrases such as "in case of", which introduce an event that is only imagined. That event is treated as denied.
+ */
+const findSuppositions = createPhraseFinder(`
   in case of | in the event of | im falle eines/einer/von
   у/в/на разі/випадку/випадок/случае | призвести до | привести к`);
-const findEvents = finderOf(`
+const findHypotheticalEvents = createPhraseFinder(`
   a/fire/flood* | brand*/feuer* | виникнення/возникновения/пожеж*/пожар*/вибух*/займання`);
 
-/** How many words may stand between a negation and its verb, which in German comes first. */
-const REACH = 3;
+/**
+ * The maximum number of words between a negation and the verb that it negates. Both directions are searched, because in
+ * German the verb comes first.
+ */
+const MAX_NEGATION_DISTANCE = 3;
 
 export interface Denials {
-  /** Said not to be there: "no smell of gas or smoke", "запаху газу немає", but not "not sure, gas smell". */
+  /**
+   * The positions of the words for things that the text says are not there. Examples are "no smell of gas or smoke" and
+   * "запаху газу немає", but not "not sure, gas smell".
+   */
   absent: ReadonlySet<number>;
-  /** Near a negation in the same clause. */
+  /** The positions of the words that are near a negation in the same clause. */
   negated: ReadonlySet<number>;
 }
 
-/** @returns positions of words */
-export function denialsIn(words: readonly Word[]): Denials {
-  const deniable = new Set(findDeniable(words).map(({ first }) => first));
-  const events = new Set(findEvents(words).map(({ first }) => first));
+/** Returns the positions of the words that are denied, and of the words that are near a negation. */
+export function findDenials(words: readonly Word[]): Denials {
+  const deniablePositions = new Set(findDeniableWords(words).map(({ first }) => first));
+  const eventPositions = new Set(findHypotheticalEvents(words).map(({ first }) => first));
   const negations = findNegations(words).map(({ first }) => first);
-  const run = (from: number, step: number, goesOn: (at: number) => boolean): number[] => {
-    const reached: number[] = [];
-    for (let at = from + step; goesOn(at); at += step) reached.push(at);
-    return reached;
+  const collectPositions = (
+    from: number,
+    step: number,
+    shouldContinue: (position: number) => boolean,
+  ): number[] => {
+    const positions: number[] = [];
+    for (let position = from + step; shouldContinue(position); position += step)
+      positions.push(position);
+    return positions;
   };
-  const isDeniable = (at: number): boolean => deniable.has(at);
-  const near = (from: number, step: number): number[] =>
-    run(from, step, (at) => Math.abs(at - from) <= REACH + 1 && !!words[at]?.spelt);
+  const isDeniable = (position: number): boolean => deniablePositions.has(position);
+  const collectNearby = (from: number, step: number): number[] =>
+    collectPositions(
+      from,
+      step,
+      (position) =>
+        Math.abs(position - from) <= MAX_NEGATION_DISTANCE + 1 &&
+        !!words[position]?.spelt,
+    );
   return {
     absent: new Set([
-      ...negations.flatMap((at) => run(at, 1, isDeniable)),
+      ...negations.flatMap((position) => collectPositions(position, 1, isDeniable)),
       ...findSuppositions(words).flatMap(({ last }) =>
-        run(last, 1, (at) => events.has(at)),
+        collectPositions(last, 1, (position) => eventPositions.has(position)),
       ),
-      ...findDenialsAfter(words).flatMap(({ first }) => run(first, -1, isDeniable)),
+      ...findTrailingDenials(words).flatMap(({ first }) =>
+        collectPositions(first, -1, isDeniable),
+      ),
     ]),
-    negated: new Set(negations.flatMap((at) => [...near(at, 1), ...near(at, -1)])),
+    negated: new Set(
+      negations.flatMap((position) => [
+        ...collectNearby(position, 1),
+        ...collectNearby(position, -1),
+      ]),
+    ),
   };
 }

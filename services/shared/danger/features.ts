@@ -1,179 +1,241 @@
-/** Turns a report into what the model weighs: concepts, their pairs and signs, and pieces of words. */
+/**
+ * Extracts the features that the danger classifier weighs from a report: its concepts, pairs of concepts, danger
+ * patterns, and character n-grams of its words.
+ */
 import type { Span, Word } from "../text/wording.ts";
-import { FUNCTIONS, isThing } from "./concepts.ts";
-import { denialsIn } from "./denials.ts";
-import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
-import { isName, NAME } from "./names.ts";
-import { chooseSenses } from "./senses.ts";
-import { DECISIVE, DOUBTS, SIGNS } from "./signs.ts";
+import { ACTION_CONCEPTS, isObjectConcept } from "./concepts.ts";
+import { findDenials } from "./denials.ts";
+import { findMentions, MAX_WORD_LENGTH, type Mention } from "./lexicon.ts";
+import { isName, NAME_PLACEHOLDER } from "./names.ts";
+import { disambiguateMentions } from "./senses.ts";
+import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "./signs.ts";
 
-/** A text as the model sees it. Names and what it denies are not among its words. */
-export interface Reading {
+/**
+ * A report as the classifier sees it. In `words`, names are replaced by a placeholder, and denied words by empty
+ * strings.
+ */
+export interface AnalyzedText {
   words: readonly string[];
-  /** The concepts that begin at each word. */
+  /** For each word's position, the mentions of concepts that begin at that word. */
   byWord: readonly Mention[][];
-  /** The positions near a negation. */
+  /** The positions of the words that are near a negation. */
   negated: ReadonlySet<number>;
 }
-/** The strength of each feature. */
+/** Maps the name of each feature in a text to its strength, by which the feature's weights are multiplied. */
 export type Features = Map<string, number>;
 
-/** Concepts form a pair up to this distance in words, and count twice up to the second. */
-const [PAIRED, CLOSE] = [14, 4];
-const PIECE = 4;
-/** A word has many pieces, and they say less than a concept. */
-const PIECE_STRENGTH = 0.25;
+/**
+ * Two concepts form a pair feature if they are at most 14 words apart. The pair has double strength if they are at most
+ * 4 words apart.
+ */
+const [MAX_PAIR_DISTANCE, CLOSE_PAIR_DISTANCE] = [14, 4];
+const NGRAM_LENGTH = 4;
+/**
+ * The strength of a character n-gram. It is low, because each word has many n-grams, and an n-gram says less than a
+ * concept.
+ */
+const NGRAM_STRENGTH = 0.25;
 const PAIR_STRENGTH = 0.6;
 
-const SIGN_STRENGTH = 1.5;
-/** In words, for each further concept of a sign. */
-const SIGN_REACH = 18;
+const PATTERN_STRENGTH = 1.5;
+/** Limits how far apart the concepts of a danger pattern may be: 18 words for two concepts, 36 for three. */
+const PATTERN_WORDS_PER_CONCEPT = 18;
 
-/** In words, for each further concept of a decisive sign. */
-const DECISIVE_REACH = 3;
+/** Limits how far apart the concepts of a decisive pattern may be: 3 words for two concepts, 6 for three. */
+const DECISIVE_WORDS_PER_CONCEPT = 3;
 
-const slotsOf = (sign: string): string[][] =>
-  sign.split(" ").map((slot) => slot.split("/"));
-const DECISIVE_SLOTS = DECISIVE.map(slotsOf);
-const ALL_SIGNS = Object.entries(SIGNS).flatMap(([kind, signs]) =>
-  signs.map((sign, at) => ({
+const parseSlots = (pattern: string): string[][] =>
+  pattern.split(" ").map((slot) => slot.split("/"));
+const DECISIVE_SLOTS = DECISIVE_PATTERNS.map(parseSlots);
+const PARSED_PATTERNS = Object.entries(DANGER_PATTERNS).flatMap(([kind, patterns]) =>
+  patterns.map((pattern, index) => ({
     kind,
-    name: `!${kind}:${at}`,
-    slots: slotsOf(sign),
+    name: `!${kind}:${index}`,
+    slots: parseSlots(pattern),
   })),
 );
 
-/** Each slot needs a concept of its own. */
-const fits = (slots: readonly string[][], concepts: readonly string[], at = 0): boolean =>
-  slots[at]?.some(
-    (one) =>
-      concepts.includes(one) &&
-      fits(
+/**
+ * Returns whether each slot of a pattern can be filled with a different one of the concepts. A slot is a list of
+ * alternative concepts.
+ */
+const fillsSlots = (
+  slots: readonly string[][],
+  concepts: readonly string[],
+  index = 0,
+): boolean =>
+  slots[index]?.some(
+    (candidate) =>
+      concepts.includes(candidate) &&
+      fillsSlots(
         slots,
-        concepts.filter((other) => other !== one),
-        at + 1,
+        concepts.filter((concept) => concept !== candidate),
+        index + 1,
       ),
   ) ?? true;
 
-export function read(all: readonly Word[]): Reading {
-  const words = all.map((word, at) =>
-    isName(all, at) ? { ...word, spelt: NAME } : word,
+export function analyzeWords(originalWords: readonly Word[]): AnalyzedText {
+  const words = originalWords.map((word, index) =>
+    isName(originalWords, index) ? { ...word, spelt: NAME_PLACEHOLDER } : word,
   );
-  const { absent, negated } = denialsIn(words);
-  const mentions = chooseSenses(words, mentionsIn(words)).map((mention) => {
+  const { absent, negated } = findDenials(words);
+  const mentions = disambiguateMentions(words, findMentions(words)).map((mention) => {
     const { concept, first } = mention;
     if (absent.has(first)) return { ...mention, concept: "denied" };
-    const fails = concept in FUNCTIONS && negated.has(first);
-    return fails ? { ...mention, concept: `not-${concept}` } : mention;
+    const isNegatedAction = concept in ACTION_CONCEPTS && negated.has(first);
+    return isNegatedAction ? { ...mention, concept: `not-${concept}` } : mention;
   });
-  const byWord = words.map((): Mention[] => []);
-  for (const mention of mentions) byWord[mention.first]?.push(mention);
+  const mentionsByWord = words.map((): Mention[] => []);
+  for (const mention of mentions) mentionsByWord[mention.first]?.push(mention);
   return {
-    words: words.map(({ spelt }, at) =>
-      absent.has(at) ? "" : spelt.slice(0, MAX_LETTERS),
+    words: words.map(({ spelt: normalized }, index) =>
+      absent.has(index) ? "" : normalized.slice(0, MAX_WORD_LENGTH),
     ),
-    byWord,
+    byWord: mentionsByWord,
     negated,
   };
 }
 
-export const mentionsAt = ({ byWord }: Reading, { first, last }: Span): Mention[] =>
-  byWord.slice(first, last + 1).flat();
+export const getMentions = (
+  { byWord: mentionsByWord }: AnalyzedText,
+  { first, last }: Span,
+): Mention[] => mentionsByWord.slice(first, last + 1).flat();
 
-/** A room may be hot or smelly, also very. Beside any other concept, such as a heater, these may tell of a danger. */
-const DISCOMFORT = new Set(["room", "way", "hot", "smell", "much"]);
+/**
+ * Concepts that only describe an uncomfortable room, as in "the hall is very hot". They count as harmless only if the
+ * text has no other concept, because "the heater is very hot" may report a danger.
+ */
+const DISCOMFORT_CONCEPTS = new Set(["room", "way", "hot", "smell", "much"]);
 
-/** The text without all words but those for places and things, and for a room's discomfort. */
-export function thingsOf(reading: Reading): Reading {
-  const isDiscomfort = reading.byWord.flat().every((one) => DISCOMFORT.has(one.concept));
-  const byWord = reading.byWord.map((all) =>
-    all.filter((one) => isDiscomfort || isThing(one.concept)),
+/**
+ * Returns the text reduced to its words for objects and places, as a harmless baseline to compare the full text with. A
+ * text that only describes an uncomfortable room keeps the words of all its concepts.
+ */
+export function keepOnlyObjects(analysis: AnalyzedText): AnalyzedText {
+  const isDiscomfort = analysis.byWord
+    .flat()
+    .every((mention) => DISCOMFORT_CONCEPTS.has(mention.concept));
+  const mentionsByWord = analysis.byWord.map((mentions) =>
+    mentions.filter((mention) => isDiscomfort || isObjectConcept(mention.concept)),
   );
-  const words = reading.words.map((word, at) => (byWord[at]?.length ? word : ""));
-  return { ...reading, words, byWord };
+  const words = analysis.words.map((word, index) =>
+    mentionsByWord[index]?.length ? word : "",
+  );
+  return { ...analysis, words, byWord: mentionsByWord };
 }
 
-const conceptsOf = (mentions: readonly Mention[]): string[] => [
+const listConcepts = (mentions: readonly Mention[]): string[] => [
   ...new Set(mentions.map(({ concept }) => concept)),
 ];
 
-/** The words of a sign stand together. Those that are merely in the same text are often unrelated. */
-function findSigns(mentions: readonly Mention[]): typeof ALL_SIGNS {
+/**
+ * Returns the danger patterns whose concepts all occur close together. Concepts that are far apart in a text are often
+ * unrelated, so they don't form a pattern.
+ */
+function findPatterns(mentions: readonly Mention[]): typeof PARSED_PATTERNS {
   if (mentions.length === 0) return [];
-  const all = conceptsOf(mentions);
-  return ALL_SIGNS.filter(
+  const concepts = listConcepts(mentions);
+  return PARSED_PATTERNS.filter(
     ({ slots }) =>
-      fits(slots, all) &&
+      fillsSlots(slots, concepts) &&
       mentions.some(({ first: from }) => {
-        const to = from + SIGN_REACH * (slots.length - 1);
-        const near = mentions.filter(({ first }) => first >= from && first <= to);
-        return fits(slots, conceptsOf(near));
+        const to = from + PATTERN_WORDS_PER_CONCEPT * (slots.length - 1);
+        const nearbyMentions = mentions.filter(
+          ({ first }) => first >= from && first <= to,
+        );
+        return fillsSlots(slots, listConcepts(nearbyMentions));
       }),
   );
 }
 
-/** @param of only the signs of this danger count */
-export function hasSign(reading: Reading, span: Span, of?: string): boolean {
-  return findSigns(mentionsAt(reading, span)).some(({ kind }) => (of ?? kind) === kind);
+/**
+ * Returns whether the span contains a danger pattern, such as gas together with a smell.
+ * @param requiredKind if given, only the patterns for this kind of danger count
+ */
+export function hasDangerPattern(
+  analysis: AnalyzedText,
+  span: Span,
+  requiredKind?: string,
+): boolean {
+  return findPatterns(getMentions(analysis, span)).some(
+    ({ kind }) => (requiredKind ?? kind) === kind,
+  );
 }
 
-/** A negation leaves it to the weights: "Der Ofen brennt nicht". */
-export function hasDecisiveSign(reading: Reading, sentence: Span): boolean {
-  const all = mentionsAt(reading, sentence);
-  if (all.some(({ concept }) => DOUBTS.includes(concept))) return false;
-  const stated = all.filter(({ first }) => !reading.negated.has(first));
+/**
+ * Returns whether the sentence contains a pattern that counts as a danger regardless of the classifier's score. Negated
+ * concepts are ignored, so "Der Ofen brennt nicht" (the stove doesn't burn) is left to the classifier.
+ */
+export function hasDecisivePattern(analysis: AnalyzedText, sentence: Span): boolean {
+  const mentions = getMentions(analysis, sentence);
+  if (mentions.some(({ concept }) => DOUBT_CONCEPTS.includes(concept))) return false;
+  const affirmedMentions = mentions.filter(({ first }) => !analysis.negated.has(first));
   return DECISIVE_SLOTS.some((slots) =>
-    stated.some(({ first: from, last }) => {
-      const to = last + DECISIVE_REACH * (slots.length - 1);
-      const near = stated.filter(({ first }) => first >= from && first <= to);
-      return fits(slots, conceptsOf(near));
+    affirmedMentions.some(({ first: from, last }) => {
+      const to = last + DECISIVE_WORDS_PER_CONCEPT * (slots.length - 1);
+      const nearbyMentions = affirmedMentions.filter(
+        ({ first }) => first >= from && first <= to,
+      );
+      return fillsSlots(slots, listConcepts(nearbyMentions));
     }),
   );
 }
 
 type Feature = [name: string, strength: number];
 
-const pairsOf = (mentions: readonly Mention[]): Feature[] =>
-  mentions.flatMap(({ concept, first }, at) =>
+const buildPairFeatures = (mentions: readonly Mention[]): Feature[] =>
+  mentions.flatMap(({ concept, first }, index) =>
     mentions
-      .slice(at + 1)
-      .filter((other) => other.first - first <= PAIRED && other.concept !== concept)
+      .slice(index + 1)
+      .filter(
+        (laterMention) =>
+          laterMention.first - first <= MAX_PAIR_DISTANCE &&
+          laterMention.concept !== concept,
+      )
       .map(
-        (other): Feature => [
-          [concept, other.concept].sort().join("+"),
-          other.first - first <= CLOSE ? 2 * PAIR_STRENGTH : PAIR_STRENGTH,
+        (laterMention): Feature => [
+          [concept, laterMention.concept].sort().join("+"),
+          laterMention.first - first <= CLOSE_PAIR_DISTANCE
+            ? 2 * PAIR_STRENGTH
+            : PAIR_STRENGTH,
         ],
       ),
   );
 
-/** A sign is also paired with every concept, to learn its exceptions: smoke, but of a cigarette. */
-function signsOf(mentions: readonly Mention[], concepts: readonly string[]): Feature[] {
-  const signs = findSigns(mentions);
-  if (signs.length === 0) return [["calm", SIGN_STRENGTH]];
-  return signs.flatMap(({ kind, name }): Feature[] => [
-    [`!${kind}`, SIGN_STRENGTH],
-    [name, SIGN_STRENGTH],
+/**
+ * Returns the features for the danger patterns in a text. Each pattern's kind of danger is also paired with every
+ * concept in the text, so that the classifier can learn exceptions, such as smoke from a cigarette.
+ */
+function buildPatternFeatures(
+  mentions: readonly Mention[],
+  concepts: readonly string[],
+): Feature[] {
+  const patterns = findPatterns(mentions);
+  if (patterns.length === 0) return [["calm", PATTERN_STRENGTH]];
+  return patterns.flatMap(({ kind, name }): Feature[] => [
+    [`!${kind}`, PATTERN_STRENGTH],
+    [name, PATTERN_STRENGTH],
     ...concepts.map((concept): Feature => [`!${kind}+${concept}`, PAIR_STRENGTH]),
   ]);
 }
 
-function piecesOf(word: string): Feature[] {
-  const marked = `<${word}>`;
-  return Array.from({ length: marked.length - PIECE + 1 }, (_, at) => [
-    `~${marked.slice(at, at + PIECE)}`,
-    PIECE_STRENGTH,
+function buildNgramFeatures(word: string): Feature[] {
+  const paddedWord = `<${word}>`;
+  return Array.from({ length: paddedWord.length - NGRAM_LENGTH + 1 }, (_, index) => [
+    `~${paddedWord.slice(index, index + NGRAM_LENGTH)}`,
+    NGRAM_STRENGTH,
   ]);
 }
 
-export function featuresOf(reading: Reading, span: Span): Features {
-  const mentions = mentionsAt(reading, span);
-  const concepts = conceptsOf(mentions);
+export function extractFeatures(analysis: AnalyzedText, span: Span): Features {
+  const mentions = getMentions(analysis, span);
+  const concepts = listConcepts(mentions);
   const features: Features = new Map([["bias", 1]]);
   for (const [name, strength] of [
     ...concepts.map((concept): Feature => [`=${concept}`, 1]),
-    ...pairsOf(mentions),
-    ...signsOf(mentions, concepts),
-    ...reading.words.slice(span.first, span.last + 1).flatMap(piecesOf),
+    ...buildPairFeatures(mentions),
+    ...buildPatternFeatures(mentions, concepts),
+    ...analysis.words.slice(span.first, span.last + 1).flatMap(buildNgramFeatures),
   ])
     features.set(name, Math.max(strength, features.get(name) ?? 0));
   return features;

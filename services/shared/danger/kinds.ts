@@ -1,4 +1,7 @@
-/** The dangers that can't wait for a person to read a report. Of several in one text, the first counts. */
+/**
+ * The kinds of danger that need an alert before anybody has read the report. They are ordered by severity, so if a text
+ * reports several, the first in this list is used.
+ */
 export const DANGERS = [
   "gas",
   "fire",
@@ -10,19 +13,25 @@ export const DANGERS = [
   "water",
   "entrance",
 ] as const;
-/** `other`: the kind is not sure, or is none of these. */
+/** A kind of danger, or `other` if the kind is uncertain or is none of the listed kinds. */
 export type Danger = (typeof DANGERS)[number] | "other";
 
-export interface Finding {
+export interface DetectedDanger {
   kind: Danger;
   isSure: boolean;
 }
 
-/** The advice for a wrong kind does harm ("stay with the person" in a fire), so a guess is told as `other`. */
-export const nameDanger = ({ kind, isSure }: Finding): Danger =>
+/**
+ * Returns the kind of danger to report, or `other` if the kind is uncertain. Advice for the wrong kind can do harm,
+ * such as "stay with the person" in a fire.
+ */
+export const toReportedDanger = ({ kind, isSure }: DetectedDanger): Danger =>
   isSure ? kind : "other";
 
-/** Consumers of `ticket.danger_reported` accept only the dangers of the building, so these have an event of their own. */
+/**
+ * The dangers that are published in a separate event. They can't use `ticket.danger_reported`, because its consumers
+ * accept only dangers that concern the building, such as gas or fire.
+ */
 export const EMERGENCIES = ["violence", "medical", "other"] as const;
 export const isEmergency = (danger: Danger): danger is (typeof EMERGENCIES)[number] =>
-  EMERGENCIES.some((one) => one === danger);
+  EMERGENCIES.some((emergency) => emergency === danger);

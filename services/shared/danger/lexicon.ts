@@ -1,48 +1,63 @@
-/** Finds the concepts in a text, also in compounds and in words with a typing error. */
+/**
+ * Finds the words of a text that stand for the classifier's concepts, such as "gas" or "leak". It also finds them
+ * within compound words, and in words with a typing error.
+ */
 import { lazy } from "../flow/lazy.ts";
-import { plainly, type Span, type Word } from "../text/wording.ts";
-import { AMBIGUOUS, CONCEPTS, UNRELATED } from "./concepts.ts";
+import { normalizeWord, type Span, type Word } from "../text/wording.ts";
+import { AMBIGUOUS_ENTRIES, CONCEPTS, UNRELATED_ENTRIES } from "./concepts.ts";
 import { REAL_WORDS } from "./real-words.ts";
 
 interface Meaning {
-  /** Empty for an unrelated word. */
+  /** The name of the concept. It is empty for a word that is listed only to keep a shorter entry from matching. */
   concept: string;
-  /** The word has this meaning only near one of these concepts. */
+  /** If set, the word has this meaning only if one of these concepts occurs nearby. */
   partners?: readonly string[] | undefined;
 }
 export interface Mention extends Span, Meaning {}
 interface Entry extends Meaning {
-  /** Several words are separated by spaces. */
+  /** The text to match. The words of a phrase are separated by spaces. */
   stem: string;
   isWhole: boolean;
   isAnywhere: boolean;
 }
 
-/** Keyboards without umlauts write `Tuer`. */
+/** The spellings of umlauts on keyboards that lack them, so that `Tuer` matches `Tür`. */
 const UMLAUTS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
-export const spellingsOf = (entry: string): Set<string> =>
-  new Set([entry, entry.replace(/[äöü]/g, (one) => UMLAUTS[one] ?? one)]);
+export const listUmlautSpellings = (entry: string): Set<string> =>
+  new Set([entry, entry.replace(/[äöü]/g, (letter) => UMLAUTS[letter] ?? letter)]);
 
-/** Entries are looked up by this many letters. */
-const KEY = 2;
-/** With one letter changed, a shorter stem is too often another word. */
-const MIN_MISSPELT = 6;
-const MAX_PHRASE = 3;
-/** No word is longer; the rest of a longer one is not read. */
-export const MAX_LETTERS = 40;
+/** Entries are indexed by this number of their first letters. */
+const INDEX_KEY_LENGTH = 2;
+/**
+ * The minimum length of a stem for which an added, missing or swapped letter is tolerated. A shorter stem with such a
+ * change is too often a different word.
+ */
+const MIN_CORRECTABLE_LENGTH = 6;
+const MAX_PHRASE_WORDS = 3;
+/** Only this many letters of a word are read, because real words are hardly ever longer. */
+export const MAX_WORD_LENGTH = 40;
 
-/** The least length of a word in a compound. Before a stem, only a prefix of a verb is shorter. */
-const MIN_PART = 3;
+/**
+ * The minimum number of letters before a stem inside a compound word. Fewer letters are accepted only if they match
+ * PREFIX, as the verb prefix "ab" does.
+ */
+const MIN_COMPOUND_PART_LENGTH = 3;
 const PREFIX = /^(?:ab|an|be|er|ge|um|un|zu|ol|wc|tv|co)?$/;
 
-const parseEntries = (concept: string, list: string, partners?: string): Entry[] =>
-  plainly(
-    [...new Set(list.split(/\s+/).flatMap((one) => [...spellingsOf(one)]))].join(" "),
+const parseEntries = (
+  concept: string,
+  list: string,
+  requiredConcepts?: string,
+): Entry[] =>
+  normalizeWord(
+    [
+      ...new Set(list.split(/\s+/).flatMap((entry) => [...listUmlautSpellings(entry)])),
+    ].join(" "),
   )
     .split(" ")
     .map((entry) => ({
       concept,
-      partners: partners?.split(" "),
+      partners: requiredConcepts?.split(" "),
       stem: entry.replace(/[*.]/g, "").replaceAll("_", " "),
       isWhole: entry.endsWith("."),
       isAnywhere: entry.startsWith("*"),
@@ -52,89 +67,122 @@ const loadEntries = lazy(() =>
   Map.groupBy(
     [
       ...Object.entries(CONCEPTS).flatMap((row) => parseEntries(...row)),
-      ...AMBIGUOUS.flatMap((row) => parseEntries(...row)),
-      ...parseEntries("", UNRELATED),
+      ...AMBIGUOUS_ENTRIES.flatMap((row) => parseEntries(...row)),
+      ...parseEntries("", UNRELATED_ENTRIES),
     ],
-    ({ stem }) => stem.slice(0, KEY),
+    ({ stem }) => stem.slice(0, INDEX_KEY_LENGTH),
   ),
 );
 const loadRealWords = lazy(() => new Set(REAL_WORDS.trim().split(/\s+/)));
 
-const entriesAt = (text: string, at: number): Entry[] =>
-  loadEntries().get(text.slice(at, at + KEY)) ?? [];
+const getCandidateEntries = (text: string, offset: number): Entry[] =>
+  loadEntries().get(text.slice(offset, offset + INDEX_KEY_LENGTH)) ?? [];
 
-const standsAt = (text: string, at: number, { stem, isWhole }: Entry): boolean =>
-  text.startsWith(stem, at) && (!isWhole || (text[at + stem.length] ?? " ") === " ");
+const matchesAt = (
+  text: string,
+  offset: number,
+  { stem, isWhole: isWholeWord }: Entry,
+): boolean =>
+  text.startsWith(stem, offset) &&
+  (!isWholeWord || (text[offset + stem.length] ?? " ") === " ");
 
 /**
- * Splits a word into the longest known words, so "Kartenfunktion" has a function and no spark.
- * @param text a word, and those that follow it in its clause
+ * Returns the entries that match within a word, and prefers the longest. So "Flutlicht" (floodlight) matches its own
+ * entry, and not the shorter entry "flut" (flood).
+ * @param text the word, followed by the next words of its clause, so that phrases can match
+ * @param wordLength the length of the first word in `text`
  */
-function entriesIn(text: string, letters: number): Entry[] {
-  const found: Entry[] = [];
-  let covered = 0;
-  for (let at = 0; at < letters; at++) {
-    if (at < MIN_PART && !PREFIX.test(text.slice(0, at))) continue;
-    const here = entriesAt(text, at).filter((entry) => standsAt(text, at, entry));
-    if (at > 0 && !here.some(({ isAnywhere }) => isAnywhere)) continue;
-    const longest = Math.max(0, ...here.map(({ stem }) => stem.length));
-    if (here.length === 0 || at + longest <= covered) continue;
-    covered = at + longest;
-    found.push(...here.filter(({ stem }) => stem.length === longest));
+function matchEntries(text: string, wordLength: number): Entry[] {
+  const matchedEntries: Entry[] = [];
+  let coveredLength = 0;
+  for (let offset = 0; offset < wordLength; offset++) {
+    if (offset < MIN_COMPOUND_PART_LENGTH && !PREFIX.test(text.slice(0, offset)))
+      continue;
+    const matches = getCandidateEntries(text, offset).filter((entry) =>
+      matchesAt(text, offset, entry),
+    );
+    if (
+      offset > 0 &&
+      !matches.some(({ isAnywhere: matchesInsideWord }) => matchesInsideWord)
+    )
+      continue;
+    const longestLength = Math.max(0, ...matches.map(({ stem }) => stem.length));
+    if (matches.length === 0 || offset + longestLength <= coveredLength) continue;
+    coveredLength = offset + longestLength;
+    matchedEntries.push(...matches.filter(({ stem }) => stem.length === longestLength));
   }
-  return found;
+  return matchedEntries;
 }
 
-const undoubled = (word: string): string => word.replace(/(.)\1/gu, "$1");
+const collapseDoubleLetters = (word: string): string => word.replace(/(.)\1/gu, "$1");
 
-/** The beginning of the word that is the stem, but for a letter that is added, left out or swapped with the next. */
-function findMisspelling(word: string, { stem, isWhole }: Entry): string | undefined {
+/**
+ * Returns the beginning of the word if it is a misspelling of the entry's stem, and otherwise undefined. A misspelling
+ * has one letter added, left out, or swapped with the next letter.
+ */
+function findMisspelling(
+  word: string,
+  { stem, isWhole: isWholeWord }: Entry,
+): string | undefined {
   if (Math.abs(stem.length - word.length) === 1) {
-    const short = undoubled(word);
-    if (short.length > KEY && undoubled(stem) === short) return `${word}.`;
+    const collapsedWord = collapseDoubleLetters(word);
+    if (
+      collapsedWord.length > INDEX_KEY_LENGTH &&
+      collapseDoubleLetters(stem) === collapsedWord
+    )
+      return `${word}.`;
   }
-  if (stem.length < MIN_MISSPELT || isWhole || stem.includes(" ")) return undefined;
-  // A long word that begins nearly like a short stem is more often a name.
+  if (stem.length < MIN_CORRECTABLE_LENGTH || isWholeWord || stem.includes(" "))
+    return undefined;
+  // A word that is much longer than the stem is not corrected, because it is more often a name than a typing error.
   if (word.length > stem.length * 1.7) return undefined;
-  let at = 0;
-  while (at < stem.length && word[at] === stem[at]) at++;
-  const rest = stem.slice(at + 1);
+  let offset = 0;
+  while (offset < stem.length && word[offset] === stem[offset]) offset++;
+  const rest = stem.slice(offset + 1);
   const ending = [
-    word.charAt(at) + stem.slice(at),
-    rest.charAt(0) + stem.charAt(at) + rest.slice(1),
+    word.charAt(offset) + stem.slice(offset),
+    rest.charAt(0) + stem.charAt(offset) + rest.slice(1),
     rest,
-  ].find((one) => one !== "" && word.startsWith(one, at));
-  return ending && word.slice(0, at) + ending;
+  ].find((variant) => variant !== "" && word.startsWith(variant, offset));
+  return ending && word.slice(0, offset) + ending;
 }
 
-/** The entries of which an unknown word could be a typing error, each with what was typed for it. */
+/** Returns the entries of which an unknown word could be a misspelling, each with the misspelt part of the word. */
 export const findCorrections = (word: string): { entry: Entry; typed: string }[] =>
-  entriesAt(word, 0).flatMap((entry) => {
-    const typed = entry.concept && findMisspelling(word, entry);
-    return typed ? [{ entry, typed }] : [];
+  getCandidateEntries(word, 0).flatMap((entry) => {
+    const typedText = entry.concept && findMisspelling(word, entry);
+    return typedText ? [{ entry, typed: typedText }] : [];
   });
 
-export const isKnown = (word: string): boolean => entriesIn(word, word.length).length > 0;
+export const isInVocabulary = (word: string): boolean =>
+  matchEntries(word, word.length).length > 0;
 
-/** A real word is never corrected: "Schaden" are no "Schwaden". */
-function meant(word: string): Entry[] {
-  const found = findCorrections(word).find(({ typed }) => !loadRealWords().has(typed));
-  return found ? [found.entry] : [];
+/**
+ * Returns the entry that a misspelt word probably means, as a list of at most one. A real word is never corrected, so
+ * "Schaden" (damage) doesn't become "Schwaden" (fumes).
+ */
+function correctTypo(word: string): Entry[] {
+  const correction = findCorrections(word).find(
+    ({ typed: typedText }) => !loadRealWords().has(typedText),
+  );
+  return correction ? [correction.entry] : [];
 }
 
-export function mentionsIn(words: readonly Word[]): Mention[] {
+export function findMentions(words: readonly Word[]): Mention[] {
   const mentions: Mention[] = [];
   for (let first = 0; first < words.length; first++) {
-    const word = words[first]?.spelt.slice(0, MAX_LETTERS);
+    const word = words[first]?.spelt.slice(0, MAX_WORD_LENGTH);
     if (!word) continue;
-    const following = words
-      .slice(first + 1, first + MAX_PHRASE)
-      .map(({ spelt }) => spelt);
-    const exact = entriesIn([word, ...following].join(" "), word.length);
-    for (const { concept, partners, stem } of exact.length > 0 ? exact : meant(word))
+    const nextWords = words
+      .slice(first + 1, first + MAX_PHRASE_WORDS)
+      .map(({ spelt: normalized }) => normalized);
+    const exactMatches = matchEntries([word, ...nextWords].join(" "), word.length);
+    for (const { concept, partners: requiredConcepts, stem } of exactMatches.length > 0
+      ? exactMatches
+      : correctTypo(word))
       mentions.push({
         concept,
-        partners,
+        partners: requiredConcepts,
         first,
         last: first + stem.split(" ").length - 1,
       });

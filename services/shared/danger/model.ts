@@ -1,8 +1,8 @@
-/** A linear model that sorts a report into a danger or an ordinary category. */
+/** A linear classifier that assigns a report either to a kind of danger or to an ordinary ticket category. */
 import type { Features } from "./features.ts";
 import { DANGERS } from "./kinds.ts";
 
-export const ORDINARY = [
+export const ORDINARY_CATEGORIES = [
   "plumbing",
   "electrical",
   "heating",
@@ -14,17 +14,23 @@ export const ORDINARY = [
   "noise",
   "other",
 ] as const;
-export const LABELS = [...DANGERS, ...ORDINARY] as const;
+export const LABELS = [...DANGERS, ...ORDINARY_CATEGORIES] as const;
 export type Label = (typeof LABELS)[number];
 
-/** For each feature, pairs of a label's position and a weight, in one list. */
+/**
+ * The weights of each feature, as a flat list of pairs: an index in `LABELS`, and the weight for that label. For
+ * example, `[2, 42, 7, -8]` gives label 2 the weight 42 and label 7 the weight -8.
+ */
 export type Weights = ReadonlyMap<string, readonly number[]>;
 
-/** Weights are whole numbers of this unit. */
-export const UNIT = 0.05;
+/** Weights are stored as whole numbers, and are multiplied by this unit when they are used. */
+export const WEIGHT_UNIT = 0.05;
 
-/** @param table a line for each feature: its name and its numbers */
-export const weightsOf = (table: string): Weights =>
+/**
+ * Parses the trained weights.
+ * @param table one line for each feature, with the feature's name and its numbers, separated by spaces
+ */
+export const parseWeights = (table: string): Weights =>
   new Map(
     table
       .trim()
@@ -36,21 +42,21 @@ export const weightsOf = (table: string): Weights =>
   );
 
 export function softmax(scores: readonly number[]): number[] {
-  const top = Math.max(...scores);
-  const raised = scores.map((score) => Math.exp(score - top));
-  const sum = raised.reduce((all, one) => all + one, 0);
-  return raised.map((one) => one / sum);
+  const maxScore = Math.max(...scores);
+  const exponentials = scores.map((score) => Math.exp(score - maxScore));
+  const sum = exponentials.reduce((total, value) => total + value, 0);
+  return exponentials.map((value) => value / sum);
 }
 
-/** The probability of each label, in the order of `LABELS`. */
-export function chancesOf(weights: Weights, features: Features): number[] {
+/** Returns the probability of each label for these features, in the order of `LABELS`. */
+export function computeProbabilities(weights: Weights, features: Features): number[] {
   const scores = LABELS.map(() => 0);
   for (const [name, strength] of features) {
     const row = weights.get(name) ?? [];
-    for (let at = 0; at < row.length; at += 2) {
-      const label = row[at] as number;
+    for (let index = 0; index < row.length; index += 2) {
+      const label = row[index] as number;
       scores[label] =
-        (scores[label] as number) + (row[at + 1] as number) * UNIT * strength;
+        (scores[label] as number) + (row[index + 1] as number) * WEIGHT_UNIT * strength;
     }
   }
   return softmax(scores);

@@ -1,15 +1,22 @@
-/** Recognises names of people and streets, which say nothing about a report: Mr Burns, Frau Rauch, вулиця Димитрова. */
-import { plainly, type Word } from "../text/wording.ts";
+/**
+ * Recognises the names of people and streets, so that the danger classifier can ignore them. Otherwise names such as
+ * "Mr Burns", "Frau Rauch" (smoke) or "вулиця Димитрова" would suggest a fire.
+ */
+import { normalizeWord, type Word } from "../text/wording.ts";
 
-/** Stands in the place of a name. */
-export const NAME = "_";
+/** The word that replaces a name in the analysed text. */
+export const NAME_PLACEHOLDER = "_";
 
-const toSet = (list: string): ReadonlySet<string> => new Set(plainly(list).split(" "));
+const toSet = (list: string): ReadonlySet<string> =>
+  new Set(normalizeWord(list).split(" "));
 const ABBREVIATIONS = toSet("mr mrs ms dr hr fr вул ул просп пров");
 const TITLES = toSet(
   "miss herr herrn frau familie firma пан пані пана пану вулиця вулиці вулицю проспект проспекті",
 );
-/** "Meine Frau Rauch gerochen": these make a title an ordinary noun. */
+/**
+ * After one of these words, a title is an ordinary noun. In "hat meine Frau Rauch gerochen" (my wife smelt smoke),
+ * "Frau" means wife, so "Rauch" is not a name.
+ */
 const DETERMINERS = toSet("die der eine einer meine meiner seine seiner unsere");
 const STREETS = toSet("street road lane avenue ave st rd drive ltd straße gmbh");
 const STREET_ENDING = /.(?:strasse|gasse|allee)$/;
@@ -17,13 +24,13 @@ const STREET_ENDING = /.(?:strasse|gasse|allee)$/;
 const isCapitalised = (word: Word | undefined): boolean =>
   /^\p{Lu}\p{Ll}/u.test(word?.written ?? "");
 
-export function isName(words: readonly Word[], at: number): boolean {
-  if (!isCapitalised(words[at])) return false;
-  const near = (step: number): string => words[at + step]?.spelt ?? "";
+export function isName(words: readonly Word[], position: number): boolean {
+  if (!isCapitalised(words[position])) return false;
+  const getNeighbour = (offset: number): string => words[position + offset]?.spelt ?? "";
   return (
-    ABBREVIATIONS.has(near(words[at - 1]?.written === "." ? -2 : -1)) ||
-    (TITLES.has(near(-1)) && !DETERMINERS.has(near(-2))) ||
-    (STREETS.has(near(1)) && isCapitalised(words[at + 1])) ||
-    STREET_ENDING.test(near(0))
+    ABBREVIATIONS.has(getNeighbour(words[position - 1]?.written === "." ? -2 : -1)) ||
+    (TITLES.has(getNeighbour(-1)) && !DETERMINERS.has(getNeighbour(-2))) ||
+    (STREETS.has(getNeighbour(1)) && isCapitalised(words[position + 1])) ||
+    STREET_ENDING.test(getNeighbour(0))
   );
 }

@@ -1,175 +1,254 @@
-/** Recognises danger to people or the building in a report, and its subject. Pure, and independent of any AI provider. */
+/**
+ * Classifies a resident's report: it recognises dangers to people or the building, and finds the report's ordinary
+ * category. It has no side effects, and doesn't use an AI provider.
+ */
 import { hash } from "node:crypto";
-import { type Span, type Word, wordsIn, writtenIn } from "../text/wording.ts";
 import {
-  featuresOf,
-  hasDecisiveSign,
-  hasSign,
-  mentionsAt,
-  type Reading,
-  read,
-  thingsOf,
+  getOriginalText,
+  type Span,
+  splitIntoWords,
+  type Word,
+} from "../text/wording.ts";
+import {
+  type AnalyzedText,
+  analyzeWords,
+  extractFeatures,
+  getMentions,
+  hasDangerPattern,
+  hasDecisivePattern,
+  keepOnlyObjects,
 } from "./features.ts";
-import { DANGERS, type Finding } from "./kinds.ts";
-import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
+import { DANGERS, type DetectedDanger } from "./kinds.ts";
+import {
+  computeProbabilities,
+  LABELS,
+  ORDINARY_CATEGORIES,
+  parseWeights,
+  type Weights,
+} from "./model.ts";
 import { findEscapingSteam } from "./steam.ts";
 import { WEIGHTS } from "./weights.ts";
 
-export interface Recognised extends Finding {
+export interface RecognisedDanger extends DetectedDanger {
   kind: (typeof DANGERS)[number];
-  /** The words of the text that say so. */
+  /** The words of the text that point to this danger. */
   because: string[];
 }
-export interface Sorted {
-  /** The gravest first. */
-  dangers: Recognised[];
-  /** The probability of a danger at the start of the text, also if it is too low to raise the ticket. */
+export interface ReportClassification {
+  /** The dangers that were recognised, with the most severe first. */
+  dangers: RecognisedDanger[];
+  /**
+   * The probability that the beginning of the text reports any danger. It is set even if it is too low for a danger to
+   * be recognised.
+   */
   suspicion: number;
-  /** The subject, if the report is no danger. */
-  category: (typeof ORDINARY)[number];
-  /** Its probability among the ordinary categories. */
+  /** The most likely ordinary category, such as `plumbing`, which applies if the report is not about a danger. */
+  category: (typeof ORDINARY_CATEGORIES)[number];
+  /** The probability of `category`, relative to the other ordinary categories. */
   confidence: number;
+  /** The words of the text that point to `category`. */
   because: string[];
 }
 
-/** The probability of any danger at which a passage raises its ticket. Low, because a miss costs more than a false alarm. */
-export const ALARMING = 0.2;
-/** Without a sign, one kind must reach this by itself. Unknown words give a little to every kind, and that adds up. */
-const ALARMING_KIND = 0.11;
-/** And its odds must be this many times those of the text's places and things alone, which are no emergency. */
-const TELLING = 4;
-/** Each passage of a long text is another chance of a false alarm. */
-const ALARMING_IF_LONG = 0.5;
-/** A sentence that is this alarming by itself is not talked away by those around it. */
-const PLAIN = 0.75;
-/** The share of one kind among all dangers from which it is sure, if the text also has a sign of that kind. */
-const SURE = 0.8;
-/** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */
-const PASSAGE = 40;
-/** A longer text raises its ticket only with one of the signs. */
-const BRIEF = 20;
+/**
+ * The minimum total probability of all dangers at which a text with a danger pattern counts as a danger. It is low,
+ * because a missed danger costs more than a false alarm.
+ */
+export const MIN_DANGER_PROBABILITY = 0.2;
+/**
+ * The minimum probability that a single kind of danger needs if the text has no danger pattern. The total is not used
+ * then, because unknown words add a little to every kind.
+ */
+const MIN_KIND_PROBABILITY = 0.11;
+/**
+ * Without a danger pattern, a danger's odds must also be this many times its odds for the text's objects and places
+ * alone. So merely naming a socket or a lift causes no alarm.
+ */
+const MIN_ODDS_RATIO = 4;
+/**
+ * Replaces MIN_DANGER_PROBABILITY for a text of several passages. It is higher, because each passage is another chance
+ * of a false alarm.
+ */
+const MIN_LONG_TEXT_PROBABILITY = 0.5;
+/** The minimum probability at which a single sentence counts as a danger, however harmless the text around it is. */
+const MIN_SENTENCE_PROBABILITY = 0.75;
+/**
+ * The kind of a danger counts as certain if it has at least this share of the probability of all dangers, and the text
+ * contains a danger pattern of that kind.
+ */
+const MIN_SURE_SHARE = 0.8;
+/**
+ * The length of a passage, in words and punctuation marks. The classifier was trained on short texts, so a long text is
+ * classified in overlapping passages.
+ */
+const PASSAGE_LENGTH = 40;
+/** A text with more words and punctuation marks than this counts as a danger only if it contains a danger pattern. */
+const MAX_SHORT_TEXT_LENGTH = 20;
 
-let trained: Weights | undefined;
-/** Read at the first report, so that a start does not wait for it. */
-function trainedWeights(): Weights {
-  trained ??= weightsOf(WEIGHTS);
-  return trained;
+let cachedWeights: Weights | undefined;
+/**
+ * Returns the trained weights. They are parsed for the first report, so that they don't delay the start of the service.
+ */
+function getTrainedWeights(): Weights {
+  cachedWeights ??= parseWeights(WEIGHTS);
+  return cachedWeights;
 }
 
-function passagesOf(length: number): Span[] {
-  const passages = [{ first: 0, last: PASSAGE - 1 }];
-  for (let first = PASSAGE / 2; first + PASSAGE / 2 < length; first += PASSAGE / 2)
-    passages.push({ first, last: first + PASSAGE - 1 });
+function splitIntoPassages(length: number): Span[] {
+  const passages = [{ first: 0, last: PASSAGE_LENGTH - 1 }];
+  for (
+    let first = PASSAGE_LENGTH / 2;
+    first + PASSAGE_LENGTH / 2 < length;
+    first += PASSAGE_LENGTH / 2
+  )
+    passages.push({ first, last: first + PASSAGE_LENGTH - 1 });
   return passages;
 }
 
-function sentencesOf(words: readonly Word[]): Span[] {
+function splitIntoSentences(words: readonly Word[]): Span[] {
   const sentences: Span[] = [];
   let first = 0;
-  for (const [last, { spelt, written }] of words.entries())
-    if (last === words.length - 1 || (spelt === "" && written !== ",")) {
-      if (last - first < PASSAGE) sentences.push({ first, last });
+  for (const [last, { spelt: normalized, written: original }] of words.entries())
+    if (last === words.length - 1 || (normalized === "" && original !== ",")) {
+      if (last - first < PASSAGE_LENGTH) sentences.push({ first, last });
       first = last + 1;
     }
   return sentences;
 }
 
-const sumOf = (chances: readonly number[]): number =>
-  chances.reduce((sum, one) => sum + one, 0);
-const oddsOf = (chance: number): number => chance / (1 - chance);
-const placeOfBest = (chances: readonly number[]): number =>
-  chances.indexOf(Math.max(...chances));
+const addUp = (probabilities: readonly number[]): number =>
+  probabilities.reduce((sum, probability) => sum + probability, 0);
+const toOdds = (probability: number): number => probability / (1 - probability);
+const indexOfMax = (probabilities: readonly number[]): number =>
+  probabilities.indexOf(Math.max(...probabilities));
 
-/** The words in a span whose concepts speak for a label. */
-function reasonsFor(
+/** Returns the words in a span whose concepts have a positive weight for the label. */
+function findKeywords(
   label: number,
   span: Span,
-  reading: Reading,
+  analysis: AnalyzedText,
   words: readonly Word[],
   weights: Weights,
 ): string[] {
-  const speaksFor = (concept: string): boolean =>
+  const supportsLabel = (concept: string): boolean =>
     (weights.get(`=${concept}`) ?? []).some(
-      (one, at, row) => at % 2 === 0 && one === label && (row[at + 1] as number) > 0,
+      (value, index, row) =>
+        index % 2 === 0 && value === label && (row[index + 1] as number) > 0,
     );
-  const own = mentionsAt(reading, span).filter(({ concept }) => speaksFor(concept));
-  return [...new Set(own.map((mention) => writtenIn(words, mention)))];
+  const supportingMentions = getMentions(analysis, span).filter(({ concept }) =>
+    supportsLabel(concept),
+  );
+  return [
+    ...new Set(supportingMentions.map((mention) => getOriginalText(words, mention))),
+  ];
 }
 
-const recent = new Map<string, Sorted>();
-const MAX_RECENT = 500;
+const classificationCache = new Map<string, ReportClassification>();
+const MAX_CACHED_REPORTS = 500;
 
-/** The ticket's request and its triage read the same text, often in the same process. */
-export function sortReport(text: string): Readonly<Sorted> {
+/**
+ * Classifies a report with the trained weights. The result is cached, because the request that creates a ticket and the
+ * later triage classify the same text, often in the same process.
+ */
+export function classifyReport(text: string): Readonly<ReportClassification> {
   const key = hash("sha256", text.replace(/\n+/g, "\n"), "base64");
-  const sorted = recent.get(key) ?? sortReportWith(trainedWeights(), text);
-  recent.set(key, sorted);
-  if (recent.size > MAX_RECENT) recent.delete(recent.keys().next().value as string);
-  return sorted;
+  const classification =
+    classificationCache.get(key) ?? classifyReportWith(getTrainedWeights(), text);
+  classificationCache.set(key, classification);
+  if (classificationCache.size > MAX_CACHED_REPORTS)
+    classificationCache.delete(classificationCache.keys().next().value as string);
+  return classification;
 }
 
-export function sortReportWith(weights: Weights, text: string): Sorted {
-  const words = wordsIn(text);
-  const reading = read(words);
-  const weighSpan = (span: Span): number[] =>
-    chancesOf(weights, featuresOf(reading, span));
-  // The title and the first sentences name the subject.
-  const start = { first: 0, last: 2 * PASSAGE };
-  const ofStart = weighSpan(start);
-  const weigh = (span: Span): number[] =>
-    span.first === 0 && span.last >= words.length - 1 ? ofStart : weighSpan(span);
-  const found = new Map<number, Span>();
-  const sure = new Set<number>();
-  const isAlarming = (span: Span, chances: number[], least: number): boolean => {
-    if (hasSign(reading, span)) return sumOf(chances) >= least;
-    const most = Math.max(...chances);
-    if (most < ALARMING_KIND) return false;
-    const ofThings = chancesOf(weights, featuresOf(thingsOf(reading), span));
-    return oddsOf(most) >= TELLING * oddsOf(ofThings[placeOfBest(chances)] ?? 0);
+export function classifyReportWith(weights: Weights, text: string): ReportClassification {
+  const words = splitIntoWords(text);
+  const analysis = analyzeWords(words);
+  const classifySpan = (span: Span): number[] =>
+    computeProbabilities(weights, extractFeatures(analysis, span));
+  // The ordinary category is taken from the beginning of the text, because the title and the first sentences name the
+  // subject.
+  const openingSpan = { first: 0, last: 2 * PASSAGE_LENGTH };
+  const openingProbabilities = classifySpan(openingSpan);
+  const getProbabilities = (span: Span): number[] =>
+    span.first === 0 && span.last >= words.length - 1
+      ? openingProbabilities
+      : classifySpan(span);
+  const spanByDanger = new Map<number, Span>();
+  const sureDangers = new Set<number>();
+  const isAlarming = (
+    span: Span,
+    probabilities: number[],
+    minProbability: number,
+  ): boolean => {
+    if (hasDangerPattern(analysis, span)) return addUp(probabilities) >= minProbability;
+    const maxProbability = Math.max(...probabilities);
+    if (maxProbability < MIN_KIND_PROBABILITY) return false;
+    const baseline = computeProbabilities(
+      weights,
+      extractFeatures(keepOnlyObjects(analysis), span),
+    );
+    return (
+      toOdds(maxProbability) >=
+      MIN_ODDS_RATIO * toOdds(baseline[indexOfMax(probabilities)] ?? 0)
+    );
   };
-  const look = (spans: readonly Span[], least: number): void => {
+  const detectDangers = (spans: readonly Span[], minProbability: number): void => {
     for (const span of spans) {
-      const chances = weigh(span).slice(0, DANGERS.length);
-      const best = placeOfBest(chances);
-      if (!isAlarming(span, chances, least)) continue;
-      if (!found.has(best)) found.set(best, span);
-      const share = (chances[best] ?? 0) / sumOf(chances);
-      if (share >= SURE && hasSign(reading, span, DANGERS[best])) sure.add(best);
+      const probabilities = getProbabilities(span).slice(0, DANGERS.length);
+      const bestIndex = indexOfMax(probabilities);
+      if (!isAlarming(span, probabilities, minProbability)) continue;
+      if (!spanByDanger.has(bestIndex)) spanByDanger.set(bestIndex, span);
+      const share = (probabilities[bestIndex] ?? 0) / addUp(probabilities);
+      if (share >= MIN_SURE_SHARE && hasDangerPattern(analysis, span, DANGERS[bestIndex]))
+        sureDangers.add(bestIndex);
     }
   };
-  // Among many words, some always resemble those of a danger.
-  const isSuspect = (span: Span): boolean => hasSign(reading, span);
-  look(
-    passagesOf(words.length).filter((span) => words.length <= BRIEF || isSuspect(span)),
-    words.length <= PASSAGE ? ALARMING : ALARMING_IF_LONG,
+  // A long text is checked only where it has a danger pattern, because among many words some always resemble the words
+  // of a danger.
+  const hasPattern = (span: Span): boolean => hasDangerPattern(analysis, span);
+  detectDangers(
+    splitIntoPassages(words.length).filter(
+      (span) => words.length <= MAX_SHORT_TEXT_LENGTH || hasPattern(span),
+    ),
+    words.length <= PASSAGE_LENGTH ? MIN_DANGER_PROBABILITY : MIN_LONG_TEXT_PROBABILITY,
   );
-  const sentences = sentencesOf(words).filter(isSuspect);
-  look(sentences, PLAIN);
-  if (found.size === 0)
-    look(
-      sentences.filter((span) => hasDecisiveSign(reading, span)),
+  const sentences = splitIntoSentences(words).filter(hasPattern);
+  detectDangers(sentences, MIN_SENTENCE_PROBABILITY);
+  if (spanByDanger.size === 0)
+    detectDangers(
+      sentences.filter((span) => hasDecisivePattern(analysis, span)),
       0,
     );
-  // It is never sure, because the advice for water would send people to a valve in the steam.
-  const steam = found.size === 0 && findEscapingSteam(words, reading, sentencesOf(words));
-  if (steam) found.set(DANGERS.indexOf("water"), steam);
+  // Escaping steam is reported as a water danger of uncertain kind, so that people get the general advice. The advice
+  // for water would send them to a valve in the middle of the steam.
+  const steamSentence =
+    spanByDanger.size === 0 &&
+    findEscapingSteam(words, analysis, splitIntoSentences(words));
+  if (steamSentence) spanByDanger.set(DANGERS.indexOf("water"), steamSentence);
   const dangers = DANGERS.flatMap((kind, label) => {
-    const span = found.get(label);
+    const span = spanByDanger.get(label);
     if (!span) return [];
-    const because = reasonsFor(label, span, reading, words, weights);
-    return [{ kind, isSure: sure.has(label), because }];
+    const keywords = findKeywords(label, span, analysis, words, weights);
+    return [{ kind, isSure: sureDangers.has(label), because: keywords }];
   });
-  const chances = ofStart.slice(DANGERS.length);
-  const best = placeOfBest(chances);
-  const category = ORDINARY[best] ?? "other";
+  const probabilities = openingProbabilities.slice(DANGERS.length);
+  const bestIndex = indexOfMax(probabilities);
+  const category = ORDINARY_CATEGORIES[bestIndex] ?? "other";
   return {
     dangers,
-    suspicion: 1 - sumOf(chances),
+    suspicion: 1 - addUp(probabilities),
     category,
-    confidence: (chances[best] ?? 0) / (sumOf(chances) || 1),
-    because: reasonsFor(LABELS.indexOf(category), start, reading, words, weights),
+    confidence: (probabilities[bestIndex] ?? 0) / (addUp(probabilities) || 1),
+    because: findKeywords(
+      LABELS.indexOf(category),
+      openingSpan,
+      analysis,
+      words,
+      weights,
+    ),
   };
 }
 
-/** All dangers of a text, the gravest first. */
-export const dangersIn = (text: string): Recognised[] => sortReport(text).dangers;
+/** Returns all dangers that a text reports, with the most severe first. */
+export const recogniseDangers = (text: string): RecognisedDanger[] =>
+  classifyReport(text).dangers;

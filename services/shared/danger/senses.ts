@@ -1,88 +1,121 @@
-/** Decides by its neighbours what a word with two meanings says. */
-import { finderOf, type Word } from "../text/wording.ts";
-import { isThing } from "./concepts.ts";
+/** Decides what an ambiguous word in a report means, by looking at the words around it. */
+import { createPhraseFinder, type Word } from "../text/wording.ts";
+import { isObjectConcept } from "./concepts.ts";
 import type { Mention } from "./lexicon.ts";
-import { NAME } from "./names.ts";
+import { NAME_PLACEHOLDER } from "./names.ts";
 
-/** In words. */
-const [PARTNER_REACH, SUBJECT_REACH] = [7, 20];
+/**
+ * How many words before and after an ambiguous word are searched for a concept that settles its meaning (7), and for
+ * the subject of a verb such as "brennt" (20).
+ */
+const [CONTEXT_DISTANCE, SUBJECT_DISTANCE] = [7, 20];
 
-/** In German and Ukrainian, a lamp that "burns" is lit. */
-const findShining = finderOf(
+/**
+ * Finds the German and Ukrainian verbs for "burn". They are ambiguous, because in these languages a lamp that "burns"
+ * is merely switched on.
+ */
+const findBurnVerbs = createPhraseFinder(
   "brennt/brennen/brannte*/glimmt/glimmen/горить/горят*/горіти/горит",
 );
-/** "Brennt seit Montag nicht", but not "es brennt wir kommen nicht raus" or "brennt nicht weit von hier". */
-const findUnlit = finderOf(`
+/**
+ * Finds phrases that say that a lamp doesn't light, such as "brennt seit Montag nicht" (hasn't lit since Monday). It
+ * must not match fires, such as "es brennt wir kommen nicht raus" or "brennt nicht weit von hier".
+ */
+const findUnlit = createPhraseFinder(`
   brennt/brennen nicht . | brennt/brennen nicht mehr/richtig/seit
   brennt/brennen seit/immer/schon/noch/wieder/leider/nachts/abends/auch .. nicht .
   brennt/brennen seit/schon/leider/nachts/abends/auch .. nicht mehr .`);
-const findDenied = finderOf(`
+const findNegatedBurning = createPhraseFinder(`
   brennt/brennen nicht | brennt/brennen gar/wieder/noch/leider/auch nicht`);
-/** The word after these is a place, or is missing, so it is not what burns: "neben der Lampe", "kein Licht". */
-const findNoSubject = finderOf(`
+/**
+ * Finds words after which a noun is not the subject of "burns", because the noun is a place or is said to be missing.
+ * Examples are "neben der Lampe" (next to the lamp) and "kein Licht" (no light).
+ */
+const findNonSubjectMarkers = createPhraseFinder(`
   neben/an/unter/über/hinter/bei/in/aus der/dem/den/einer/einem | am/beim/im/ohne/kein*
   біля/на/під/над/за/без/немає/нема | in/by/near/at/behind the`);
-/** "Es brennt" is a fire, also in a text without commas. */
-const findImpersonal = finderOf("brennt/brannte es | es brennt/brannte");
 /**
- * A clause that begins so speaks of the lamp before it: "Flurlicht. Brennt Tag und Nacht". In Ukrainian it must also end
- * there, because what burns may follow.
+ * Finds the impersonal "es brennt" (there is a fire), which reports a fire even if a lamp is mentioned just before it
+ * without a comma.
  */
-const HOURS =
+const findImpersonal = createPhraseFinder("brennt/brannte es | es brennt/brannte");
+/**
+ * Words for times of day and durations. A clause that begins with "brennt" and such a word is about a lamp that was
+ * mentioned before, as in "Flurlicht. Brennt Tag und Nacht" (hall light. Is on day and night). A Ukrainian clause must
+ * have no further words, because the thing that burns may follow the verb.
+ */
+const TIME_WORDS_DE =
   "tag/tags*/nacht/nachts/dauer*/ständig/durchgehend/ununterbrochen/dunkeln/uhr";
-const HOURS_UK = "день/вдень/ніч/вночі/ночами/постійно/цілодобово";
-const findHours = finderOf(`
-  brennt/brennen .. ${HOURS} | sie/es/er brennt/brennen .. ${HOURS}
-  горить/горят* .. ${HOURS_UK} . | вона/воно/він/вони горить/горят* .. ${HOURS_UK} . | ${HOURS_UK} горить/горят* .`);
-/** The last part of a compound says what it is: a "Lampenschirm" that burns is on fire. */
-const findLamps = finderOf(`
+const TIME_WORDS_UK = "день/вдень/ніч/вночі/ночами/постійно/цілодобово";
+const findBurningTimes = createPhraseFinder(`
+  brennt/brennen .. ${TIME_WORDS_DE} | sie/es/er brennt/brennen .. ${TIME_WORDS_DE}
+  горить/горят* .. ${TIME_WORDS_UK} . | вона/воно/він/вони горить/горят* .. ${TIME_WORDS_UK} . | ${TIME_WORDS_UK} горить/горят* .`);
+/**
+ * Finds the words for lamps. A German compound must end in such a word, because its last part says what it is. So a
+ * burning "Lampenschirm" (lampshade) is a fire.
+ */
+const findLamps = createPhraseFinder(`
   *licht/*lichter/*lampe/*lampen/*leuchte/*leuchten/*laterne/*laternen/*birne/*birnen/*beleuchtung/*röhre/*röhren/*strahler/*lämpchen/led
   світло/світла/свет/світильник*/світлофор*/освітлення/ламп*/ліхтар*/фонар*/індикатор*`);
-const findCries = finderOf("hilfe/feuerwehr/notfall/рятуйте/пожежних");
-const EVIDENCE = new Set("fire smoke burnt smell spark hot".split(" "));
+const findCriesForHelp = createPhraseFinder("hilfe/feuerwehr/notfall/рятуйте/пожежних");
+const FIRE_EVIDENCE = new Set("fire smoke burnt smell spark hot".split(" "));
 const FLAMMABLE = new Set(
   "socket wire meter appliance heater dirt vehicle battery furniture tree hedge".split(
     " ",
   ),
 );
-const SMOKING = new Set(
+const THINGS_THAT_SMOKE = new Set(
   "socket wire meter appliance heater battery furniture lamp".split(" "),
 );
-/** A person who does this smokes tobacco, and a thing is on fire. */
-const findSmoking = finderOf(`
+/** Finds the verb "smoking", which means tobacco if its subject is a person, and a fire if its subject is a thing. */
+const findSmoking = createPhraseFinder(`
   is/are/was/were/been/started/starts/keeps/began smoking | rauchen`);
-/** Elsewhere, "Brand" is a name or the English word. */
-const findBlaze = finderOf(`
+/** Finds phrases in which "Brand" is the German word for a fire. In other phrases it is a surname or the English word. */
+const findBrandAsFire = createPhraseFinder(`
   ein/einen/einem/der/den/dem/vom/zum/beim/in/durch/wegen/hilfe/achtung/großer/kleiner/schwerer brand
   brand im/in/auf/am/an/bei/beim/nebenan/hinter/vor/neben/unter/über/einer/eines/der/des/von/mehrerer/meine*/unsere*/gelegt/ausgebrochen`);
 const FELL = "fell/впав/впала/впали/упав/упала/упали/випав/випала";
-/** After a person, these say that the person fell, and not a thing of theirs: "Dem Kind ist der Ball runtergefallen". */
-const findFalls = finderOf(`
+/**
+ * Finds verb phrases that, directly after a person, say that this person has fallen. They must not match the fall of an
+ * object, as in "Dem Kind ist der Ball runtergefallen" (the child dropped the ball).
+ */
+const findFalls = createPhraseFinder(`
   ${FELL}/fallen/gestürzt/stürzte | has/have/just/щойно ${FELL}/fallen | has/have just fallen | had a fall | had a bad fall
   from/upstairs/downstairs/next/slipped/tripped/з/із/зверху/знизу/послизну* .. ${FELL}/fallen
   ist/sind/bin/im/in/auf/am/vom/von/aus/die/schwer .. gestürzt/*untergestürzt
   ist/bin die .. *untergefallen/*abgefallen | ist/bin vom/von/aus .. *gefallen | vom/von/aus .. *gefallen`);
 const FIRST_PERSON = new Set(["i", "ive", "ich", "bin", "я"]);
-/** These also stand for things. */
+/** Pronouns that can also refer to things in German and Ukrainian, so they need further evidence to count as a person. */
 const THIRD_PERSON = new Set(["er", "sie", "він", "вона"]);
-/** The person after these only owns what falls, or is only imagined. */
-const findBystander = finderOf(`
+/**
+ * Finds words after which a person is not somebody who has fallen. The person then only owns the thing that falls ("dem
+ * Kind"), or the fall is hypothetical ("before someone fell").
+ */
+const findBystanderMarkers = createPhraseFinder(`
   dem/einem/meinem/unserem/meiner/unserer/beim/vom/у/в/на/до/біля/від
   if/before/wenn/falls/bevor/якщо/поки/щоб`);
-/** Without their umlaut, "Abfällen", "Unfällen" and "fällen" would be a fall. */
-const NO_FALL = /f(?:ä|ae)llen$/i;
+/**
+ * Matches "Abfällen" (waste), "Unfällen" (accidents) and "fällen" (to cut down), which look like "fallen" once their
+ * umlaut is removed.
+ */
+const NOT_A_FALL = /f(?:ä|ae)llen$/i;
 
 const COSTS = "*kosten/*preis/*preise/miete/mieten/costs/prices/rent/rents/bills";
 const FITTINGS =
   "*gurt/*dichtung/*matte/*kabel/*schnur/*band/*schlauch/*schlüssel/*laden/*vorhang/jalousie/markise/zeitung/wäsche";
-const PLACED = "in/im/an/am/unter/unterm/hinter/zwischen/durch/von/vom/bei/beim/mit";
+const PLACE_PREPOSITIONS =
+  "in/im/an/am/unter/unterm/hinter/zwischen/durch/von/vom/bei/beim/mit";
 const ARTICLES = "der/die/das/dem/den";
-/** The verbs of these wordings have another concept than alone. The last wording that fits counts. */
+/**
+ * Phrases in which a verb stands for another concept than usual. For example, "the costs have exploded" is about
+ * paperwork and not about a fire. Within a matching phrase, the concepts in `verbs` are replaced by `concept`. If
+ * several idioms match, the last wins.
+ */
 const IDIOMS = [
   {
     verbs: ["beating"],
     concept: "assault",
-    find: finderOf(`
+    find: createPhraseFinder(`
       hitting/beating/beats/punching his/her/their wife/girlfriend/partner/husband/child*/kid/kids/son/daughter/mother
       schlägt seine/seinen/sein/ihre/ihren/ihr frau/freundin/partner*/mann/kind/kinder/sohn/tochter/mutter
       бє дружину/жінку/дитину/дітей | бє свою/своїх дружину/жінку/дитину/дітей`),
@@ -90,7 +123,7 @@ const IDIOMS = [
   {
     verbs: ["fire", "trapped", "leave", "fall", "fallen"],
     concept: "paper",
-    find: finderOf(`
+    find: createPhraseFinder(`
       ${COSTS} explod* | ${COSTS} ist/sind/has/have/are .. explod* | explodierend*/exploding ${COSTS}
       let me/us out of my/our/the/this lease/contract/tenancy/agreement
       fell/fallen/falling into arrears/debt | fell/fallen/falling a bit/month behind`),
@@ -98,104 +131,128 @@ const IDIOMS = [
   {
     verbs: ["pinned"],
     concept: "stuck",
-    find: finderOf(`
+    find: createPhraseFinder(`
       ${FITTINGS} ist eingeklemmt | ist der/die/das ${FITTINGS} eingeklemmt
       die/das/den ${FITTINGS} eingeklemmt`),
   },
   {
     verbs: ["pinned"],
     concept: "pinned",
-    find: finderOf(`
-      ${PLACED} ${ARTICLES} ${FITTINGS} eingeklemmt | ${PLACED} ${ARTICLES} ${FITTINGS} ist eingeklemmt
-      ${PLACED} ${FITTINGS} ist eingeklemmt`),
+    find: createPhraseFinder(`
+      ${PLACE_PREPOSITIONS} ${ARTICLES} ${FITTINGS} eingeklemmt | ${PLACE_PREPOSITIONS} ${ARTICLES} ${FITTINGS} ist eingeklemmt
+      ${PLACE_PREPOSITIONS} ${FITTINGS} ist eingeklemmt`),
   },
 ];
 
-/** The full stop of "Nr. 4" ends no clause. */
+/**
+ * Returns, for each word, the number of the clause that it belongs to. A full stop before a digit, as in "Nr. 4",
+ * doesn't end a clause.
+ */
 function numberClauses(words: readonly Word[]): number[] {
   let clause = 0;
-  return words.map(({ spelt, written }, at) => {
-    const isInside = written === "." && /^\d/.test(words[at + 1]?.spelt ?? "");
-    return spelt || isInside ? clause : ++clause;
+  return words.map(({ spelt: normalized, written: original }, position) => {
+    const isBeforeNumber =
+      original === "." && /^\d/.test(words[position + 1]?.spelt ?? "");
+    return normalized || isBeforeNumber ? clause : ++clause;
   });
 }
 
-type FindNear = (at: number, reach: number) => Mention[];
+type FindNearbyMentions = (position: number, distance: number) => Mention[];
 
-/** The positions of the verbs that say whether a lamp is lit. */
-function findLit(words: readonly Word[], findNear: FindNear): Set<number> {
-  const verbs = findShining(words).map(({ first }) => first);
+/** Returns the positions of the verbs for "burn" that only say whether a lamp is on, and so don't report a fire. */
+function findLampVerbs(
+  words: readonly Word[],
+  findNearby: FindNearbyMentions,
+): Set<number> {
+  const verbs = findBurnVerbs(words).map(({ first }) => first);
   if (verbs.length === 0) return new Set();
   const clauses = numberClauses(words);
-  const unlit = new Set(findUnlit(words).map(({ first }) => first));
-  const denied = new Set(findDenied(words).map(({ first }) => first));
-  const noSubject = new Set(findNoSubject(words).map(({ last }) => last + 1));
-  const impersonal = new Set(
+  const unlitVerbs = new Set(findUnlit(words).map(({ first }) => first));
+  const negatedVerbs = new Set(findNegatedBurning(words).map(({ first }) => first));
+  const nonSubjects = new Set(findNonSubjectMarkers(words).map(({ last }) => last + 1));
+  const impersonalWords = new Set(
     findImpersonal(words).flatMap(({ first, last }) => [first, last]),
   );
   const lamps = new Set(findLamps(words).map(({ first }) => first));
-  const hours = findHours(words).filter(({ first }) => !words[first - 1]?.spelt);
-  const timed = new Set(hours.flatMap(({ first }) => [first, first + 1]));
-  const hasCry = findCries(words).length > 0;
-  const isLit = (verb: number): boolean => {
-    const near = findNear(verb, SUBJECT_REACH);
-    if (hasCry || near.some(({ concept }) => EVIDENCE.has(concept))) return false;
-    if (denied.has(verb) && !impersonal.has(verb))
-      return near.some(({ first }) => lamps.has(first));
-    const own = near.filter(({ first }) => clauses[first] === clauses[verb]);
-    const hasNoSubject = own.every(
-      ({ concept, first }) => first === verb || concept === "lamp" || !isThing(concept),
+  const timePhrases = findBurningTimes(words).filter(
+    ({ first }) => !words[first - 1]?.spelt,
+  );
+  const timedVerbs = new Set(timePhrases.flatMap(({ first }) => [first, first + 1]));
+  const hasCryForHelp = findCriesForHelp(words).length > 0;
+  const isAboutLamp = (verb: number): boolean => {
+    const nearbyMentions = findNearby(verb, SUBJECT_DISTANCE);
+    if (hasCryForHelp || nearbyMentions.some(({ concept }) => FIRE_EVIDENCE.has(concept)))
+      return false;
+    if (negatedVerbs.has(verb) && !impersonalWords.has(verb))
+      return nearbyMentions.some(({ first }) => lamps.has(first));
+    const clauseMentions = nearbyMentions.filter(
+      ({ first }) => clauses[first] === clauses[verb],
     );
-    if (timed.has(verb) && hasNoSubject)
+    const hasNoSubject = clauseMentions.every(
+      ({ concept, first }) =>
+        first === verb || concept === "lamp" || !isObjectConcept(concept),
+    );
+    if (timedVerbs.has(verb) && hasNoSubject)
       return (
-        near.some(({ first }) => lamps.has(first) && !noSubject.has(first)) &&
-        !near.some(
-          ({ concept, first }) => FLAMMABLE.has(concept) && !noSubject.has(first),
+        nearbyMentions.some(({ first }) => lamps.has(first) && !nonSubjects.has(first)) &&
+        !nearbyMentions.some(
+          ({ concept, first }) => FLAMMABLE.has(concept) && !nonSubjects.has(first),
         )
       );
     const isSubject = ({ first }: Mention): boolean =>
-      impersonal.has(verb) || noSubject.has(first)
+      impersonalWords.has(verb) || nonSubjects.has(first)
         ? first > verb && first <= verb + 2
         : true;
     return (
-      own.some((one) => lamps.has(one.first) && isSubject(one)) &&
-      !own.some((one) => FLAMMABLE.has(one.concept) && !noSubject.has(one.first))
+      clauseMentions.some((mention) => lamps.has(mention.first) && isSubject(mention)) &&
+      !clauseMentions.some(
+        (mention) => FLAMMABLE.has(mention.concept) && !nonSubjects.has(mention.first),
+      )
     );
   };
-  return new Set(verbs.filter((verb) => unlit.has(verb) || isLit(verb)));
+  return new Set(verbs.filter((verb) => unlitVerbs.has(verb) || isAboutLamp(verb)));
 }
 
-/** The positions of the verbs that say that a thing gives off smoke. */
-function findSmokingThings(words: readonly Word[], findNear: FindNear): number[] {
+/** Returns the positions of the verbs "smoking" whose subject is a thing, such as a socket, and not a person. */
+function findSmokingThings(
+  words: readonly Word[],
+  findNearby: FindNearbyMentions,
+): number[] {
   const verbs = findSmoking(words).map(({ last }) => last);
   if (verbs.length === 0) return [];
   const clauses = numberClauses(words);
-  const noSubject = new Set(findNoSubject(words).map(({ last }) => last + 1));
+  const nonSubjects = new Set(findNonSubjectMarkers(words).map(({ last }) => last + 1));
   return verbs.filter((verb) =>
-    findNear(verb, PARTNER_REACH).some(
+    findNearby(verb, CONTEXT_DISTANCE).some(
       ({ concept, first }) =>
-        SMOKING.has(concept) &&
+        THINGS_THAT_SMOKE.has(concept) &&
         first < verb &&
         clauses[first] === clauses[verb] &&
-        !noSubject.has(first),
+        !nonSubjects.has(first),
     ),
   );
 }
 
-/** The positions of the verbs that say that a person has fallen. */
-function findFallenPeople(words: readonly Word[], findNear: FindNear): number[] {
+/** Returns the positions of the verbs that say that a person has fallen. */
+function findFallenPeople(
+  words: readonly Word[],
+  findNearby: FindNearbyMentions,
+): number[] {
   const falls = findFalls(words);
   if (falls.length === 0) return [];
-  const bystanders = new Set(findBystander(words).map(({ last }) => last + 1));
-  const isPerson = (at: number): boolean =>
-    findNear(at, 1).some(({ concept, last }) => concept === "person" && last === at);
-  const isSubject = (at: number): boolean => {
-    const word = words[at]?.spelt ?? "";
-    if (bystanders.has(at)) return false;
+  const bystanders = new Set(findBystanderMarkers(words).map(({ last }) => last + 1));
+  const isPerson = (position: number): boolean =>
+    findNearby(position, 1).some(
+      ({ concept, last }) => concept === "person" && last === position,
+    );
+  const isSubject = (position: number): boolean => {
+    const word = words[position]?.spelt ?? "";
+    if (bystanders.has(position)) return false;
     if (!THIRD_PERSON.has(word))
-      return word === NAME || FIRST_PERSON.has(word) || isPerson(at);
+      return word === NAME_PLACEHOLDER || FIRST_PERSON.has(word) || isPerson(position);
     return (
-      at === 0 || findNear(at, PARTNER_REACH).some(({ concept }) => concept === "person")
+      position === 0 ||
+      findNearby(position, CONTEXT_DISTANCE).some(({ concept }) => concept === "person")
     );
   };
   return falls
@@ -208,44 +265,61 @@ function findFallenPeople(words: readonly Word[], findNear: FindNear): number[] 
     .map(({ last }) => last);
 }
 
-export function chooseSenses(
+export function disambiguateMentions(
   words: readonly Word[],
   mentions: readonly Mention[],
 ): Mention[] {
-  const byWord = words.map((): Mention[] => []);
-  for (const one of mentions) if (!one.partners) byWord[one.first]?.push(one);
-  const findNear: FindNear = (at, reach) =>
-    byWord.slice(Math.max(0, at - reach), at + reach + 1).flat();
-  const lit = findLit(words, findNear);
-  const smoking = new Set(findSmokingThings(words, findNear));
-  const fallen = new Set(findFallenPeople(words, findNear));
-  const blazes = new Set(findBlaze(words).flatMap(({ first, last }) => [first, last]));
-  // A title needs no article: "Brand", "Brand Mülltonne".
-  const isTitle = (at: number): boolean =>
-    at <= 2 &&
-    !words[at - 1]?.spelt &&
-    (!words[at + 1]?.spelt || findNear(at + 1, 0).length > 0);
+  const mentionsByWord = words.map((): Mention[] => []);
+  for (const mention of mentions)
+    if (!mention.partners) mentionsByWord[mention.first]?.push(mention);
+  const findNearby: FindNearbyMentions = (position, distance) =>
+    mentionsByWord
+      .slice(Math.max(0, position - distance), position + distance + 1)
+      .flat();
+  const lampVerbs = findLampVerbs(words, findNearby);
+  const smokingVerbs = new Set(findSmokingThings(words, findNearby));
+  const fallVerbs = new Set(findFallenPeople(words, findNearby));
+  const fireWords = new Set(
+    findBrandAsFire(words).flatMap(({ first, last }) => [first, last]),
+  );
+  // "Brand" also means a fire in a short title without an article, such as "Brand" or "Brand Mülltonne" (fire, rubbish
+  // bin).
+  const isTitle = (position: number): boolean =>
+    position <= 2 &&
+    !words[position - 1]?.spelt &&
+    (!words[position + 1]?.spelt || findNearby(position + 1, 0).length > 0);
   const isMistaken = ({ concept, first }: Mention): boolean =>
     words[first]?.spelt === "brand"
-      ? !blazes.has(first) && !isTitle(first)
-      : concept === "fall" && NO_FALL.test(words[first]?.written ?? "");
+      ? !fireWords.has(first) && !isTitle(first)
+      : concept === "fall" && NOT_A_FALL.test(words[first]?.written ?? "");
   const idioms = new Map<number, (typeof IDIOMS)[number]>();
   for (const idiom of IDIOMS)
     for (const { first, last } of idiom.find(words))
-      for (let at = first; at <= last; at++) idioms.set(at, idiom);
-  const applyIdiom = (one: Mention): Mention => {
-    const idiom = idioms.get(one.first);
-    return idiom?.verbs.includes(one.concept) ? { ...one, concept: idiom.concept } : one;
+      for (let position = first; position <= last; position++)
+        idioms.set(position, idiom);
+  const applyIdiom = (mention: Mention): Mention => {
+    const idiom = idioms.get(mention.first);
+    return idiom?.verbs.includes(mention.concept)
+      ? { ...mention, concept: idiom.concept }
+      : mention;
   };
   return mentions
-    .filter((one) => !isMistaken(one))
-    .map((one) => (smoking.has(one.first) ? { ...one, concept: "smoke" } : one))
-    .map((one) => (fallen.has(one.first) ? { ...one, concept: "fallen" } : one))
+    .filter((mention) => !isMistaken(mention))
+    .map((mention) =>
+      smokingVerbs.has(mention.first) ? { ...mention, concept: "smoke" } : mention,
+    )
+    .map((mention) =>
+      fallVerbs.has(mention.first) ? { ...mention, concept: "fallen" } : mention,
+    )
     .map(applyIdiom)
     .filter(
-      ({ partners, first }) =>
-        !partners ||
-        findNear(first, PARTNER_REACH).some(({ concept }) => partners.includes(concept)),
+      ({ partners: requiredConcepts, first }) =>
+        !requiredConcepts ||
+        findNearby(first, CONTEXT_DISTANCE).some(({ concept }) =>
+          requiredConcepts.includes(concept),
+        ),
     )
-    .map((one) => (lit.has(one.first) ? { ...one, concept: "lit" } : one));
+    .map((mention) =>
+      lampVerbs.has(mention.first) ? { ...mention, concept: "lit" } : mention,
+    );
 }

@@ -1,15 +1,17 @@
 /**
- * Combinations of concepts that may mean a danger: a thing in a state, sometimes with a person or a place. `/` is either
- * concept. A sign is only evidence: the model learns how much it counts, and what speaks against it. It lets one example
- * teach all the combinations of its line.
+ * Lists the danger patterns, which are combinations of concepts that may mean a danger. For example, `gas/sulphur
+ * smell` is gas or sulphur together with a smell. A pattern is only evidence: the classifier learns how much it counts,
+ * and what speaks against it. With patterns, one training example teaches all combinations on the same line.
  */
 import type { DANGERS } from "./kinds.ts";
 
 const ELECTRICS = "socket/wire/power/meter/lamp";
-const PARTS = "masonry/above/ceiling/tree/railing/ice/piece";
+const FALLING_OBJECTS = "masonry/above/ceiling/tree/railing/ice/piece";
 const SOMEBODY = "person/we/calling";
 
-export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>> = {
+export const DANGER_PATTERNS: Readonly<
+  Record<(typeof DANGERS)[number], readonly string[]>
+> = {
   gas: [
     "gas/sulphur smell",
     "gas hiss/leak/flow/gush/not-stop/room/cellar/way",
@@ -58,9 +60,9 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     `${SOMEBODY} inside/stuck door/lock/room/cellar not-open/stuck`,
   ],
   falling: [
-    `${PARTS} fall`,
-    `${PARTS} loose/not-hold`,
-    `${PARTS}/wall fall/loose/broken/crack way/entrance/person/help/soon/much`,
+    `${FALLING_OBJECTS} fall`,
+    `${FALLING_OBJECTS} loose/not-hold`,
+    `${FALLING_OBJECTS}/wall fall/loose/broken/crack way/entrance/person/help/soon/much`,
     "piece masonry way",
     "railing broken/burst",
     "ice",
@@ -86,10 +88,11 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
 };
 
 /**
- * Signs that raise a ticket whatever else it names, if their words stand close together. Most examples with a tap or a
- * dryer are repairs, so the weights would outvote the water or the smoke beside it.
+ * Patterns that count as a danger regardless of the classifier's score, if their words are close together. They are
+ * needed because most training examples with a tap or a dryer are ordinary repairs. The classifier would therefore miss
+ * water gushing from a tap, or smoke from a dryer.
  */
-export const DECISIVE: readonly string[] = [
+export const DECISIVE_PATTERNS: readonly string[] = [
   "gas leak/gush/hiss",
   "appliance/heater/battery/furniture/socket/wire burn/smoke",
   "burn smell",
@@ -101,6 +104,9 @@ export const DECISIVE: readonly string[] = [
   "flood room/floor",
   "drip/leak/gush ceiling",
 ];
-/** In a sentence with one of these, the weights decide after all. */
-export const DOUBTS: readonly string[] =
+/**
+ * Concepts that cast doubt on a decisive pattern, such as a past or hypothetical event, or tobacco. In a sentence with
+ * one of them, the classifier's score decides as usual.
+ */
+export const DOUBT_CONCEPTS: readonly string[] =
   "past supposed tobacco food paper street surface".split(" ");

@@ -1,20 +1,24 @@
 /**
- * Steam or hot water from a cellar or the heating is a decisive sign of a burst pipe. These wordings are no concepts, so
- * the weights don't depend on them. `text/wording.ts` explains the notation.
+ * Recognises steam or hot water that escapes from a cellar, a pipe or the heating, which points to a burst pipe. These
+ * phrases are matched separately from the classifier's concepts, so the trained weights don't depend on them.
+ * `text/phrase-finder.ts` explains the notation of the phrase lists.
  */
-import { finderOf, type Span, type Word } from "../text/wording.ts";
-import { mentionsAt, type Reading } from "./features.ts";
-import { DOUBTS } from "./signs.ts";
+import { createPhraseFinder, type Span, type Word } from "../text/wording.ts";
+import { type AnalyzedText, getMentions } from "./features.ts";
+import { DOUBT_CONCEPTS } from "./signs.ts";
 
 const ESCAPES =
   "pouring/pours/gushing/spraying/sprays/shooting/spurting/escaping/escapes/leaking/leaks/streaming";
 const ESCAPES_DE = "strömt/spritzt/schießt/quillt/tritt/entweicht";
 const ESCAPES_UK = "бє/бьет/хлище/хлещет/ллється/свище";
 const STEAM_DE = "dampf/wasserdampf/dampfschwaden/dampfwolke*";
-/** "Пара" is also a pair, so it needs one of these verbs. */
+/**
+ * Ukrainian verbs for steam that escapes or rises. "Пара" (steam) also means a pair, so the phrases below combine it
+ * with such a verb.
+ */
 const RISES_UK = `${ESCAPES_UK}/валить/валит/йде/іде/идет/виходить/піднімається`;
 
-const findSteam = finderOf(`
+const findSteam = createPhraseFinder(`
   steam .. ${ESCAPES}/rising/rises/billowing/hissing | steam .. coming/comes .. from/out/through
   steam from/everywhere | steam in the/our
   ${ESCAPES}/blowing/hissing steam | hot/scalding steam | full/filled/filling/clouds/cloud/lot/lots of/with steam
@@ -29,36 +33,46 @@ const findSteam = finderOf(`
   ${ESCAPES_UK}/тече/витікає окріп/кипяток | окріп/кипяток ${ESCAPES_UK}/тече/витікає
   ${ESCAPES_UK}/витікає гаряча вода | гаряча вода ${ESCAPES_UK}/витікає`);
 
-/** Steam is at home there, and hot water at a tap. */
-const findOutlets = finderOf(`
+/**
+ * Finds places where steam is normal, such as a chimney, a sauna or a kettle. A sentence that names such a place is not
+ * reported as a danger.
+ */
+const findNormalSteamSources = createPhraseFinder(`
   flue/chimney/exhaust/vent/vents/sauna/kettle/iron/cooking/mirror*/laundry/humidifier
   *schornstein*/kamin/abgas*/sauna/wasserkocher/bügel*/kochen/*spiegel/waschk*
   димар*/димох*/саун*/чайник*/праск*/дзеркал*/котельн*`);
-const HARMLESS = ["basin", "appliance", ...DOUBTS];
-const SOURCES = ["cellar", "pipe", "heater"];
-/** In words. The source may stand in the title. */
-const SOURCE_REACH = 10;
+/** Concepts that make steam or hot water in the same sentence harmless, such as a tap (`basin`). */
+const HARMLESS_CONCEPTS = ["basin", "appliance", ...DOUBT_CONCEPTS];
+const SOURCE_CONCEPTS = ["cellar", "pipe", "heater"];
+/**
+ * The maximum number of words between the steam and its source, such as the cellar. The source may be in another
+ * sentence, such as the ticket's title.
+ */
+const MAX_SOURCE_DISTANCE = 10;
 
-/** @returns the first sentence that tells of it */
+/** Returns the first sentence that reports steam or hot water escaping from a cellar, a pipe or the heating. */
 export function findEscapingSteam(
   words: readonly Word[],
-  reading: Reading,
+  analysis: AnalyzedText,
   sentences: readonly Span[],
 ): Span | undefined {
-  const mentions = (span: Span, concepts: readonly string[]): boolean =>
-    mentionsAt(reading, span).some(({ concept }) => concepts.includes(concept));
-  const escaping = findSteam(words).filter(
+  const hasAnyConcept = (span: Span, concepts: readonly string[]): boolean =>
+    getMentions(analysis, span).some(({ concept }) => concepts.includes(concept));
+  const steamPhrases = findSteam(words).filter(
     ({ first, last }) =>
-      !reading.negated.has(first) &&
-      mentions(
-        { first: Math.max(0, first - SOURCE_REACH), last: last + SOURCE_REACH },
-        SOURCES,
+      !analysis.negated.has(first) &&
+      hasAnyConcept(
+        {
+          first: Math.max(0, first - MAX_SOURCE_DISTANCE),
+          last: last + MAX_SOURCE_DISTANCE,
+        },
+        SOURCE_CONCEPTS,
       ),
   );
   return sentences.find(
     (span) =>
-      escaping.some(({ first }) => first >= span.first && first <= span.last) &&
-      !mentions(span, HARMLESS) &&
-      findOutlets(words.slice(span.first, span.last + 1)).length === 0,
+      steamPhrases.some(({ first }) => first >= span.first && first <= span.last) &&
+      !hasAnyConcept(span, HARMLESS_CONCEPTS) &&
+      findNormalSteamSources(words.slice(span.first, span.last + 1)).length === 0,
   );
 }

@@ -1,6 +1,6 @@
 /**
- * Events with the names of people, units and buildings. Services that store names add them to `consumes`, and use
- * `followNames` as handlers.
+ * The events that carry the names of people, units and buildings. A service that stores copies of names adds these
+ * events to `consumes`, and handles them with `createNameHandlers`.
  */
 export const NAME_EVENTS = [
   "user.created",

@@ -1,59 +1,62 @@
-/** Keeps a service's copies of names up to date. */
+/** Keeps a service's own copies of the names of people, units and buildings up to date. */
 import type { EventHandler, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import type { NAME_EVENTS } from "./events.ts";
-import { gone, type NameDoc, names, putNewest } from "./name.ts";
+import { buildUpsertIfNewer, type NameDoc, names, toDeletedName } from "./name.ts";
 
 type NameEvent = (typeof NAME_EVENTS)[number];
 type NameHandlers<O extends string> = { readonly [K in NameEvent]: EventHandler<K, O> };
 
-const keep = async (
+const writeNames = async (
   tx: Pick<Tx, "collection">,
-  changed: readonly NameDoc[],
+  docs: readonly NameDoc[],
 ): Promise<void> => {
-  if (changed.length > 0) await names(tx).bulkWrite(changed.map(putNewest));
+  if (docs.length > 0) await names(tx).bulkWrite(docs.map(buildUpsertIfNewer));
 };
 
 /**
- * Handlers for `NAME_EVENTS`: `handlers: { ...followNames<"tickets">(), ... }`. The service's own handler of
- * `user.deleted` must call `forgetName`.
+ * Returns the event handlers that copy new and changed names into the service's database. Use it like this: `handlers:
+ * { ...createNameHandlers<"tickets">(), ... }`. The service must handle `user.deleted` itself, and call `forgetName`
+ * there.
  */
-export function followNames<O extends string>(): NameHandlers<O> {
-  const following = <K extends NameEvent>(
-    nameIn: (payload: PayloadOf<K>) => NameDoc | undefined,
+export function createNameHandlers<O extends string>(): NameHandlers<O> {
+  const createHandler = <K extends NameEvent>(
+    toNameDoc: (payload: PayloadOf<K>) => NameDoc | undefined,
   ): EventHandler<K, O> => ({
     lingerMs: 30,
-    handle: ({ payload }, tx) => keep(tx, [nameIn(payload) ?? []].flat()),
+    handle: ({ payload }, tx) => writeNames(tx, [toNameDoc(payload) ?? []].flat()),
     handleAll([first, ...rest]) {
-      const names = [first, ...rest].flatMap(({ event }) => nameIn(event.payload) ?? []);
-      return keep(first.tx, names);
+      const names = [first, ...rest].flatMap(
+        ({ event }) => toNameDoc(event.payload) ?? [],
+      );
+      return writeNames(first.tx, names);
     },
   });
   return {
-    "user.created": following(({ userId, displayName }) => ({
+    "user.created": createHandler(({ userId, displayName }) => ({
       _id: userId,
       name: displayName,
       version: 1,
     })),
-    "user.updated": following(({ userId, changed: { displayName }, version }) =>
+    "user.updated": createHandler(({ userId, changed: { displayName }, version }) =>
       displayName === undefined ? undefined : { _id: userId, name: displayName, version },
     ),
-    "building.created": following(({ buildingId, name }) => ({
+    "building.created": createHandler(({ buildingId, name }) => ({
       _id: buildingId,
       name,
       version: 1,
     })),
-    "building.updated": following(({ buildingId, name, version }) => ({
+    "building.updated": createHandler(({ buildingId, name, version }) => ({
       _id: buildingId,
       name,
       version,
     })),
-    "unit.created": following(({ unitId, name, version }) => ({
+    "unit.created": createHandler(({ unitId, name, version }) => ({
       _id: unitId,
       name,
       version,
     })),
-    "unit.updated": following(({ unitId, name, version }) => ({
+    "unit.updated": createHandler(({ unitId, name, version }) => ({
       _id: unitId,
       name,
       version,
@@ -61,12 +64,15 @@ export function followNames<O extends string>(): NameHandlers<O> {
   };
 }
 
-/** Stores the name of an object that belongs to the service itself, in the same transaction as the object. */
-export const keepName = (
+/**
+ * Stores the name of an object that the service itself owns, such as a team. Call it in the transaction that saves the
+ * object.
+ */
+export const saveName = (
   tx: Pick<Tx, "collection">,
   { _id, name, version }: { _id: string; name: string; version: number },
-): Promise<void> => keep(tx, [{ _id, name, version }]);
+): Promise<void> => writeNames(tx, [{ _id, name, version }]);
 
-/** Later events can't restore the name. */
+/** Erases the name of a person who has deleted their account. Events that arrive later can't restore the name. */
 export const forgetName = (tx: Pick<Tx, "collection">, personId: string): Promise<void> =>
-  keep(tx, [gone(personId)]);
+  writeNames(tx, [toDeletedName(personId)]);

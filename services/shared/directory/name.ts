@@ -1,4 +1,7 @@
-/** A service's copy of a name. The newest version wins, so events may arrive in any order. */
+/**
+ * Defines the document in which a service stores its copy of a name. The highest version wins, so the events that carry
+ * names may arrive in any order.
+ */
 import type { AnyBulkWriteOperation } from "mongodb";
 import { declareCollection } from "#shared/mongo/collection";
 
@@ -6,25 +9,28 @@ export const NAMES = "names";
 export const names = declareCollection<NameDoc>(NAMES);
 
 export interface NameDoc {
-  /** Id of the person, unit or building. */
+  /** The id of the person, unit or building. */
   _id: string;
-  /** null: a person who has deleted the account, or an object unknown to its owner. */
+  /** The name. It is null if the person has deleted their account, or if the owning service doesn't know the id. */
   name: string | null;
-  /** Version of the person, unit or building that had this name. */
+  /** The version that the person, unit or building had when it got this name. */
   version: number;
 }
 
-/** Higher than every version, so that a deleted name stays deleted. */
-const FOR_EVER = Number.MAX_SAFE_INTEGER;
-export const gone = (personId: string): NameDoc => ({
+/** The version of a deleted name. It is higher than every real version, so a late event can't restore the name. */
+const DELETED_VERSION = Number.MAX_SAFE_INTEGER;
+export const toDeletedName = (personId: string): NameDoc => ({
   _id: personId,
   name: null,
-  version: FOR_EVER,
+  version: DELETED_VERSION,
 });
 
-/** A single server-side operation, so that simultaneous writes can't leave the older name. */
-export function putNewest(doc: NameDoc): AnyBulkWriteOperation<NameDoc> {
-  const isKnown = { $gte: [{ $ifNull: ["$version", -1] }, doc.version] };
-  const update = [{ $replaceWith: { $cond: [isKnown, "$$ROOT", { $literal: doc }] } }];
+/**
+ * Builds a bulk operation that stores the name unless the stored copy has the same or a higher version. MongoDB
+ * compares the versions in one atomic update, so concurrent writes can't leave the older name in place.
+ */
+export function buildUpsertIfNewer(doc: NameDoc): AnyBulkWriteOperation<NameDoc> {
+  const isUpToDate = { $gte: [{ $ifNull: ["$version", -1] }, doc.version] };
+  const update = [{ $replaceWith: { $cond: [isUpToDate, "$$ROOT", { $literal: doc }] } }];
   return { updateOne: { filter: { _id: doc._id }, update, upsert: true } };
 }

@@ -1,135 +1,157 @@
 /**
- * Provides the names for a view, for a whole page at once, from the service's own copy. Missing names (data older than
- * the copy, or a delayed event) are requested from their owner once and stored.
+ * Loads the names of people, units and buildings for a whole page of results at once, from the service's own copies. A
+ * copy is missing if the object is older than the service's copies, or if its event is delayed. Such a name is
+ * requested once from the service that owns the object, and is then stored.
  */
 
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { matching } from "#backbone/support";
 import type { Actor } from "#shared/actor";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { messages } from "../messages.ts";
-import { NAMES, type NameDoc, names, putNewest } from "./name.ts";
+import { buildUpsertIfNewer, NAMES, type NameDoc, names } from "./name.ts";
 
 type Ids = readonly (string | null | undefined)[];
 export interface NameParams {
   people?: Ids;
   units?: Ids;
   buildings?: Ids;
-  /** Objects that belong to this service, which has stored their names with `keepName`. */
+  /** The ids of objects that this service owns, such as teams, and whose names it has stored with `saveName`. */
   own?: Ids;
-  /** What the caller has just read with `namesAmong`. */
+  /** Names that the caller has already loaded with `buildNamesQuery`, so that they are not read again. */
   atHand?: readonly NameDoc[];
 }
 
-/** The part of an action's context that is needed. */
-export interface Asking {
+/** The parts of an action's context that are needed to load names. */
+export interface NameContext {
   readonly store: { readonly db: Db };
   readonly call: Call;
-  /** The reader, whose language is used for "Former resident". */
+  /** The user who will see the names. Their language is used for the placeholder "Former resident". */
   readonly actorOrNull?: Actor | null;
 }
 
 export interface Names {
-  /** The person for whom the view is made. */
+  /** The user who will see the names. */
   readonly reader?: Actor | null | undefined;
-  /** The reader's language. */
+  /** The language of the user who will see the names. */
   readonly locale?: string | undefined;
-  /** `Former resident` for null and deleted accounts. Empty: currently unknown. */
+  /**
+   * Returns a person's name. It returns "Former resident" for a null id or a deleted account, and an empty string if
+   * the name could not be loaded.
+   */
   person(id: string | null): string;
-  /** Name of a unit or building. Empty: currently unknown. */
+  /** Returns the name of a unit or building, or an empty string if the name could not be loaded. */
   place(id: string | null): string;
 }
 
 export const formerResident = (locale = "en"): string =>
   messages(locale).names.formerResident;
 
-/** @example const names = await namesOf(context, { people: [ticket.reporterId], units: [ticket.unitId] }) */
-export async function namesOf(
-  { store: { db }, call, actorOrNull }: Asking,
-  asked: NameParams,
+/**
+ * Loads the names for the given ids, and returns an object that looks them up.
+ * @example const names = await loadNames(context, { people: [ticket.reporterId], units: [ticket.unitId] })
+ */
+export async function loadNames(
+  { store: { db }, call, actorOrNull }: NameContext,
+  params: NameParams,
 ): Promise<Names> {
-  const people = idsIn(asked.people);
-  const places = { unitIds: idsIn(asked.units), buildingIds: idsIn(asked.buildings) };
-  const known = await read(
+  const people = toUniqueIds(params.people);
+  const places = {
+    unitIds: toUniqueIds(params.units),
+    buildingIds: toUniqueIds(params.buildings),
+  };
+  const storedNames = await loadStoredNames(
     db,
-    [...people, ...places.unitIds, ...places.buildingIds, ...idsIn(asked.own)],
-    asked.atHand,
+    [...people, ...places.unitIds, ...places.buildingIds, ...toUniqueIds(params.own)],
+    params.atHand,
   );
-  const missing = (ids: readonly string[]): string[] =>
-    ids.filter((id) => !known.has(id));
-  const learnt = await learn(db, call, {
-    people: missing(people),
-    units: missing(places.unitIds),
-    buildings: missing(places.buildingIds),
+  const filterMissing = (ids: readonly string[]): string[] =>
+    ids.filter((id) => !storedNames.has(id));
+  const fetchedNames = await fetchMissingNames(db, call, {
+    people: filterMissing(people),
+    units: filterMissing(places.unitIds),
+    buildings: filterMissing(places.buildingIds),
   });
-  const all = new Map([...known, ...learnt]);
-  return { ...namesIn(all, actorOrNull?.locale), reader: actorOrNull };
+  const allNames = new Map([...storedNames, ...fetchedNames]);
+  return { ...createNameLookup(allNames, actorOrNull?.locale), reader: actorOrNull };
 }
 
-const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Names => ({
+const createNameLookup = (
+  namesById: ReadonlyMap<string, string | null>,
+  locale?: string,
+): Names => ({
   locale,
   person(id) {
-    const name = id === null ? null : known.get(id);
+    const name = id === null ? null : namesById.get(id);
     return name === null ? formerResident(locale) : (name ?? "");
   },
-  place: (id) => (id === null ? "" : (known.get(id) ?? "")),
+  place: (id) => (id === null ? "" : (namesById.get(id) ?? "")),
 });
 
-const idsIn = (ids: Ids = []): string[] => [...new Set(ids.flatMap((id) => id ?? []))];
+const toUniqueIds = (ids: Ids = []): string[] => [
+  ...new Set(ids.flatMap((id) => id ?? [])),
+];
 
-/** For `readTogether`. */
-export const namesAmong = (ids: Ids) =>
-  matching<NameDoc>(NAMES, { _id: { $in: idsIn(ids) } });
+/** Builds the query for these names. Pass it to `readTogether`, which combines several queries in one round trip. */
+export const buildNamesQuery = (ids: Ids) =>
+  matching<NameDoc>(NAMES, { _id: { $in: toUniqueIds(ids) } });
 
-async function read(
+async function loadStoredNames(
   db: Db,
   ids: readonly string[],
-  atHand: readonly NameDoc[] = [],
+  preloaded: readonly NameDoc[] = [],
 ): Promise<Map<string, string | null>> {
-  const others = ids.filter((id) => !atHand.some(({ _id }) => _id === id));
-  const found = await Promise.all(others.map(byId(names(db))));
-  const all = [...atHand, ...found.filter((doc) => doc !== null)];
-  return new Map(all.map(({ _id, name }) => [_id, name]));
+  const remainingIds = ids.filter((id) => !preloaded.some(({ _id }) => _id === id));
+  const loadedDocs = await Promise.all(remainingIds.map(createIdLoader(names(db))));
+  const docs = [...preloaded, ...loadedDocs.filter((doc) => doc !== null)];
+  return new Map(docs.map(({ _id, name }) => [_id, name]));
 }
 
-/** Maximum number of names per request to their owner. */
-const MOST_NAMES = 500;
+/** The maximum number of names that are requested from another service in one call. */
+const MAX_NAMES_PER_CALL = 500;
 
-type Missing = Readonly<Record<"people" | "units" | "buildings", string[]>>;
+type MissingIds = Readonly<Record<"people" | "units" | "buildings", string[]>>;
 
-/** A view without names is better than none. If the owner is unavailable, the next reader asks again. */
-async function learn(
+/**
+ * Requests the missing names from the services that own them, and stores them. A failed call is ignored, because a
+ * response without names is better than an error. The next request then asks for those names again.
+ */
+async function fetchMissingNames(
   db: Db,
   call: Call,
-  missing: Missing,
+  missingIds: MissingIds,
 ): Promise<Map<string, string | null>> {
-  const questions = [
-    ...inParts(missing.people).map((userIds) => call("iam.displayNames", { userIds })),
-    ...inParts(missing.units).map((unitIds) => call("residency.placeNames", { unitIds })),
-    ...inParts(missing.buildings).map((buildingIds) =>
+  const calls = [
+    ...splitIntoBatches(missingIds.people).map((userIds) =>
+      call("iam.displayNames", { userIds }),
+    ),
+    ...splitIntoBatches(missingIds.units).map((unitIds) =>
+      call("residency.placeNames", { unitIds }),
+    ),
+    ...splitIntoBatches(missingIds.buildings).map((buildingIds) =>
       call("residency.placeNames", { buildingIds }),
     ),
   ];
-  if (questions.length === 0) return new Map();
-  const answers = await Promise.allSettled(questions);
-  const found = answers.flatMap((answer) =>
-    answer.status === "fulfilled" ? answer.value.names : [],
+  if (calls.length === 0) return new Map();
+  const results = await Promise.allSettled(calls);
+  const fetchedNames = results.flatMap((result) =>
+    result.status === "fulfilled" ? result.value.names : [],
   );
-  const docs = found.map(
+  const docs = fetchedNames.map(
     ({ id, name, version }): NameDoc => ({ _id: id, name, version }),
   );
-  // If this write fails, the next reader asks again.
+  // A failed write is ignored, because the next request that needs these names fetches them again.
   if (docs.length > 0)
     await names(db)
-      .bulkWrite(docs.map(putNewest), { ordered: false })
+      .bulkWrite(docs.map(buildUpsertIfNewer), { ordered: false })
       .catch(() => {});
   return new Map(docs.map(({ _id, name }) => [_id, name]));
 }
 
-function inParts(ids: readonly string[]): string[][] {
-  const parts: string[][] = [];
-  for (let from = 0; from < ids.length; from += MOST_NAMES)
-    parts.push(ids.slice(from, from + MOST_NAMES));
-  return parts;
+function splitIntoBatches(ids: readonly string[]): string[][] {
+  const batches: string[][] = [];
+  for (let from = 0; from < ids.length; from += MAX_NAMES_PER_CALL)
+    batches.push(ids.slice(from, from + MAX_NAMES_PER_CALL));
+  return batches;
 }

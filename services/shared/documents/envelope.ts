@@ -1,4 +1,7 @@
-/** The head of a letter for an envelope with a window (DIN 5008, form B, which fits DL and C6/5). */
+/**
+ * Draws the head of a printed letter so that the address shows in a window envelope. The layout is DIN 5008 form B,
+ * which fits the envelope sizes DL and C6/5.
+ */
 import { messages } from "../messages.ts";
 import type { Pdf } from "./pdf.ts";
 
@@ -6,32 +9,37 @@ const MM = 72 / 25.4;
 const LEFT = 25 * MM;
 const WIDTH = 80 * MM;
 const [SENDER_TOP, ADDRESS_TOP, BOTTOM] = [58 * MM, 63 * MM, 89 * MM];
-const FOLDS = [105 * MM, 210 * MM];
-/** Where the text of the letter begins, in points. */
+const FOLD_MARKS = [105 * MM, 210 * MM];
+/** The distance from the top of the page to the letter's text, in points. */
 const BODY_TOP = 96 * MM;
 
-export interface Addressed {
+export interface Sender {
   name: string;
   address: string;
 }
 
 /**
- * An address that was typed in one line is divided at its commas.
- * @param house the building's address. A flat that follows it goes above the street, because the town comes last
+ * Splits a postal address into lines. An address without line breaks is split at its commas.
+ * @param buildingAddress if `address` is this address followed by a flat's name, the flat becomes the first line, so
+ * that the town stays in the last line
  */
-export function splitAddress(address: string, house?: string, language = "en"): string[] {
+export function splitAddress(
+  address: string,
+  buildingAddress?: string,
+  language = "en",
+): string[] {
   if (address.includes("\n")) return address.split("\n");
-  if (house && address.startsWith(`${house}, `)) {
-    const name = address.slice(house.length + 2);
-    // A number by itself would say nothing.
+  if (buildingAddress && address.startsWith(`${buildingAddress}, `)) {
+    const name = address.slice(buildingAddress.length + 2);
+    // A bare number such as "3" would be unclear on a line of its own, so it gets the word for "flat" in front.
     const flat = /^\d+\p{L}?$/u.test(name)
       ? messages(language).invoice.flat({ name })
       : name;
-    return [flat, ...splitAddress(house)];
+    return [flat, ...splitAddress(buildingAddress)];
   }
   const lines: string[] = [];
-  for (const part of address.split(",").map((one) => one.trim())) {
-    // "вул. Шевченка, 12" is one street.
+  for (const part of address.split(",").map((rawPart) => rawPart.trim())) {
+    // A house number after a comma stays on its street's line, as in the Ukrainian address "вул. Шевченка, 12".
     if (
       lines.length > 0 &&
       /^\d{1,3}[\p{L}\d/-]{0,3}$/u.test(part) &&
@@ -45,29 +53,36 @@ export function splitAddress(address: string, house?: string, language = "en"): 
 
 export const toOneLine = (address: string): string => address.replaceAll("\n", ", ");
 
-/** Draws the window and the marks for folding, and leaves the position at the beginning of the body. */
-export function drawWindow(pdf: Pdf, from: Addressed, lines: readonly string[]): void {
+/**
+ * Draws the sender, the recipient's address (`lines`) and the fold marks. It then moves the cursor to where the
+ * letter's text begins.
+ */
+export function drawAddressWindow(
+  pdf: Pdf,
+  senderDetails: Sender,
+  lines: readonly string[],
+): void {
   const left = pdf.x;
   pdf.save().lineWidth(0.3).strokeColor("#888888");
-  for (const y of FOLDS)
+  for (const y of FOLD_MARKS)
     pdf
       .moveTo(5 * MM, y)
       .lineTo(9 * MM, y)
       .stroke();
   pdf.restore().font("regular").fillColor("black");
-  const sender = [from.name, ...splitAddress(from.address)].join(" · ");
-  drawFitted(pdf, sender, {
+  const sender = [senderDetails.name, ...splitAddress(senderDetails.address)].join(" · ");
+  drawTextToFit(pdf, sender, {
     top: SENDER_TOP - 2 * MM,
     bottom: ADDRESS_TOP - MM,
     size: 6.5,
   });
-  drawFitted(pdf, lines.join("\n"), { top: ADDRESS_TOP, bottom: BOTTOM, size: 10 });
+  drawTextToFit(pdf, lines.join("\n"), { top: ADDRESS_TOP, bottom: BOTTOM, size: 10 });
   pdf.x = left;
   pdf.y = Math.max(pdf.y, BODY_TOP);
 }
 
-/** A long text is set smaller, so that all of it is seen. */
-function drawFitted(
+/** Draws text into a box, and reduces the font size (down to 4 points) until the text fits. */
+function drawTextToFit(
   pdf: Pdf,
   text: string,
   box: { top: number; bottom: number; size: number },

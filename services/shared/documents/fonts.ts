@@ -1,6 +1,7 @@
 /**
- * DejaVu Sans is free and covers Latin, Cyrillic, Greek, Hebrew and Arabic. Parsing takes 100 ms, so it is done once per
- * process, for the first document. Documents embed only the glyphs they use.
+ * Loads the default fonts for PDFs. DejaVu Sans is free, and covers Latin, Cyrillic, Greek, Hebrew and Arabic. Parsing
+ * it takes 100 ms, so that happens once per process, for the first document. A document embeds only the glyphs that it
+ * uses.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -14,7 +15,10 @@ export interface Fonts {
 
 const { resolve } = createRequire(import.meta.url);
 
-/** @param file in a package, such as `dejavu-fonts-ttf/ttf/DejaVuSans.ttf` */
+/**
+ * Reads and parses a font file.
+ * @param file a path within an npm package, such as `dejavu-fonts-ttf/ttf/DejaVuSans.ttf`
+ */
 export function loadFont(file: string): Font {
   const font = create(readFileSync(resolve(file)));
   if (!font || "fonts" in font) throw new Error(`${file} must contain exactly one font.`);

@@ -1,13 +1,13 @@
 /**
- * Fonts for what DejaVu Sans lacks: Noto, split into files of about 100 characters. A document reads only the files that
- * its text needs.
+ * Provides Noto fonts for the characters that the default font, DejaVu Sans, lacks. Each Noto font is split into files
+ * of about 100 characters, and only the files that a document's text needs are read.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Font } from "fontkit";
 import { loadFont } from "./fonts.ts";
 
-/** Thai, Hindi, emoji, Chinese and Japanese, Korean. */
+/** The fallback font families, for Thai, Hindi, emoji, Chinese and Japanese (both `noto-sans-sc`), and Korean. */
 const FAMILIES = [
   "noto-sans-thai",
   "noto-sans-devanagari",
@@ -16,25 +16,25 @@ const FAMILIES = [
   "noto-sans-kr",
 ];
 
-interface Part {
+interface FontSubset {
   file: string;
-  /** Those it may have. */
+  /** Matches the characters in the file's Unicode ranges. The file may still lack a glyph for some of them. */
   characters: RegExp;
-  /** About 1 MB and 30 ms, so it is kept while there is memory. */
+  /** The parsed font. It takes 30 ms to load but uses about 1 MB, so it is cached only until it is garbage-collected. */
   font?: WeakRef<Font>;
 }
 
 const { resolve } = createRequire(import.meta.url);
-let parts: Part[] | undefined;
+let subsets: FontSubset[] | undefined;
 
-function partsOf(family: string): Part[] {
-  const home = `@fontsource-variable/${family}`;
-  /** Such as `{ "[4]": "U+4e00-4e02,U+4e07" }`. */
+function listSubsets(family: string): FontSubset[] {
+  const packageName = `@fontsource-variable/${family}`;
+  /** Maps each subset's name to its Unicode ranges, such as `{ "[4]": "U+4e00-4e02,U+4e07" }`. */
   const ranges: Record<string, string> = JSON.parse(
-    readFileSync(resolve(`${home}/unicode.json`), "utf8"),
+    readFileSync(resolve(`${packageName}/unicode.json`), "utf8"),
   );
-  return Object.entries(ranges).map(([part, range]) => ({
-    file: `${home}/files/${family}-${part.replace(/[[\]]/g, "")}-wght-normal.woff2`,
+  return Object.entries(ranges).map(([subsetName, range]) => ({
+    file: `${packageName}/files/${family}-${subsetName.replace(/[[\]]/g, "")}-wght-normal.woff2`,
     characters: new RegExp(
       `^[${range.replace(/[\da-f]+/gi, "\\u{$&}").replace(/U\+|,/g, "")}]+$`,
       "u",
@@ -42,22 +42,27 @@ function partsOf(family: string): Part[] {
   }));
 }
 
-export const covers = (font: Font, text: string): boolean =>
+export const hasGlyphs = (font: Font, text: string): boolean =>
   [...text].every(
-    (one) => /\s/.test(one) || font.hasGlyphForCodePoint(one.codePointAt(0) ?? 0),
+    (character) =>
+      /\s/.test(character) || font.hasGlyphForCodePoint(character.codePointAt(0) ?? 0),
   );
 
-function fontOf(part: Part): Font {
-  const font = part.font?.deref() ?? loadFont(part.file).getVariation({ wght: 400 });
-  part.font = new WeakRef(font);
+function loadSubsetFont(subset: FontSubset): Font {
+  const font = subset.font?.deref() ?? loadFont(subset.file).getVariation({ wght: 400 });
+  subset.font = new WeakRef(font);
   return font;
 }
 
-/** @param text one character as people see it, which may be several code points */
-export function fontFor(text: string): Font | undefined {
-  parts ??= FAMILIES.flatMap(partsOf);
-  const part = parts.find(
-    (one) => one.characters.test(text) && covers(fontOf(one), text),
+/**
+ * Returns a fallback font that can print the character, or undefined if there is none.
+ * @param text one visible character (a grapheme), which may consist of several code points
+ */
+export function findFallbackFont(text: string): Font | undefined {
+  subsets ??= FAMILIES.flatMap(listSubsets);
+  const subset = subsets.find(
+    (candidate) =>
+      candidate.characters.test(text) && hasGlyphs(loadSubsetFont(candidate), text),
   );
-  return part && fontOf(part);
+  return subset && loadSubsetFont(subset);
 }

@@ -1,8 +1,11 @@
-/** A PDF document for text in any script. pdfkit prints a line in one font, and from left to right. */
+/**
+ * Extends pdfkit so that it can print text in any script. pdfkit itself prints each line in a single font, and only
+ * from left to right.
+ */
 import type { Font } from "fontkit";
 import PDFDocument from "pdfkit";
 import { loadFonts } from "./fonts.ts";
-import { type Run, runsOf } from "./runs.ts";
+import { type Run, splitIntoRuns } from "./runs.ts";
 
 type TextOptions = PDFKit.Mixins.TextOptions;
 type Bounds = ReturnType<PDFKit.PDFDocument["boundsOfString"]>;
@@ -10,14 +13,20 @@ type Bounds = ReturnType<PDFKit.PDFDocument["boundsOfString"]>;
 declare global {
   namespace PDFKit.Mixins {
     interface PDFFont {
-      /** pdfkit accepts parsed fonts since 0.21, but its types do not include this. */
+      /**
+       * Declares that pdfkit accepts a parsed font. It does so since version 0.21, but its type definitions lack this
+       * overload.
+       */
       registerFont(name: string, font: Font): this;
       font(font: Font): this;
       _fontSource: Font;
       _fontSize: number;
     }
     interface PDFText {
-      /** All text is printed by this, also that of tables. pdfkit has no public place to choose a font for a part. */
+      /**
+       * pdfkit's private method that prints every line of text, including text in tables. We override it because pdfkit
+       * has no public way to choose another font for a part of a line.
+       */
       _fragment(
         line: string,
         x: number,
@@ -28,14 +37,17 @@ declare global {
   }
 }
 
-/** Text that DejaVu Sans prints by itself: Latin, Greek, Cyrillic. Most documents have nothing else. */
-const IS_PLAIN =
+/**
+ * Matches Latin, Greek and Cyrillic text, which needs no fallback font and no reordering. Most documents contain only
+ * such text, and pdfkit prints it directly.
+ */
+const SIMPLE_TEXT =
   /^[\s\u0020-\u007e\u00a0-\u02e9\u0370-\u0525\u2010-\u2027\u2030-\u2044\u20ac]*$/;
-/** Points. */
-const HAIR = 0.01;
-const SHIFT = { left: 0, justify: 0, center: 0.5, right: 1 };
+/** A tiny extra width, in points, that absorbs rounding errors. */
+const WIDTH_TOLERANCE = 0.01;
+const ALIGNMENT_FACTOR = { left: 0, justify: 0, center: 0.5, right: 1 };
 
-/** Fonts: `regular` and `bold`. */
+/** A pdfkit document that supports any script. It has the fonts `regular` and `bold`. */
 export class Paper extends PDFDocument {
   constructor(options: PDFKit.PDFDocumentOptions) {
     super(options);
@@ -44,18 +56,23 @@ export class Paper extends PDFDocument {
   }
 
   override widthOfString(text: string, options?: TextOptions): number {
-    if (IS_PLAIN.test(text)) return super.widthOfString(text, options);
-    return this.#inRuns(text, (run) => this.#widthOf(run, options)).reduce(
-      (all, width) => all + width,
+    if (SIMPLE_TEXT.test(text)) return super.widthOfString(text, options);
+    return this.#mapRuns(text, (run) => this.#measureRun(run, options)).reduce(
+      (total, width) => total + width,
       0,
     );
   }
 
-  /** A table wraps a cell's text again at the width that this returns. The words' widths may add up to a hair more, which would cut it off. */
+  /**
+   * Returns the bounds of the text, with a tiny extra width. pdfkit's tables wrap a cell's text again at the returned
+   * width. Without the extra, a rounding error in the sum of the words' widths could cut off the text.
+   */
   override boundsOfString(text: string, ...rest: unknown[]): Bounds {
     const bounds = Reflect.apply(super.boundsOfString, this, [text, ...rest]) as Bounds;
-    const { width: most = Number.POSITIVE_INFINITY } = Object(rest.at(-1)) as TextOptions;
-    return { ...bounds, width: Math.min(most, bounds.width + HAIR) };
+    const { width: maxWidth = Number.POSITIVE_INFINITY } = Object(
+      rest.at(-1),
+    ) as TextOptions;
+    return { ...bounds, width: Math.min(maxWidth, bounds.width + WIDTH_TOLERANCE) };
   }
 
   override _fragment(
@@ -64,33 +81,36 @@ export class Paper extends PDFDocument {
     y: number,
     options: TextOptions & { lineWidth?: number },
   ): void {
-    if (IS_PLAIN.test(line)) {
+    if (SIMPLE_TEXT.test(line)) {
       super._fragment(line, x, y, options);
       return;
     }
     const width = this.widthOfString(line.trimEnd(), options);
-    const free = (options.lineWidth ?? width) - width;
-    let left = x + free * SHIFT[options.align ?? "left"];
+    const spareWidth = (options.lineWidth ?? width) - width;
+    let left = x + spareWidth * ALIGNMENT_FACTOR[options.align ?? "left"];
     const { ascent, unitsPerEm } = this._fontSource;
     const baseline = (-ascent / unitsPerEm) * this._fontSize;
-    this.#inRuns(line, (run) => {
+    this.#mapRuns(line, (run) => {
       super._fragment(run.text, left, y, { ...options, align: "left", baseline });
-      left += this.#widthOf(run, options);
+      left += this.#measureRun(run, options);
     });
   }
 
-  #inRuns<T>(line: string, print: (run: Run) => T): T[] {
-    const own = this._fontSource;
-    const results = runsOf(line, own).map((run) => {
+  #mapRuns<T>(line: string, callback: (run: Run) => T): T[] {
+    const documentFont = this._fontSource;
+    const results = splitIntoRuns(line, documentFont).map((run) => {
       this.font(run.font);
-      return print(run);
+      return callback(run);
     });
-    this.font(own);
+    this.font(documentFont);
     return results;
   }
 
-  /** Rounded up to a fraction that adds up without error, so that a table's column is never too narrow by a hair. */
-  #widthOf({ text }: Run, options?: TextOptions): number {
+  /**
+   * Returns the width of a run of text, rounded up to 1/64 of a point. Such fractions add up without floating-point
+   * error, so a table column never ends up slightly too narrow for its text.
+   */
+  #measureRun({ text }: Run, options?: TextOptions): number {
     return Math.ceil(super.widthOfString(text, options) * 64) / 64;
   }
 }

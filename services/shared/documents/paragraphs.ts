@@ -1,119 +1,142 @@
 /**
- * Rebuilds the paragraphs of a PDF, which stores only lines. In doubt it joins two lines, because half a sentence can
- * say the opposite of the whole.
+ * Rebuilds the paragraphs of a PDF's text, because a PDF stores only separate lines. In doubtful cases two lines are
+ * joined, because half a sentence can say the opposite of the whole sentence.
  */
 
-/** In points, along the direction of writing. */
+/** A line of text on a PDF page. Positions and sizes are in points, measured along the direction of the text. */
 export interface Line {
   text: string;
   left: number;
   right: number;
-  /** Grows downwards. */
+  /** The vertical position, which increases towards the bottom of the page. */
   y: number;
   size: number;
-  /** It has wide gaps, like the row of a table. */
+  /** Whether the line has wide gaps, which suggests that it is a row of a table. */
   hasCells: boolean;
 }
 
-/** In font sizes. A narrower line has not been wrapped, but is part of an address or a list. */
-const NARROWEST_COLUMN = 12;
-/** A page has at most this many lines in its header, and in its footer. */
-const MARGIN_LINES = 3;
+/**
+ * The minimum width of a column of running text, as a multiple of the font size. A narrower line is taken to be part of
+ * an address or a list, and not a wrapped line.
+ */
+const MIN_COLUMN_WIDTH = 12;
+/** The number of lines at the top of a page, and at its bottom, that may belong to a header or footer. */
+const MAX_HEADER_LINES = 3;
 
 const BULLET = /^[•◦▪‣●■*\uf0a7\uf0b7]\s*/u;
-const NUMBER = /^(?:[-–—]|\(?(?:\d{1,2}(?:\.\d{1,2})*|\p{L})[.)]|§ ?\d+)\s/u;
-const ENDED = /[.!?:;。！？]['"’”“»)]?$/u;
-const UNSPACED = /^[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
+const ITEM_NUMBER = /^(?:[-–—]|\(?(?:\d{1,2}(?:\.\d{1,2})*|\p{L})[.)]|§ ?\d+)\s/u;
+const SENTENCE_END = /[.!?:;。！？]['"’”“»)]?$/u;
+const UNSPACED_SCRIPT = /^[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 
 const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) < 0.08 * a;
 
-/** @returns one paragraph a line. Headers, footers and footnotes come last, so that they interrupt no sentence. */
+/**
+ * Joins the lines of all pages into a text with one paragraph per line. Headers, footers and footnotes are moved to the
+ * end, so that they don't interrupt a sentence.
+ */
 export function joinParagraphs(pages: readonly (readonly Line[])[]): string {
-  const { body, asides } = setMarginsAside(pages);
-  return [...joinLines(body), ...new Set(joinLines(asides))].join("\n");
+  const { body, asides: marginalLines } = separateMarginalLines(pages);
+  return [...joinLines(body), ...new Set(joinLines(marginalLines))].join("\n");
 }
 
-/** The value that most of the text has. */
-function findUsual(
-  weighted: readonly (readonly [value: number, weight: number])[],
+/** Returns the value with the highest total weight, such as the font size that most characters have. */
+function findDominantValue(
+  weightedValues: readonly (readonly [value: number, weight: number])[],
 ): number {
   const sums = new Map<number, number>();
-  for (const [value, weight] of weighted)
+  for (const [value, weight] of weightedValues)
     sums.set(value, (sums.get(value) ?? 0) + weight);
   return [...sums].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0]?.[0] ?? 0;
 }
 
-function setMarginsAside(pages: readonly (readonly Line[])[]) {
-  const all = pages.flat();
-  if (pages.length < 2) return { body: all, asides: [] };
-  const size = findUsual(all.map((line) => [Math.round(line.size), line.text.length]));
-  const outermost = pages.flatMap((page) =>
+function separateMarginalLines(pages: readonly (readonly Line[])[]) {
+  const allLines = pages.flat();
+  if (pages.length < 2) return { body: allLines, asides: [] };
+  const size = findDominantValue(
+    allLines.map((line) => [Math.round(line.size), line.text.length]),
+  );
+  const edgeLines = pages.flatMap((page) =>
     page
       .toSorted((a, b) => a.y - b.y)
-      .filter((_, at) => at < MARGIN_LINES || at >= page.length - MARGIN_LINES),
+      .filter(
+        (_, index) => index < MAX_HEADER_LINES || index >= page.length - MAX_HEADER_LINES,
+      ),
   );
-  // "Page 2 of 7" stands at the same height as "Page 3 of 7".
-  const alike = Map.groupBy(
-    outermost,
+  // Headers and footers repeat at the same height on several pages. Digits are ignored in the comparison, so that "Page
+  // 2 of 7" matches "Page 3 of 7".
+  const similarLines = Map.groupBy(
+    edgeLines,
     ({ text, y }) => `${Math.round(y)} ${text.replace(/\d+/g, "0")}`,
   );
-  const aside = new Set([
-    ...[...alike.values()].filter(({ length }) => length > 1).flat(),
-    ...outermost.filter(({ text }) => /^[-– ]{0,2}\d{1,3}[-– ]{0,2}$/.test(text)),
+  const marginalLines = new Set([
+    ...[...similarLines.values()].filter(({ length }) => length > 1).flat(),
+    ...edgeLines.filter(({ text }) => /^[-– ]{0,2}\d{1,3}[-– ]{0,2}$/.test(text)),
   ]);
   for (const page of pages) {
-    const isMain = (line: Line): boolean => line.size > 0.92 * size && !aside.has(line);
-    const [first, last] = [page.findIndex(isMain), page.findLastIndex(isMain)];
+    const isBodyText = (line: Line): boolean =>
+      line.size > 0.92 * size && !marginalLines.has(line);
+    const [first, last] = [page.findIndex(isBodyText), page.findLastIndex(isBodyText)];
     for (const line of first < 0
       ? []
       : [...page.slice(0, first), ...page.slice(last + 1)])
-      aside.add(line);
+      marginalLines.add(line);
   }
   return {
-    body: all.filter((line) => !aside.has(line)),
-    asides: all.filter((line) => aside.has(line)),
+    body: allLines.filter((line) => !marginalLines.has(line)),
+    asides: allLines.filter((line) => marginalLines.has(line)),
   };
 }
 
-/** The distance between the lines of a paragraph, in font sizes: the smallest that is not rare. */
+/**
+ * Estimates the line spacing within paragraphs, as a multiple of the font size. It takes the 20th percentile of the
+ * distances between lines, which is the smallest spacing that occurs often.
+ */
 function measureLeading(lines: readonly Line[]): number {
-  const steps = lines
+  const distances = lines
     .slice(1)
-    .map((line, at) => (line.y - (lines[at] as Line).y) / line.size)
-    .filter((step) => step > 0.9)
+    .map((line, index) => (line.y - (lines[index] as Line).y) / line.size)
+    .filter((distance) => distance > 0.9)
     .sort((a, b) => a - b);
-  return steps[Math.floor(steps.length / 5)] ?? 1.2;
+  return distances[Math.floor(distances.length / 5)] ?? 1.2;
 }
 
 function joinLines(lines: readonly Line[]): string[] {
   const leading = measureLeading(lines);
   const paragraphs: string[] = [];
-  /** The indentation of the line that has announced a list. Many programs draw bullets, and store no sign for them. */
-  let listLeft: number | undefined;
-  for (const [at, line] of lines.entries()) {
-    const previous = lines[at - 1];
-    const isIndented = line.left > (listLeft ?? Number.POSITIVE_INFINITY) + line.size / 2;
-    const wraps = previous && isWrapped(lines[at - 2], previous, line, leading);
+  /**
+   * The left edge of the line that introduced the current list with a colon. Lines that are indented further count as
+   * list items, because many programs draw bullets as graphics and store no character for them.
+   */
+  let listIntroLeft: number | undefined;
+  for (const [index, line] of lines.entries()) {
+    const previous = lines[index - 1];
+    const isIndented =
+      line.left > (listIntroLeft ?? Number.POSITIVE_INFINITY) + line.size / 2;
+    const wraps = previous && isWrapped(lines[index - 2], previous, line, leading);
     const isFirstItem = isIndented && previous?.text.endsWith(":");
-    if (previous && !isFirstItem && goesOn(previous, line, wraps === true, isIndented))
+    if (
+      previous &&
+      !isFirstItem &&
+      continuesParagraph(previous, line, wraps === true, isIndented)
+    )
       paragraphs.push(append(paragraphs.pop() ?? "", line.text));
     else {
-      paragraphs.push(markItem(line.text, isIndented));
-      if (!isIndented) listLeft = undefined;
+      paragraphs.push(addBullet(line.text, isIndented));
+      if (!isIndented) listIntroLeft = undefined;
     }
-    if (line.text.endsWith(":")) listLeft ??= line.left;
+    if (line.text.endsWith(":")) listIntroLeft ??= line.left;
   }
   return paragraphs;
 }
 
-const markItem = (text: string, isInList: boolean): string =>
-  BULLET.test(text) || (isInList && !NUMBER.test(text))
+const addBullet = (text: string, isInList: boolean): string =>
+  BULLET.test(text) || (isInList && !ITEM_NUMBER.test(text))
     ? `• ${text.replace(BULLET, "")}`
     : text;
 
-/** Whether `line` ends where it does because the first word of `next` had no room. */
+/** Returns whether `line` was wrapped, which means that it ends because the first word of `next` didn't fit into it. */
 function isWrapped(
-  before: Line | undefined,
+  previous: Line | undefined,
   line: Line,
   next: Line,
   leading: number,
@@ -123,30 +146,39 @@ function isWrapped(
   const isNewColumn = next.y < line.y;
   if (!isBelow(line, next) && !isNewColumn) return false;
   const margin = Math.max(
-    before && isBelow(before, line) ? before.right : 0,
+    previous && isBelow(previous, line) ? previous.right : 0,
     isNewColumn ? line.left + next.right - next.left : next.right,
   );
   const [word = ""] = next.text.split(" ");
   const right = line.right + ((next.right - next.left) * word.length) / next.text.length;
-  // Letters differ in width, and a typesetter may wrap early to even out the lines.
+  // The comparison allows a tolerance of three font sizes, because the word's width is only estimated, and because a
+  // typesetter may wrap early to even out the lines.
   return (
-    right - line.left > NARROWEST_COLUMN * line.size && right + 3 * line.size > margin
+    right - line.left > MIN_COLUMN_WIDTH * line.size && right + 3 * line.size > margin
   );
 }
 
-function goesOn(line: Line, next: Line, wraps: boolean, isInList: boolean): boolean {
+function continuesParagraph(
+  line: Line,
+  next: Line,
+  wraps: boolean,
+  isInList: boolean,
+): boolean {
   if (!isSameSize(line.size, next.size) || BULLET.test(next.text)) return false;
-  const isEnded = ENDED.test(line.text);
-  if (NUMBER.test(next.text)) return wraps && !isEnded && !line.text.endsWith(",");
-  const isOpen = line.text.endsWith(",") || (!isEnded && /^\p{Ll}/u.test(next.text));
-  if (isOpen && !isInList) return true;
+  const endsSentence = SENTENCE_END.test(line.text);
+  if (ITEM_NUMBER.test(next.text))
+    return wraps && !endsSentence && !line.text.endsWith(",");
+  const isMidSentence =
+    line.text.endsWith(",") || (!endsSentence && /^\p{Ll}/u.test(next.text));
+  if (isMidSentence && !isInList) return true;
   return wraps && !(line.hasCells && next.hasCells);
 }
 
 function append(paragraph: string, line: string): string {
   if (!/\p{L}[-\u00ad]$/u.test(paragraph.slice(-3)))
-    return `${paragraph}${UNSPACED.test(line) ? "" : " "}${line}`;
-  // "Haus-" and "ordnung" are one word, and "U-" and "Bahn" keep their hyphen.
-  const isDivided = /^\p{Ll}/u.test(line) || paragraph.endsWith("\u00ad");
-  return (isDivided ? paragraph.slice(0, -1) : paragraph) + line;
+    return `${paragraph}${UNSPACED_SCRIPT.test(line) ? "" : " "}${line}`;
+  // A hyphen before a lower-case letter only divides a word, so "Haus-" and "ordnung" become "Hausordnung". Before a
+  // capital letter the hyphen is kept, as in "U-Bahn".
+  const isHyphenated = /^\p{Ll}/u.test(line) || paragraph.endsWith("\u00ad");
+  return (isHyphenated ? paragraph.slice(0, -1) : paragraph) + line;
 }

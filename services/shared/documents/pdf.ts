@@ -4,42 +4,45 @@ import type { Paper } from "./paper.ts";
 export type Pdf = Paper;
 
 export interface PdfOptions {
-  /** Shown by PDF readers instead of the file name. */
+  /** The document's title, which PDF viewers show instead of the file name. */
   title: string;
-  /** BCP 47 tag, used by screen readers. */
+  /** The document's language as a BCP 47 tag, for screen readers. */
   language: string;
-  /** Points. Default: 56 (2 cm). */
+  /** The page margin in points. The default is 56, which is 2 cm. */
   margin?: number;
-  /** Keeps pages until `flushPages`, so that their numbers can be added. */
+  /** Whether to keep all pages in memory until `flushPages` is called, so that page numbers can be added at the end. */
   bufferPages?: boolean;
 }
 
-/** pdfkit needs 30 MB of memory, and is therefore loaded on demand. */
-export async function newPaper(options: PDFKit.PDFDocumentOptions): Promise<Paper> {
+/** Creates a pdfkit document, by default in A4. pdfkit is imported on demand, because it needs 30 MB of memory. */
+export async function createPdf(options: PDFKit.PDFDocumentOptions): Promise<Paper> {
   const { Paper } = await import("./paper.ts");
   return new Paper({ size: "A4", ...options });
 }
 
-/** Draws an A4 document and returns its bytes. `draw` must add the first page. Fonts: `regular` and `bold`. */
+/**
+ * Creates an A4 document, lets `draw` fill it, and returns its bytes. `draw` must add the first page itself, and can
+ * use the fonts `regular` and `bold`.
+ */
 export async function drawPdf(
   { title, language, margin = 56, bufferPages = false }: PdfOptions,
   draw: (pdf: Pdf) => void | Promise<void>,
 ): Promise<Buffer> {
-  const pdf = await newPaper({
+  const pdf = await createPdf({
     margin,
     bufferPages,
     autoFirstPage: false,
     lang: language,
     info: { Title: title },
   });
-  const pieces: Buffer[] = [];
-  const isWhole = new Promise<void>((resolve, reject) => {
-    pdf.on("data", (piece: Buffer) => pieces.push(piece));
+  const chunks: Buffer[] = [];
+  const completion = new Promise<void>((resolve, reject) => {
+    pdf.on("data", (chunk: Buffer) => chunks.push(chunk));
     pdf.on("end", resolve);
     pdf.on("error", reject);
   });
   await draw(pdf);
   pdf.end();
-  await isWhole;
-  return Buffer.concat(pieces);
+  await completion;
+  return Buffer.concat(chunks);
 }

@@ -1,8 +1,12 @@
-/** QR codes in PDF documents. */
+/** Draws QR codes into PDF documents. */
 import { requirePackage } from "#shared/flow/lazy";
 import type { Pdf } from "./pdf.ts";
 
-/** Drawn as vector areas, so it is sharp at every size. Adjacent squares of a row are merged. @param size in points */
+/**
+ * Draws a QR code as vector rectangles, so that it is sharp at any size. Adjacent squares of a row are merged into one
+ * rectangle.
+ * @param size the width and height of the code, in points
+ */
 export function drawQr(
   pdf: Pdf,
   text: string,
@@ -12,13 +16,18 @@ export function drawQr(
 ): void {
   const QRCode = requirePackage<typeof import("qrcode")>("qrcode");
   const { modules } = QRCode.create(text, { errorCorrectionLevel: "M" });
-  const unit = size / modules.size;
+  const squareSize = size / modules.size;
   for (let row = 0; row < modules.size; row++)
     for (let column = 0; column < modules.size; column++) {
-      const from = column;
+      const startColumn = column;
       while (column < modules.size && modules.get(row, column)) column++;
-      if (column > from)
-        pdf.rect(left + from * unit, top + row * unit, (column - from) * unit, unit);
+      if (column > startColumn)
+        pdf.rect(
+          left + startColumn * squareSize,
+          top + row * squareSize,
+          (column - startColumn) * squareSize,
+          squareSize,
+        );
     }
   pdf.fill("black");
 }

@@ -1,60 +1,83 @@
-/** Which font prints which part of a line, and in which order. */
+/**
+ * Splits a line of text into runs, each of which has one font and one writing direction, and orders them for printing.
+ */
 import anyAscii from "any-ascii";
 import type { Bidi } from "bidi-js";
 import type { Font } from "fontkit";
 import { requirePackage } from "#shared/flow/lazy";
-import { covers, fontFor } from "./more-fonts.ts";
+import { findFallbackFont, hasGlyphs } from "./more-fonts.ts";
 
 export interface Run {
   text: string;
   font: Font;
 }
 
-/** Its types describe an ES module, but Node loads CommonJS. */
+/**
+ * The Unicode bidirectional algorithm. It is loaded with `require`, because the package's types describe an ES module
+ * while Node.js loads its CommonJS build.
+ */
 const bidi = requirePackage<() => Bidi>("bidi-js")();
-/** Characters as people see them: an accent belongs to its letter. */
-const characters = new Intl.Segmenter(undefined, { granularity: "grapheme" });
+/** Splits text into visible characters (graphemes), so that an accent stays with its letter. */
+const graphemeSegmenter = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 
-/** A line may break beside these, so each is a run of its own. Then a line is exactly as wide as its words. */
-const IS_ALONE =
+/**
+ * Matches characters next to which a line may break: spaces, Chinese, Japanese and Korean characters, and emoji. Each
+ * becomes a separate run, so that a line's width is exactly the sum of the widths that were measured for wrapping.
+ */
+const BREAKABLE_CHARACTER =
   /^[\s\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u;
-/** Joiners and the like, which have no shape. */
+/** Matches invisible characters, such as joiners, for which a font needs no glyph. */
 const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
 
-/** A bracket opens to the other side when it is read from the right. */
-const mirrored = (text: string): string =>
-  text.replace(/./gu, (one) => bidi.getMirroredCharacter(one) ?? one);
+/** Replaces brackets by their mirror images, such as `(` by `)`, as right-to-left text requires. */
+const mirrorBrackets = (text: string): string =>
+  text.replace(/./gu, (character) => bidi.getMirroredCharacter(character) ?? character);
 
-/** Each font takes 30 ms to read, so a line of rare characters would block the process for seconds. */
-const MOST_FONTS = 20;
+/**
+ * The maximum number of fallback fonts in one line. Each font takes 30 ms to load, so without a limit a line of rare
+ * characters could block the process for seconds.
+ */
+const MAX_FALLBACK_FONTS = 20;
 
-/** @param used the line's fonts besides its own; may get another one */
-function fontOf(text: string, own: Font, used: Set<Font>): Font | undefined {
-  if (covers(own, text)) return own;
-  const known = [...used].find((font) => covers(font, text));
-  if (known || used.size === MOST_FONTS) return known;
-  const font = fontFor(text);
-  if (font) used.add(font);
+/**
+ * Returns a font that can print the character, or undefined if there is none. The document's font is preferred.
+ * @param fallbackFonts the fallback fonts that the line already uses, to which a newly chosen font is added
+ */
+function chooseFont(
+  text: string,
+  documentFont: Font,
+  fallbackFonts: Set<Font>,
+): Font | undefined {
+  if (hasGlyphs(documentFont, text)) return documentFont;
+  const loadedFont = [...fallbackFonts].find((font) => hasGlyphs(font, text));
+  if (loadedFont || fallbackFonts.size === MAX_FALLBACK_FONTS) return loadedFont;
+  const font = findFallbackFont(text);
+  if (font) fallbackFonts.add(font);
   return font;
 }
 
-/** What no font has is written in Latin letters. */
-function printable(character: string, own: Font, used: Set<Font>): Run {
-  const font = fontOf(character.replace(INVISIBLE, ""), own, used);
+/** Pairs a character with a font that can print it. If no font can, the character is transliterated to ASCII. */
+function toPrintableRun(
+  character: string,
+  documentFont: Font,
+  fallbackFonts: Set<Font>,
+): Run {
+  const font = chooseFont(character.replace(INVISIBLE, ""), documentFont, fallbackFonts);
   return font
     ? { text: character, font }
-    : { text: anyAscii(character) || "?", font: own };
+    : { text: anyAscii(character) || "?", font: documentFont };
 }
 
 /**
- * From left to right, as printed: Hebrew and Arabic are read from right to left.
- *
- * @param own the document's font, used for all that it covers
+ * Splits a line into runs with one font and one direction each. The runs are returned in printing order from left to
+ * right, so Hebrew and Arabic runs are reordered.
+ * @param documentFont the font for all characters that it has glyphs for
  */
-export function runsOf(line: string, own: Font): Run[] {
-  const used = new Set<Font>();
-  const parts = Array.from(characters.segment(line.normalize("NFC")), ({ segment }) =>
-    printable(segment, own, used),
+export function splitIntoRuns(line: string, documentFont: Font): Run[] {
+  const fallbackFonts = new Set<Font>();
+  const parts = Array.from(
+    graphemeSegmenter.segment(line.normalize("NFC")),
+    ({ segment }) => toPrintableRun(segment, documentFont, fallbackFonts),
   );
   const text = parts.map((part) => part.text).join("");
   const directions = bidi.getEmbeddingLevels(text);
@@ -63,17 +86,20 @@ export function runsOf(line: string, own: Font): Run[] {
   let start = 0;
   for (const { text, font } of parts) {
     const level = directions.levels[start] ?? 0;
-    const last = runs.at(-1);
-    const goesOn =
-      last?.font === font &&
-      last.level === level &&
-      !IS_ALONE.test(last.text) &&
-      !IS_ALONE.test(text);
-    if (goesOn) last.text += text;
+    const lastRun = runs.at(-1);
+    const continuesRun =
+      lastRun?.font === font &&
+      lastRun.level === level &&
+      !BREAKABLE_CHARACTER.test(lastRun.text) &&
+      !BREAKABLE_CHARACTER.test(text);
+    if (continuesRun) lastRun.text += text;
     else runs.push({ text, font, level, place: order.indexOf(start) });
     start += text.length;
   }
   return runs
-    .toSorted((one, other) => one.place - other.place)
-    .map(({ text, font, level }) => ({ text: level % 2 ? mirrored(text) : text, font }));
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ text, font, level }) => ({
+      text: level % 2 ? mirrorBrackets(text) : text,
+      font,
+    }));
 }

@@ -1,60 +1,67 @@
 /**
- * Extracts the text of a PDF. An uploaded file may be designed to use up time and memory, so a separate thread reads it
- * and is terminated at a limit. The text read until then is used.
+ * Extracts the text of a PDF. An uploaded file may be designed to exhaust time or memory, so a separate thread reads
+ * it, and is terminated when it reaches a limit. The text that was read until then is still used.
  */
 import { Worker } from "node:worker_threads";
 import { characterStart } from "#backbone/basics";
 import { joinParagraphs, type Line } from "./paragraphs.ts";
 
 export interface TextLimits {
-  /** UTF-16 units. */
+  /** The maximum length of the returned text, in UTF-16 code units. */
   maxLength: number;
   maxMs?: number;
-  /** Memory outside the heap, where decompressed pages are stored. */
+  /** The maximum memory in bytes that the thread may use outside its heap, where decompressed pages are stored. */
   maxBytes?: number;
 }
 
-export const MAX_TEXT_MS = 20_000;
+export const MAX_EXTRACTION_MS = 20_000;
 const MAX_HEAP_MB = 192;
-const LOOK_EVERY_MS = 50;
+const MEMORY_CHECK_INTERVAL_MS = 50;
 
-/** Returns one paragraph a line, or "" if there is no text (a scan), or the file can't be read. */
-export async function textOfPdf(
+/**
+ * Returns the text of a PDF, with one paragraph per line. Returns "" if the PDF has no text, as in a scan, or if it
+ * can't be read.
+ */
+export async function extractPdfText(
   content: Uint8Array,
-  { maxLength, maxMs = MAX_TEXT_MS, maxBytes = 256 * 1024 * 1024 }: TextLimits,
+  { maxLength, maxMs = MAX_EXTRACTION_MS, maxBytes = 256 * 1024 * 1024 }: TextLimits,
 ): Promise<string> {
   const worker = new Worker(new URL("./text-worker.ts", import.meta.url), {
-    // A copy, because the thread takes ownership of the memory.
+    // The thread gets a copy of the content, because it takes ownership of the memory.
     workerData: { content: new Uint8Array(content), maxLength: maxLength * 2 },
     resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB },
-    // Discards the PDF library's warnings about damaged files.
+    // These options detach the thread's output, which discards the PDF library's warnings about damaged files.
     stdout: true,
     stderr: true,
   });
   const pages: Line[][] = [];
-  const end = (): void => void worker.terminate();
-  const timer = setTimeout(end, maxMs);
-  const watch = setInterval(() => {
-    // Fails if the thread has ended in the meantime.
+  const terminate = (): void => void worker.terminate();
+  const timer = setTimeout(terminate, maxMs);
+  const memoryCheck = setInterval(() => {
+    // The call fails if the thread has ended in the meantime, which can be ignored.
     worker.getHeapStatistics().then(
-      ({ external_memory: bytes }) => bytes > maxBytes && end(),
+      ({ external_memory: bytes }) => bytes > maxBytes && terminate(),
       () => {},
     );
-  }, LOOK_EVERY_MS);
+  }, MEMORY_CHECK_INTERVAL_MS);
   await new Promise<void>((resolve) => {
     worker.on("message", (page: Line[]) => pages.push(page));
-    // The file is damaged, has a password, or needs too much memory.
+    // The thread fails if the file is damaged, has a password or needs too much memory. The error is ignored, and the
+    // pages that were read so far are used.
     worker.on("error", () => {});
     worker.on("exit", () => resolve());
   });
   clearTimeout(timer);
-  clearInterval(watch);
-  const text = readable(joinParagraphs(pages));
-  return text.slice(0, findCut(text, maxLength)).trimEnd();
+  clearInterval(memoryCheck);
+  const text = cleanUpText(joinParagraphs(pages));
+  return text.slice(0, findCutPosition(text, maxLength)).trimEnd();
 }
 
-/** Where to end a text after at most `maxLength`: with a paragraph, or else a sentence, if one ends in the last third. */
-export function findCut(text: string, maxLength: number): number {
+/**
+ * Returns the position at which to cut a text so that it has at most `maxLength` characters. It prefers the end of a
+ * paragraph, and then the end of a sentence, as long as that end lies in the last third of the allowed length.
+ */
+export function findCutPosition(text: string, maxLength: number): number {
   if (text.length <= maxLength) return text.length;
   const ends = [
     text.lastIndexOf("\n", maxLength),
@@ -63,8 +70,8 @@ export function findCut(text: string, maxLength: number): number {
   return ends.find((end) => end > (maxLength * 2) / 3) ?? characterStart(text, maxLength);
 }
 
-/** Removes control characters and needless spaces. */
-export const readable = (text: string): string =>
+/** Removes soft hyphens, replaces control characters by spaces, and collapses repeated spaces and line breaks. */
+export const cleanUpText = (text: string): string =>
   text
     .replaceAll("\u00ad", "")
     .replace(/[^\P{C}\n]/gu, " ")

@@ -1,6 +1,6 @@
 /**
- * The thread of text-of-pdf.ts. It sends the lines page by page, so that pages already read are kept if it is
- * terminated.
+ * The worker thread that extracts the text of a PDF. It posts the lines page by page, so that the pages already read
+ * are not lost if the thread is terminated.
  */
 import { parentPort, workerData } from "node:worker_threads";
 import { getDocumentProxy } from "unpdf";
@@ -8,8 +8,11 @@ import type { Line } from "./paragraphs.ts";
 
 const { content, maxLength } = workerData as { content: Uint8Array; maxLength: number };
 
-/** In font sizes. No space between two words is wider. */
-const CELL_GAP = 1.8;
+/**
+ * The width above which a gap separates two table cells, as a multiple of the font size. Spaces between words are
+ * narrower.
+ */
+const MIN_CELL_GAP = 1.8;
 
 interface Run {
   str: string;
@@ -18,7 +21,10 @@ interface Run {
   hasEOL: boolean;
 }
 
-/** Measures along the run's own direction, so that a rotated page reads like any other. */
+/**
+ * Converts a piece of text from pdf.js to a line. Positions are measured along the text's own direction, so that a
+ * rotated page is read like any other page.
+ */
 function toLine({ str: text, width, transform }: Run): Line {
   const [a = 1, b = 0, c = 0, d = 1, x = 0, y = 0] = transform;
   const angle = Math.atan2(b, a);
@@ -31,24 +37,29 @@ function toLine({ str: text, width, transform }: Run): Line {
 function groupRuns(runs: readonly Run[]): Line[] {
   const lines: Line[] = [];
   let line: Line | undefined;
-  /** The longest run gives a line its size and height, not a raised number or a bullet. */
-  let longest = 0;
+  /**
+   * The length of the longest run in the current line. That run sets the line's font size and vertical position, so
+   * that a superscript or a bullet doesn't set them.
+   */
+  let longestRunLength = 0;
   for (const run of runs) {
     const part = toLine(run);
     if (run.str.trim() === "") {
       if (line) line.text += run.str;
     } else if (line && Math.abs(part.y - line.y) < Math.max(line.size, part.size) * 0.8) {
-      // The gap behind the number of an item is none between cells.
+      // A wide gap marks the line as a table row. A gap after at most five characters doesn't count, because it
+      // probably follows the number of a list item.
       line.hasCells ||=
-        part.left - line.right > CELL_GAP * line.size && line.text.length > 5;
+        part.left - line.right > MIN_CELL_GAP * line.size && line.text.length > 5;
       line.text += part.text;
       line.left = Math.min(line.left, part.left);
       line.right = Math.max(line.right, part.right);
-      if (part.text.length > longest) Object.assign(line, { y: part.y, size: part.size });
-      longest = Math.max(longest, part.text.length);
+      if (part.text.length > longestRunLength)
+        Object.assign(line, { y: part.y, size: part.size });
+      longestRunLength = Math.max(longestRunLength, part.text.length);
     } else {
       line = part;
-      longest = part.text.length;
+      longestRunLength = part.text.length;
       lines.push(line);
     }
     if (run.hasEOL) line = undefined;
@@ -57,15 +68,19 @@ function groupRuns(runs: readonly Run[]): Line[] {
 }
 
 const pdf = await getDocumentProxy(content);
-let room = maxLength;
-for (let number = 1; number <= pdf.numPages && room > 0; number++) {
-  const page = await pdf.getPage(number);
+let remainingLength = maxLength;
+for (
+  let pageNumber = 1;
+  pageNumber <= pdf.numPages && remainingLength > 0;
+  pageNumber++
+) {
+  const page = await pdf.getPage(pageNumber);
   const { items } = await page.getTextContent();
   const lines: Line[] = [];
   for (const line of groupRuns(items.filter((item) => "str" in item))) {
-    if (room <= 0) break;
-    lines.push({ ...line, text: line.text.trim().slice(0, room) });
-    room -= line.text.length + 1;
+    if (remainingLength <= 0) break;
+    lines.push({ ...line, text: line.text.trim().slice(0, remainingLength) });
+    remainingLength -= line.text.length + 1;
   }
   parentPort?.postMessage(lines);
   page.cleanup();

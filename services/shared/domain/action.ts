@@ -1,5 +1,6 @@
 /**
- * Converts an action of a contract to a Moleculer action with access check, idempotency, context and result projection.
+ * Converts an action of a contract to a Moleculer action. The Moleculer action checks access, handles idempotency keys,
+ * builds the context for the implementation, and removes undeclared fields from the result.
  */
 import type { Readable } from "node:stream";
 import type { ActionSchema, Context, Service } from "moleculer";
@@ -16,15 +17,15 @@ import {
   withLogContext,
 } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
-import { isLetIn } from "#shared/access/let-in";
+import { isPrechecked } from "#shared/access/let-in";
 import type { Actor } from "#shared/actor";
 import type { ActionDef } from "#shared/contract";
 import { timeAction } from "#shared/metrics/time-action";
-import { readsOf } from "#shared/mongo/reads";
+import { createReads } from "#shared/mongo/reads";
 import type { ActionContext, AnyImplementation, FileInfo } from "./implement.ts";
 import { compileProjection } from "./projection.ts";
 
-/** Contents of `ctx.meta`. */
+/** The contents of Moleculer's `ctx.meta`, which travel with a call. */
 export interface CallMeta {
   actor?: Actor;
   correlationId?: string;
@@ -32,17 +33,23 @@ export interface CallMeta {
   ifMatch?: number;
   clientIp?: string;
   range?: string;
-  /** `Idempotency-Key` of a POST and the action it belongs to, because that action may call others. */
+  /**
+   * The `Idempotency-Key` of a POST request, and the action that it applies to. The action is named so that the key is
+   * not also applied to the other actions that this action calls.
+   */
   idempotency?: { action: string; key: string };
-  /** The same for a response with a secret. It has its own name, because older nodes would store the secret. */
+  /**
+   * Takes the place of `idempotency` if the response contains a secret. It is a separate field so that nodes of earlier
+   * releases ignore the key, because they would store the secret with the response.
+   */
   idempotencyOfSecret?: { action: string; key: string };
-  /** Tells the gateway that this is the stored response of an earlier request. */
+  /** Tells the gateway that the result is the stored response of an earlier request with the same idempotency key. */
   idempotencyReplayed?: boolean;
-  /** Tells the gateway what the returned stream contains. */
+  /** Tells the gateway the name, type and size of the file that the action returns as a stream. */
   file?: FileInfo;
 }
 
-export function actionSchema(
+export function buildActionSchema(
   service: string,
   name: string,
   def: ActionDef,
@@ -55,9 +62,9 @@ export function actionSchema(
     self: Service,
     ctx: Context<unknown, CallMeta>,
   ): Promise<unknown> => {
-    const context = actionContext(self, service, ctx);
-    const command = commandOf(`${service}.${name}`, def, ctx);
-    // Removes everything that the contract does not declare.
+    const context = createActionContext(self, service, ctx);
+    const command = buildIdempotentCommand(`${service}.${name}`, def, ctx);
+    // `project` removes all fields from the result that the contract does not declare.
     if (!command) return project(await implementation.run(context as never));
     const { answer, isRepeated } = await runOnce(
       context.store,
@@ -73,14 +80,15 @@ export function actionSchema(
     params: asActionParams(def.params),
     handler(this: Service, ctx: Context<unknown, CallMeta>) {
       return timeAction(this.broker.backbone.metrics, `${service}.${name}`, async () => {
-        if (!isLetIn(ctx.params, `${service}.${name}`))
+        if (!isPrechecked(ctx.params, `${service}.${name}`))
           checkAccess(def.access, ctx.meta.actor);
         try {
           const requestId = ctx.meta.correlationId ?? ctx.requestID ?? ctx.id;
           const { traceparent } = ctx.meta;
           return await withLogContext({ requestId, traceparent }, () => run(this, ctx));
         } catch (error) {
-          // Errors of the driver lose their class on the way to another node.
+          // Transient errors of the MongoDB driver are converted here, because a caller on another node would receive
+          // them without their class and could not recognise them.
           throw isTransient(error) ? toUnavailable(error) : error;
         }
       });
@@ -88,7 +96,7 @@ export function actionSchema(
   } as ActionSchema;
 }
 
-function commandOf(
+function buildIdempotentCommand(
   action: string,
   { rest }: ActionDef,
   { meta, params }: Context<unknown, CallMeta>,
@@ -112,7 +120,7 @@ const toUnavailable = (error: unknown): unknown =>
     ? new UnavailableError("The database is currently unavailable.")
     : error;
 
-function actionContext(
+function createActionContext(
   service: Service,
   name: string,
   ctx: Context<unknown, CallMeta>,
@@ -143,9 +151,9 @@ function actionContext(
       ctx.meta.file = info;
     },
     store: backbone.store(name as never, cause, ctx),
-    reads: readsOf(service, ctx),
+    reads: createReads(service, ctx),
     ...createTools(service),
-    // Keeps the actor and the correlation id.
+    // Calls are made through `ctx`, so that they pass on the actor and the correlation id.
     call: createCall(ctx),
   };
 }

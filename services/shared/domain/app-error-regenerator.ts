@@ -1,15 +1,18 @@
 /**
- * Restores our errors completely after they pass the transporter, with status, code and data. The class is not
- * preserved, so code must check `status` and `code`.
+ * Preserves the status, code and data of an AppError when Moleculer sends it to another node. The error's class is not
+ * preserved, so code must check `status` and `code` instead of using `instanceof`.
  */
 import { Errors } from "moleculer";
 import { AppError, type ErrorData, getField } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
 
-/** The serialised form: a Moleculer error's fields, and our status. */
+/** An error in serialised form, which has the fields of a Moleculer error and, for an AppError, its HTTP status. */
 type PlainError = ReturnType<Errors.Regenerator["extractPlainError"]>;
 
-/** True for an AppError from any node or copy of the module. */
+/**
+ * Returns whether the value is an AppError. It checks the fields instead of the class, so it also recognises errors
+ * from another node or from another copy of the module.
+ */
 export function isAppError(error: unknown): error is AppError {
   const [status, code] = [getField(error, "status"), getField(error, "code")];
   return (
@@ -21,7 +24,7 @@ export function isAppError(error: unknown): error is AppError {
   );
 }
 
-/** An AppError from another node or thread. */
+/** An AppError that was thrown on another node or in a worker thread, and was rebuilt from its serialised fields. */
 export class RemoteAppError extends AppError {
   readonly code: string;
   readonly status: number;
@@ -41,12 +44,13 @@ export class RemoteAppError extends AppError {
 
 export class AppErrorRegenerator extends Errors.Regenerator {
   override extractPlainError(error: object): PlainError {
-    const plain = super.extractPlainError(error);
-    if (isAppError(error)) return Object.assign(plain, { status: error.status });
-    // The driver's error classes get lost in transit, so their meaning is translated here.
+    const plainError = super.extractPlainError(error);
+    if (isAppError(error)) return Object.assign(plainError, { status: error.status });
+    // A database outage is sent as a 503 error, because the receiving node could not recognise the MongoDB driver's
+    // error without its class.
     if (!isMoleculerError(error) && isInfrastructureFailure(error)) {
       const message = "The database is currently unavailable.";
-      return Object.assign(plain, {
+      return Object.assign(plainError, {
         name: "UnavailableError",
         status: 503,
         code: "UNAVAILABLE",
@@ -54,13 +58,14 @@ export class AppErrorRegenerator extends Errors.Regenerator {
         data: {},
       });
     }
-    return plain;
+    return plainError;
   }
 
-  override restoreCustomError(plain: object): Error {
-    // Returning undefined makes Moleculer use its own method, although its types do not say so.
-    if (!isAppError(plain)) return undefined as never;
-    const { name, message, status, code, data } = plain;
+  override restoreCustomError(plainError: object): Error {
+    // Returning undefined makes Moleculer restore the error in its default way. Its types don't allow undefined, hence
+    // the cast.
+    if (!isAppError(plainError)) return undefined as never;
+    const { name, message, status, code, data } = plainError;
     return new RemoteAppError(name, message, status, code, data ?? {});
   }
 }

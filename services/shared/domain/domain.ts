@@ -1,6 +1,7 @@
 /**
- * Builds a Moleculer service from a contract with its actions, handlers and jobs. It only connects them: validation,
- * access and result projection follow from the contract.
+ * Builds a Moleculer service from a domain's contract and the implementations of its actions, event handlers and jobs.
+ * This file only connects those parts. The contract determines the validation, the access checks and the fields of each
+ * result.
  */
 import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
 import {
@@ -14,26 +15,32 @@ import { getField } from "#backbone/basics";
 import { asServiceSchema, createTools, Migrations, startStep } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { readsMixin } from "#shared/mongo/reads";
-import { actionSchema } from "./action.ts";
+import { buildActionSchema } from "./action.ts";
 import type { AnyImplementation } from "./implement.ts";
 import { operatorActions } from "./operator-actions.ts";
-import type { Checked, Optional, Parts } from "./parts.ts";
+import type { CheckedContract, OptionalParts, Parts } from "./parts.ts";
 import { depsMixin } from "./tools.ts";
 
 interface DomainService extends Service {
   migrations?: Migrations;
 }
 
-/** The same without type checks, for contracts created at run time. */
-export interface LooseParts extends Omit<Optional<string>, "jobs"> {
+/**
+ * The actions, handlers and jobs of a domain, without type checks against the contract. It is for contracts that are
+ * created at run time.
+ */
+export interface LooseParts extends Omit<OptionalParts<string>, "jobs"> {
   actions?: Readonly<Record<string, AnyImplementation>>;
   handlers?: Handlers;
   jobs?: readonly AnyJobKind<never>[];
 }
 
-/** @throws Error if an action has the name of one of the backbone's actions */
+/**
+ * Builds the Moleculer service of a domain from its contract and its implementation.
+ * @throws Error if an action has the same name as one of the operator actions that every domain gets
+ */
 export function domain<const C extends Contract>(
-  contract: C & Checked<C>,
+  contract: C & CheckedContract<C>,
   parts: Parts<C>,
 ): ServiceSchema {
   return domainOf(contract, parts as object);
@@ -46,18 +53,22 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   for (const [name, def] of Object.entries(contract.actions)) {
     const implementation = actions[name];
     if (!implementation) throw new Error(`${service}.${name} has no implementation.`);
-    schemas[name] = actionSchema(service, name, def, implementation);
+    schemas[name] = buildActionSchema(service, name, def, implementation);
   }
-  const stray = Object.keys(actions).find(
+  const undeclaredAction = Object.keys(actions).find(
     (name) => !Object.hasOwn(contract.actions, name),
   );
-  if (stray)
+  if (undeclaredAction)
     throw new Error(
-      `${service}.${stray} is implemented, but not in the contract of ${service}.`,
+      `${service}.${undeclaredAction} is implemented, but not in the contract of ${service}.`,
     );
-  const taken = Object.keys(schemas).find((name) => Object.hasOwn(operatorActions, name));
-  if (taken)
-    throw new Error(`${service}.${taken} has the name of one of the backbone's actions.`);
+  const reservedName = Object.keys(schemas).find((name) =>
+    Object.hasOwn(operatorActions, name),
+  );
+  if (reservedName)
+    throw new Error(
+      `${service}.${reservedName} has the name of one of the backbone's actions.`,
+    );
   return asServiceSchema(service, {
     metadata: { migrations: migrations.length },
     mixins: [
@@ -76,8 +87,8 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
       const db = backbone.database(service);
       await startStep(broker, () => parts.indexes?.(db, backbone));
       if (migrations.length > 0) this.migrations = new Migrations(db, migrations, logger);
-      const oldest = (): number => fewestMigrations(broker, service);
-      await startStep(broker, () => this.migrations?.start(oldest));
+      const countSharedMigrations = (): number => fewestMigrations(broker, service);
+      await startStep(broker, () => this.migrations?.start(countSharedMigrations));
       await startStep(broker, () =>
         parts.prepare?.(backbone, logger, createTools(this).deps),
       );
@@ -88,12 +99,16 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   });
 }
 
-/** The number of migrations that the oldest running node of a service knows. */
+/**
+ * Returns the number of migrations that all running nodes of a service know. During a rolling upgrade, this is the
+ * number that the node with the oldest release knows.
+ */
 export function fewestMigrations(broker: ServiceBroker, service: string): number {
-  const running: { name: string; metadata?: unknown }[] = broker.registry.getServiceList({
-    onlyAvailable: true,
-  });
-  const counts = running
+  const runningServices: { name: string; metadata?: unknown }[] =
+    broker.registry.getServiceList({
+      onlyAvailable: true,
+    });
+  const counts = runningServices
     .filter(({ name }) => name === service)
     .map(({ metadata }) => Number(getField(metadata, "migrations") ?? 0));
   return Math.min(...counts);

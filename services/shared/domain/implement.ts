@@ -1,6 +1,7 @@
 /**
- * Implements an action, typed by its contract: `export const create = implement("tickets.create", async ({ params,
- * store }) => ...)`.
+ * Provides `implement`, which defines the code of an action, with parameter and result types from the action's
+ * contract.
+ * @example export const create = implement("tickets.create", async ({ params, store }) => ...)
  */
 import type { Readable } from "node:stream";
 import type { Store, Tools } from "#backbone";
@@ -8,52 +9,58 @@ import type { Actor } from "#shared/actor";
 import type { ActionName, ParamsOf, ResultOf } from "#shared/contract";
 import type { Reads } from "#shared/mongo/reads";
 
-/** The service of an action: `tickets` for `tickets.create`. */
-type ServiceOf<K extends string> = K extends `${infer S}.${string}` ? S : never;
+/** Extracts the service's name from the full name of an action, such as `tickets` from `tickets.create`. */
+type ServiceName<K extends string> = K extends `${infer S}.${string}` ? S : never;
 
 export interface FileInfo {
   name: string;
-  /** Media type. */
+  /** The media type, such as `application/pdf`. */
   type: string;
-  /** Size of the whole file. */
+  /** The size of the whole file in bytes, even if only a part is sent. */
   bytes: number;
-  /** How many entries did not fit into the file. */
+  /** The number of entries that were left out of an export because the file would have become too large. */
   omitted?: number;
-  /** Changes with the content. */
+  /** The value of the `ETag` header, which must change whenever the content changes. */
   etag?: string;
-  /** Send only this part. */
+  /** The byte range that is sent, if the client has requested only a part of the file. */
   part?: FilePart;
   /**
-   * Access is controlled by the link, so pages of other origins may embed the file, and browsers may cache it until the
-   * link expires.
+   * Set it if the link itself grants access to the file. Pages of other origins may then embed the file, and browsers
+   * may cache it until the link expires.
    */
   shared?: boolean;
 }
 export interface FilePart {
   start: number;
-  /** Exclusive. */
+  /** The offset of the first byte after the range. */
   end: number;
 }
 
-export interface ActionContext<K extends ActionName> extends Tools<ServiceOf<K>> {
+export interface ActionContext<K extends ActionName> extends Tools<ServiceName<K>> {
   readonly params: ParamsOf<K>;
-  /** The caller. Throws UnauthenticatedError if there is none (possible in public and internal actions). */
+  /**
+   * The caller. Reading it throws UnauthenticatedError if there is no caller, which can happen in public and internal
+   * actions.
+   */
   readonly actor: Actor;
   readonly actorOrNull: Actor | null;
   readonly now: Date;
-  /** The version in `If-Match`, if the client sent one. */
+  /** The resource version in the request's `If-Match` header, if the client sent one. */
   readonly ifMatch: number | undefined;
   readonly correlationId: string;
-  /** The client's address as seen by the gateway. Empty for internal calls. */
+  /** The client's IP address as the gateway sees it. It is empty for internal calls. */
   readonly clientIp: string;
-  readonly store: Store<ServiceOf<K>>;
-  /** The uploaded file, or null. */
+  readonly store: Store<ServiceName<K>>;
+  /** The uploaded file as a stream, or null if the request has no upload. */
   readonly upload: Readable | null;
-  /** The client's `Range` header for a file. */
+  /** The request's `Range` header, with which a client asks for a part of a file. */
   readonly range: string | undefined;
-  /** Describes the stream that the action returns. */
+  /** Tells the gateway the name, type and size of the file that the action returns as a stream. */
   readonly sendFile: (info: FileInfo) => void;
-  /** Throws if the domain has not declared a collection for it. */
+  /**
+   * Reads documents of the domain's main collection. Its methods throw if the domain's option `reads` names no
+   * collection.
+   */
   readonly reads: Reads;
 }
 
@@ -62,7 +69,7 @@ export interface ActionImplementation<K extends ActionName = ActionName> {
   readonly run: (context: ActionContext<K>) => Promise<ResultOf<K>>;
 }
 
-/** An implementation whose action name is known only at run time. */
+/** The implementation of an action whose name is known only at run time, so that its context and result have no types. */
 export interface AnyImplementation {
   readonly name: string;
   readonly run: (context: never) => Promise<unknown>;

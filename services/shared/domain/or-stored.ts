@@ -1,45 +1,56 @@
 /**
- * Forms send back every field that they have read, and a stored value may predate its field's format. Such a field is
- * declared with `orStored`: the validator leaves its format to the action, which knows the stored value.
+ * Lets an update send back a stored value that is invalid under the field's current format. Forms send back every field
+ * that they have loaded, and a stored value may be older than the format. For a field that is declared with
+ * `allowStoredValue`, the validator skips the format. The action checks it instead, because it knows the stored value.
  */
 import Type, { type TObject, type TSchema, type TString } from "typebox";
 import { compileCheck, compileDecode, invalidInput } from "#backbone/contracts";
 
-const MARK = "x-or-stored";
+const OR_STORED_KEYWORD = "x-or-stored";
 type Fields = Readonly<Record<string, unknown>>;
 
-/** For top-level params only. The action must use `compileCheckChanged`. */
-export const orStored = (schema: TString): TString =>
-  Type.String({ ...schema, [MARK]: true });
+/**
+ * Marks a string parameter whose format is checked only if its value differs from the stored value. It works only for
+ * top-level parameters, and the action must run that check itself with `compileCheckChanged`.
+ */
+export const allowStoredValue = (schema: TString): TString =>
+  Type.String({ ...schema, [OR_STORED_KEYWORD]: true });
 
-const fieldsOf = (schema: TSchema): [string, TString][] =>
+const listFields = (schema: TSchema): [string, TString][] =>
   Object.entries((schema as Partial<TObject>).properties ?? {}) as [string, TString][];
 
-/** The schema without the formats of these fields. undefined: it has none. */
+/**
+ * Returns a copy of the schema in which the fields that are marked with `allowStoredValue` have no format. Returns
+ * undefined if no field is marked.
+ */
 export function withoutStoredFormats(schema: TSchema): TSchema | undefined {
-  const fields = fieldsOf(schema);
-  if (!fields.some(([, field]) => MARK in field)) return undefined;
-  const lenient = fields.map(([name, field]) => {
+  const fields = listFields(schema);
+  if (!fields.some(([, field]) => OR_STORED_KEYWORD in field)) return undefined;
+  const lenientFields = fields.map(([name, field]) => {
     const { format: _, ...rest } = field as { format?: string };
-    return [name, MARK in field ? rest : field];
+    return [name, OR_STORED_KEYWORD in field ? rest : field];
   });
-  return { ...schema, properties: Object.fromEntries(lenient) };
+  return { ...schema, properties: Object.fromEntries(lenientFields) };
 }
 
 /**
- * Compiles the check that the validator leaves to the action. It reads the stored values only if a format is violated.
- * @throws InvalidInputError (from the check) if an invalid value differs from the stored one
+ * Compiles the format check that an action must run for its `allowStoredValue` parameters. The returned function loads
+ * the stored values only if a parameter is invalid. It throws InvalidInputError if an invalid parameter differs from
+ * its stored value.
  */
 export function compileCheckChanged(
   schema: TObject,
-): (params: Fields, read: () => Promise<object | null | undefined>) => Promise<void> {
+): (
+  params: Fields,
+  loadStored: () => Promise<object | null | undefined>,
+) => Promise<void> {
   const check = compileCheck(schema);
-  return async (params, read) => {
-    const faults = check(params);
-    if (faults.length === 0) return;
-    const stored = compileDecode(schema)((await read()) ?? {}) as Fields;
-    const errors = faults.filter(
-      ({ path }) => stored[path.slice(1)] !== params[path.slice(1)],
+  return async (params, loadStored) => {
+    const formatErrors = check(params);
+    if (formatErrors.length === 0) return;
+    const storedFields = compileDecode(schema)((await loadStored()) ?? {}) as Fields;
+    const errors = formatErrors.filter(
+      ({ path }) => storedFields[path.slice(1)] !== params[path.slice(1)],
     );
     if (errors.length > 0) throw invalidInput(errors);
   };

@@ -1,4 +1,7 @@
-/** The parts of a domain, typed by its contract. Missing and undeclared parts do not compile. */
+/**
+ * The types of the parts that implement a domain, such as its actions and event handlers. They are derived from the
+ * domain's contract, so a missing or undeclared part is a compile error.
+ */
 import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
 import type { AnyJobKind, Backbone, DomainHandler, Logger, PoolOptions } from "#backbone";
@@ -8,8 +11,11 @@ import type { ActionImplementation } from "./implement.ts";
 
 type Bindings<C extends Contract> = C["consumes"][number];
 type Pattern = `${string}*${string}` | `${string}#${string}`;
-/** The events that match a binding pattern. A routing key has two words: `ticket.created`. */
-type Matching<P extends string> = P extends "#"
+/**
+ * The names of the events that match a RabbitMQ binding pattern, such as `ticket.*`. An event's name always has two
+ * words, as in `ticket.created`.
+ */
+type MatchingEvents<P extends string> = P extends "#"
   ? EventName
   : P extends `*.${infer Action}`
     ? Extract<EventName, `${string}.${Action}`>
@@ -17,14 +23,17 @@ type Matching<P extends string> = P extends "#"
       ? Extract<EventName, `${Subject}.${string}`>
       : never;
 
-/** Bindings to events that no contract declares, usually typing errors. */
-type Unknown<C extends Contract> = Exclude<Bindings<C>, EventName | Pattern>;
-/** The contract, or a compile error if it consumes an unknown event. */
-export type Checked<C extends Contract> = [Unknown<C>] extends [never]
+/** The event names in the contract's `consumes` that no contract declares. They are usually typing errors. */
+type UnknownEvents<C extends Contract> = Exclude<Bindings<C>, EventName | Pattern>;
+/**
+ * Resolves to the contract's own type if all events that it consumes exist. Otherwise it resolves to a type that causes
+ * a compile error with the unknown event's name.
+ */
+export type CheckedContract<C extends Contract> = [UnknownEvents<C>] extends [never]
   ? C
-  : { "no contract knows the event": Unknown<C> };
+  : { "no contract knows the event": UnknownEvents<C> };
 
-export type ActionsFor<C extends Contract> = {
+export type ContractActions<C extends Contract> = {
   readonly [K in Extract<
     keyof C["actions"],
     string
@@ -33,41 +42,60 @@ export type ActionsFor<C extends Contract> = {
     : never;
 };
 
-/** Handlers are required for events bound by name, and optional for those bound by a pattern. */
-export type HandlersFor<C extends Contract> = {
+/**
+ * The event handlers of a domain. An event that the contract consumes by name must have a handler. For an event that
+ * only matches a pattern, such as `ticket.*`, the handler is optional.
+ */
+export type ContractHandlers<C extends Contract> = {
   readonly [K in Extract<Bindings<C>, EventName>]: DomainHandler<K, C["service"]>;
 } & {
   readonly [K in Exclude<
-    Matching<Extract<Bindings<C>, Pattern>>,
+    MatchingEvents<Extract<Bindings<C>, Pattern>>,
     Bindings<C>
   >]?: DomainHandler<K, C["service"]>;
 } & {
   readonly [P in Extract<Bindings<C>, Pattern>]?: DomainHandler<
-    Matching<P>,
+    MatchingEvents<P>,
     C["service"]
   >;
 };
 
-/** Optional parts of a domain. */
-export interface Optional<S extends string> {
-  /** The collection for `reads` in the actions, served by moleculer-db. */
+/** The parts that a domain may have in addition to its actions and event handlers. */
+export interface OptionalParts<S extends string> {
+  /**
+   * The name of the domain's main collection, which actions can then read through `context.reads` (using moleculer-db).
+   */
   reads?: string;
-  /** Creates the indexes. Must be idempotent. */
+  /** Creates the domain's indexes. It runs at every start, so it must be idempotent. */
   indexes?: (db: Db, backbone: Backbone) => Promise<void>;
-  /** Conversions of older data, run after `indexes`. Only append: the position of each is its version. */
+  /**
+   * The data migrations, which run after `indexes`. Add new migrations only at the end, because a migration's position
+   * in the list is its version.
+   */
   migrations?: readonly Migration[];
-  /** Other preparations before the service starts. Runs on every node, and again after a failure of MongoDB, so it must be idempotent. */
+  /**
+   * Does any other preparation before the service starts. It runs on every node, and is retried after a MongoDB
+   * failure, so it must be idempotent.
+   */
   prepare?: (backbone: Backbone, logger: Logger, deps: DepsOf<S>) => Promise<void>;
-  /** Created once per broker and passed to actions, handlers and jobs. `close` releases its resources. */
+  /**
+   * Creates the domain's dependencies, such as clients of outside services, once per broker. They are passed to
+   * actions, handlers and jobs, and `close` releases them when the service stops.
+   */
   deps?: (broker: ServiceBroker) => DepsOf<S>;
   close?: (deps: DepsOf<S>) => void;
-  /** Handlers for Moleculer broadcasts. These can get lost, so they may only be used for optimisations. */
+  /**
+   * The handlers for Moleculer broadcasts, by event name. A broadcast can get lost, so use these only for
+   * optimisations.
+   */
   broadcasts?: Readonly<Record<string, (deps: DepsOf<S>, params: never) => unknown>>;
   jobs?: readonly AnyJobKind<S>[];
-  /** Job pools in addition to the default one. */
+  /** Returns the domain's job pools in addition to the default pool. Each pool has its own limit on running jobs. */
   pools?: (deps: DepsOf<S>) => readonly PoolOptions[];
 }
 
-export type Parts<C extends Contract> = Optional<C["service"]> & {
-  actions: ActionsFor<C>;
-} & ([Bindings<C>] extends [never] ? { handlers?: never } : { handlers: HandlersFor<C> });
+export type Parts<C extends Contract> = OptionalParts<C["service"]> & {
+  actions: ContractActions<C>;
+} & ([Bindings<C>] extends [never]
+    ? { handlers?: never }
+    : { handlers: ContractHandlers<C> });

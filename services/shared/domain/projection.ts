@@ -1,13 +1,14 @@
 /**
- * Copies values and keeps only the fields in the schema. Compiled once: TypeBox's own Clean traverses the schema every
- * time, sorts its unions, and modifies the original value, which may be cached.
+ * Compiles projections, which copy a value and keep only the fields that its schema declares. TypeBox's own `Clean` is
+ * not used, because it traverses the schema and sorts its unions on every call. `Clean` also modifies the original
+ * value, which may be cached.
  */
 import type { TSchema } from "typebox";
 import { compileLazily } from "#backbone/contracts";
 
 export type Projection = (value: unknown) => unknown;
 
-interface Node {
+interface SchemaNode {
   type?: string;
   properties?: Record<string, TSchema>;
   additionalProperties?: unknown;
@@ -16,27 +17,30 @@ interface Node {
   allOf?: TSchema[];
 }
 
-const same: Projection = (value) => value;
+const identity: Projection = (value) => value;
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" &&
   value !== null &&
   !Array.isArray(value) &&
   !(value instanceof Date);
 
-/** Only checks the structure. An invalid value stays invalid, but loses unknown fields. */
+/**
+ * Returns a function that copies a value without the fields that the schema doesn't declare. The function doesn't
+ * validate, so an invalid value stays invalid.
+ */
 export function compileProjection(schema: TSchema): Projection {
-  const { properties, additionalProperties, items, anyOf, allOf } = schema as Node;
-  if (anyOf) return ofChoices(anyOf);
+  const { properties, additionalProperties, items, anyOf, allOf } = schema as SchemaNode;
+  if (anyOf) return compileUnion(anyOf);
   if (allOf)
-    return ofFields(
-      Object.assign({}, ...allOf.map((part) => (part as Node).properties ?? {})),
+    return compileObject(
+      Object.assign({}, ...allOf.map((part) => (part as SchemaNode).properties ?? {})),
     );
-  if (properties && additionalProperties !== true) return ofFields(properties);
-  if (items && !Array.isArray(items)) return ofItems(items);
-  return same;
+  if (properties && additionalProperties !== true) return compileObject(properties);
+  if (items && !Array.isArray(items)) return compileArray(items);
+  return identity;
 }
 
-function ofFields(properties: Record<string, TSchema>): Projection {
+function compileObject(properties: Record<string, TSchema>): Projection {
   const fields = Object.entries(properties).map(
     ([name, schema]) => [name, compileProjection(schema)] as const,
   );
@@ -45,44 +49,51 @@ function ofFields(properties: Record<string, TSchema>): Projection {
     const copy: Record<string, unknown> = {};
     for (const [name, project] of fields) {
       const field = value[name];
-      if (field !== undefined) copy[name] = project === same ? field : project(field);
+      if (field !== undefined) copy[name] = project === identity ? field : project(field);
     }
     return copy;
   };
 }
 
-function ofItems(items: TSchema): Projection {
+function compileArray(items: TSchema): Projection {
   const project = compileProjection(items);
-  if (project === same) return same;
+  if (project === identity) return identity;
   return (value) => (Array.isArray(value) ? value.map(project) : value);
 }
 
-/** The first matching choice, or else the one with the most fields in common. */
-function ofChoices(anyOf: readonly TSchema[]): Projection {
-  const choices = anyOf.map((schema) => ({
+/**
+ * Compiles the projection for a union. It uses the first variant that the value satisfies. If the value satisfies none,
+ * it uses the variant that has the most fields in common with the value.
+ */
+function compileUnion(anyOf: readonly TSchema[]): Projection {
+  const variants = anyOf.map((schema) => ({
     project: compileProjection(schema),
     schema,
-    names: Object.keys((schema as Node).properties ?? {}),
+    names: Object.keys((schema as SchemaNode).properties ?? {}),
   }));
-  const structured = choices.filter(({ project }) => project !== same);
-  const [only] = structured;
-  if (!only) return same;
-  // For `X | null` no choice is needed.
-  if (structured.length === 1)
+  const objectVariants = variants.filter(({ project }) => project !== identity);
+  const [firstVariant] = objectVariants;
+  if (!firstVariant) return identity;
+  // If only one variant has fields, as in `X | null`, that variant is used without validating the value.
+  if (objectVariants.length === 1)
     return (value) =>
-      typeof value === "object" && value !== null ? only.project(value) : value;
-  const checks = choices.map(({ project, schema }) => ({
+      typeof value === "object" && value !== null ? firstVariant.project(value) : value;
+  const checks = variants.map(({ project, schema }) => ({
     project,
     fits: compileLazily(schema),
   }));
   return (value) => {
     if (typeof value !== "object" || value === null) return value;
-    const fitting = checks.find(({ fits }) => fits().Check(value));
-    if (fitting) return fitting.project(value);
-    const known = (names: readonly string[]): number =>
+    const matchingVariant = checks.find(({ fits: getValidator }) =>
+      getValidator().Check(value),
+    );
+    if (matchingVariant) return matchingVariant.project(value);
+    const countSharedFields = (names: readonly string[]): number =>
       names.filter((name) => name in value).length;
-    return structured
-      .reduce((best, next) => (known(next.names) > known(best.names) ? next : best))
+    return objectVariants
+      .reduce((best, next) =>
+        countSharedFields(next.names) > countSharedFields(best.names) ? next : best,
+      )
       .project(value);
   };
 }

@@ -1,34 +1,41 @@
-/** Asks other services in the caller's name, so their own permissions apply. */
+/**
+ * Reads data from other services, and tolerates services that are unavailable. The calls are made on behalf of the
+ * current user, so each service applies its own permission checks.
+ */
 
 import type { Call } from "#backbone";
 import type { ActionName, ParamsOf, ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { isNotInstalled } from "#shared/installation/optional-services";
 
-type ItemOf<K extends ActionName> =
+type ListItem<K extends ActionName> =
   ResultOf<K> extends { items: (infer T)[] } ? T : never;
 
-export interface Reader {
-  /** null: the service is unavailable, or not installed. */
+export interface TolerantReader {
+  /** Calls an action and returns its result. Returns null if the service is unavailable or not installed. */
   one<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ResultOf<K> | null>;
-  /** The first page. Empty if the service is unavailable. */
-  list<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ItemOf<K>[]>;
+  /**
+   * Calls a list action and returns the items of its first page. Returns an empty list if the service is unavailable or
+   * not installed.
+   */
+  list<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ListItem<K>[]>;
+  /** Returns whether any call so far has returned nothing because its service was unavailable. */
   hasMissed(): boolean;
 }
 
-export function readerOf(call: Call): Reader {
-  let hasMissed = false;
-  const one: Reader["one"] = (action, params) =>
+export function createTolerantReader(call: Call): TolerantReader {
+  let isIncomplete = false;
+  const get: TolerantReader["one"] = (action, params) =>
     call(action, params).catch((error: unknown) => {
       if (isNotInstalled(error)) return null;
       if (!isAppError(error) || error.status !== 503) throw error;
-      hasMissed = true;
+      isIncomplete = true;
       return null;
     });
   return {
-    one,
+    one: get,
     list: async (action, params) =>
-      ((await one(action, params)) as { items: never[] } | null)?.items ?? [],
-    hasMissed: () => hasMissed,
+      ((await get(action, params)) as { items: never[] } | null)?.items ?? [],
+    hasMissed: () => isIncomplete,
   };
 }

@@ -1,9 +1,15 @@
-/** The registry of the application's contracts. Events belong to buildings. */
+/**
+ * Creates the registry of the application's contracts. The tenant of an event is the building in its field
+ * `buildingId`.
+ */
 import { type Registry, createRegistry as registryOf } from "#backbone/contracts";
 import type { Contract } from "#shared/contract";
 
 export const TENANT_FIELD = "buildingId";
 
-/** @throws Error if two contracts declare the same service or event */
+/**
+ * Builds the registry in which services and events are looked up.
+ * @throws Error if two contracts declare the same service or event
+ */
 export const createRegistry = (contracts: readonly Contract[]): Registry =>
   registryOf(contracts, TENANT_FIELD);

@@ -1,6 +1,7 @@
 /**
- * Finds out what is deleted automatically: published events by the relay, everything else by a TTL index. The retention
- * periods of the latter are read from the database, which may differ from the settings until all nodes have restarted.
+ * Reports which data of a service is deleted automatically. The relay deletes published events, and TTL indexes delete
+ * everything else. The periods of the TTL indexes are read from the database, because they can differ from the settings
+ * until all nodes have restarted.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { DAY_MS, DAY_S, earlier } from "#backbone/basics";
@@ -20,10 +21,13 @@ import {
   WITHOUT_DEADLINE,
 } from "#backbone/support";
 import type { Expiring } from "#shared/contract";
-import type { Retained, RetentionQuestion } from "#shared/operations/retention";
+import type { RetentionQuery, RetentionReport } from "#shared/operations/retention";
 
-/** Collections in the database of every service. Domains declare their own in `processing.expires`. */
-export const BACKBONE_EXPIRES: Readonly<Record<string, Expiring>> = {
+/**
+ * The retention rules of the collections that every service's database has. A domain declares the rules for its own
+ * collections in `processing.expires` of its contract.
+ */
+export const BACKBONE_RETENTION: Readonly<Record<string, Expiring>> = {
   [OUTBOX]: { what: "published events", setting: "OUTBOX_RETENTION_DAYS" },
   [INBOX]: { what: "ids of handled events", setting: "INBOX_RETENTION_DAYS" },
   [ATTEMPTS]: {
@@ -45,113 +49,138 @@ export const BACKBONE_EXPIRES: Readonly<Record<string, Expiring>> = {
   [IDEMPOTENCY]: { what: "responses stored for repeated requests", period: "1 day" },
 };
 
-/** Only in the databases in which a key has been locked. */
-const LOCKS_EXPIRE = { [LOCKS]: { what: "hashes of locked keys", period: "1 hour" } };
+/**
+ * The retention rule of the collection of locks. It is listed separately, because that collection exists only in
+ * databases in which a transaction has locked a key.
+ */
+const LOCKS_RETENTION = { [LOCKS]: { what: "hashes of locked keys", period: "1 hour" } };
 
-type Counts = Pick<Retained, "documents" | "oldestAt" | "goes">;
+type Counts = Pick<RetentionReport, "documents" | "oldestAt" | "goes">;
 
-/** A collection whose documents expire. */
-interface Life {
+/** A collection whose documents are deleted `seconds` seconds after their timestamp. */
+interface ExpiringCollection {
   name: string;
   seconds: number;
-  /** @param before documents from before this time go */
+  /**
+   * Counts the collection's documents. The result's field `goes` is the number of documents that would be deleted.
+   * @param before documents with an earlier timestamp than this count as deleted
+   */
   count: (before: Date) => Promise<Counts>;
 }
 
-export interface Owner {
+export interface RetentionScope {
   db: Db;
   service: string;
-  /** The domain's own collections. */
+  /** The retention rules of the domain's own collections, by collection name. */
   expires: Readonly<Record<string, Expiring>>;
-  /** `OUTBOX_RETENTION_DAYS`. */
+  /** The number of days for which published events are kept, from the setting `OUTBOX_RETENTION_DAYS`. */
   outboxDays: number;
 }
 
 export async function readRetention(
-  { db, service, expires, outboxDays }: Owner,
-  { setting: only, days }: RetentionQuestion,
+  { db, service, expires, outboxDays }: RetentionScope,
+  { setting: requestedSetting, days }: RetentionQuery,
   now: Date,
-): Promise<Retained[]> {
-  const known: Readonly<Record<string, Expiring>> = {
+): Promise<RetentionReport[]> {
+  const rules: Readonly<Record<string, Expiring>> = {
     ...expires,
-    ...BACKBONE_EXPIRES,
-    ...LOCKS_EXPIRE,
+    ...BACKBONE_RETENTION,
+    ...LOCKS_RETENTION,
   };
-  const lives = [publishedEvents(db, outboxDays), ...(await ttlIndexes(db))];
-  const found: Retained[] = [];
-  for (const { name, seconds, count } of lives.sort((a, b) =>
+  const collections = [describeOutbox(db, outboxDays), ...(await loadTtlCollections(db))];
+  const reports: RetentionReport[] = [];
+  for (const { name, seconds, count } of collections.sort((a, b) =>
     a.name < b.name ? -1 : 1,
   )) {
-    const { what = name, setting = null } = known[name] ?? {};
-    const isAsked =
-      only === undefined ? days === undefined || setting !== null : setting === only;
-    if (!isAsked) continue;
-    const keptMs = days === undefined ? seconds * 1_000 - DAY_MS : days * DAY_MS;
-    const counts = await count(earlier(now, keptMs));
-    const about = { service, collection: name, what, setting, keptDays: daysOf(seconds) };
-    found.push({ ...about, ...counts });
+    const { what = name, setting = null } = rules[name] ?? {};
+    const isRequested =
+      requestedSetting === undefined
+        ? days === undefined || setting !== null
+        : setting === requestedSetting;
+    if (!isRequested) continue;
+    const retentionMs = days === undefined ? seconds * 1_000 - DAY_MS : days * DAY_MS;
+    const counts = await count(earlier(now, retentionMs));
+    const description = {
+      service,
+      collection: name,
+      what,
+      setting,
+      keptDays: toRetentionDays(seconds),
+    };
+    reports.push({ ...description, ...counts });
   }
-  return found;
+  return reports;
 }
 
-function publishedEvents(db: Db, days: number): Life {
+function describeOutbox(db: Db, days: number): ExpiringCollection {
   const count = async (before: Date): Promise<Counts> => {
-    const [documents, { count: goes, oldestAt }] = await Promise.all([
+    const [documents, { count: expiringCount, oldestAt }] = await Promise.all([
       db.collection(OUTBOX).estimatedDocumentCount(),
       countPublishedBefore(db, before),
     ]);
-    return { documents, oldestAt: oldestAt?.toISOString() ?? null, goes };
+    return { documents, oldestAt: oldestAt?.toISOString() ?? null, goes: expiringCount };
   };
   return { name: OUTBOX, seconds: days * DAY_S, count };
 }
 
-function daysOf(seconds: number): number | null {
+function toRetentionDays(seconds: number): number | null {
   if (seconds === MAX_TTL_SECONDS) return 0;
   return seconds === 0 ? null : Math.round((100 * seconds) / DAY_S) / 100;
 }
 
-async function ttlIndexes(db: Db): Promise<Life[]> {
+async function loadTtlCollections(db: Db): Promise<ExpiringCollection[]> {
   const collections = await db
     .listCollections({ type: "collection" }, { nameOnly: true })
     .toArray();
-  const lives = await Promise.all(
+  const expiringCollections = await Promise.all(
     collections
       .filter(({ name }) => name !== OUTBOX)
       .map(async ({ name }) => {
         const collection = db.collection(name);
         const indexes = await collection.indexes();
         return indexes.flatMap(
-          ({ key, expireAfterSeconds: seconds, partialFilterExpression: of = {} }) => {
+          ({
+            key,
+            expireAfterSeconds: seconds,
+            partialFilterExpression: indexFilter = {},
+          }) => {
             const [field] = Object.keys(key);
             if (seconds === undefined || !field) return [];
-            const count = (before: Date) => countOf(collection, field, of, before);
+            const count = (before: Date) =>
+              countExpiring(collection, field, indexFilter, before);
             return [{ name, seconds, count }];
           },
         );
       }),
   );
-  return lives.flat();
+  return expiringCollections.flat();
 }
 
-/** @param of filter for the documents to which the TTL index applies */
-async function countOf(
+/**
+ * Returns the size of a collection, its oldest timestamp, and the number of documents from before `before` (`goes`).
+ * @param indexFilter the partial filter of the TTL index, which selects the documents that can expire
+ */
+async function countExpiring(
   collection: Collection,
   field: string,
-  of: Document,
+  indexFilter: Document,
   before: Date,
 ): Promise<Counts> {
-  const [documents, oldest, goes] = await Promise.all([
+  const [documents, oldest, expiringCount] = await Promise.all([
     collection.estimatedDocumentCount(),
     collection.findOne(
-      { ...of, [field]: { $gt: new Date(0) } },
+      { ...indexFilter, [field]: { $gt: new Date(0) } },
       { sort: { [field]: 1 }, projection: { [field]: 1 } },
     ),
-    collection.countDocuments({ ...of, [field]: { $lt: before } }, WITHOUT_DEADLINE),
+    collection.countDocuments(
+      { ...indexFilter, [field]: { $lt: before } },
+      WITHOUT_DEADLINE,
+    ),
   ]);
   const oldestAt: unknown = oldest?.[field];
   return {
     documents,
     oldestAt: oldestAt instanceof Date ? oldestAt.toISOString() : null,
-    goes,
+    goes: expiringCount,
   };
 }

@@ -1,31 +1,37 @@
-/** Creates the service's declared `deps`. */
+/**
+ * Provides the mixin that creates a service's dependencies (`deps`), closes them, and passes them to its broadcast
+ * handlers.
+ */
 import type { Service, ServiceSchema } from "moleculer";
 import { asMixin } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
-import type { Optional } from "./parts.ts";
+import type { OptionalParts } from "./parts.ts";
 
-interface WithDeps<S extends string> extends Service {
+interface ServiceWithDeps<S extends string> extends Service {
   deps: DepsOf<S>;
 }
 
-/** Must be the last mixin: `created` hooks run from right to left, and the others need its result. */
+/**
+ * Returns the mixin that creates and closes a service's dependencies. It must be last in `mixins`, because Moleculer
+ * runs `created` hooks from right to left, and the other mixins need the dependencies.
+ */
 export const depsMixin = <S extends string>({
   deps,
   close,
   broadcasts = {},
-}: Optional<S>): Partial<ServiceSchema> =>
+}: OptionalParts<S>): Partial<ServiceSchema> =>
   asMixin({
-    created(this: WithDeps<S>) {
+    created(this: ServiceWithDeps<S>) {
       if (deps) this.deps = deps(this.broker);
     },
-    async stopped(this: WithDeps<S>) {
+    async stopped(this: ServiceWithDeps<S>) {
       close?.(this.deps);
     },
     events: Object.fromEntries(
-      Object.entries(broadcasts).map(([name, hear]) => [
+      Object.entries(broadcasts).map(([name, handleBroadcast]) => [
         name,
-        function (this: WithDeps<S>, { params }: { params: unknown }) {
-          return hear(this.deps, params as never);
+        function (this: ServiceWithDeps<S>, { params }: { params: unknown }) {
+          return handleBroadcast(this.deps, params as never);
         },
       ]),
     ),

@@ -1,13 +1,14 @@
 /**
- * Moleculer's validator for our schemas. TypeBox schemas in `params` are compiled once; others (Moleculer's own
- * `$node`) are passed to fastest-validator. Invalid input causes our InvalidInputError, without node and action names.
+ * Validates the parameters of Moleculer actions. TypeBox schemas are compiled once. Other schemas, such as those of
+ * Moleculer's own `$node` actions, are passed to fastest-validator. Invalid input causes an InvalidInputError, which
+ * doesn't reveal the names of the node and the action.
  */
 import { type Context, type Middleware, Validators } from "moleculer";
 import type { TSchema } from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { compileCheck, compileValidator, invalidInput } from "#backbone/contracts";
 import { asMiddleware } from "#backbone/support";
-import { isLetIn } from "#shared/access/let-in";
+import { isPrechecked } from "#shared/access/let-in";
 import { withoutStoredFormats } from "./or-stored.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -15,24 +16,24 @@ type Params = Record<string, unknown>;
 type Checker = ReturnType<InstanceType<typeof Validators.Fastest>["compile"]>;
 
 /**
- * Recognises TypeBox objects by their JSON Schema, because Moleculer copies action schemas, which loses TypeBox's
- * hidden `~kind`.
+ * Returns whether the value is a TypeBox object schema. It checks the JSON Schema fields, because TypeBox's hidden
+ * `~kind` property is lost when Moleculer copies an action's schema.
  */
 function isJsonSchema(schema: unknown): schema is TSchema {
   const { type, properties } = (schema ?? {}) as { type?: unknown; properties?: unknown };
   return type === "object" && typeof properties === "object" && properties !== null;
 }
 
-/** Returns the value with its texts in canonical form. */
-export type Door = <T>(value: T) => T;
+/** Validates a value, and returns it with its strings in canonical form, such as e-mail addresses in lower case. */
+export type ParamsValidator = <T>(value: T) => T;
 
-/** Throws InvalidInputError naming every invalid field. */
-export function doorOf(schema: TSchema): Door {
-  const open = compileValidator(schema);
-  const lenient = withoutStoredFormats(schema);
-  const checkLenient = lenient && compileCheck(lenient);
-  return <T>(sent: T): T => {
-    const { value, errors } = open(sent);
+/** Compiles a validator for the schema. The validator throws an InvalidInputError that names every invalid field. */
+export function compileParamsValidator(schema: TSchema): ParamsValidator {
+  const validate = compileValidator(schema);
+  const lenientSchema = withoutStoredFormats(schema);
+  const checkLenient = lenientSchema && compileCheck(lenientSchema);
+  return <T>(input: T): T => {
+    const { value, errors } = validate(input);
     if (errors.length === 0 || checkLenient?.(value).length === 0) return value as T;
     throw invalidInput(errors);
   };
@@ -47,7 +48,7 @@ export class TypeBoxValidator extends Validators.Base {
 
   override compile(schema: Params): Checker {
     if (!isJsonSchema(schema)) return this.#fastest.compile(schema);
-    const validator = doorOf(schema);
+    const validator = compileParamsValidator(schema);
     return ((params: Params) => {
       validator(params);
       return true;
@@ -56,7 +57,7 @@ export class TypeBoxValidator extends Validators.Base {
 
   override validate(params: Params, schema: Params): boolean {
     if (!isJsonSchema(schema)) return this.#fastest.validate(params, schema);
-    doorOf(schema)(params);
+    compileParamsValidator(schema)(params);
     return true;
   }
 
@@ -64,18 +65,22 @@ export class TypeBoxValidator extends Validators.Base {
     return schema;
   }
 
-  /** Like the base class, but rejects with our error instead of throwing, and converts texts to their canonical form. */
+  /**
+   * Returns the middleware that validates the parameters of actions and events. Unlike the middleware of the base
+   * class, it rejects with an InvalidInputError, and converts strings to their canonical form.
+   */
   override middleware(): Middleware {
     const wrap = (
       handler: Handler,
       def: { name?: string; params?: unknown },
     ): Handler => {
       if (typeof def.params !== "object" || def.params === null) return handler;
-      if (isJsonSchema(def.params)) return behind(doorOf(def.params), handler, def.name);
+      if (isJsonSchema(def.params))
+        return withValidation(compileParamsValidator(def.params), handler, def.name);
       const check = this.compile(def.params as Params);
       return async (ctx) => {
-        const verdict = await check((ctx.params ?? {}) as Params, { meta: ctx } as never);
-        if (verdict !== true) throw foreignFault(verdict);
+        const result = await check((ctx.params ?? {}) as Params, { meta: ctx } as never);
+        if (result !== true) throw toInvalidInputError(result);
         return handler(ctx);
       };
     };
@@ -83,20 +88,20 @@ export class TypeBoxValidator extends Validators.Base {
   }
 }
 
-/** The handler with validation. */
-const behind =
-  (validator: Door, handler: Handler, name: string | undefined): Handler =>
+/** Wraps a handler so that its parameters are validated first, unless the gateway has already checked them. */
+const withValidation =
+  (validator: ParamsValidator, handler: Handler, name: string | undefined): Handler =>
   async (ctx) => {
-    if (!isLetIn(ctx.params, name)) ctx.params = validator(ctx.params ?? {});
+    if (!isPrechecked(ctx.params, name)) ctx.params = validator(ctx.params ?? {});
     return handler(ctx);
   };
 
-/** Converts fastest-validator's errors to ours. */
-function foreignFault(verdict: unknown): AppError {
-  const faults = Array.isArray(verdict)
-    ? (verdict as { field?: string; message?: string }[])
+/** Converts the errors of fastest-validator to an InvalidInputError. */
+function toInvalidInputError(result: unknown): AppError {
+  const validationErrors = Array.isArray(result)
+    ? (result as { field?: string; message?: string }[])
     : [];
-  const errors = faults.map(({ field = "", message = "is invalid" }) => ({
+  const errors = validationErrors.map(({ field = "", message = "is invalid" }) => ({
     path: `/${field.replaceAll(".", "/")}`,
     message,
   }));

@@ -1,24 +1,28 @@
-/** The first picture of each thing in a list. */
+/** Creates links to cover pictures. A cover is the first picture of an item in a list, such as a ticket's first photo. */
 import type { Db } from "mongodb";
-import { fileSecret, fileToken } from "./links.ts";
+import { createFileToken, loadFileSecret } from "./links.ts";
 
 export type CoverSize = "small" | "tiny";
 
-/** Only files that could be read as pictures have a thumbnail. */
-export const IS_PICTURE = { smallBytes: { $exists: true } } as const;
+/**
+ * A MongoDB filter for files that are pictures. It checks for the size of a thumbnail (`smallBytes`), because only
+ * files that could be read as pictures have a thumbnail.
+ */
+export const PICTURE_FILTER = { smallBytes: { $exists: true } } as const;
 
 /**
- * @param path of the route that accepts the token
- * @returns a function that gives the link to a picture by its id, and null for none
+ * Returns a function that builds the signed link to a cover picture from the file's id, or returns null if there is no
+ * id.
+ * @param path the path of the route that serves the signed links, such as `/files`
  */
-export async function linkCovers(
+export async function createCoverLinker(
   { store, now }: { store: { db: Db }; now: Date },
   path: string,
   size: CoverSize,
 ): Promise<(fileId: string | undefined) => string | null> {
-  const secret = await fileSecret(store.db);
+  const secret = await loadFileSecret(store.db);
   return (id) =>
     id
-      ? `/api/v1${path}/${fileToken(secret, id, size === "tiny" ? size : true, now)}`
+      ? `/api/v1${path}/${createFileToken(secret, id, size === "tiny" ? size : true, now)}`
       : null;
 }

@@ -7,8 +7,8 @@ export const PictureUnreadableError = errorsOf(415)(
 );
 export const AttachmentTypeError = errorsOf(415)(
   "ATTACHMENT_TYPE",
-  (found: string | undefined) =>
-    `Attachments must be pictures, videos or PDF files; this is ${found ?? "another type"}.`,
+  (detectedType: string | undefined) =>
+    `Attachments must be pictures, videos or PDF files; this is ${detectedType ?? "another type"}.`,
 );
 export const FileLinkError = notFound(
   "FILE_LINK_INVALID",

@@ -1,4 +1,4 @@
-/** Schema pieces and actions for uploaded files, and for links that open them (services/shared/files/links.ts). */
+/** The schemas and actions that contracts use for uploaded files, and for the signed links that open those files. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, patterned } from "#shared/fields";
@@ -14,7 +14,7 @@ export const linkFields = {
     }),
   ),
 };
-/** For lists whose entries can show their first picture. */
+/** The parameter with which a client asks a list to include a link to each item's first picture. */
 export const coverParams = {
   covers: Type.Optional(
     described(
@@ -37,17 +37,17 @@ export const linkParams = {
     description: "The last part of the file's link.",
   }),
 };
-/** The action that opens a file by its link. */
-export const openByLink = (what: string, path: string) =>
+/** Declares the public action that downloads a file through its signed link. */
+export const defineLinkDownload = (fileDescription: string, path: string) =>
   action({
-    summary: `Download ${what} by its link, which works for 15 minutes`,
+    summary: `Download ${fileDescription} by its link, which works for 15 minutes`,
     access: "public",
     params: linkParams,
     result: Type.Unknown(),
     rest: { method: "GET", path, download: true, problems: [416] },
   });
 
-/** Parameters of uploads. The gateway computes `sha256` from the content. */
+/** The schema of an upload's parameter `sha256`, which the gateway computes from the uploaded content. */
 export const Sha256 = Type.Optional(
   patterned("^[0-9a-f]{64}$", "must be a SHA-256: 64 hexadecimal digits in lower case"),
 );
@@ -58,7 +58,7 @@ export const FileName = Type.String({
   description: "File name without a path, on one line.",
 });
 
-/** Photos that one service shows on behalf of another, without who has uploaded them. */
+/** The schema of photos that one service displays on behalf of another service. It leaves out who uploaded each photo. */
 export const PhotoLinksSchema = Type.Object({
   items: Type.Array(
     Type.Object({ id: Id, name: Type.String(), type: Type.String(), ...linkFields }),

@@ -1,34 +1,47 @@
-/** Gives stored files an extension that matches their content. */
+/** Gives the names of stored files an extension that matches their content. */
 import { lazy, requirePackage } from "#shared/flow/lazy";
 
-/** Equivalent extensions. */
-const SAME: Readonly<Record<string, readonly string[]>> = {
+/** For each detected extension, all spellings that stand for the same file type. */
+const EQUIVALENT_EXTENSIONS: Readonly<Record<string, readonly string[]>> = {
   jpg: ["jpg", "jpeg", "jpe", "jfif"],
   mov: ["mov", "qt"],
   mp4: ["mp4", "m4v"],
   heic: ["heic", "heif"],
 };
-/** Extensions of types that cannot be detected by their content. */
-const TEXTS =
+/** The extensions of file types that can't be detected from their content, such as scripts and other text files. */
+const UNDETECTABLE_EXTENSIONS =
   "bat bin cmd com css csv doc hta htaccess htm html ini js json md msi php pl ppt ps1 py scr sh svg txt vbs wsf xhtml xls yml";
-const known = lazy((): ReadonlySet<string> => {
+const getKnownExtensions = lazy((): ReadonlySet<string> => {
   const { supportedExtensions } = requirePackage<typeof import("file-type")>("file-type");
-  return new Set([...supportedExtensions, ...TEXTS.split(" ")]);
+  return new Set([...supportedExtensions, ...UNDETECTABLE_EXTENSIONS.split(" ")]);
 });
 
-/** @param extension for the detected type, without the dot */
-export function namedByType(name: string, extension: string): string {
-  const good = SAME[extension] ?? [extension];
+/**
+ * Returns the file name with an extension that matches the file's real type. Wrong extensions are removed, so a JPEG
+ * named `photo.html` becomes `photo.jpg`.
+ * @param extension the extension of the detected type, without the dot
+ */
+export function withMatchingExtension(name: string, extension: string): string {
+  const validExtensions = EQUIVALENT_EXTENSIONS[extension] ?? [extension];
   let stem = name;
-  for (let ending = endingOf(stem); ending !== undefined; ending = endingOf(stem)) {
-    if (good.includes(ending)) return stem;
-    stem = stem.slice(0, -ending.length - 1);
+  for (
+    let currentExtension = findExtension(stem);
+    currentExtension !== undefined;
+    currentExtension = findExtension(stem)
+  ) {
+    if (validExtensions.includes(currentExtension)) return stem;
+    stem = stem.slice(0, -currentExtension.length - 1);
   }
   return `${stem === "" ? "file" : stem}.${extension}`;
 }
 
-/** Only known extensions count: not the "2" in "Plan v1.2", nor the floor in "Plan 3.OG". */
-function endingOf(name: string): string | undefined {
-  const ending = /\.([a-z0-9]{1,8})$/i.exec(name)?.[1]?.toLowerCase();
-  return ending !== undefined && known().has(ending) ? ending : undefined;
+/**
+ * Returns the name's extension in lower case if it is a known file extension. So the "2" in "Plan v1.2" doesn't count,
+ * and neither does the floor "OG" in "Plan 3.OG".
+ */
+function findExtension(name: string): string | undefined {
+  const extension = /\.([a-z0-9]{1,8})$/i.exec(name)?.[1]?.toLowerCase();
+  return extension !== undefined && getKnownExtensions().has(extension)
+    ? extension
+    : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Stores uploaded files for all services: the content in GridFS, with the type detected from the content, without
- * camera metadata, and with a thumbnail for large pictures.
+ * Stores uploaded files in GridFS, for all services. It detects each file's type from its content, removes camera
+ * metadata, and creates a thumbnail for pictures.
  */
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";
@@ -9,12 +9,12 @@ import { earlier, HOUR_MS } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
 import type { fileTypeFromBuffer } from "./detect-type.ts";
 import { AttachmentTypeError, PictureUnreadableError } from "./errors.ts";
-import { namedByType } from "./file-name.ts";
-import { smallPicture, withoutTraces } from "./pictures.ts";
+import { withMatchingExtension } from "./file-name.ts";
+import { removeMetadata, resizePicture } from "./pictures.ts";
 
-export const MAX_BYTES = 10 * 1024 * 1024;
-/** Only pictures, videos and PDF: nothing executable, no archives. */
-export const TYPES: readonly string[] = [
+export const MAX_FILE_BYTES = 10 * 1024 * 1024;
+/** The media types that can be uploaded: pictures, videos and PDF. Executable files and archives are not allowed. */
+export const ALLOWED_FILE_TYPES: readonly string[] = [
   "image/jpeg",
   "image/png",
   "image/webp",
@@ -27,100 +27,125 @@ export const TYPES: readonly string[] = [
   "video/quicktime",
 ];
 
-/** Metadata of a stored file. */
-export interface FileFacts {
+/** The metadata of a stored file. */
+export interface FileMetadata {
   name: string;
   type: string;
   bytes: number;
-  /** Hexadecimal. */
+  /** The SHA-256 digest of the stored content, in hexadecimal. */
   sha256: string;
-  /** Size of the thumbnail in bytes. Absent: there is none. */
+  /** The size of the thumbnail in bytes. It is absent if the file has no thumbnail. */
   smallBytes?: number;
 }
 
-/** The `_id` is that of the file; thumbnails add a suffix. */
-const bucketOf = (db: Db) => new GridFSBucket(db, { bucketName: "files" });
-/** The driver's types require ObjectId, but it accepts any id. */
-const idOf = (id: string): Parameters<GridFSBucket["delete"]>[0] => id as never;
-const SMALL = ".small";
-export const smallId = (id: string): string => id + SMALL;
-const SMALL_BOX = { width: 480, height: 480 };
+/** Returns the GridFS bucket. A file is stored under its own id, and its thumbnail under that id with a suffix. */
+const getBucket = (db: Db) => new GridFSBucket(db, { bucketName: "files" });
+/** Casts a string id for GridFS. The driver's types require an ObjectId, but the driver accepts any id. */
+const toGridFsId = (id: string): Parameters<GridFSBucket["delete"]>[0] => id as never;
+const THUMBNAIL_SUFFIX = ".small";
+export const toThumbnailId = (id: string): string => id + THUMBNAIL_SUFFIX;
+const THUMBNAIL_BOX = { width: 480, height: 480 };
 
-export const typeOf = inWorker<typeof fileTypeFromBuffer>(
+export const detectFileType = inWorker<typeof fileTypeFromBuffer>(
   new URL("./detect-type.ts", import.meta.url),
   "fileTypeFromBuffer",
 );
 
-/** Detects the type from the content. @throws AttachmentTypeError */
-async function sniff(content: Buffer): Promise<{ type: string; extension: string }> {
-  const found = await typeOf(content);
-  if (!found || !TYPES.includes(found.mime)) throw new AttachmentTypeError(found?.mime);
-  return { type: found.mime, extension: found.ext };
+/**
+ * Detects the file's type from its content.
+ * @throws AttachmentTypeError if the type is not allowed
+ */
+async function detectAllowedType(
+  content: Buffer,
+): Promise<{ type: string; extension: string }> {
+  const detectedType = await detectFileType(content);
+  if (!detectedType || !ALLOWED_FILE_TYPES.includes(detectedType.mime))
+    throw new AttachmentTypeError(detectedType?.mime);
+  return { type: detectedType.mime, extension: detectedType.ext };
 }
 
-/** Stores the content outside of any transaction, because GridFS does not support them. @throws AttachmentTypeError */
+/**
+ * Stores an uploaded file and its thumbnail, and returns the file's metadata. It writes outside of any transaction,
+ * because GridFS doesn't support transactions.
+ * @throws AttachmentTypeError if the file's type is not allowed
+ */
 export async function storeFile(
   db: Db,
   id: string,
-  asked: string,
-  sent: Buffer,
-): Promise<FileFacts> {
-  const { type, extension } = await sniff(sent);
-  const name = namedByType(asked, extension);
-  const content = await withoutTraces(sent, type);
-  // An unreadable picture is kept without a thumbnail.
-  const small = type.startsWith("image/")
-    ? await smallPicture(content, SMALL_BOX, "webp").catch((error: unknown) => {
+  requestedName: string,
+  uploadedContent: Buffer,
+): Promise<FileMetadata> {
+  const { type, extension } = await detectAllowedType(uploadedContent);
+  const name = withMatchingExtension(requestedName, extension);
+  const content = await removeMetadata(uploadedContent, type);
+  // A picture that can't be decoded is still stored, but without a thumbnail.
+  const thumbnail = type.startsWith("image/")
+    ? await resizePicture(content, THUMBNAIL_BOX, "webp").catch((error: unknown) => {
         if (error instanceof PictureUnreadableError) return null;
         throw error;
       })
     : null;
-  await put(db, id, name, content);
-  if (small) await put(db, smallId(id), name, small);
+  await writeToBucket(db, id, name, content);
+  if (thumbnail) await writeToBucket(db, toThumbnailId(id), name, thumbnail);
   const sha256 = createHash("sha256").update(content).digest("hex");
   return {
     name,
     type,
     bytes: content.length,
     sha256,
-    ...(small && { smallBytes: small.length }),
+    ...(thumbnail && { smallBytes: thumbnail.length }),
   };
 }
 
-const put = (db: Db, id: string, name: string, content: Buffer): Promise<void> =>
-  pipeline([content], bucketOf(db).openUploadStreamWithId(idOf(id), name));
+const writeToBucket = (
+  db: Db,
+  id: string,
+  name: string,
+  content: Buffer,
+): Promise<void> =>
+  pipeline([content], getBucket(db).openUploadStreamWithId(toGridFsId(id), name));
 
-/** For files that nothing refers to. A missing file is not an error. */
-export async function dropFile(db: Db, id: string): Promise<void> {
-  for (const one of [id, smallId(id)])
-    await bucketOf(db)
-      .delete(idOf(one))
+/**
+ * Deletes a file and its thumbnail. Call it only when no document refers to the file. Errors, such as a missing file,
+ * are ignored.
+ */
+export async function deleteFileContent(db: Db, id: string): Promise<void> {
+  for (const fileId of [id, toThumbnailId(id)])
+    await getBucket(db)
+      .delete(toGridFsId(fileId))
       .catch(() => {});
 }
 
-/** @param part the end is exclusive */
+/**
+ * Opens a stream that reads a byte range of a stored file.
+ * @param part the range, whose `end` is exclusive
+ */
 export const openFile = (db: Db, id: string, part: { start: number; end: number }) =>
-  bucketOf(db).openDownloadStream(idOf(id), part);
+  getBucket(db).openDownloadStream(toGridFsId(id), part);
 
 /**
- * Deletes files whose process died before it could store a reference to them. @param collection contains the
- * references @param fields of the references that contain ids of files
+ * Deletes the files that are more than an hour old and that no document refers to. Such a file is left behind if a
+ * process dies between storing the file and storing the reference to it.
+ * @param collection the collection whose documents refer to files
+ * @param fields the fields of those documents that contain file ids
  */
-export async function dropOrphans(
+export async function deleteOrphanedFiles(
   db: Db,
   collection: string,
   now: Date,
   fields: readonly string[] = ["_id"],
 ): Promise<void> {
-  const old = await bucketOf(db)
+  const oldFiles = await getBucket(db)
     .find({ uploadDate: { $lt: earlier(now, HOUR_MS) } }, { projection: { _id: 1 } })
     .toArray();
-  const ids = [...new Set(old.map(({ _id }) => String(_id).replace(SMALL, "")))];
-  const known = await Promise.all(
+  const ids = [
+    ...new Set(oldFiles.map(({ _id }) => String(_id).replace(THUMBNAIL_SUFFIX, ""))),
+  ];
+  const idsByField = await Promise.all(
     fields.map((field) =>
       db.collection(collection).distinct(field, { [field]: { $in: ids } }),
     ),
   );
-  const kept = new Set(known.flat());
-  for (const id of ids) if (!kept.has(id)) await dropFile(db, id);
+  const referencedIds = new Set(idsByField.flat());
+  for (const id of ids) if (!referencedIds.has(id)) await deleteFileContent(db, id);
 }

@@ -1,59 +1,72 @@
-/** The one picture of a person or a room. It is small enough for a document, so it changes in its owner's transaction. */
+/**
+ * Stores the single picture of a person or a bookable room. The picture is small enough for an ordinary document, so it
+ * can be changed in the same transaction as the person or room.
+ */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { Binary, type Collection, type Db } from "mongodb";
 import { MalformedUploadError } from "#backbone/basics";
 import type { FileInfo } from "#shared/domain/implement";
 import { FileLinkError } from "./errors.ts";
-import { fileSecret, fileToken, readFileToken } from "./links.ts";
-import { type Box, smallPicture } from "./pictures.ts";
+import { createFileToken, loadFileSecret, readFileToken } from "./links.ts";
+import { type Box, resizePicture } from "./pictures.ts";
 import { readAll } from "./stream.ts";
 
-/** The `_id` is that of its owner. */
+/** A stored picture. Its `_id` is the id of the person or room that it shows. */
 export interface PictureDoc {
   _id: string;
-  /** WebP. */
+  /** The picture in WebP format. */
   picture: Binary;
-  /** Changes with the picture. */
+  /** The picture's SHA-256 digest, which is used as its ETag and in its link. */
   tag: string;
 }
 
-/** Crops the upload to the box. @throws MalformedUploadError, PictureUnreadableError */
+/**
+ * Reads an uploaded picture, crops it to `box` and converts it to WebP.
+ * @throws MalformedUploadError if the request has no file
+ * @throws PictureUnreadableError if the file is not a readable picture
+ */
 export async function readPicture(
   upload: Readable | null,
   box: Box,
 ): Promise<Omit<PictureDoc, "_id">> {
   if (!upload) throw new MalformedUploadError();
-  const picture = await smallPicture(await readAll(upload), box, "webp", "cover");
+  const picture = await resizePicture(await readAll(upload), box, "webp", "cover");
   return { picture: new Binary(picture), tag: hash("sha256", picture) };
 }
 
-/** A new picture has a new link, so that no browser shows the earlier one from its cache. */
-export const pictureToken = (
+/**
+ * Creates the signed token for a picture's link. The token includes a part of the picture's digest, so a new picture
+ * gets a new link, and browsers don't show the previous picture from their cache.
+ */
+export const createPictureToken = (
   secret: string,
   { _id, tag }: Pick<PictureDoc, "_id" | "tag">,
   now: Date,
-): string => fileToken(secret, `${_id}_${tag.slice(0, 8)}`, false, now);
+): string => createFileToken(secret, `${_id}_${tag.slice(0, 8)}`, false, now);
 
-interface Opening {
+interface DownloadContext {
   params: { token: string };
   store: { db: Db };
   now: Date;
   sendFile: (info: FileInfo) => void;
 }
 
-/** @throws FileLinkError */
+/**
+ * Returns the picture that a signed link refers to, as a stream.
+ * @throws FileLinkError if the link is invalid or has expired, or the picture doesn't exist
+ */
 export async function servePicture(
-  { params, store, now, sendFile }: Opening,
+  { params, store, now, sendFile }: DownloadContext,
   pictures: Collection<PictureDoc>,
   name: string,
 ): Promise<Readable> {
-  const { id } = readFileToken(await fileSecret(store.db), params.token, now);
+  const { id } = readFileToken(await loadFileSecret(store.db), params.token, now);
   const [_id = ""] = id.split("_");
-  const found = await pictures.findOne({ _id });
-  if (!found) throw new FileLinkError();
-  const picture = Buffer.from(found.picture.buffer);
-  const etag = found.tag;
+  const doc = await pictures.findOne({ _id });
+  if (!doc) throw new FileLinkError();
+  const picture = Buffer.from(doc.picture.buffer);
+  const etag = doc.tag;
   sendFile({ name, type: "image/webp", bytes: picture.length, etag, shared: true });
   return Readable.from([picture]);
 }

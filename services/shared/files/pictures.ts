@@ -1,14 +1,14 @@
-/** Resizes pictures, and removes the metadata that cameras store, such as time and place (sharp, libvips). */
+/** Resizes pictures with sharp (libvips), and removes the metadata that cameras store, such as the time and location. */
 import type { Metadata, Sharp } from "sharp";
 import { lazy, requirePackage } from "#shared/flow/lazy";
 import { inWorker } from "#shared/workers/pool";
-import { boundedQueue } from "#shared/workers/queue";
+import { createBoundedQueue } from "#shared/workers/queue";
 import { PictureUnreadableError } from "./errors.ts";
 import type { withoutPlaces } from "./films.ts";
 
 const loadSharp = lazy(() => {
   const sharp = requirePackage<typeof import("sharp").default>("sharp");
-  // One thread and no cache leave CPU and memory for the service.
+  // sharp is limited to one thread and no cache, to leave CPU and memory for the service.
   sharp.concurrency(1);
   sharp.cache(false);
   return sharp;
@@ -19,27 +19,37 @@ export interface Box {
   height: number;
 }
 
-/** Larger pictures are decompression bombs or unsuitable for screens. */
+/**
+ * The maximum number of pixels in a picture. A larger picture is a decompression bomb, or at least unsuitable for
+ * screens.
+ */
 export const MAX_PIXELS = 100_000_000;
-export const MAX_SECONDS = 30;
-/** A picture may need 4 bytes for each pixel, so those with more are converted one at a time. */
-export const LARGE_PIXELS = 25_000_000;
+export const MAX_CONVERSION_SECONDS = 30;
+/** Pictures with more pixels than this are converted one at a time, because each pixel may need 4 bytes of memory. */
+export const LARGE_PICTURE_PIXELS = 25_000_000;
 
-// libvips has threads of its own and a time limit, so pictures need only a queue, not the worker pool.
-const [usual, large] = [boundedQueue(2), boundedQueue(1)];
+// Conversions are only queued, and don't use the worker pool, because libvips has its own threads and time limit.
+const [normalQueue, largePictureQueue] = [createBoundedQueue(2), createBoundedQueue(1)];
 
-/** @returns undefined if the picture is damaged, or passes a limit @throws UnavailableError if too many wait */
-async function converted(
+/**
+ * Applies a conversion to a picture, within the limits on pixels, time and concurrency.
+ * @returns undefined if the picture is damaged or exceeds a limit
+ * @throws UnavailableError if too many conversions are waiting
+ */
+async function convertPicture(
   content: Buffer,
   convert: (picture: Sharp) => Sharp,
 ): Promise<Buffer | undefined> {
-  const head = await metadataOf(content).catch(() => undefined);
-  if (!head || head.width * head.height > MAX_PIXELS) return undefined;
-  const queue = head.width * head.height > LARGE_PIXELS ? large : usual;
+  const metadata = await readMetadata(content).catch(() => undefined);
+  if (!metadata || metadata.width * metadata.height > MAX_PIXELS) return undefined;
+  const queue =
+    metadata.width * metadata.height > LARGE_PICTURE_PIXELS
+      ? largePictureQueue
+      : normalQueue;
   const picture = loadSharp()(content, { limitInputPixels: MAX_PIXELS, failOn: "error" })
-    // Applies the camera's orientation, because the metadata are removed.
+    // Rotates the pixels according to the camera's orientation tag, because the output won't have that tag.
     .autoOrient()
-    .timeout({ seconds: MAX_SECONDS });
+    .timeout({ seconds: MAX_CONVERSION_SECONDS });
   return queue(() =>
     convert(picture)
       .toBuffer()
@@ -48,30 +58,34 @@ async function converted(
 }
 
 /**
- * Reduces a picture to a maximum size; smaller ones are not enlarged. @param fit `cover` fills the box and crops the
- * rest @throws PictureUnreadableError
+ * Scales a picture down to fit a box. A smaller picture is not enlarged.
+ * @param fit `inside` keeps the whole picture, and `cover` fills the box and crops the rest
+ * @throws PictureUnreadableError
  */
-export async function smallPicture(
+export async function resizePicture(
   content: Buffer,
   { quality, ...box }: Box & { quality?: number },
   format: "png" | "webp",
   fit: "inside" | "cover" = "inside",
 ): Promise<Buffer> {
-  const small = await converted(content, (picture) =>
+  const resizedPicture = await convertPicture(content, (picture) =>
     picture
       .resize({ ...box, fit, withoutEnlargement: true })
       .toFormat(format, quality ? { quality } : {}),
   );
-  if (!small) throw new PictureUnreadableError(MAX_PIXELS);
-  return small;
+  if (!resizedPicture) throw new PictureUnreadableError(MAX_PIXELS);
+  return resizedPicture;
 }
 
-/** Twice the size at which a logo is shown. */
+/** The size to which a logo is scaled, in pixels. It is twice the displayed size, for high-resolution screens. */
 export const LOGO_BOX: Box = { width: 600, height: 96 };
 
-/** A PNG on white, so that dark letters can be read in dark mode. @throws PictureUnreadableError */
+/**
+ * Converts a logo to a PNG with a white background, so that dark letters stay readable in dark mode.
+ * @throws PictureUnreadableError
+ */
 export async function convertLogo(content: Buffer): Promise<Buffer> {
-  const logo = await converted(content, (picture) =>
+  const logo = await convertPicture(content, (picture) =>
     picture
       .resize({ ...LOGO_BOX, fit: "inside" })
       .flatten({ background: "white" })
@@ -81,73 +95,85 @@ export async function convertLogo(content: Buffer): Promise<Buffer> {
   return logo;
 }
 
-/** Formats of phones. They can't be re-encoded, because the HEIC encoder is not freely licensed. */
-const HEIF = ["image/heic", "image/heif", "image/avif"];
-const EXIF_HEAD = Buffer.from("Exif\0\0");
+/**
+ * The HEIF formats, which phones produce. Their metadata is overwritten in place instead of re-encoding the picture,
+ * because the HEIC encoder is not freely licensed.
+ */
+const HEIF_TYPES = ["image/heic", "image/heif", "image/avif"];
+const EXIF_PREFIX = Buffer.from("Exif\0\0");
 
-/** An empty Exif block: a header and a directory without entries. */
-const NO_EXIF = Buffer.from("4d4d002a00000008000000000000", "hex");
-/** An Exif block that contains only the orientation. */
-const HELD = Buffer.from("4d4d002a00000008000101120003000000010000000000000000", "hex");
-const HELD_AT = 18;
-function held(orientation: number): Buffer {
-  const block = Buffer.from(HELD);
-  block.writeUInt16BE(orientation, HELD_AT);
+/** An empty Exif block, which consists of a header and a directory without entries. */
+const EMPTY_EXIF = Buffer.from("4d4d002a00000008000000000000", "hex");
+/** A template for an Exif block whose only entry is the picture's orientation. */
+const ORIENTATION_EXIF = Buffer.from(
+  "4d4d002a00000008000101120003000000010000000000000000",
+  "hex",
+);
+const ORIENTATION_OFFSET = 18;
+function buildOrientationExif(orientation: number): Buffer {
+  const block = Buffer.from(ORIENTATION_EXIF);
+  block.writeUInt16BE(orientation, ORIENTATION_OFFSET);
   return block;
 }
 
-/** Reads the header only, so even huge pictures are not decompressed. */
-const metadataOf = async (content: Buffer): Promise<Metadata> =>
+/** Returns a picture's metadata. It reads only the header, so even a huge picture is not decompressed. */
+const readMetadata = async (content: Buffer): Promise<Metadata> =>
   loadSharp()(content, { limitInputPixels: false }).metadata();
 
 /**
- * Overwrites the metadata in place, so that the picture data do not move.
- * @param left replaces the Exif block @throws PictureUnreadableError if the metadata can't be located
+ * Returns a copy of the picture in which the Exif, XMP and IPTC blocks are blanked out. The blocks keep their size, so
+ * the offsets of the image data stay valid.
+ * @param replacementExif the bytes that are written at the start of the blanked Exif block
+ * @throws PictureUnreadableError if a block can't be located in the file
  */
-function overwritten(
+function overwriteMetadata(
   content: Buffer,
   { exif, xmp, iptc }: Metadata,
-  left: Buffer = NO_EXIF,
+  replacementExif: Buffer = EMPTY_EXIF,
 ): Buffer {
-  const clean = Buffer.from(content);
-  for (const notes of [exif, xmp, iptc].filter((one) => one !== undefined)) {
-    const isExif = notes === exif;
-    const said =
-      isExif && notes.indexOf(EXIF_HEAD) === 0 ? notes.subarray(EXIF_HEAD.length) : notes;
-    const at = clean.indexOf(said);
-    if (at < 0) throw new PictureUnreadableError();
-    clean.fill(notes === xmp ? " " : 0, at, at + said.length);
-    if (isExif) left.copy(clean, at, 0, said.length);
+  const cleanedContent = Buffer.from(content);
+  for (const block of [exif, xmp, iptc].filter((candidate) => candidate !== undefined)) {
+    const isExif = block === exif;
+    const blockData =
+      isExif && block.indexOf(EXIF_PREFIX) === 0
+        ? block.subarray(EXIF_PREFIX.length)
+        : block;
+    const offset = cleanedContent.indexOf(blockData);
+    if (offset < 0) throw new PictureUnreadableError();
+    cleanedContent.fill(block === xmp ? " " : 0, offset, offset + blockData.length);
+    if (isExif) replacementExif.copy(cleanedContent, offset, 0, blockData.length);
   }
-  return clean;
+  return cleanedContent;
 }
 
-const cleanFilm = inWorker<typeof withoutPlaces>(
+const removeVideoLocationInWorker = inWorker<typeof withoutPlaces>(
   new URL("./films.ts", import.meta.url),
   "withoutPlaces",
 );
 
 /**
- * Returns the picture without metadata. Pictures without any, and other files, are returned unchanged.
+ * Returns a picture without its metadata, or a video without its location. Pictures that have no metadata, and all
+ * other files, are returned unchanged.
  * @throws PictureUnreadableError if the metadata can't be removed
  */
-export async function withoutTraces(content: Buffer, type: string): Promise<Buffer> {
-  if (type.startsWith("video/")) return cleanFilm(content);
-  const isHeif = HEIF.includes(type);
+export async function removeMetadata(content: Buffer, type: string): Promise<Buffer> {
+  if (type.startsWith("video/")) return removeVideoLocationInWorker(content);
+  const isHeif = HEIF_TYPES.includes(type);
   if (!isHeif && !["image/jpeg", "image/png", "image/webp"].includes(type))
     return content;
-  const notes = await metadataOf(content).catch(() => undefined);
-  if (isHeif && !notes) throw new PictureUnreadableError();
-  if (!notes?.exif && !notes?.xmp && !notes?.iptc) return content;
-  // The orientation is stored elsewhere.
-  if (isHeif) return overwritten(content, notes);
-  const identity = () => overwritten(content, notes, held(notes.orientation ?? 1));
-  // Re-encoding would keep only the first picture of an animation.
-  if ((notes.pages ?? 1) > 1) return identity();
-  const clean = await converted(content, (picture) =>
-    // Re-encoding with this quality has no visible effect.
+  const metadata = await readMetadata(content).catch(() => undefined);
+  if (isHeif && !metadata) throw new PictureUnreadableError();
+  if (!metadata?.exif && !metadata?.xmp && !metadata?.iptc) return content;
+  // HEIF stores the orientation outside the Exif block, so the whole block can be blanked.
+  if (isHeif) return overwriteMetadata(content, metadata);
+  const overwriteInPlace = () =>
+    overwriteMetadata(content, metadata, buildOrientationExif(metadata.orientation ?? 1));
+  // An animation is not re-encoded, because that would keep only its first frame.
+  if ((metadata.pages ?? 1) > 1) return overwriteInPlace();
+  const cleanedContent = await convertPicture(content, (picture) =>
+    // At quality 92, re-encoding a JPEG causes no visible loss.
     (type === "image/jpeg" ? picture.jpeg({ quality: 92 }) : picture).keepIccProfile(),
   );
-  // The file may be incomplete, or have more pixels than we decompress.
-  return clean ?? identity();
+  // Re-encoding fails if the file is truncated or has too many pixels. The metadata is then overwritten in place.
+  return cleanedContent ?? overwriteInPlace();
 }

@@ -1,70 +1,90 @@
-/** Sends a stored file, or the requested range (RFC 9110, section 14). */
+/** Sends a stored file, or the byte range of it that the client has requested (RFC 9110, section 14). */
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
 import type { FileInfo, FilePart } from "#shared/domain/implement";
 import { RangeUnsatisfiableError } from "./errors.ts";
-import { type FileFacts, openFile, smallId } from "./file.ts";
-import type { Small } from "./links.ts";
-import { smallPicture } from "./pictures.ts";
+import { type FileMetadata, openFile, toThumbnailId } from "./file.ts";
+import type { ThumbnailOption } from "./links.ts";
+import { resizePicture } from "./pictures.ts";
 import { readAll } from "./stream.ts";
 
 interface Context {
   readonly store: { readonly db: Db };
-  /** The client's header. */
+  /** The request's `Range` header. */
   readonly range: string | undefined;
   readonly sendFile: (info: FileInfo) => void;
 }
 
-export interface Served {
-  /** Send the thumbnail instead. */
-  small?: Small;
-  /** Access is controlled by the link, so pages of other origins may embed the file. */
+export interface ServeOptions {
+  /** Selects a thumbnail to send instead of the file itself. */
+  small?: ThumbnailOption;
+  /** Set it if the link itself grants access to the file. Pages of other origins may then embed the file. */
   shared?: boolean;
 }
 
-/** Twice the size at which a row shows it, so a low quality is not seen. */
+/**
+ * The size and quality of the `tiny` picture for list rows. It has twice the displayed size, so the low quality is not
+ * noticeable.
+ */
 const TINY_BOX = { width: 112, height: 112, quality: 55 };
 
-/** @returns the stream for an action with `download` @throws RangeUnsatisfiableError */
+/**
+ * Returns a stored file as a stream, to be used as the result of an action whose route has `download`.
+ * @throws RangeUnsatisfiableError if the requested range lies outside the file
+ */
 export async function serveFile(
   { store, range, sendFile }: Context,
   id: string,
-  file: FileFacts,
-  { small = false, shared = false }: Served = {},
+  file: FileMetadata,
+  { small: thumbnailOption = false, shared = false }: ServeOptions = {},
 ): Promise<never> {
-  const bytes = small ? (file.smallBytes ?? 0) : file.bytes;
-  if (small === "tiny") {
-    // Cut from the thumbnail when it is asked for, which takes milliseconds and also serves files of earlier releases.
+  const bytes = thumbnailOption ? (file.smallBytes ?? 0) : file.bytes;
+  if (thumbnailOption === "tiny") {
+    // The tiny picture is not stored, but is cropped from the thumbnail for each request. This takes only milliseconds,
+    // and also works for files that earlier releases have stored.
     const thumbnail = await readAll(
-      openFile(store.db, smallId(id), { start: 0, end: bytes }),
+      openFile(store.db, toThumbnailId(id), { start: 0, end: bytes }),
     );
-    const tiny = await smallPicture(thumbnail, TINY_BOX, "webp", "cover");
+    const tinyPicture = await resizePicture(thumbnail, TINY_BOX, "webp", "cover");
     const name = `${file.name}.webp`;
     sendFile({
       name,
       type: "image/webp",
-      bytes: tiny.length,
+      bytes: tinyPicture.length,
       etag: `${file.sha256}-tiny`,
       shared,
     });
-    return Readable.from([tiny]) as never;
+    return Readable.from([tinyPicture]) as never;
   }
-  const part = partOf(range, bytes);
-  const about = small
+  const part = parseRange(range, bytes);
+  const nameAndType = thumbnailOption
     ? { name: `${file.name}.webp`, type: "image/webp" }
     : { name: file.name, type: file.type };
-  const etag = small ? `${file.sha256}-small` : file.sha256;
-  sendFile({ ...about, bytes, etag, ...(part && { part }), ...(shared && { shared }) });
+  const etag = thumbnailOption ? `${file.sha256}-small` : file.sha256;
+  sendFile({
+    ...nameAndType,
+    bytes,
+    etag,
+    ...(part && { part }),
+    ...(shared && { shared }),
+  });
   const stream = openFile(
     store.db,
-    small ? smallId(id) : id,
+    thumbnailOption ? toThumbnailId(id) : id,
     part ?? { start: 0, end: bytes },
   );
   return stream as never;
 }
 
-/** Supports a single range. For several or invalid ones, the whole file is sent. @throws RangeUnsatisfiableError */
-export function partOf(range: string | undefined, bytes: number): FilePart | undefined {
+/**
+ * Parses a `Range` header with a single byte range. Returns undefined if the header is absent or invalid or has several
+ * ranges, so that the whole file is sent.
+ * @throws RangeUnsatisfiableError if the range lies outside the file
+ */
+export function parseRange(
+  range: string | undefined,
+  bytes: number,
+): FilePart | undefined {
   const [, first = "", last = ""] = /^bytes=(\d*)-(\d*)$/.exec(range?.trim() ?? "") ?? [];
   if (first === "" && last === "") return undefined;
   const start = first === "" ? Math.max(0, bytes - Number(last)) : Number(first);

@@ -1,12 +1,13 @@
 /**
- * Writes GridFS files in a transaction, so that a file exists if and only if the document that refers to it does. The
- * driver's own upload does not support transactions, but it only writes two kinds of normal documents.
+ * Writes GridFS files within a transaction, so that a file exists if and only if the document that refers to it exists.
+ * The driver's own upload doesn't support transactions, so this module inserts GridFS's file and chunk documents
+ * directly.
  */
 import type { Readable } from "node:stream";
 import { Binary, type Db, GridFSBucket } from "mongodb";
 import type { Doc, SessionCollection } from "#backbone/support";
 
-/** The default of GridFS, in bytes. */
+/** The default chunk size of GridFS, in bytes. */
 const CHUNK_SIZE = 255 * 1024;
 
 interface FileDoc extends Doc {
@@ -27,20 +28,20 @@ export interface NewFile {
   content: Buffer;
 }
 
-/** The part of a transaction that is needed. */
+/** The parts of a transaction that are needed to write files. */
 interface FileWriter {
   readonly now: Date;
   collection<T extends Doc>(name: string): SessionCollection<T>;
 }
 
-export interface StoredFiles {
+export interface FileStore {
   store(tx: FileWriter, files: readonly NewFile[]): Promise<void>;
   open(db: Db, id: string): Readable;
   drop(tx: FileWriter, id: string): Promise<void>;
   ensureIndexes(db: Db): Promise<void>;
 }
 
-export function storedFiles(bucketName: string): StoredFiles {
+export function createFileStore(bucketName: string): FileStore {
   const [FILES, CHUNKS] = [`${bucketName}.files`, `${bucketName}.chunks`];
   return {
     async store(tx, files) {
@@ -55,7 +56,7 @@ export function storedFiles(bucketName: string): StoredFiles {
           filename,
         })),
       );
-      await tx.collection<ChunkDoc>(CHUNKS).insertMany(files.flatMap(chunksOf));
+      await tx.collection<ChunkDoc>(CHUNKS).insertMany(files.flatMap(toChunkDocs));
     },
     open: (db, id) =>
       new GridFSBucket(db, { bucketName }).openDownloadStream(id as never),
@@ -71,7 +72,7 @@ export function storedFiles(bucketName: string): StoredFiles {
   };
 }
 
-function chunksOf({ id, content }: NewFile): ChunkDoc[] {
+function toChunkDocs({ id, content }: NewFile): ChunkDoc[] {
   return Array.from({ length: Math.ceil(content.length / CHUNK_SIZE) }, (_, n) => {
     const data = new Binary(content.subarray(n * CHUNK_SIZE, (n + 1) * CHUNK_SIZE));
     return { _id: `${id}/${n}`, files_id: id, n, data };

@@ -1,6 +1,6 @@
 /**
- * Matches texts that contain `part`, in any case. It can't use an index, so the rest of the filter must leave only the
- * documents of one building.
+ * Returns a case-insensitive regular expression that matches strings containing `substring`. MongoDB can't use an index
+ * for it, so the rest of the query must narrow the search to the documents of one building.
  */
-export const having = (part: string): RegExp =>
-  new RegExp(part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"), "iu");
+export const toSubstringPattern = (substring: string): RegExp =>
+  new RegExp(substring.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"), "iu");

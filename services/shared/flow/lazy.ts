@@ -1,14 +1,17 @@
-/** Large packages and tables that many nodes never need are loaded at their first use. */
+/** Helpers that load large packages and lookup tables at their first use, because many nodes never need them. */
 import { createRequire } from "node:module";
 
-/** Unlike `import()` it is synchronous, so that pure functions can use it. `T`: what the package exports to `require`. */
+/**
+ * Loads a package with `require`. Unlike `import()`, it is synchronous, so synchronous functions can load a package on
+ * demand. `T` is the type of the package's CommonJS exports.
+ */
 export const requirePackage: <T>(name: string) => T = createRequire(import.meta.url);
 
-/** Calls `make` at the first use, and keeps its result. */
-export function lazy<T extends object>(make: () => T): () => T {
-  let known: T | undefined;
+/** Returns a getter that calls `create` at its first use, and returns the cached result afterwards. */
+export function lazy<T extends object>(create: () => T): () => T {
+  let value: T | undefined;
   return () => {
-    known ??= make();
-    return known;
+    value ??= create();
+    return value;
   };
 }

@@ -1,9 +1,13 @@
 /**
- * Options of handlers that only use `tx`, and whose events may wait for others. A transaction costs much more than one more
- * event in it, and what it publishes then also travels on together.
+ * Options for event handlers that access data only through `tx`. They make an event wait (linger) briefly, so that
+ * several events are handled in one transaction. This is much cheaper than a transaction for each event, and the events
+ * that the batch publishes also reach the next consumer together.
  */
 
-/** Somebody will look for the effect, but not sooner than they can tap. */
-export const SOON = { lingerMs: 250, pure: true } as const;
-/** Nobody waits for the effect. */
-export const UNHURRIED = { lingerMs: 500, pure: true } as const;
+/**
+ * Waits up to 250 ms to batch events. Use it if a user will look for the handler's result, but only after their next
+ * tap.
+ */
+export const SHORT_LINGER = { lingerMs: 250, pure: true } as const;
+/** Waits up to 500 ms to batch events. Use it if no user is waiting for the handler's result. */
+export const LONG_LINGER = { lingerMs: 500, pure: true } as const;

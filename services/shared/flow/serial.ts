@@ -1,21 +1,21 @@
 /**
- * Runs tasks with the same key one after the other within this process. It is for transactions that write to the same
- * document: MongoDB would let one succeed and repeat the others after growing pauses. This only improves speed; other
- * processes still compete.
+ * Runs tasks with the same key one after the other within this process. Use it for transactions that write to the same
+ * document. If they ran concurrently, only one would succeed, and the others would be retried after growing pauses. It
+ * only improves speed and is not a lock, because other processes can still write at the same time.
  */
-export class Serial {
-  readonly #last = new Map<string, Promise<unknown>>();
+export class KeyedQueue {
+  readonly #lastTaskByKey = new Map<string, Promise<unknown>>();
 
   run<R>(key: string, work: () => Promise<R>): Promise<R> {
-    const before = this.#last.get(key) ?? Promise.resolve();
-    const result = before.then(work, work);
-    const settled = result.then(
+    const previousTask = this.#lastTaskByKey.get(key) ?? Promise.resolve();
+    const result = previousTask.then(work, work);
+    const completion = result.then(
       () => {},
       () => {},
     );
-    this.#last.set(key, settled);
-    void settled.then(() => {
-      if (this.#last.get(key) === settled) this.#last.delete(key);
+    this.#lastTaskByKey.set(key, completion);
+    void completion.then(() => {
+      if (this.#lastTaskByKey.get(key) === completion) this.#lastTaskByKey.delete(key);
     });
     return result;
   }

@@ -1,20 +1,26 @@
-/** Countries by their codes of two letters (ISO 3166-1). */
+/** Validates two-letter country codes (ISO 3166-1). */
 import { lazy } from "#shared/flow/lazy";
 
-/** Codes that Intl knows as well: reserved ones, groups of countries, tests. Kosovo's XK stays: everybody uses it. */
-const NO_COUNTRY = "AC CP CQ DG EA EU EZ IC QO TA UN XA XB ZZ".split(" ");
-const names = lazy(
+/**
+ * Region codes that Intl knows, but that are not countries: reserved codes, groups of countries and test codes.
+ * Kosovo's unofficial code XK is accepted, because it is in common use.
+ */
+const NON_COUNTRY_CODES = "AC CP CQ DG EA EU EZ IC QO TA UN XA XB ZZ".split(" ");
+const getRegionNames = lazy(
   () => new Intl.DisplayNames("en", { type: "region", fallback: "none" }),
 );
 
-/** Intl replaces outdated and mistaken codes, as UK by GB. */
+/**
+ * Returns whether the code is a current country code. The last condition rejects outdated and mistaken codes, which
+ * Intl would replace, such as UK instead of GB.
+ */
 const isCountry = (code: string): boolean =>
   /^[A-Z]{2}$/.test(code) &&
-  !NO_COUNTRY.includes(code) &&
-  names().of(code) !== undefined &&
+  !NON_COUNTRY_CODES.includes(code) &&
+  getRegionNames().of(code) !== undefined &&
   new Intl.Locale(`und-${code}`).region === code;
 
-export const countryFault = (code: string): string | undefined =>
+export const findCountryProblem = (code: string): string | undefined =>
   isCountry(code)
     ? undefined
     : "must be the code of a country (ISO 3166-1), as DE, or GB for the United Kingdom";

@@ -1,33 +1,43 @@
-/** Currencies that can be used for payments (ISO 4217), and their number of decimal digits. */
+/** Lists the currencies that can be used for payments (ISO 4217), with the number of decimal places of each. */
 import { lazy, requirePackage } from "#shared/flow/lazy";
 
-/** Codes that begin with X stand for metals, funds and tests, except these. */
-const MONEY_WITH_X = ["XAF", "XCD", "XOF", "XPF"];
-/** Missing in the library's list: the guilder of Curaçao and Sint Maarten. */
-const NEWER = [["XCG", 2]] as const;
+/**
+ * The real currencies whose codes begin with X. Other codes with X stand for metals, funds or tests, and are rejected.
+ */
+const REAL_X_CURRENCIES = ["XAF", "XCD", "XOF", "XPF"];
+/**
+ * Currencies that the package `currency-codes` lacks, with their decimal places. XCG is the guilder of Curaçao and Sint
+ * Maarten.
+ */
+const MISSING_CURRENCIES = [["XCG", 2]] as const;
 
-interface Listed {
+interface CurrencyCodesPackage {
   codes(): string[];
   code(code: string): { digits: number };
 }
 
-const digits = lazy((): ReadonlyMap<string, number> => {
-  const listed = requirePackage<Listed>("currency-codes");
-  const codes = listed.codes().filter((code) => !code.startsWith("X"));
+const getDigitsByCurrency = lazy((): ReadonlyMap<string, number> => {
+  const currencyCodes = requirePackage<CurrencyCodesPackage>("currency-codes");
+  const codes = currencyCodes.codes().filter((code) => !code.startsWith("X"));
   return new Map([
-    ...[...codes, ...MONEY_WITH_X].map(
-      (code) => [code, listed.code(code).digits] as const,
+    ...[...codes, ...REAL_X_CURRENCIES].map(
+      (code) => [code, currencyCodes.code(code).digits] as const,
     ),
-    ...NEWER,
+    ...MISSING_CURRENCIES,
   ]);
 });
 
-export const currencyFault = (code: string): string | undefined =>
-  digits().has(code) ? undefined : "must be a currency code (ISO 4217), such as EUR";
+export const findCurrencyProblem = (code: string): string | undefined =>
+  getDigitsByCurrency().has(code)
+    ? undefined
+    : "must be a currency code (ISO 4217), such as EUR";
 
-/** Digits after the decimal point: EUR 2, JPY 0, KWD 3. @throws RangeError for an unknown code */
-export function exponentOf(currency: string): number {
-  const exponent = digits().get(currency);
+/**
+ * Returns the number of decimal places of a currency, such as 2 for EUR, 0 for JPY and 3 for KWD.
+ * @throws RangeError if the currency code is unknown
+ */
+export function getCurrencyDigits(currency: string): number {
+  const exponent = getDigitsByCurrency().get(currency);
   if (exponent === undefined)
     throw new RangeError(`${currency} is not a currency code of ISO 4217.`);
   return exponent;

@@ -1,6 +1,11 @@
-/** Languages are any well-formed BCP 47 tags; templates fall back to the languages they support. */
+/**
+ * Validates language tags. Any well-formed BCP 47 tag is accepted, because the message templates fall back to a
+ * language that they support.
+ */
 
-/** `DE-at` -> `de-AT`. Invalid tags are returned unchanged. */
+/**
+ * Returns the canonical spelling of a language tag, such as `de-AT` for `DE-at`. An invalid tag is returned unchanged.
+ */
 export function canonicalLocale(tag: string): string {
   try {
     return Intl.getCanonicalLocales(tag.trim())[0] ?? tag;
@@ -9,12 +14,15 @@ export function canonicalLocale(tag: string): string {
   }
 }
 
-export function localeFault(tag: string): string | undefined {
+export function findLocaleProblem(tag: string): string | undefined {
   try {
-    return Intl.getCanonicalLocales(tag).length === 1 ? undefined : SENTENCE;
+    return Intl.getCanonicalLocales(tag).length === 1
+      ? undefined
+      : INVALID_LOCALE_MESSAGE;
   } catch {
-    return SENTENCE;
+    return INVALID_LOCALE_MESSAGE;
   }
 }
 
-const SENTENCE = "must be a language tag (BCP 47), such as en, de-AT or zh-Hant-TW";
+const INVALID_LOCALE_MESSAGE =
+  "must be a language tag (BCP 47), such as en, de-AT or zh-Hant-TW";

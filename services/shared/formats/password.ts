@@ -4,7 +4,7 @@
  * and ligatures unintentionally.
  */
 
-/** All kinds of spaces, including the normal one. */
+/** Matches every kind of Unicode space, such as the no-break space. Each is replaced by an ordinary space. */
 const SPACE = /\p{Zs}/gu;
 
 export const normalisePassword = (password: string): string =>

@@ -1,17 +1,21 @@
-/** Time zones by their IANA names. */
+/** Validates and normalises the IANA names of time zones, such as `Europe/Berlin`. */
 import { lazy, requirePackage } from "#shared/flow/lazy";
 
 /**
- * Zones and links by name in lower case, loaded on first use. Intl alone is not sufficient: it accepts offsets and
- * names known only to ICU, and returns outdated names.
+ * Returns a map from the lower-case name of each IANA zone or alias to its correct spelling. The names come from the
+ * package `tzdata`, on first use. Intl alone is not enough, because it also accepts offsets and names that only ICU
+ * knows, and it returns outdated names.
  */
-const ianaNames = lazy(() => {
+const getIanaNames = lazy(() => {
   const { zones } = requirePackage<{ zones: object }>("tzdata");
   return new Map(Object.keys(zones).map((name) => [name.toLowerCase(), name]));
 });
 
-/** Intl and luxon must support it. This excludes the placeholder "Factory" and zones newer than Node. */
-function isComputable(timeZone: string): boolean {
+/**
+ * Returns whether Intl, and therefore luxon, can calculate with the time zone. This excludes IANA's placeholder
+ * "Factory", and zones that are newer than this version of Node.js.
+ */
+function isSupportedByIntl(timeZone: string): boolean {
   try {
     new Intl.DateTimeFormat("en", { timeZone });
     return true;
@@ -21,13 +25,13 @@ function isComputable(timeZone: string): boolean {
 }
 
 /**
- * `europe/berlin` -> `Europe/Berlin`. Links are kept: `asia/calcutta` -> `Asia/Calcutta`. Unknown names are returned
- * unchanged.
+ * Corrects the case of a time zone's name, so `europe/berlin` becomes `Europe/Berlin`. An alias is not resolved, so
+ * `asia/calcutta` becomes `Asia/Calcutta`. An unknown name is returned unchanged.
  */
 export const canonicalTimeZone = (name: string): string =>
-  ianaNames().get(name.trim().toLowerCase()) ?? name;
+  getIanaNames().get(name.trim().toLowerCase()) ?? name;
 
-export const timeZoneFault = (name: string): string | undefined =>
-  ianaNames().get(name.toLowerCase()) === name && isComputable(name)
+export const findTimeZoneProblem = (name: string): string | undefined =>
+  getIanaNames().get(name.toLowerCase()) === name && isSupportedByIntl(name)
     ? undefined
     : "must be an IANA time zone, such as Europe/Berlin or UTC";

@@ -1,8 +1,11 @@
-/** Codes that people type from paper or a screen: capital letters and digits, with any keyboard. */
-import { latinDigits } from "#shared/text/fold";
+/**
+ * Normalises codes that people copy by hand from paper or a screen. The codes consist of Latin capital letters and
+ * digits, but may be typed on any keyboard.
+ */
+import { toAsciiDigits } from "#shared/text/fold";
 
-/** Cyrillic letters that look like Latin ones in print. */
-const LOOKS_LIKE: Readonly<Record<string, string>> = {
+/** Maps Cyrillic letters to the Latin letters that look the same in print. */
+const LATIN_LOOKALIKES: Readonly<Record<string, string>> = {
   А: "A",
   В: "B",
   Е: "E",
@@ -18,10 +21,13 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = {
   Х: "X",
 };
 
-/** Removes spaces, dashes and invisible characters: ` аbсd–2345 ` -> `ABCD2345` */
-export const typedCode = (text: string): string =>
-  latinDigits(text)
+/**
+ * Converts a typed code to capital letters, replaces Cyrillic lookalikes, and removes everything but letters and
+ * digits. For example, ` аbсd–2345 ` becomes `ABCD2345`.
+ */
+export const normalizeTypedCode = (text: string): string =>
+  toAsciiDigits(text)
     .normalize("NFKC")
     .toUpperCase()
-    .replace(/[А-ЯІ]/g, (letter) => LOOKS_LIKE[letter] ?? letter)
+    .replace(/[А-ЯІ]/g, (letter) => LATIN_LOOKALIKES[letter] ?? letter)
     .replace(/[^\p{L}\p{N}]/gu, "");

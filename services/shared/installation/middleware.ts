@@ -1,4 +1,7 @@
-/** Keeps a node from calling or running a service that the installation lacks, and from leaving out one that it has. */
+/**
+ * Enforces the setting OPTIONAL_SERVICES. A node can't call or run a service that the setting leaves out. The node also
+ * fails to start if the setting leaves out a service that has run in this installation before.
+ */
 import type { Middleware, Service, ServiceBroker } from "moleculer";
 import { SetupError } from "#backbone";
 import { hasEverStarted, removeIfUnused } from "#backbone/operations";
@@ -8,45 +11,49 @@ import { ServiceNotInstalledError } from "./errors.ts";
 
 type Call = (action: string, ...rest: unknown[]) => Promise<unknown>;
 
-export function omittedServicesMiddleware(omitted: readonly string[]): Middleware {
-  let again: NodeJS.Timeout | undefined;
+export function omittedServicesMiddleware(
+  omittedServices: readonly string[],
+): Middleware {
+  let retryTimer: NodeJS.Timeout | undefined;
   return asMiddleware({
     name: "OmittedServices",
     created({ backbone }: ServiceBroker) {
       backbone.startChecks.push(async () => {
-        const had: string[] = [];
-        for (const name of omitted)
-          if (await hasEverStarted(backbone, name)) had.push(name);
-        if (had.length > 0)
+        const usedServices: string[] = [];
+        for (const name of omittedServices)
+          if (await hasEverStarted(backbone, name)) usedServices.push(name);
+        if (usedServices.length > 0)
           throw new SetupError(
-            `OPTIONAL_SERVICES leaves out ${had.join(", ")}, which this installation has had, so their events would pile up and their data would outlive deleted accounts`,
+            `OPTIONAL_SERVICES leaves out ${usedServices.join(", ")}, which this installation has had, so their events would pile up and their data would outlive deleted accounts`,
             "name them again; only a new installation can begin without them",
           );
       });
     },
-    // The shell of 1.3.0 has recorded all contracts, and their queues have been filling since.
+    // Removes the queues of omitted services that have never run. The REPL of release 1.3.0 registered all contracts,
+    // so such queues may exist and keep filling up.
     async started(broker: ServiceBroker) {
       const { declarations, settings } = broker.backbone;
       if (!declarations.hasServices || !settings.hasAmqp) return;
       const logger = broker.getLogger("EVENTS");
-      const remove = async (): Promise<void> => {
-        for (const name of omitted)
+      const removeUnusedQueues = async (): Promise<void> => {
+        for (const name of omittedServices)
           if (await removeIfUnused(broker.backbone, name))
             logger.info(`Removed the queues of ${name}, which has never run here.`);
       };
       const tryToRemove = () =>
-        remove().catch((error: unknown) =>
+        removeUnusedQueues().catch((error: unknown) =>
           logger.warn(
             `Unused queues stay until the next start (${messageOfError(error)}).`,
           ),
         );
       await tryToRemove();
-      // A node that has just stopped counts as running for eight leases.
-      again = setTimeout(tryToRemove, 9 * settings.relay.leaseMs).unref();
+      // A node that has just stopped still counts as running for eight lease periods, which can prevent the removal. So
+      // the removal is tried again after nine periods.
+      retryTimer = setTimeout(tryToRemove, 9 * settings.relay.leaseMs).unref();
     },
-    stopping: () => clearTimeout(again),
+    stopping: () => clearTimeout(retryTimer),
     serviceCreated({ name }: Service) {
-      if (omitted.includes(name))
+      if (omittedServices.includes(name))
         throw new SettingsError([
           `OPTIONAL_SERVICES must name ${name}, because this node runs it`,
         ]);
@@ -54,7 +61,9 @@ export function omittedServicesMiddleware(omitted: readonly string[]): Middlewar
     call:
       (next: Call): Call =>
       (action, ...rest) => {
-        const service = omitted.find((name) => String(action).startsWith(`${name}.`));
+        const service = omittedServices.find((name) =>
+          String(action).startsWith(`${name}.`),
+        );
         return service
           ? Promise.reject(new ServiceNotInstalledError(service))
           : next(action, ...rest);

@@ -1,4 +1,4 @@
-/** An installation may begin without some services, and add them later. */
+/** Lists the optional services. An installation may start without them, and add them later. */
 
 import { getField } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
@@ -7,17 +7,22 @@ import { ServiceNotInstalledError } from "./errors.ts";
 export const OPTIONAL_SERVICES = ["marketplace", "billing", "ai"] as const;
 type OptionalService = (typeof OPTIONAL_SERVICES)[number];
 
-/** The services that an installation with these settings does not have. */
+/** Returns the optional services that the setting OPTIONAL_SERVICES leaves out. */
 export const listOmitted = (env: { OPTIONAL_SERVICES: readonly string[] }): string[] =>
   OPTIONAL_SERVICES.filter((service) => !env.OPTIONAL_SERVICES.includes(service));
 
 export const isInstalled = (registry: Registry, service: OptionalService): boolean =>
-  !registry.omitted.some((one) => one.service === service);
+  !registry.omitted.some((contract) => contract.service === service);
 
-/** For work that reaches billing by an event, which nobody would refuse. @throws ServiceNotInstalledError */
-export function requireBilling(registry: Registry, what: string): void {
+/**
+ * Checks that the billing service is installed. Call it before work that reaches billing through an event, because
+ * publishing the event would succeed even without billing.
+ * @param feature the subject of the error message, such as "A booking with a price"
+ * @throws ServiceNotInstalledError
+ */
+export function requireBilling(registry: Registry, feature: string): void {
   if (!isInstalled(registry, "billing"))
-    throw new ServiceNotInstalledError("billing", what);
+    throw new ServiceNotInstalledError("billing", feature);
 }
 
 export const isNotInstalled = (error: unknown): boolean =>

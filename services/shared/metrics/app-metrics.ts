@@ -1,4 +1,4 @@
-/** What the application adds to the backbone's metrics. */
+/** Declares the metrics that the application adds to the library's own metrics. */
 import type { Contract } from "#backbone/contracts";
 import { DURATION_BUCKETS, type MetricsOf, type MetricTable } from "#backbone/support";
 
@@ -30,8 +30,11 @@ declare module "#backbone/support" {
   interface MetricTypes extends MetricsOf<typeof REQUEST_METRICS> {}
 }
 
-/** The options of `Metrics` for a node with these contracts. */
-export const metricOptionsOf = (
+/**
+ * Returns the options for `Metrics`: the prefix of all metric names, and the metrics that the application and these
+ * contracts declare.
+ */
+export const buildMetricOptions = (
   contracts: readonly Contract[],
 ): { prefix: string; tables: MetricTable[] } => ({
   prefix: "residents_",
@@ -43,8 +46,11 @@ export const metricOptionsOf = (
 
 type RequestLabels = Readonly<Partial<Record<string, string | number>>>;
 
-/** The requests in the console's charts. Those of operators are left out, or the console would measure itself. */
-export const REQUESTS_OF_PEOPLE = {
+/**
+ * Selects the HTTP requests that the charts of the operators' console count. Requests to `/ops/` are left out, because
+ * the console would otherwise measure its own requests.
+ */
+export const API_REQUESTS = {
   histogram: "http.request.seconds",
   isCounted: ({ route = "" }: RequestLabels): boolean =>
     String(route).startsWith("/api/") && !String(route).includes("/ops/"),

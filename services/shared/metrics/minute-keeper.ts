@@ -1,6 +1,6 @@
 /**
- * Adds this node's counts to the current minute every 5 s. The intervals follow the clock, so all nodes cover the same
- * time.
+ * Every 5 seconds, adds this node's counts to the MongoDB document of the current minute, from which the console draws
+ * its charts. The intervals are aligned to the clock, so that all nodes report the same periods.
  */
 import type { Collection, Db } from "mongodb";
 import { type Clock, DAY_S, MINUTE_MS } from "#backbone/basics";
@@ -8,65 +8,74 @@ import { makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import {
   type Counts,
-  countedSince,
   type MinuteDoc,
-  type Requests,
-  readingOf,
+  type RequestSelector,
+  subtractCounts,
+  takeSnapshot,
 } from "./minute.ts";
 import type { PrometheusMetrics } from "./prometheus.ts";
 
-const STEP_MS = 5_000;
+const FLUSH_INTERVAL_MS = 5_000;
 
-export const minutesIn = declareCollection<MinuteDoc>("minutes");
+export const minuteMetrics = declareCollection<MinuteDoc>("minutes");
 
 export const ensureMinuteIndexes = (db: Db, days: number): Promise<void> =>
-  makeIndexes(minutesIn(db), [{ key: { until: 1 }, expireAfterSeconds: days * DAY_S }]);
+  makeIndexes(minuteMetrics(db), [
+    { key: { until: 1 }, expireAfterSeconds: days * DAY_S },
+  ]);
 
-export class MinuteKeeper {
+export class MinuteRecorder {
   readonly #metrics: PrometheusMetrics;
   readonly #minutes: Collection<MinuteDoc>;
   readonly #clock: Clock;
-  readonly #requests: Requests | undefined;
-  #before: Counts | undefined;
+  readonly #requests: RequestSelector | undefined;
+  #previousCounts: Counts | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(metrics: PrometheusMetrics, db: Db, clock: Clock, requests?: Requests) {
+  constructor(
+    metrics: PrometheusMetrics,
+    db: Db,
+    clock: Clock,
+    requests?: RequestSelector,
+  ) {
     this.#metrics = metrics;
-    this.#minutes = minutesIn(db);
+    this.#minutes = minuteMetrics(db);
     this.#clock = clock;
     this.#requests = requests;
   }
 
   start(): void {
     if (!this.#metrics.registry) return;
-    const untilNext = STEP_MS - (this.#clock().getTime() % STEP_MS);
+    const delayMs = FLUSH_INTERVAL_MS - (this.#clock().getTime() % FLUSH_INTERVAL_MS);
     this.#timer = setTimeout(() => {
       this.start();
-      // While MongoDB is unavailable, these seconds are missing from the charts.
+      // A failed write is ignored. While MongoDB is unavailable, the charts simply lack these seconds.
       this.keep().catch(() => {});
-    }, untilNext).unref();
+    }, delayMs).unref();
   }
 
   stop(): void {
     clearTimeout(this.#timer);
   }
 
-  /** Everything counted since the last call belongs to the current minute. */
+  /** Adds everything that was counted since the previous call to the document of the current minute. */
   async keep(): Promise<void> {
     if (!this.#metrics.registry) return;
-    const until = new Date(Math.round(this.#clock().getTime() / STEP_MS) * STEP_MS);
-    const reading = await readingOf(this.#metrics, this.#requests);
-    const { took, ...counts } = countedSince(this.#before, reading);
-    this.#before = reading;
+    const until = new Date(
+      Math.round(this.#clock().getTime() / FLUSH_INTERVAL_MS) * FLUSH_INTERVAL_MS,
+    );
+    const reading = await takeSnapshot(this.#metrics, this.#requests);
+    const { took, ...counts } = subtractCounts(this.#previousCounts, reading);
+    this.#previousCounts = reading;
     const minute = new Date(Math.floor((until.getTime() - 1) / MINUTE_MS) * MINUTE_MS);
     await this.#minutes.updateOne(
       { _id: minute },
       {
-        $inc: { ...counts, ...fieldsOf("took", took) },
+        $inc: { ...counts, ...toDottedFields("took", took) },
         $max: {
           until,
           lagSeconds: reading.lagSeconds,
-          ...fieldsOf("queued", reading.queued),
+          ...toDottedFields("queued", reading.queued),
         },
       },
       { upsert: true, writeConcern: { w: 1 } },
@@ -74,7 +83,7 @@ export class MinuteKeeper {
   }
 }
 
-const fieldsOf = (
+const toDottedFields = (
   name: string,
   values: Readonly<Record<string, number>>,
 ): Record<string, number> =>

@@ -1,38 +1,44 @@
 /**
- * The cluster's metrics of one minute, stored in MongoDB for charts. Nodes add up what they have counted
- * themselves. For values that are the same on every node, the maximum is kept. Therefore no node is counted twice, and
- * no leader is needed.
+ * Defines the metrics of the whole cluster for one minute, which are stored in MongoDB for charts. Each node adds its
+ * own counts to the minute's document. For values that all nodes share, such as queue lengths, only the maximum is
+ * kept. So nothing is counted twice, and no node has to act as a leader.
  */
 import type { MetricName } from "#backbone/support";
 import type { PrometheusMetrics } from "./prometheus.ts";
 
-/** Counted per node and added up. */
+/** The counters that each node keeps for its own work. The values of all nodes are added up. */
 export interface Counts {
   published: number;
   retried: number;
   deadLettered: number;
   requests: number;
-  /** Requests that have failed. */
+  /** The number of requests that failed. */
   failures: number;
-  /** Number of requests by maximum duration in microseconds, or `more`. Field names can't contain dots. */
+  /**
+   * A histogram of how long requests took. Each key is a bucket's upper bound in microseconds, or `more` for the last
+   * bucket. The bounds are not in seconds, because MongoDB field names can't contain dots.
+   */
   took: Readonly<Record<string, number>>;
 }
-/** Current values. */
-export interface Levels {
-  /** Age of the oldest unpublished event in seconds. */
+/** The values that describe the current state, in contrast to counters. */
+export interface Gauges {
+  /** The age of the oldest unpublished event, in seconds. */
   lagSeconds: number;
-  /** Messages by service, without empty queues. */
+  /** The number of messages in each service's queue. Services with an empty queue are left out. */
   queued: Readonly<Record<string, number>>;
 }
-export type Reading = Counts & Levels;
+export type MetricsSnapshot = Counts & Gauges;
 
-/** `took` and `queued` are absent if they are empty. */
+/**
+ * The stored metrics of one minute. `took` (request durations) and `queued` (queue lengths) are absent if they are
+ * empty.
+ */
 export interface MinuteDoc
-  extends Omit<Reading, "took" | "queued">,
-    Partial<Pick<Reading, "took" | "queued">> {
-  /** Start of the minute. */
+  extends Omit<MetricsSnapshot, "took" | "queued">,
+    Partial<Pick<MetricsSnapshot, "took" | "queued">> {
+  /** The start of the minute. */
   _id: Date;
-  /** End of the data included so far. */
+  /** The time up to which the document includes data so far. */
   until: Date;
 }
 
@@ -42,15 +48,15 @@ export interface Sample {
   metricName?: string;
 }
 
-/** What the application counts as requests. */
-export interface Requests {
-  /** Their durations in seconds. */
+/** Tells which samples of a histogram count as requests, and which of them as failed requests. */
+export interface RequestSelector {
+  /** The name of the histogram that records the requests' durations in seconds. */
   histogram: MetricName;
   isCounted(labels: Sample["labels"]): boolean;
   isFailure(labels: Sample["labels"]): boolean;
 }
 
-const samplesOf = async (
+const readSamples = async (
   metrics: PrometheusMetrics,
   name: MetricName,
 ): Promise<Sample[]> =>
@@ -60,42 +66,43 @@ const samplesOf = async (
 const sum = (samples: readonly Sample[]): number =>
   samples.reduce((total, { value }) => total + value, 0);
 
-async function requestsOf(
+async function countRequests(
   metrics: PrometheusMetrics,
-  requests: Requests | undefined,
+  requests: RequestSelector | undefined,
 ): Promise<Pick<Counts, "requests" | "took" | "failures">> {
   if (!requests) return { requests: 0, took: {}, failures: 0 };
-  const all = await samplesOf(metrics, requests.histogram);
-  const counted = all.filter(({ labels }) => requests.isCounted(labels));
-  const failed = counted.filter(
+  const samples = await readSamples(metrics, requests.histogram);
+  const requestSamples = samples.filter(({ labels }) => requests.isCounted(labels));
+  const failureSamples = requestSamples.filter(
     ({ metricName, labels }) =>
       metricName?.endsWith("_count") && requests.isFailure(labels),
   );
-  return { ...timesOf(counted), failures: sum(failed) };
+  return { ...toDurationBuckets(requestSamples), failures: sum(failureSamples) };
 }
 
-/** Everything counted since the process started. */
-export async function readingOf(
+/** Returns this node's counters since the start of the process, together with the current gauges. */
+export async function takeSnapshot(
   metrics: PrometheusMetrics,
-  requests?: Requests,
-): Promise<Reading> {
-  const [published, handled, answered, waiting, queues] = await Promise.all([
-    samplesOf(metrics, "relay.published"),
-    samplesOf(metrics, "consumer.messages.total"),
-    requestsOf(metrics, requests),
-    samplesOf(metrics, "relay.waiting.seconds"),
-    samplesOf(metrics, "queue.messages"),
-  ]);
-  const resulting = (result: string): number =>
-    sum(handled.filter(({ labels }) => labels.result === result));
+  requests?: RequestSelector,
+): Promise<MetricsSnapshot> {
+  const [publishedSamples, consumerSamples, requestCounts, lagSamples, queueSamples] =
+    await Promise.all([
+      readSamples(metrics, "relay.published"),
+      readSamples(metrics, "consumer.messages.total"),
+      countRequests(metrics, requests),
+      readSamples(metrics, "relay.waiting.seconds"),
+      readSamples(metrics, "queue.messages"),
+    ]);
+  const countByResult = (result: string): number =>
+    sum(consumerSamples.filter(({ labels }) => labels.result === result));
   return {
-    published: sum(published),
-    retried: resulting("retried"),
-    deadLettered: resulting("dead_lettered"),
-    ...answered,
-    lagSeconds: sum(waiting),
+    published: sum(publishedSamples),
+    retried: countByResult("retried"),
+    deadLettered: countByResult("dead_lettered"),
+    ...requestCounts,
+    lagSeconds: sum(lagSamples),
     queued: Object.fromEntries(
-      queues.flatMap(({ labels: { queue }, value }) => {
+      queueSamples.flatMap(({ labels: { queue }, value }) => {
         const [, service] = /^(\w+)\.q$/.exec(String(queue)) ?? [];
         return service && value > 0 ? [[service, value]] : [];
       }),
@@ -103,64 +110,73 @@ export async function readingOf(
   };
 }
 
-/** Prometheus buckets are cumulative. Here each request is counted in a single bucket. */
-export function timesOf(samples: readonly Sample[]): Pick<Counts, "requests" | "took"> {
-  const upTo = new Map<number, number>();
+/**
+ * Converts Prometheus' cumulative histogram buckets to buckets in which each request is counted only once. Returns
+ * these buckets as `took`, and the total as `requests`.
+ */
+export function toDurationBuckets(
+  samples: readonly Sample[],
+): Pick<Counts, "requests" | "took"> {
+  const cumulativeCounts = new Map<number, number>();
   for (const { metricName, labels, value } of samples)
     if (metricName?.endsWith("_bucket")) {
       const bound = labels.le === "+Inf" ? Number.POSITIVE_INFINITY : Number(labels.le);
-      upTo.set(bound, (upTo.get(bound) ?? 0) + value);
+      cumulativeCounts.set(bound, (cumulativeCounts.get(bound) ?? 0) + value);
     }
   const took: Record<string, number> = {};
-  let below = 0;
-  for (const [bound, count] of [...upTo].sort(([a], [b]) => a - b)) {
-    if (count > below) took[nameOf(bound)] = count - below;
-    below = count;
+  let previousCount = 0;
+  for (const [bound, count] of [...cumulativeCounts].sort(([a], [b]) => a - b)) {
+    if (count > previousCount) took[toBucketName(bound)] = count - previousCount;
+    previousCount = count;
   }
-  return { requests: below, took };
+  return { requests: previousCount, took };
 }
 
-const MORE = "more";
-const nameOf = (seconds: number): string =>
-  Number.isFinite(seconds) ? String(Math.round(seconds * 1e6)) : MORE;
-const secondsOf = (name: string): number =>
-  name === MORE ? Number.POSITIVE_INFINITY : Number(name) / 1e6;
+const OVERFLOW_BUCKET = "more";
+const toBucketName = (seconds: number): string =>
+  Number.isFinite(seconds) ? String(Math.round(seconds * 1e6)) : OVERFLOW_BUCKET;
+const parseBucketName = (name: string): number =>
+  name === OVERFLOW_BUCKET ? Number.POSITIVE_INFINITY : Number(name) / 1e6;
 
-/** A counter that has decreased was reset. */
-const growth = (before = 0, now = 0): number => (now < before ? now : now - before);
+/** Returns by how much a counter has grown. If it has decreased, it must have been reset, so its whole value counts. */
+const computeIncrease = (before = 0, now = 0): number =>
+  now < before ? now : now - before;
 
-/** The difference between two readings. */
-export const countedSince = (before: Counts | undefined, now: Counts): Counts => ({
-  published: growth(before?.published, now.published),
-  retried: growth(before?.retried, now.retried),
-  deadLettered: growth(before?.deadLettered, now.deadLettered),
-  requests: growth(before?.requests, now.requests),
-  failures: growth(before?.failures, now.failures),
+/** Returns what was counted between two snapshots of the counters. */
+export const subtractCounts = (before: Counts | undefined, now: Counts): Counts => ({
+  published: computeIncrease(before?.published, now.published),
+  retried: computeIncrease(before?.retried, now.retried),
+  deadLettered: computeIncrease(before?.deadLettered, now.deadLettered),
+  requests: computeIncrease(before?.requests, now.requests),
+  failures: computeIncrease(before?.failures, now.failures),
   took: Object.fromEntries(
     Object.entries(now.took).flatMap(([name, count]) => {
-      const grown = growth(before?.took[name], count);
-      return grown > 0 ? [[name, grown]] : [];
+      const increase = computeIncrease(before?.took[name], count);
+      return increase > 0 ? [[name, increase]] : [];
     }),
   ),
 });
 
 /**
- * Estimates the duration within which this share of requests was answered, in seconds, by interpolation like
- * Prometheus.
+ * Estimates a quantile of the request durations in seconds, such as the median for 0.5. It interpolates within a
+ * bucket, as Prometheus does. Returns null if there were no requests.
  */
-export function quantileOf(share: number, took: Counts["took"]): number | null {
-  const buckets = Object.entries(took)
-    .map(([name, count]) => ({ bound: secondsOf(name), count }))
+export function estimateQuantile(
+  quantile: number,
+  countsByBucket: Counts["took"],
+): number | null {
+  const buckets = Object.entries(countsByBucket)
+    .map(([name, count]) => ({ bound: parseBucketName(name), count }))
     .sort((a, b) => a.bound - b.bound);
-  const wanted = share * buckets.reduce((total, { count }) => total + count, 0);
-  let [below, from] = [0, 0];
+  const rank = quantile * buckets.reduce((total, { count }) => total + count, 0);
+  let [previousCount, lowerBound] = [0, 0];
   for (const { bound, count } of buckets) {
-    if (below + count >= wanted && count > 0)
+    if (previousCount + count >= rank && count > 0)
       return Number.isFinite(bound)
-        ? from + ((bound - from) * (wanted - below)) / count
-        : from;
-    below += count;
-    from = bound;
+        ? lowerBound + ((bound - lowerBound) * (rank - previousCount)) / count
+        : lowerBound;
+    previousCount += count;
+    lowerBound = bound;
   }
   return null;
 }

@@ -1,8 +1,8 @@
-/** Generates docs/operators/metrics.md. */
+/** Generates the manual's page about metrics, docs/operators/metrics.md. */
 import type { MetricsOptions } from "#backbone/support";
 import { PrometheusMetrics } from "./prometheus.ts";
 
-export function metricsPage(options: MetricsOptions): string {
+export function renderMetricsPage(options: MetricsOptions): string {
   const metrics = new PrometheusMetrics(undefined, options);
   const rows = Object.entries(metrics.table).map(
     ([name, { type, labels, description, shared }]) =>

@@ -1,6 +1,6 @@
 /**
- * Serves the metrics, and the health of nodes without a gateway. If the port is taken, the node works without them and
- * keeps trying.
+ * An HTTP server for a node's metrics, and for the health checks of nodes that have no gateway. If its port is in use,
+ * the node runs without this server, and keeps trying to open the port.
  */
 import { createServer, type Server } from "node:http";
 import type { Registry } from "prom-client";
@@ -8,25 +8,28 @@ import type { Logger } from "#backbone";
 
 export interface MetricsAddress {
   host: string;
-  /** 0: any free port. */
+  /** The port to listen on, or 0 for any free port. */
   port: number;
-  /** Delay before trying a taken port again, in milliseconds. */
+  /** The delay in milliseconds before the next attempt to listen, if the port is in use. */
   retryMs?: number;
 }
 
 export interface MetricsServerOptions extends MetricsAddress {
   registry: Registry;
-  /** Brings the gauges up to date before the page is made. Must not reject. */
+  /** Updates the gauges before each scrape is answered. It must not reject. */
   refresh?: () => Promise<void>;
   isReady?: () => boolean;
   logger: Pick<Logger, "info" | "warn">;
-  /** The setting is wrong, so waiting does not help. */
+  /**
+   * Is called if listening fails for another reason than a port in use. The address is then misconfigured, so a retry
+   * would not help.
+   */
   onFatal: (message: string) => void;
 }
 
 const RETRY_MS = 10_000;
-/** The other program may exit at some point. */
-const TAKEN = "EADDRINUSE";
+/** The only error after which the server tries again, because the program that uses the port may exit later. */
+const PORT_IN_USE = "EADDRINUSE";
 
 export class MetricsServer {
   readonly server: Server;
@@ -44,8 +47,8 @@ export class MetricsServer {
       if (health !== undefined) return void response.writeHead(health ? 200 : 503).end();
       if (request.url !== "/metrics") return void response.writeHead(404).end();
       await options.refresh?.();
-      const page = await registry.metrics();
-      response.writeHead(200, { "content-type": registry.contentType }).end(page);
+      const body = await registry.metrics();
+      response.writeHead(200, { "content-type": registry.contentType }).end(body);
     });
     this.server.on("error", (error: NodeJS.ErrnoException) => this.#onError(error));
     this.server.on("listening", () => logger.info(`Metrics: on ${this.url}.`));
@@ -71,7 +74,7 @@ export class MetricsServer {
 
   #onError({ code, message }: NodeJS.ErrnoException): void {
     const { port, retryMs = RETRY_MS, logger, onFatal } = this.#options;
-    if (code !== TAKEN)
+    if (code !== PORT_IN_USE)
       return onFatal(
         `Can't listen on METRICS_HOST and METRICS_PORT (${message}); remedy: correct them.`,
       );

@@ -1,11 +1,14 @@
-/** Measures the duration and result of action calls. */
+/** Records the duration and the outcome of action calls in a histogram. */
 
 import type { Metrics } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import "./app-metrics.ts";
 
-/** Errors that the caller can correct do not count as failures. */
-const outcomeOf = (error: unknown): string =>
+/**
+ * Returns the `outcome` label for an error. A client error (4xx) counts as "refused" instead of "failed", because the
+ * caller can correct it.
+ */
+const classifyError = (error: unknown): string =>
   isAppError(error) && error.status < 500 ? "refused" : "failed";
 
 export async function timeAction<R>(
@@ -14,18 +17,18 @@ export async function timeAction<R>(
   call: () => Promise<R>,
 ): Promise<R> {
   if (!metrics.isEnabled) return call();
-  const since = performance.now();
-  const ended = (outcome: string): void =>
-    metrics.observe("action.seconds", (performance.now() - since) / 1000, {
+  const startedAt = performance.now();
+  const recordDuration = (outcome: string): void =>
+    metrics.observe("action.seconds", (performance.now() - startedAt) / 1000, {
       action,
       outcome,
     });
   try {
     const result = await call();
-    ended("ok");
+    recordDuration("ok");
     return result;
   } catch (error) {
-    ended(outcomeOf(error));
+    recordDuration(classifyError(error));
     throw error;
   }
 }

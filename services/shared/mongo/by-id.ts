@@ -1,66 +1,76 @@
-/** Reads by `_id` outside of transactions. A round trip costs far more than a document, so simultaneous reads share one. */
+/**
+ * Loads documents by `_id` outside of transactions. Concurrent reads are combined into one query, because a round trip
+ * to MongoDB costs far more than an additional document.
+ */
 import DataLoader from "dataloader";
 import type { Collection, Db, Document, WithId } from "mongodb";
 import type { Doc } from "#backbone/support";
 
-interface Key {
+interface DocumentKey {
   collection: string;
   id: string;
 }
 
-const loaders = new WeakMap<Db, DataLoader<Key, unknown>>();
+const loaders = new WeakMap<Db, DataLoader<DocumentKey, unknown>>();
 
 /**
- * Combines the reads of a database in one turn of the event loop, also those of different requests and collections. The
- * query starts after all of them were asked for and nothing is cached, so everybody reads their own writes. Readers of the
- * same id get the same object, and must not change it.
+ * Returns a function that loads a document of the collection by its id. All such reads of a database within one turn of
+ * the event loop share one query, even across requests and collections.
+ *
+ * The query starts after all of these reads were requested, and nothing is cached, so callers see their own writes.
+ * Callers that request the same id get the same object, so they must not modify it.
  */
-export function byId<T extends Doc>({
+export function createIdLoader<T extends Doc>({
   db,
   collectionName: collection,
 }: Collection<T>): (id: string) => Promise<WithId<T> | null> {
-  const loader = loaders.get(db) ?? loaderOf(db);
+  const loader = loaders.get(db) ?? createLoader(db);
   loaders.set(db, loader);
   return (id) => loader.load({ collection, id }) as Promise<WithId<T> | null>;
 }
 
-const loaderOf = (db: Db): DataLoader<Key, unknown> =>
+const createLoader = (db: Db): DataLoader<DocumentKey, unknown> =>
   new DataLoader(
     async (keys) => {
-      const found = await read(db, keys);
-      const docs = new Map(found.map(({ from, doc }) => [`${from}/${doc._id}`, doc]));
+      const loadedDocs = await loadDocuments(db, keys);
+      const docs = new Map(
+        loadedDocs.map(({ from, doc }) => [`${from}/${doc._id}`, doc]),
+      );
       return keys.map(({ collection, id }) => docs.get(`${collection}/${id}`) ?? null);
     },
     { cache: false, batchScheduleFn: (run) => setImmediate(run) },
   );
 
-interface Found {
+interface LoadedDoc {
   from: string;
   doc: Document;
 }
 
-async function read(db: Db, keys: readonly Key[]): Promise<Found[]> {
-  const parts = [...Map.groupBy(keys, ({ collection }) => collection)].map(
-    ([from, some]) => ({
+async function loadDocuments(db: Db, keys: readonly DocumentKey[]): Promise<LoadedDoc[]> {
+  const queries = [...Map.groupBy(keys, ({ collection }) => collection)].map(
+    ([from, collectionKeys]) => ({
       from,
-      filter: { _id: { $in: [...new Set(some.map(({ id }) => id))] } },
+      filter: { _id: { $in: [...new Set(collectionKeys.map(({ id }) => id))] } },
     }),
   );
-  const [first, ...others] = parts;
-  if (!first) return [];
-  const collection = db.collection<Doc>(first.from);
-  // One more, so that the first answer also says that it is complete.
+  const [firstQuery, ...otherQueries] = queries;
+  if (!firstQuery) return [];
+  const collection = db.collection<Doc>(firstQuery.from);
+  // The batch size is one more than the number of ids, so that MongoDB closes the cursor with its first reply and no
+  // `getMore` is needed.
   const options = { batchSize: keys.length + 1 };
-  if (others.length === 0) {
-    const docs = await collection.find(first.filter, options).toArray();
-    return docs.map((doc) => ({ from: first.from, doc }));
+  if (otherQueries.length === 0) {
+    const docs = await collection.find(firstQuery.filter, options).toArray();
+    return docs.map((doc) => ({ from: firstQuery.from, doc }));
   }
-  const stagesOf = ({ from, filter }: typeof first): Document[] => [
+  const buildStages = ({ from, filter }: typeof firstQuery): Document[] => [
     { $match: filter },
     { $replaceWith: { from: { $literal: from }, doc: "$$ROOT" } },
   ];
-  const unions = others.map((one) => ({
-    $unionWith: { coll: one.from, pipeline: stagesOf(one) },
+  const unions = otherQueries.map((query) => ({
+    $unionWith: { coll: query.from, pipeline: buildStages(query) },
   }));
-  return collection.aggregate<Found>([...stagesOf(first), ...unions], options).toArray();
+  return collection
+    .aggregate<LoadedDoc>([...buildStages(firstQuery), ...unions], options)
+    .toArray();
 }

@@ -1,4 +1,4 @@
-/** Limits that simultaneous transactions can't pass. */
+/** Enforces limits on the number of documents per owner, in a way that concurrent transactions can't exceed. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import type { Doc } from "#backbone/support";
@@ -6,19 +6,22 @@ import type { DeclaredCollection } from "./collection.ts";
 
 export interface Limit<T extends Doc> {
   collection: DeclaredCollection<T>;
-  /** The field that names whose limit it is, with its value: `{ userId }`. */
+  /** The field and value that identify the owner whose documents are counted, such as `{ userId }`. */
   per: { [K in keyof NoInfer<T>]?: string };
-  /** Default: all documents of the owner count. */
+  /** A filter for the documents that count towards the limit. By default, all of the owner's documents count. */
   where?: Filter<NoInfer<T>>;
   most: number;
 }
 
-/** Whether the transaction may insert one more document. */
-export async function hasRoom<T extends Doc>(
+/**
+ * Returns whether the transaction may insert one more document without exceeding the limit. It first locks the owner,
+ * so that two concurrent transactions can't both take the last free place.
+ */
+export async function canAddWithinLimit<T extends Doc>(
   tx: Pick<Tx, "collection" | "lock">,
-  { collection, per, where, most }: Limit<T>,
+  { collection, per, where, most: max }: Limit<T>,
 ): Promise<boolean> {
   await tx.lock(`${collection.collectionName}/${Object.values(per).join()}`);
-  const counted = { ...per, ...where } as Filter<T>;
-  return (await collection(tx).countDocuments(counted)) < most;
+  const filter = { ...per, ...where } as Filter<T>;
+  return (await collection(tx).countDocuments(filter)) < max;
 }

@@ -1,18 +1,27 @@
-/** Helps migrations that convert ids which were stored as a client had spelt them, in upper case. */
+/**
+ * Helpers for the migrations that convert stored ids to lower case. Earlier releases stored an id in upper case if the
+ * client had sent it that way.
+ */
 
-/** Matches an id that is not in canonical form. */
+/** Matches an id that contains upper-case hexadecimal digits, and therefore needs to be converted. */
 export const UPPER_CASE = /[A-F]/;
 
-interface Held {
+interface RoleState {
   held: boolean;
   version: number;
 }
 
 /**
- * Merges a copy of a role under an upper-case id with the copy under the canonical id. A role that is held under the
- * canonical id stays, even if the other spelling was revoked later; otherwise the later change decides.
+ * Merges two records of the same role, of which one is stored under an upper-case id and one under the lower-case id.
+ * If the lower-case record says that the user holds the role, the role stays, even if the upper-case record was revoked
+ * later. Otherwise the record with the higher version decides.
  */
-export const mergeHeld = (upper: Held, canonical: Held | null | undefined): Held => ({
-  held: canonical?.held || (upper.held && upper.version > (canonical?.version ?? 0)),
-  version: Math.max(upper.version, canonical?.version ?? 0),
+export const mergeRoleStates = (
+  upperCaseCopy: RoleState,
+  lowerCaseCopy: RoleState | null | undefined,
+): RoleState => ({
+  held:
+    lowerCaseCopy?.held ||
+    (upperCaseCopy.held && upperCaseCopy.version > (lowerCaseCopy?.version ?? 0)),
+  version: Math.max(upperCaseCopy.version, lowerCaseCopy?.version ?? 0),
 });

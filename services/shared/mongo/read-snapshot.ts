@@ -1,13 +1,14 @@
 /**
- * Reads for figures that must agree with each other. Outside a transaction even a single query can see half of a
- * commit, because MongoDB renews its view while the query runs.
+ * Provides consistent reads, for figures that must agree with each other. Outside a transaction, even a single query
+ * can see only half of a commit, because MongoDB may move to a newer snapshot while the query runs.
  */
 import type { ClientSession, Collection, Db, Document } from "mongodb";
 import { MAX_TIME_MS, withTransaction } from "#backbone/support";
 
 /**
- * `read` gets the database as of one moment. Its collections have only `find`, `findOne`, `aggregate` (without
- * `$unionWith`) and `countDocuments`. It is a transaction, so `read` may run several times.
+ * Calls `read` with a view of the database at a single point in time. The view's collections support only `find`,
+ * `findOne`, `aggregate` (without `$unionWith`) and `countDocuments`. `read` runs in a transaction, so it may be
+ * retried.
  */
 export const readSnapshot = <R>(db: Db, read: (db: Db) => Promise<R>): Promise<R> =>
   withTransaction(db.client, (session) =>

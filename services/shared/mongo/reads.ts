@@ -1,6 +1,7 @@
 /**
- * Plain reads through moleculer-db's own `get` and `find`. They are private: the domain's actions check access and call
- * them. Its writing actions are left out, because a domain's changes are decisions with events of their own.
+ * Provides simple reads through moleculer-db's actions `get` and `find`. These actions are private, so they can be
+ * reached only through the domain's own actions, which check access. moleculer-db's write actions are left out, because
+ * every change must go through the domain's rules and publish the domain's own events.
  */
 import type { ActionSchema, Context, Service, ServiceSchema } from "moleculer";
 import DbService from "moleculer-db";
@@ -9,10 +10,10 @@ import { getField } from "#backbone/basics";
 import type { Page, PageRequest } from "#backbone/contracts";
 import { OutboxAdapter } from "#backbone/db";
 import { asMixin } from "#backbone/support";
-import { byId } from "./by-id.ts";
+import { createIdLoader } from "./by-id.ts";
 import { type FindPageOptions, findPage } from "./find-page.ts";
 
-/** Reads from the domain's main collection outside of transactions. They return data committed by a majority. */
+/** Reads from the domain's main collection outside of transactions. The reads return majority-committed data. */
 export interface Reads {
   byId<D>(id: string): Promise<D | null>;
   page<D extends { _id: string }, V>(
@@ -23,22 +24,25 @@ export interface Reads {
   ): Promise<Page<V>>;
 }
 
-/** Simultaneous reads by id share one query. */
+/** A moleculer-db adapter that combines concurrent reads by id into one query. */
 class BatchingAdapter extends OutboxAdapter {
   override findById(id: unknown): Promise<Document | null> {
-    return byId(this.collection as never)(String(id));
+    return createIdLoader(this.collection as never)(String(id));
   }
 }
 
-const { actions, ...db } = DbService as object as {
+const { actions, ...dbMixin } = DbService as object as {
   actions: Record<"get" | "find", ActionSchema>;
 };
-/** Under other names, because most domains have a `get` of their own. */
-const own = (name: "get" | "find") => ({
+/**
+ * Returns a private copy of a moleculer-db action, named `stored.get` or `stored.find`. The prefix is needed because
+ * most domains have their own action `get`.
+ */
+const buildPrivateAction = (name: "get" | "find") => ({
   [`stored.${name}`]: {
     ...actions[name],
     visibility: "private",
-    // Only `readsOf` calls them.
+    // The parameters are not validated, because only `createReads` calls these actions.
     params: undefined,
     cache: false,
     rest: null,
@@ -47,14 +51,17 @@ const own = (name: "get" | "find") => ({
 
 export const readsMixin = (collection: string): Partial<ServiceSchema> =>
   asMixin({
-    mixins: [db],
-    actions: { ...own("get"), ...own("find") },
+    mixins: [dbMixin],
+    actions: { ...buildPrivateAction("get"), ...buildPrivateAction("find") },
     adapter: new BatchingAdapter(),
     collection,
   });
 
-/** The returned functions throw if the service declares no collection. */
-export function readsOf(service: Service, { requestID }: Context): Reads {
+/**
+ * Returns the `reads` of an action's context. Its functions throw if the domain has not declared a collection for
+ * reads.
+ */
+export function createReads(service: Service, { requestID }: Context): Reads {
   const call = <R>(name: "get" | "find", params: object): Promise<R> => {
     const action = service.actions[`stored.${name}`];
     if (action) return action(params, { ...(requestID && { requestID }) });
@@ -66,8 +73,8 @@ export function readsOf(service: Service, { requestID }: Context): Reads {
     query: object,
     { sort, limit }: { sort: Record<string, number>; limit: number },
   ) => {
-    const fields = Object.entries(sort).map(([field, way]) =>
-      way < 0 ? `-${field}` : field,
+    const fields = Object.entries(sort).map(([field, direction]) =>
+      direction < 0 ? `-${field}` : field,
     );
     return { toArray: () => call("find", { query, sort: fields.join(" "), limit }) };
   };

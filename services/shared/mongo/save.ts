@@ -1,4 +1,7 @@
-/** Writes a change to a document that the same transaction has read. A simultaneous change makes the transaction run again. */
+/**
+ * Writes changes to a document that the same transaction has read. If another transaction changes the document at the
+ * same time, the write conflicts and the transaction is retried.
+ */
 import type { Filter, MatchKeysAndValues } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
@@ -8,10 +11,10 @@ import { revise } from "#shared/revise";
 import type { DeclaredCollection } from "./collection.ts";
 
 /**
- * Applies the changes, raises the version and sets `updatedAt`.
- * @param ifMatch the version that the caller has seen, from `If-Match`
- * @returns the document as it is now
- * @throws VersionMismatchError
+ * Saves changes to a document, increments its version and sets `updatedAt`.
+ * @param ifMatch the version that the client expects the document to have, from the `If-Match` header
+ * @returns the updated document
+ * @throws VersionMismatchError if `ifMatch` differs from the document's version
  */
 export async function save<T extends Omit<ResourceDoc, "createdAt">>(
   tx: Pick<Tx, "collection" | "now">,
@@ -26,7 +29,10 @@ export async function save<T extends Omit<ResourceDoc, "createdAt">>(
   return after;
 }
 
-/** Writes the fields as they are, for a decision that has set the version itself. Other stored fields stay. */
+/**
+ * Writes the document's fields without incrementing its version, for callers that have already set the new version.
+ * Stored fields that the given document lacks are kept.
+ */
 export async function overwrite<T extends Doc>(
   tx: Pick<Tx, "collection">,
   collection: DeclaredCollection<T>,

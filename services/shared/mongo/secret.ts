@@ -7,13 +7,14 @@ interface SecretDoc {
 }
 
 /**
- * A secret in base64. It is created at first use and stored in the service's database, so that all nodes use the same.
+ * Returns the secret with this name, in base64. The secret is generated at its first use and stored in the service's
+ * database, so that all nodes use the same secret.
  */
-export async function secretOf(db: Db, name: string): Promise<string> {
+export async function loadOrCreateSecret(db: Db, name: string): Promise<string> {
   const secrets = db.collection<SecretDoc>("secrets");
-  const known = await secrets.findOne({ _id: name });
-  if (known) return known.key;
-  const fresh = { key: randomBytes(32).toString("base64") };
-  await secrets.updateOne({ _id: name }, { $setOnInsert: fresh }, { upsert: true });
-  return secretOf(db, name);
+  const storedSecret = await secrets.findOne({ _id: name });
+  if (storedSecret) return storedSecret.key;
+  const newSecret = { key: randomBytes(32).toString("base64") };
+  await secrets.updateOne({ _id: name }, { $setOnInsert: newSecret }, { upsert: true });
+  return loadOrCreateSecret(db, name);
 }

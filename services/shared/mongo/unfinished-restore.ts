@@ -1,32 +1,47 @@
 /**
- * Records a restore that has started but not finished. Every node checks this before it starts, because a partly
- * restored database must not be used. Running the same restore again continues it.
+ * Defines the record of a restore from a backup that has started but not finished. A node fails to start while this
+ * record exists, because a partly restored database must not be used. Running the same restore again continues it.
  */
 import type { Collection, MongoClient } from "mongodb";
 import type { PauseDoc } from "#backbone/operations";
 
 export interface UnfinishedRestore {
   _id: "restore";
-  /** Time of the backup, ISO 8601. */
+  /** The time of the backup that is being restored, in ISO 8601. */
   at: string;
-  /** All services to restore, and those already finished. */
+  /** The names of all services to restore. `done` lists the services whose restore has finished. */
   services: string[];
   done: string[];
-  /** Ids of people who have deleted their account since the backup. */
+  /** The ids of the people who have left, which means that they deleted their account after the backup was taken. */
   left: string[];
-  /** Absent if release 1.0.0 has begun the restore. */
+  /**
+   * The invoice and ticket numbers that were issued before the restore. It is absent if release 1.0.0 started the
+   * restore.
+   */
   numbers?: IssuedNumbers;
-  /** Those that were in force before the restore. Absent before release 1.5.0. */
+  /**
+   * The pauses of consumers and jobs that were in force before the restore. It is absent if a release before 1.5.0
+   * started the restore.
+   */
   pauses?: PauseDoc[];
 }
 
-/** What the replaced databases knew about invoice and ticket numbers. */
+/**
+ * The state of the invoice and ticket numbers, read from the databases before the restore replaced them. It prevents
+ * numbers from being issued twice.
+ */
 export interface IssuedNumbers {
-  /** They were in use when the backup was taken, so they have seen what followed. */
+  /**
+   * Whether the replaced databases were already in use when the backup was taken. If so, their counters include all
+   * numbers that were issued after the backup.
+   */
   followBackup: boolean;
-  /** By service. */
+  /** The counters of invoice and ticket numbers, by the name of the service. */
   counters: Record<string, { _id: string; value: number }[]>;
-  /** The order in which buildings began to use an invoice prefix, which is part of their references. */
+  /**
+   * For each invoice prefix, the buildings in the order in which they began to use it. This order must be kept, because
+   * a building's position is part of its payment references.
+   */
   prefixes: { _id: string; buildingIds: string[] }[];
 }
 
@@ -48,11 +63,14 @@ class HalfRestoredError extends Error {
   }
 }
 
-/** @throws HalfRestoredError */
-export async function refuseHalfRestored(
+/**
+ * Checks that no restore from a backup is unfinished.
+ * @throws HalfRestoredError if the databases are only partly restored
+ */
+export async function assertNoUnfinishedRestore(
   client: MongoClient,
   prefix: string,
 ): Promise<void> {
-  const found = await unfinishedRestores(client, prefix).findOne();
-  if (found) throw new HalfRestoredError(found);
+  const restore = await unfinishedRestores(client, prefix).findOne();
+  if (restore) throw new HalfRestoredError(restore);
 }

@@ -1,6 +1,9 @@
 import { credentials } from "amqplib";
 
-/** A URL's login as a socket option. amqplib itself decodes it as Latin-1, which garbles letters beyond ASCII. */
+/**
+ * Returns the user name and password of an AMQP URL as a socket option for amqplib. amqplib itself would decode them as
+ * Latin-1, which garbles non-ASCII characters.
+ */
 export function parseLogin(url: string): {
   credentials: ReturnType<typeof credentials.plain>;
 } {

@@ -1,4 +1,7 @@
-/** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
+/**
+ * Configures the backbone (our event library) for this application, from the settings and the contracts. It also sets
+ * up the metrics endpoint.
+ */
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
@@ -7,13 +10,13 @@ import { armCrashPoint, asMiddleware, findOrderedProblem } from "#backbone/suppo
 import type { Actor } from "#shared/actor";
 import { omittedServicesMiddleware } from "#shared/installation/middleware";
 import { listOmitted } from "#shared/installation/optional-services";
-import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
+import { API_REQUESTS, buildMetricOptions } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
-import { Traffic } from "#shared/metrics/classic/traffic";
-import { MinuteKeeper } from "#shared/metrics/minute-keeper";
+import { TrafficMetrics } from "#shared/metrics/classic/traffic";
+import { MinuteRecorder } from "#shared/metrics/minute-keeper";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
-import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
+import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
 import { type Env, SettingsError } from "#shared/settings/env";
 import { isReady, readinessMiddleware } from "./readiness.ts";
 
@@ -27,29 +30,34 @@ export interface NodeOptions {
   env: Env;
   registry: Registry;
   clock?: Clock;
-  /** Address for metrics. Default: none are collected. */
+  /** The address at which the node serves its metrics. If it is absent, no metrics are collected. */
   metricsAt?: MetricsAddress;
 }
 
-export const retentionOf = (env: Env): Retention => ({
+export const getRetentionSettings = (env: Env): Retention => ({
   outboxDays: env.OUTBOX_RETENTION_DAYS,
   inboxDays: env.INBOX_RETENTION_DAYS,
   deadLetterDays: env.DEAD_LETTER_RETENTION_DAYS,
 });
 
-/** @throws SettingsError if an ordered service has no queue */
+/**
+ * Returns the Moleculer middlewares of a node: the metrics endpoint, the backbone, and the application's own start
+ * checks.
+ * @throws SettingsError if ORDERED_SERVICES names a service that has no event queue
+ */
 export function backboneMiddlewares(options: NodeOptions): Middleware[] {
   const { env, metricsAt } = options;
   const metrics = new PrometheusMetrics(
     metricsAt && env.NODE_ID,
-    metricOptionsOf(options.registry.contracts),
+    buildMetricOptions(options.registry.contracts),
   );
-  const traffic = metricsAt && new Traffic();
-  let page: MetricsServer | undefined;
-  let minutes: MinuteKeeper | undefined;
+  const traffic = metricsAt && new TrafficMetrics();
+  let metricsServer: MetricsServer | undefined;
+  let minuteRecorder: MinuteRecorder | undefined;
   armCrashPoint(env.CRASH_AT);
-  // First, so that the page answers while the servers are awaited.
-  const serving = asMiddleware({
+  // This middleware comes first, so that the metrics endpoint already responds while the node waits for MongoDB and
+  // RabbitMQ.
+  const metricsMiddleware = asMiddleware({
     name: "MetricsPage",
     ...traffic?.brokerHooks(),
     created(broker: ServiceBroker) {
@@ -58,7 +66,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       const logger = broker.getLogger("METRICS");
       const onFatal = (message: string): void => broker.fatal(message);
       const refresh = (): Promise<void> => metrics.refresh();
-      page = new MetricsServer({
+      metricsServer = new MetricsServer({
         ...metricsAt,
         registry,
         refresh,
@@ -69,48 +77,51 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       serveClassicMetrics(broker, metrics, traffic);
     },
     async starting() {
-      page?.start();
+      metricsServer?.start();
     },
     async stopped() {
-      await page?.stop();
+      await metricsServer?.stop();
     },
   });
-  const application = asMiddleware({
+  const applicationMiddleware = asMiddleware({
     name: "Application",
     created({ backbone }: ServiceBroker) {
       backbone.env = env;
-      backbone.startChecks.push(() => refuseHalfRestored(backbone.client, env.DB_PREFIX));
-      // The domains keep numbers, claims and payments unique by their ids.
+      backbone.startChecks.push(() =>
+        assertNoUnfinishedRestore(backbone.client, env.DB_PREFIX),
+      );
+      // Sharded collections are rejected at the start, because the domains rely on unique `_id` values to prevent
+      // duplicate invoice numbers, bookings and payments.
       for (const { service } of backbone.registry.contracts)
         backbone.startChecks.push(() => backbone.refuseSharded(service));
-      minutes = new MinuteKeeper(
+      minuteRecorder = new MinuteRecorder(
         metrics,
         backbone.database("ops"),
         backbone.clock,
-        REQUESTS_OF_PEOPLE,
+        API_REQUESTS,
       );
     },
     async starting({ backbone }: ServiceBroker) {
-      if (backbone.declarations.hasServices) minutes?.start();
+      if (backbone.declarations.hasServices) minuteRecorder?.start();
     },
     async stopped() {
-      minutes?.stop();
+      minuteRecorder?.stop();
     },
   });
-  const omitted = listOmitted(env);
+  const omittedServices = listOmitted(env);
   return [
-    serving,
+    metricsMiddleware,
     backbone({ ...backboneOptions(options), metrics }),
-    application,
+    applicationMiddleware,
     readinessMiddleware(),
-    ...(omitted.length > 0 ? [omittedServicesMiddleware(omitted)] : []),
+    ...(omittedServices.length > 0 ? [omittedServicesMiddleware(omittedServices)] : []),
   ];
 }
 
 export function backboneOptions({ env, registry, clock }: NodeOptions): BackboneOptions {
   const { contracts, tenantField } = registry;
-  const fault = findOrderedProblem(env.ORDERED_SERVICES, contracts);
-  if (fault) throw new SettingsError([`ORDERED_SERVICES ${fault}`]);
+  const problem = findOrderedProblem(env.ORDERED_SERVICES, contracts);
+  if (problem) throw new SettingsError([`ORDERED_SERVICES ${problem}`]);
   return {
     mongoUrl: env.MONGO_URL,
     amqpUrl: env.AMQP_URL,
@@ -119,10 +130,12 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
     takeOverQueues: env.TAKE_OVER_QUEUES,
     prefetch: env.CONSUMER_PREFETCH,
     ordered: env.ORDERED_SERVICES,
-    // A domain that was written for an earlier release may rely on it.
+    // `restoreInput` undoes changes to an action's input before a transaction is retried. It stays on unless every
+    // contract opts out, because a domain that was written for an earlier release may rely on it.
     restoreInput: contracts.some(({ restoreInput }) => restoreInput !== false),
-    retention: retentionOf(env),
-    // `services/relay` runs it, on the nodes that have this service.
+    retention: getRetentionSettings(env),
+    // The library's built-in relay is off, because the service in `services/relay` runs the relay on the nodes that
+    // have it.
     relay: false,
     relayOptions: {
       leaseMs: env.RELAY_LEASE_MS,

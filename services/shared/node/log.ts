@@ -1,11 +1,15 @@
 /**
- * Log output: JSON in production, readable lines in development. Every line contains the ids of the current request,
- * event or job. Secrets are removed: values whose name is in REDACTED, tokens, and passwords in URLs.
+ * Formats log output, as JSON in production and as readable lines in development. Every line contains the ids of the
+ * current request, event or job. Secrets are removed: the values of the fields in SECRET_FIELDS, tokens, and passwords
+ * in URLs.
  */
 import { getLogContext } from "#backbone/support";
 
-/** Names (in lower case, without - and _) whose values are never logged, at any depth of an object. */
-const REDACTED: ReadonlySet<string> = new Set([
+/**
+ * The names of the fields whose values are never logged, at any depth of an object. Names are compared in lower case,
+ * and without `-` and `_`.
+ */
+const SECRET_FIELDS: ReadonlySet<string> = new Set([
   "password",
   "currentpassword",
   "newpassword",
@@ -24,19 +28,29 @@ const REDACTED: ReadonlySet<string> = new Set([
 ]);
 
 const PLACEHOLDER = "[redacted]";
-/** JSON Web Tokens and our other signed texts, bearer tokens, and passwords in URLs. */
-const SECRETS: readonly [RegExp, (found: string, part?: string) => string][] = [
-  // A beginning without the rest matches too, so that it is not searched again from each `ey` in it.
-  [/\bey[\w-]{8,}(\.[\w-]{8,}\.[\w-]*)?/g, (found, rest) => (rest ? PLACEHOLDER : found)],
+/**
+ * Patterns for secrets within strings, each with its replacement. They match JSON Web Tokens and similar signed tokens,
+ * bearer tokens, and passwords in URLs.
+ */
+const SECRET_PATTERNS: readonly [RegExp, (match: string, part?: string) => string][] = [
+  // The pattern also matches a string that only begins like a JWT, which is left unchanged. Otherwise the search would
+  // restart at every `ey` within such a string, and take quadratic time.
+  [/\bey[\w-]{8,}(\.[\w-]{8,}\.[\w-]*)?/g, (match, rest) => (rest ? PLACEHOLDER : match)],
   [/\bBearer\s+[\w.~+/=-]{8,}/gi, () => `Bearer ${PLACEHOLDER}`],
   [/(:\/\/[^\s:/@]*):[^\s@/]+@/g, (_, user) => `${user}:${PLACEHOLDER}@`],
 ];
 const MAX_DEPTH = 4;
 
 const redactText = (text: string): string =>
-  SECRETS.reduce((redacted, [pattern, by]) => redacted.replace(pattern, by), text);
+  SECRET_PATTERNS.reduce(
+    (result, [pattern, replacer]) => result.replace(pattern, replacer),
+    text,
+  );
 
-/** Returns a copy for logging: secrets replaced, deep levels omitted, errors reduced to class and message. */
+/**
+ * Returns a copy of a value that is safe to log. Secrets are replaced, deeply nested objects are cut off, and errors
+ * become their stack trace.
+ */
 export function redact(value: unknown, depth = 0): unknown {
   if (typeof value === "string") return redactText(value);
   if (value instanceof Error)
@@ -50,22 +64,23 @@ export function redact(value: unknown, depth = 0): unknown {
 }
 
 function redactField(name: string, value: unknown, depth: number): unknown {
-  // Numeric and constant codes belong to errors and must be visible.
+  // A field named `code` may hold a secret, such as a login code. But a number or a constant such as `NOT_FOUND` is an
+  // error code, so it is kept.
   if (
     name === "code" &&
     (typeof value === "number" || /^[A-Z][A-Z_]+$/.test(String(value)))
   )
     return value;
-  return REDACTED.has(name.toLowerCase().replace(/[-_]/g, ""))
+  return SECRET_FIELDS.has(name.toLowerCase().replace(/[-_]/g, ""))
     ? PLACEHOLDER
     : redact(value, depth + 1);
 }
 
-export const textOf = (args: readonly unknown[]): string =>
+export const formatLogMessage = (args: readonly unknown[]): string =>
   args
     .map((arg) => {
-      const shown = redact(arg);
-      return typeof shown === "string" ? shown : JSON.stringify(shown);
+      const redactedArg = redact(arg);
+      return typeof redactedArg === "string" ? redactedArg : JSON.stringify(redactedArg);
     })
     .join(" ");
 
@@ -76,20 +91,20 @@ interface Bindings {
   [name: string]: unknown;
 }
 
-/** Formatter for Moleculer's console logger: one JSON object per line. */
-export const jsonLine = (
+/** Formats a log entry as one line of JSON, for Moleculer's console logger. */
+export const formatJsonLine = (
   level: string,
   args: readonly unknown[],
   bindings: Bindings,
 ): string[] => {
   const { traceparent, ...ids } = getLogContext() ?? {};
-  // OpenTelemetry's field name for JSON logs.
+  // `trace_id` is the field name that OpenTelemetry specifies for JSON logs.
   const trace = traceparent && { trace_id: traceparent.split("-")[1] };
   return [
     JSON.stringify({
       time: new Date().toISOString(),
       level,
-      message: textOf(args),
+      message: formatLogMessage(args),
       ...bindings,
       ...ids,
       ...trace,
@@ -97,8 +112,8 @@ export const jsonLine = (
   ];
 };
 
-/** Formatter for people: `[08:42:12.973Z] INFO  RELAY: text (request …, event …)`. */
-export const readableLine = (
+/** Formats a log entry for people to read, such as `[08:42:12.973Z] INFO  RELAY: text (request …, event …)`. */
+export const formatReadableLine = (
   level: string,
   args: readonly unknown[],
   { mod }: Bindings,
@@ -109,9 +124,9 @@ export const readableLine = (
     ...(eventId ? [`event ${eventId}`] : []),
     ...(jobId ? [`job ${jobId}`] : []),
   ];
-  const about = ids.length > 0 ? ` (${ids.join(", ")})` : "";
+  const idsText = ids.length > 0 ? ` (${ids.join(", ")})` : "";
   const time = new Date().toISOString().slice(11);
   return [
-    `[${time}] ${level.toUpperCase().padEnd(5)} ${mod.toUpperCase()}: ${textOf(args)}${about}`,
+    `[${time}] ${level.toUpperCase().padEnd(5)} ${mod.toUpperCase()}: ${formatLogMessage(args)}${idsText}`,
   ];
 };

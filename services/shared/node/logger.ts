@@ -1,4 +1,7 @@
-/** Moleculer's console logger. Repeated warnings and errors are logged once, then once a minute with their number. */
+/**
+ * Extends Moleculer's console logger so that it doesn't flood the log. A repeated warning or error is logged the first
+ * time, and afterwards once a minute with the number of repeats.
+ */
 import { Loggers } from "moleculer";
 import {
   asClass,
@@ -7,32 +10,40 @@ import {
   Repeats,
   toMessageKey,
 } from "#backbone/support";
-import { textOf } from "./log.ts";
+import { formatLogMessage } from "./log.ts";
 
 type Handler = (level: string, args: unknown[]) => void;
-interface Base {
+interface ConsoleLoggerBase {
   opts: { level?: unknown };
   getLogHandler(bindings: unknown): Handler | null;
 }
 
-const ConsoleLogger = asClass<Base>(Loggers.Console);
+const ConsoleLogger = asClass<ConsoleLoggerBase>(Loggers.Console);
 
-/** At these levels, every line is logged. */
-const EVERYTHING: readonly unknown[] = ["debug", "trace"];
+/** The log levels at which repeated lines are not suppressed. */
+const VERBOSE_LEVELS: readonly unknown[] = ["debug", "trace"];
 
-export class CalmLogger extends ConsoleLogger {
+export class DeduplicatingLogger extends ConsoleLogger {
   readonly #repeats = new Repeats();
 
   override getLogHandler(bindings: unknown): Handler | null {
     const handle = super.getLogHandler(bindings);
-    if (!handle || EVERYTHING.includes(this.opts.level)) return handle;
+    if (!handle || VERBOSE_LEVELS.includes(this.opts.level)) return handle;
     return (level, args) => {
       if (level !== "warn" && level !== "error") return handle(level, args);
-      // Within a request, event or job, the ids are part of what is compared.
+      // The ids of the current request, event or job are part of the key, so the same message from two requests doesn't
+      // count as a repeat.
       const { traceparent: _, ...ids } = getLogContext() ?? {};
-      const about = JSON.stringify(ids);
-      this.#repeats.say(`${level} ${about} ${toMessageKey(textOf(args))}`, (more) =>
-        handle(level, more === 0 ? args : [`${textOf(args)}${formatRepeatCount(more)}`]),
+      const idsKey = JSON.stringify(ids);
+      this.#repeats.say(
+        `${level} ${idsKey} ${toMessageKey(formatLogMessage(args))}`,
+        (repeatCount) =>
+          handle(
+            level,
+            repeatCount === 0
+              ? args
+              : [`${formatLogMessage(args)}${formatRepeatCount(repeatCount)}`],
+          ),
       );
     };
   }

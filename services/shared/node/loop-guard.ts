@@ -1,19 +1,22 @@
 /**
- * A handler with an endless loop blocks the whole process, including its timers, and then every other process that
- * receives the event. A separate thread detects this and kills the process; its supervisor restarts it, and the broker
- * counts one delivery without a result.
+ * Kills the process if its event loop is blocked for too long. A handler with an endless loop blocks the whole process,
+ * including its timers, and later every other process that receives the same event. A separate thread detects this and
+ * kills the process. The supervisor then restarts it, and RabbitMQ counts one failed delivery of the event.
  *
- * The thread counts its own checks instead of time, so that a suspended process (SIGSTOP, a sleeping laptop) is not
- * considered blocked.
+ * The thread counts its own checks instead of measuring time, so that a suspended process (SIGSTOP, a sleeping laptop)
+ * is not considered blocked.
  */
 import { Worker } from "node:worker_threads";
 import type { Middleware } from "moleculer";
 import { asMiddleware } from "#backbone/support";
 
-/** Number of checks within the limit. */
-const LOOKS = 10;
+/**
+ * The number of checks within `limitMs`. The process is killed if this many checks in a row find the event loop
+ * blocked.
+ */
+const CHECKS_PER_LIMIT = 10;
 
-const WATCHER = `
+const WATCHER_SOURCE = `
   const { workerData } = require("node:worker_threads");
   const ticks = new Int32Array(workerData.ticks);
   let seen = 0;
@@ -27,7 +30,11 @@ const WATCHER = `
     process.kill(process.pid, "SIGKILL");
   }, workerData.everyMs);`;
 
-/** @param limitMs maximum duration of one event-loop turn in milliseconds; 0 disables it, for debuggers */
+/**
+ * Returns the middleware that kills the process if its event loop is blocked.
+ * @param limitMs the maximum time in milliseconds for which the loop may be blocked. 0 turns the guard off, for
+ * debugging.
+ */
 export function loopGuardMiddleware({ limitMs }: { limitMs: number }): Middleware {
   let worker: Worker | undefined;
   let timer: NodeJS.Timeout | undefined;
@@ -36,13 +43,19 @@ export function loopGuardMiddleware({ limitMs }: { limitMs: number }): Middlewar
     async started() {
       if (limitMs <= 0) return;
       const ticks = new Int32Array(new SharedArrayBuffer(4));
-      const everyMs = limitMs / LOOKS;
+      const everyMs = limitMs / CHECKS_PER_LIMIT;
       const message = `The event loop was blocked for ${limitMs} ms; this process exits to be restarted.\n`;
       timer = setInterval(() => Atomics.add(ticks, 0, 1), everyMs / 2);
       timer.unref();
-      const workerData = { ticks: ticks.buffer, looks: LOOKS, everyMs, message };
-      // execArgv: our own options (--input-type, --inspect) must not apply to the thread.
-      worker = new Worker(WATCHER, { eval: true, execArgv: [], workerData });
+      const workerData = {
+        ticks: ticks.buffer,
+        looks: CHECKS_PER_LIMIT,
+        everyMs,
+        message,
+      };
+      // `execArgv` is empty so that the thread doesn't inherit this process's options, such as --input-type or
+      // --inspect.
+      worker = new Worker(WATCHER_SOURCE, { eval: true, execArgv: [], workerData });
       worker.unref();
     },
     async stopped() {

@@ -1,4 +1,7 @@
-/** What the transporter must notice when RabbitMQ's cluster splits, and when it joins again. */
+/**
+ * Helps Moleculer's transporter to recover when a RabbitMQ cluster is split by a network partition, and when it joins
+ * again.
+ */
 import { type ChannelModel, connect } from "amqplib";
 import { getField, withTimeout } from "#backbone/basics";
 import {
@@ -10,53 +13,56 @@ import {
 } from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
 
-const ANSWER_MS = 5_000;
-const CHECK_MS = 3_000;
+const PROBE_TIMEOUT_MS = 5_000;
+const QUEUE_CHECK_INTERVAL_MS = 3_000;
 const NOT_FOUND = 404;
 
 /**
- * Nodes on a member that has lost its peers can still call each other, but not the others. So a node leaves its member only
- * for one that has a majority; if none has, it keeps what still works.
- * @param urls the first has the TLS files
- * @param exchange a name that the login may configure, and that nobody uses
+ * Returns the URL of a RabbitMQ host to switch to, if the current host is cut off from the majority of its cluster.
+ * Returns undefined if the current host is in the majority, or if no host is. In the latter case the node stays,
+ * because it can still call the other nodes on its own host.
+ * @param urls the URLs of all hosts, of which the first names the TLS files
+ * @param exchange an unused exchange name that the RabbitMQ user may configure, for the probe
  */
-export async function findBetterMember(
-  current: string,
+export async function findMajorityHost(
+  currentUrl: string,
   urls: readonly string[],
   exchange: string,
 ): Promise<string | undefined> {
   const hasMajority = async (url: string): Promise<boolean> => {
-    let model: ChannelModel | undefined;
+    let connection: ChannelModel | undefined;
     try {
       const options = { ...loadAmqpTlsFiles(urls[0] ?? url), ...parseLogin(url) };
-      model = await connect(url, { timeout: ANSWER_MS, ...options });
-      model.on("error", () => {});
-      await withTimeout(ANSWER_MS, probeMajority(model, exchange), Error);
-      await withTimeout(ANSWER_MS, model.close(), Error);
+      connection = await connect(url, { timeout: PROBE_TIMEOUT_MS, ...options });
+      connection.on("error", () => {});
+      await withTimeout(PROBE_TIMEOUT_MS, probeMajority(connection, exchange), Error);
+      await withTimeout(PROBE_TIMEOUT_MS, connection.close(), Error);
       return true;
     } catch (error) {
-      if (model) destroyConnection(model, error as Error);
+      if (connection) destroyConnection(connection, error as Error);
       return false;
     }
   };
-  if (await hasMajority(current)) return undefined;
-  // During an election nobody answers, and after it everybody does.
-  for (const url of urls.filter((one) => one !== current))
-    if (await hasMajority(url)) return (await hasMajority(current)) ? undefined : url;
+  if (await hasMajority(currentUrl)) return undefined;
+  // The current host is probed again before switching. During a leader election no host responds, so its first probe
+  // may have failed only for that reason.
+  for (const url of urls.filter((candidate) => candidate !== currentUrl))
+    if (await hasMajority(url)) return (await hasMajority(currentUrl)) ? undefined : url;
   return undefined;
 }
 
 /**
- * A member that returns deletes the queues that it had, by their names. That hits those which the nodes have made on another
- * member meanwhile, and RabbitMQ does not tell their consumers (measured on 4.2).
+ * Checks the node's queues regularly, and calls `onMissing` if one of them has disappeared. When a RabbitMQ host
+ * rejoins its cluster, it deletes its former queues by name. This also deletes queues that were recreated on another
+ * host in the meantime, and RabbitMQ doesn't tell their consumers (measured on 4.2).
  */
 export function watchQueues(
-  model: ChannelModel,
+  connection: ChannelModel,
   queues: readonly string[],
   onMissing: () => void,
 ): void {
-  repeatWhileOpen(model, CHECK_MS, () =>
-    withTemporaryChannel(model, async (channel) => {
+  repeatWhileOpen(connection, QUEUE_CHECK_INTERVAL_MS, () =>
+    withTemporaryChannel(connection, async (channel) => {
       for (const queue of queues) await channel.checkQueue(queue);
     }).catch((error: unknown) => {
       if (getField(error, "code") === NOT_FOUND) onMissing();

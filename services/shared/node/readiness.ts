@@ -1,142 +1,169 @@
 /**
- * A node is ready when the others can call it, and it serves until they have stopped calling. Moleculer announces a
- * node's services up to a second after they have started, and refuses calls 0.1 s after withdrawing them, whether or not
- * the others have heard. So the node asks them what they know.
+ * Reports a node as ready only when the other nodes know its services, and keeps a stopping node serving until the
+ * other nodes know that it is leaving. Moleculer alone guarantees neither. It announces services up to a second after
+ * they start, and rejects calls 0.1 s after withdrawing them. So the node asks the other nodes for their lists of
+ * services.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
 import { getField } from "#backbone/basics";
 import { asMiddleware } from "#backbone/support";
 
-/** Moleculer needs up to two heartbeat timeouts to give up a silent node. */
-const JOIN_MS = 30_000;
-/** A part of the time that a supervisor allows for a stop. */
-const LEAVE_MS = 3_000;
-const PONG_MS = 1_000;
-const PAUSE_MS = 50;
+/**
+ * How long a starting node waits for the other nodes to confirm its services. It is this long because Moleculer needs
+ * up to two heartbeat timeouts to drop a node that doesn't respond.
+ */
+const JOIN_TIMEOUT_MS = 30_000;
+/**
+ * How long a stopping node waits for the other nodes to notice that it is leaving. It must be well below the time that
+ * a supervisor allows for a shutdown.
+ */
+const LEAVE_TIMEOUT_MS = 3_000;
+const PING_TIMEOUT_MS = 1_000;
+const PAUSE_STEP_MS = 50;
 
-/** An entry of `$node.services`. */
-interface Offer {
+/** An entry in the result of Moleculer's action `$node.services`: a service, and the nodes that run it. */
+interface ServiceEntry {
   fullName: string;
   nodes: string[];
 }
-type Agrees = (offers: readonly Offer[]) => boolean;
+type ServiceListCheck = (remoteServices: readonly ServiceEntry[]) => boolean;
 
-const OFFERS = { onlyAvailable: true, skipInternal: true, grouping: true };
+const SERVICE_LIST_OPTIONS = { onlyAvailable: true, skipInternal: true, grouping: true };
 
-const ready = new WeakSet<ServiceBroker>();
+const readyBrokers = new WeakSet<ServiceBroker>();
 
-export const isReady = (broker: ServiceBroker): boolean => ready.has(broker);
+export const isReady = (broker: ServiceBroker): boolean => readyBrokers.has(broker);
 
-export function readinessMiddleware({ joinMs = JOIN_MS } = {}): Middleware {
-  let running: AbortController | undefined;
+export function readinessMiddleware({ joinMs = JOIN_TIMEOUT_MS } = {}): Middleware {
+  let joinController: AbortController | undefined;
   return asMiddleware({
     name: "Readiness",
     created(broker: ServiceBroker) {
-      // No hook runs before Moleculer refuses calls.
+      // `broker.stop` is wrapped, because Moleculer has no hook that runs before a stopping broker starts to reject
+      // calls.
       const stop = broker.stop.bind(broker);
       broker.stop = async () => {
-        running?.abort();
-        if (broker.started && broker.transit?.connected) await leave(broker);
+        joinController?.abort();
+        if (broker.started && broker.transit?.connected) await leaveCluster(broker);
         return stop();
       };
     },
     remoteAction: (next: (ctx: Context) => Promise<unknown>) => (ctx: Context) =>
-      next(ctx).catch((error: unknown) => callAnother(ctx, error)),
+      next(ctx).catch((error: unknown) => retryOnAnotherNode(ctx, error)),
     async started(broker: ServiceBroker) {
-      running = new AbortController();
-      if (broker.transit) void join(broker, joinMs, running.signal);
-      else ready.add(broker);
+      joinController = new AbortController();
+      if (broker.transit) void joinCluster(broker, joinMs, joinController.signal);
+      else readyBrokers.add(broker);
     },
     async stopping(broker: ServiceBroker) {
-      ready.delete(broker);
+      readyBrokers.delete(broker);
     },
   });
 }
 
 /**
- * A call that a stopping node has refused has not run, so another node can take it. That happens if this one was too
- * busy to hear of the stop in time, and nodes of 1.3.0 do not wait at all.
+ * Retries a call on another node if a stopping node has rejected it. This is safe, because the rejected call has not
+ * run. It happens if this node was too busy to notice the shutdown in time, or if the stopping node runs release 1.3.0,
+ * which doesn't wait for its callers.
  */
-function callAnother(ctx: Context, error: unknown): Promise<unknown> {
+function retryOnAnotherNode(ctx: Context, error: unknown): Promise<unknown> {
   const { broker, nodeID, action, options } = ctx;
-  const isRefused =
+  const wasRejected =
     error instanceof Errors.ServiceNotAvailableError &&
     getField(error.data, "nodeID") === nodeID &&
     getField(error.data, "action") === action?.name;
-  if (!isRefused || !nodeID || !action?.name || options.nodeID || options.stream)
+  if (!wasRejected || !nodeID || !action?.name || options.nodeID || options.stream)
     throw error;
   broker.registry.unregisterServicesByNode(nodeID);
   return broker.call(action.name, ctx.params, { ctx });
 }
 
-/** The others must know all services of this node, and this node all services that they know. */
-async function join(broker: ServiceBroker, ms: number, stop: AbortSignal): Promise<void> {
-  const agrees: Agrees = (offers) => {
-    const known = broker.registry.getServiceList(OFFERS) as unknown as Offer[];
-    const isListed = ({ fullName, nodes }: Offer): boolean =>
-      !nodes.includes(broker.nodeID) ||
-      offers.some(
-        (one) => one.fullName === fullName && one.nodes.includes(broker.nodeID),
-      );
-    const isKnown = ({ fullName }: Offer): boolean =>
-      known.some((one) => one.fullName === fullName);
-    return known.every(isListed) && offers.every(isKnown);
-  };
-  const missing = await announce(broker, agrees, ms, stop);
-  if (stop.aborted) return;
-  if (missing.length > 0)
-    broker.logger.warn(
-      `${missing.join(", ")} did not confirm this node's services within ${ms / 1_000} s; it is ready anyway.`,
-    );
-  ready.add(broker);
-}
-
-async function leave(broker: ServiceBroker): Promise<void> {
-  broker.registry.regenerateLocalRawInfo(true, true);
-  const agrees: Agrees = (offers) =>
-    offers.every(({ nodes }) => !nodes.includes(broker.nodeID));
-  await announce(broker, agrees, LEAVE_MS);
-}
-
-/** Never rejects. @returns the nodes that have not agreed in time */
-async function announce(
+/**
+ * Marks this node as ready once the other nodes know all of its services, and it knows all services that they know.
+ * After the timeout, it logs a warning and becomes ready anyway.
+ */
+async function joinCluster(
   broker: ServiceBroker,
-  agrees: Agrees,
-  ms: number,
-  stop?: AbortSignal,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const isUpToDate: ServiceListCheck = (remoteServices) => {
+    const localServices = broker.registry.getServiceList(
+      SERVICE_LIST_OPTIONS,
+    ) as unknown as ServiceEntry[];
+    const isKnownRemotely = ({ fullName, nodes }: ServiceEntry): boolean =>
+      !nodes.includes(broker.nodeID) ||
+      remoteServices.some(
+        (entry) => entry.fullName === fullName && entry.nodes.includes(broker.nodeID),
+      );
+    const isKnownLocally = ({ fullName }: ServiceEntry): boolean =>
+      localServices.some((entry) => entry.fullName === fullName);
+    return localServices.every(isKnownRemotely) && remoteServices.every(isKnownLocally);
+  };
+  const pendingNodeIds = await announceAndWait(broker, isUpToDate, timeoutMs, signal);
+  if (signal.aborted) return;
+  if (pendingNodeIds.length > 0)
+    broker.logger.warn(
+      `${pendingNodeIds.join(", ")} did not confirm this node's services within ${timeoutMs / 1_000} s; it is ready anyway.`,
+    );
+  readyBrokers.add(broker);
+}
+
+async function leaveCluster(broker: ServiceBroker): Promise<void> {
+  broker.registry.regenerateLocalRawInfo(true, true);
+  const isUpToDate: ServiceListCheck = (remoteServices) =>
+    remoteServices.every(({ nodes }) => !nodes.includes(broker.nodeID));
+  await announceAndWait(broker, isUpToDate, LEAVE_TIMEOUT_MS);
+}
+
+/**
+ * Announces this node's services, and polls the other nodes until the service list of each passes `isUpToDate`. It
+ * never rejects.
+ * @returns the ids of the nodes that have not confirmed before the timeout
+ */
+async function announceAndWait(
+  broker: ServiceBroker,
+  isUpToDate: ServiceListCheck,
+  timeoutMs: number,
+  signal?: AbortSignal,
 ): Promise<string[]> {
-  const deadline = performance.now() + ms;
-  const done = new Set([broker.nodeID]);
+  const deadline = performance.now() + timeoutMs;
+  const confirmedNodeIds = new Set([broker.nodeID]);
   broker.registry.discoverer.sendLocalNodeInfo().catch(() => {});
-  for (let pauseMs = 0; ; pauseMs += PAUSE_MS) {
-    const missing = broker.registry
+  for (let pauseMs = 0; ; pauseMs += PAUSE_STEP_MS) {
+    const pendingNodeIds = broker.registry
       .getNodeList({ onlyAvailable: true })
-      .flatMap(({ id }) => (done.has(id) ? [] : id));
-    if (missing.length === 0 || stop?.aborted || performance.now() > deadline)
-      return missing;
+      .flatMap(({ id }) => (confirmedNodeIds.has(id) ? [] : id));
+    if (pendingNodeIds.length === 0 || signal?.aborted || performance.now() > deadline)
+      return pendingNodeIds;
     await delay(pauseMs);
     await Promise.all(
-      missing.map(
-        async (id) => (await ask(broker, id, agrees, deadline)) && done.add(id),
+      pendingNodeIds.map(
+        async (id) =>
+          (await checkNode(broker, id, isUpToDate, deadline)) && confirmedNodeIds.add(id),
       ),
     );
   }
 }
 
-/** A node that stops answers no call, but a gateway still makes some. Its pong shows that it has caught up. */
-async function ask(
+/**
+ * Returns whether another node's list of services is up to date. A stopping node can't be asked for its list, but may
+ * still make calls if it runs a gateway. It is pinged instead, because its reply shows that it has processed the
+ * earlier packets.
+ */
+async function checkNode(
   broker: ServiceBroker,
   nodeID: string,
-  agrees: Agrees,
+  isUpToDate: ServiceListCheck,
   deadline: number,
 ): Promise<boolean> {
   try {
     if (!broker.registry.getActionEndpointByNodeId("$node.services", nodeID))
-      return (await broker.ping(nodeID, PONG_MS)) !== null;
+      return (await broker.ping(nodeID, PING_TIMEOUT_MS)) !== null;
     const timeout = Math.max(1, Math.ceil(deadline - performance.now()));
     const options = { nodeID, timeout, tracking: false };
-    return agrees(await broker.call("$node.services", OFFERS, options));
+    return isUpToDate(await broker.call("$node.services", SERVICE_LIST_OPTIONS, options));
   } catch {
     return false;
   }

@@ -1,20 +1,22 @@
-/** What a node tells Node.js once its modules are loaded. */
+/** Tunes the Node.js runtime after a node's modules have been loaded. */
 import { flushCompileCache } from "node:module";
 import { setFlagsFromString } from "node:v8";
 import type { Middleware } from "moleculer";
 import { asMiddleware } from "#backbone/support";
 
-const HEAP_GROWTH = "--heap-growing-percent";
+const HEAP_GROWTH_FLAG = "--heap-growing-percent";
 
 export const runtimeMiddleware = (): Middleware =>
   asMiddleware({
     name: "Runtime",
     async starting() {
-      // Node would write it only at a clean exit. The first time takes a second, so it comes before any request.
+      // Writes the compile cache now, because Node.js would write it only at a clean exit. The first write takes a
+      // second, so it is done before any request arrives.
       flushCompileCache();
-      // A heap that may grow to four times the live data took 100 MB more under load. On the command line, this option
-      // would make Node compile its own modules anew at every start.
-      if (!process.execArgv.some((option) => option.startsWith(HEAP_GROWTH)))
-        setFlagsFromString(`${HEAP_GROWTH}=50`);
+      // Limits the heap's growth, because by default it may reach four times the live data, which used 100 MB more
+      // under load. The flag is set here because, on the command line, it would make Node.js recompile its built-in
+      // modules at every start.
+      if (!process.execArgv.some((option) => option.startsWith(HEAP_GROWTH_FLAG)))
+        setFlagsFromString(`${HEAP_GROWTH_FLAG}=50`);
     },
   });

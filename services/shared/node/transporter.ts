@@ -1,8 +1,8 @@
 /**
- * Moleculer's AMQP transporter with TLS, and requests that run at most once.
+ * Extends Moleculer's AMQP transporter with TLS, and makes sure that a request runs at most once.
  *
- * A node's queues end with its connection and are made anew with the next one, so a restarted process never receives a
- * request whose caller has given up.
+ * A node's queues are deleted when its connection ends, and are created again with the next connection. So a restarted
+ * process never receives a request whose caller has already timed out.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Channel, ChannelModel, Message, Options } from "amqplib";
@@ -19,7 +19,7 @@ import {
 } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { parseLogin } from "./amqp-login.ts";
-import { findBetterMember, watchQueues } from "./partitions.ts";
+import { findMajorityHost, watchQueues } from "./partitions.ts";
 
 interface Topic {
   cmd: string;
@@ -27,7 +27,7 @@ interface Topic {
 interface Meta {
   packet: { type?: string; target?: string | null };
 }
-interface Base {
+interface AmqpTransporterBase {
   broker: ServiceBroker;
   logger: Logger;
   nodeID: string;
@@ -35,10 +35,10 @@ interface Base {
   connection: ChannelModel | null;
   channel: Channel | null;
   connectionCount: number;
-  /** Moleculer chooses the next URL by it. */
+  /** The number of connection attempts so far. Moleculer uses it as the index of the next URL to try. */
   connectAttempt?: number;
   opts: { url: string[]; socketOptions: object; queueOptions: Options.AssertQueue };
-  init(...given: unknown[]): void;
+  init(...args: unknown[]): void;
   connect(onError: (error: Error) => void): Promise<void>;
   disconnect(): Promise<void> | undefined;
   getTopicName(command: string, nodeID: string): string;
@@ -46,21 +46,28 @@ interface Base {
   send(topic: string, data: Buffer, meta: Meta): Promise<void>;
 }
 
-const AmqpTransporter = asClass<Base>(Transporters.AMQP);
+const AmqpTransporter = asClass<AmqpTransporterBase>(Transporters.AMQP);
 
-/** RabbitMQ needs up to three heartbeats of 4 s to notice that a connection is dead. */
-const TAKEN_MS = 30_000;
-const ASK_AGAIN_MS = 250;
-const CLOSE_MS = 2_000;
-/** Moleculer's pause before it connects again. */
-const PAUSE_MS = 5_000;
-/** The queue is exclusive to another connection (405), or has a consumer (406). */
-const TAKEN_CODES = new Set<unknown>([405, 406]);
+/**
+ * How long a node waits for a previous connection to release its queues. RabbitMQ needs up to three heartbeats of 4 s
+ * to notice that a connection is dead.
+ */
+const QUEUE_WAIT_TIMEOUT_MS = 30_000;
+const QUEUE_POLL_INTERVAL_MS = 250;
+const CLOSE_TIMEOUT_MS = 2_000;
+/** The time for which Moleculer waits before it reconnects. */
+const RECONNECT_PAUSE_MS = 5_000;
+/**
+ * The AMQP error codes for a queue that is still in use: it is exclusive to another connection (405), or has a consumer
+ * (406).
+ */
+const QUEUE_IN_USE_CODES = new Set<unknown>([405, 406]);
 
-export const createTransporter = (env: Env): RequestsOnce =>
-  new RequestsOnce({
+export const createTransporter = (env: Env): AtMostOnceTransporter =>
+  new AtMostOnceTransporter({
     url: parseAmqpUrls(env.TRANSPORTER_URL).map(withHeartbeat),
-    // The default of 1 gave 2 calls/s instead of 6,800 (measured).
+    // Moleculer's default prefetch of 1 allowed only 2 calls per second in a measurement, compared with 6,800 with this
+    // value.
     prefetch: 1_000,
     socketOptions: {
       noDelay: true,
@@ -69,10 +76,13 @@ export const createTransporter = (env: Env): RequestsOnce =>
     },
   });
 
-export class RequestsOnce extends AmqpTransporter {
-  /** Another connection still holds this node's queues. A restart would not help. */
+export class AtMostOnceTransporter extends AmqpTransporter {
+  /**
+   * Whether the node is waiting for another connection to release its queues. The watchdog doesn't restart the process
+   * during this wait, because a restart would not help.
+   */
   waitsForQueues = false;
-  #isComparing = false;
+  #isProbing = false;
 
   constructor(options: {
     url: string[];
@@ -81,7 +91,7 @@ export class RequestsOnce extends AmqpTransporter {
   }) {
     super({
       ...options,
-      // The hosts of a cluster are tried in turn with the same TLS files.
+      // The TLS files that the first URL names are used for all hosts of a cluster.
       socketOptions: {
         ...options.socketOptions,
         ...loadAmqpTlsFiles(options.url[0] ?? ""),
@@ -89,28 +99,31 @@ export class RequestsOnce extends AmqpTransporter {
     });
   }
 
-  /** A node that disappears is the sign that the cluster may have split. */
-  override init(...given: unknown[]): void {
-    super.init(...given);
+  /**
+   * Initialises the transporter. With several RabbitMQ hosts, it checks for a network partition whenever another node
+   * disconnects, because that may be the first sign of a partition.
+   */
+  override init(...args: unknown[]): void {
+    super.init(...args);
     if (this.opts.url.length > 1)
       this.broker.localBus.on("$node.disconnected", () => void this.#leaveMinority());
   }
 
   async #leaveMinority(): Promise<void> {
     const { connection, opts } = this;
-    if (!connection || this.#isComparing) return;
-    this.#isComparing = true;
-    const current = opts.url[this.#hostIndex] as string;
-    const better = await findBetterMember(
-      current,
+    if (!connection || this.#isProbing) return;
+    this.#isProbing = true;
+    const currentUrl = opts.url[this.#hostIndex] as string;
+    const majorityUrl = await findMajorityHost(
+      currentUrl,
       opts.url,
       this.getTopicName("PROBE", this.nodeID),
     );
-    this.#isComparing = false;
-    if (better)
+    this.#isProbing = false;
+    if (majorityUrl)
       this.#reconnect(
         connection,
-        opts.url.indexOf(better),
+        opts.url.indexOf(majorityUrl),
         "its broker has lost the majority",
       );
   }
@@ -120,7 +133,8 @@ export class RequestsOnce extends AmqpTransporter {
   }
 
   #reconnect(connection: ChannelModel, hostIndex: number, reason: string): void {
-    // A stop deletes the node's queues too.
+    // Doesn't reconnect if the connection has already been replaced, or during a shutdown, in which the node's queues
+    // are deleted on purpose.
     if (connection !== this.connection || this.transit.disconnecting) return;
     this.connectAttempt = hostIndex;
     destroyConnection(
@@ -129,42 +143,53 @@ export class RequestsOnce extends AmqpTransporter {
     );
   }
 
-  /** In a cluster, a lost connection is replaced without Moleculer's pause, unless it has not lasted that long. */
+  /**
+   * Connects to RabbitMQ. With several hosts, a lost connection is replaced immediately, without Moleculer's pause of 5
+   * s. The pause still applies if the connection lasted less than 5 s.
+   */
   override async connect(onError: (error: Error) => void): Promise<void> {
-    let steadyAt = Number.POSITIVE_INFINITY;
+    let stableAt = Number.POSITIVE_INFINITY;
     await this.#tryHosts((error) => {
-      if (performance.now() < steadyAt || this.transit.disconnecting) onError(error);
+      if (performance.now() < stableAt || this.transit.disconnecting) onError(error);
       else this.connect(onError).catch(onError);
     });
-    if (this.opts.url.length > 1) steadyAt = performance.now() + PAUSE_MS;
+    if (this.opts.url.length > 1) stableAt = performance.now() + RECONNECT_PAUSE_MS;
   }
 
-  /** amqplib's `close` never ends if the connection is lost before RabbitMQ has answered. */
+  /**
+   * Disconnects, and also returns if the connection closes by itself. amqplib's `close` never settles if the connection
+   * is lost before RabbitMQ has replied.
+   */
   override async disconnect(): Promise<void> {
     const closed = new Promise((resolve) => this.connection?.once("close", resolve));
     await Promise.race([super.disconnect(), closed]);
   }
 
-  /** Tries every host once. A TLS error ends the start with an explanation. */
+  /**
+   * Tries each RabbitMQ host once, until a connection succeeds. A TLS error before the first successful connection
+   * stops the process with an explanation.
+   */
   async #tryHosts(onError: (error: Error) => void): Promise<void> {
     const { url: urls, socketOptions } = this.opts;
-    for (let left = urls.length; ; left--) {
-      const next = urls[(this.connectAttempt ?? 0) % urls.length] as string;
-      Object.assign(socketOptions, parseLogin(next));
+    for (let remainingHosts = urls.length; ; remainingHosts--) {
+      const nextUrl = urls[(this.connectAttempt ?? 0) % urls.length] as string;
+      Object.assign(socketOptions, parseLogin(nextUrl));
       try {
         return await super.connect(onError);
       } catch (error) {
-        const fault =
+        const tlsProblem =
           this.connectionCount === 0
             ? explainTlsError(error, "TRANSPORTER_URL", AMQP_TLS)
             : undefined;
-        if (fault) this.broker.fatal(`${fault.reason}; remedy: ${fault.remedy}.`);
-        // Moleculer leaves it open, and its consumers would lock out the next one.
+        if (tlsProblem)
+          this.broker.fatal(`${tlsProblem.reason}; remedy: ${tlsProblem.remedy}.`);
+        // Closes the failed connection, which Moleculer leaves open. Its consumers would otherwise keep the next
+        // connection from using the node's queues.
         await Promise.race([
           this.connection?.close().catch(() => {}),
-          delay(CLOSE_MS, undefined, { ref: false }),
+          delay(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
         ]);
-        if (left <= 1) throw error;
+        if (remainingHosts <= 1) throw error;
       }
     }
   }
@@ -173,26 +198,28 @@ export class RequestsOnce extends AmqpTransporter {
     const queues = topics.map(({ cmd }) => this.getTopicName(cmd, this.nodeID));
     const connection = this.connection as ChannelModel;
     await this.#waitForQueues(connection, new Set(queues));
-    this.opts.queueOptions = queueOptionsFor(
+    this.opts.queueOptions = buildQueueOptions(
       connection.connection.serverProperties.version,
     );
-    // Moleculer's listener logs the whole message with its parameters.
+    // Replaces Moleculer's listener for returned messages, because that listener logs the whole message, including the
+    // call's parameters.
     this.channel
       ?.removeAllListeners("return")
       .on("return", (message: Message) => this.#onReturn(message));
-    const made = await super.makeSubscriptions(topics);
+    const result = await super.makeSubscriptions(topics);
     if (this.opts.url.length > 1)
       watchQueues(connection, queues, () =>
         this.#reconnect(connection, this.#hostIndex, "its queues were deleted"),
       );
-    return made;
+    return result;
   }
 
   /**
-   * Requests are mandatory, so that their callers don't wait for a node that is gone.
+   * Sends a packet. Requests are published as `mandatory`, so that RabbitMQ returns them if the target node is gone,
+   * and the caller doesn't wait for a timeout.
    *
-   * Sending on a closing channel throws synchronously, which would crash the process during a heartbeat. Being async
-   * makes it reject instead.
+   * The method is async because sending on a closing channel throws synchronously, which would crash the process during
+   * a heartbeat. An async method rejects instead.
    */
   override async send(topic: string, data: Buffer, meta: Meta): Promise<void> {
     if (meta.packet.type === "REQ" && meta.packet.target)
@@ -200,22 +227,29 @@ export class RequestsOnce extends AmqpTransporter {
     else await super.send(topic, data, meta);
   }
 
-  /** Fails the calls to that node and sends the next ones elsewhere, until it announces itself again. */
+  /**
+   * Handles a request that RabbitMQ has returned, by marking its target node as disconnected. Moleculer then fails the
+   * pending calls to that node, and avoids the node until it announces itself again.
+   */
   #onReturn({ fields }: Message): void {
     const nodeID = fields.routingKey.slice(this.getTopicName("REQ", "?").length - 1);
     this.broker.registry.nodes.disconnected(nodeID, true);
   }
 
   async #waitForQueues(connection: ChannelModel, queues: Set<string>): Promise<void> {
-    if (await areFree(connection, queues)) return;
+    if (await tryDeleteQueues(connection, queues)) return;
     this.logger.warn(
       `Another connection holds the queues of the node ${this.nodeID}; waiting until RabbitMQ has closed it.`,
     );
     this.waitsForQueues = true;
     try {
-      for (let asked = 0; asked < TAKEN_MS / ASK_AGAIN_MS; asked++) {
-        await delay(ASK_AGAIN_MS);
-        if (await areFree(connection, queues)) return;
+      for (
+        let attempt = 0;
+        attempt < QUEUE_WAIT_TIMEOUT_MS / QUEUE_POLL_INTERVAL_MS;
+        attempt++
+      ) {
+        await delay(QUEUE_POLL_INTERVAL_MS);
+        if (await tryDeleteQueues(connection, queues)) return;
       }
     } finally {
       this.waitsForQueues = false;
@@ -227,35 +261,40 @@ export class RequestsOnce extends AmqpTransporter {
 }
 
 /**
- * RabbitMQ 4.3 refuses queues that are neither durable nor exclusive. When a member of its cluster is down, the nodes must
- * be able to make their queues again on another one. Mnesia permits that only for exclusive queues, and Khepri, the default
- * since 4.2, only for durable ones (both measured).
+ * Returns the options of a node's queues for this version of RabbitMQ. RabbitMQ 4.3 rejects queues that are neither
+ * durable nor exclusive. Also, when a RabbitMQ host is down, a node must be able to recreate its queues on another
+ * host. In our measurements, the metadata store Mnesia allows that only for exclusive queues, and Khepri (the default
+ * since 4.2) only for durable queues.
  */
-export function queueOptionsFor(version: string): Options.AssertQueue {
+export function buildQueueOptions(version: string): Options.AssertQueue {
   const [major = 0, minor = 0] = version.split(".").map(Number);
   const hasKhepri = major > 4 || (major === 4 && minor >= 2);
   return {
     durable: hasKhepri,
     exclusive: !hasKhepri,
     autoDelete: true,
-    // For those that a crash of RabbitMQ leaves without a consumer.
+    // Deletes a queue that has been unused for two minutes, because a crash of RabbitMQ can leave it without a
+    // consumer.
     expires: 120_000,
     arguments: { "x-queue-type": "classic" },
   };
 }
 
 /**
- * Deletes the queues unless they have a consumer. What is left under these names could not be declared again if it has
- * the options of an earlier release, or lies on a member of the cluster that is down.
+ * Deletes any leftover queues with these names, and returns false if one of them is still in use. A leftover queue
+ * could not be declared again if it has the options of an earlier release, or if it is on a RabbitMQ host that is down.
  */
-async function areFree(connection: ChannelModel, queues: Set<string>): Promise<boolean> {
-  // A refusal closes the channel, so the transporter's own can't be used.
+async function tryDeleteQueues(
+  connection: ChannelModel,
+  queues: Set<string>,
+): Promise<boolean> {
+  // A separate channel is used, because RabbitMQ closes the channel when it rejects a deletion.
   const channel = await connection.createChannel();
   channel.on("error", () => {});
   try {
     for (const queue of queues) await channel.deleteQueue(queue, { ifUnused: true });
   } catch (error) {
-    if (TAKEN_CODES.has((error as { code?: unknown }).code)) return false;
+    if (QUEUE_IN_USE_CODES.has((error as { code?: unknown }).code)) return false;
     throw error;
   }
   await closeChannel(channel);

@@ -1,4 +1,4 @@
-/** The product's version, shared between nodes and stored in backups. */
+/** The product's version from package.json. Nodes report it to each other, and backups record it. */
 import { readFileSync } from "node:fs";
 
 export const VERSION: string = JSON.parse(

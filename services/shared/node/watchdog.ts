@@ -1,10 +1,11 @@
 /**
- * Moleculer's transporter can lose its channel without recovering (measured). A process that does not receive its own
- * pings through the transporter for `limitMs` therefore exits, and its supervisor restarts it.
+ * Exits the process if Moleculer's transporter has stopped working, so that the supervisor restarts it. We have
+ * observed that the transporter can lose its channel without recovering. The watchdog therefore pings its own node
+ * through the transporter, and exits if no packet arrives for `limitMs`.
  *
- * It does not exit if a restart would not help: the broker is unavailable or blocks publishers, it still holds the node's
- * previous connection, or the process itself was suspended. It then keeps serving what needs no other node, and the
- * transporter recovers by itself.
+ * It doesn't exit if a restart would not help: RabbitMQ is unavailable, blocks publishers or still holds the node's
+ * previous connection, or the process itself was suspended. The node then keeps serving the requests that need no other
+ * node, and the transporter recovers by itself.
  */
 import { type ChannelModel, connect } from "amqplib";
 import type { Middleware, ServiceBroker } from "moleculer";
@@ -13,29 +14,34 @@ import { asMiddleware, loadAmqpTlsFiles } from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
 
 export interface WatchdogOptions {
-  /** Milliseconds without any packet before the process exits. 0 disables it. */
+  /** The time in milliseconds without any received packet after which the process exits. 0 turns the watchdog off. */
   limitMs: number;
-  /** The transporter's URLs, to check whether the broker is available. */
+  /** The transporter's RabbitMQ URLs, which are used to check whether RabbitMQ is available. */
   urls: readonly string[];
   isAvailable?: (urls: readonly string[]) => Promise<boolean>;
   exit?: (code: number) => void;
 }
 
-/** Exit code if the transporter is dead. */
-export const WATCHDOG_EXIT = 70;
-const REACH_MS = 2_000;
-/** Number of checks and pings within the limit. */
-const LOOKS = 15;
-const PINGS = 5;
-/** Exits this many checks early, so that the process has ended when the limit is reached. */
-const EARLY = 2;
-/** Multiplies the limit while the transporter reconnects: a pause of 5 s and some fifty round trips, slow on a busy node. */
-const RECONNECTING = 5;
+/** The exit code of a process that ends because its transporter has stopped working. */
+export const WATCHDOG_EXIT_CODE = 70;
+const CONNECT_TIMEOUT_MS = 2_000;
+/** How often the watchdog checks for silence within `limitMs`. */
+const CHECKS_PER_LIMIT = 15;
+const PINGS_PER_LIMIT = 5;
+/**
+ * The process exits this many check intervals before `limitMs`, so that it has ended by the time the limit is reached.
+ */
+const EARLY_EXIT_CHECKS = 2;
+/**
+ * The factor by which `limitMs` is extended while the transporter reconnects. Reconnecting takes a pause of 5 s and
+ * about fifty round trips, which are slow on a busy node.
+ */
+const RECONNECT_LIMIT_FACTOR = 5;
 
 interface Packet {
   payload?: { sender?: string };
 }
-/** The fields of Moleculer's AMQP transporter that are used. */
+/** The fields of Moleculer's AMQP transporter that the watchdog reads. */
 interface Transporter {
   connected: boolean;
   connectionCount: number;
@@ -56,14 +62,20 @@ export function watchdogMiddleware({
       if (limitMs > 0 && broker.transit)
         watchdog = new Watchdog(broker, { limitMs, urls, isAvailable, exit });
     },
-    /** The broker sends "blocked" as soon as something is published, so we must listen from the first packet on. */
+    /**
+     * Starts to watch the connection before each packet is published. RabbitMQ sends its "blocked" notification in
+     * response to a publish, so the listener must be in place from the first packet on.
+     */
     transitPublish(next: (packet: Packet) => unknown) {
       return (packet: Packet) => {
         watchdog?.watchConnection();
         return next(packet);
       };
     },
-    /** Sees every packet that arrives through the transporter, including our own pings. */
+    /**
+     * Resets the watchdog's timer for every packet that arrives through the transporter, including the node's own
+     * pings.
+     */
     transitMessageHandler(next: (command: string, packet: Packet) => unknown) {
       return (command: string, packet: Packet) => {
         watchdog?.hear();
@@ -83,14 +95,17 @@ class Watchdog {
   readonly #broker: ServiceBroker;
   readonly #options: Required<WatchdogOptions>;
   #timer: NodeJS.Timeout | undefined;
-  #heardAt = 0;
-  /** The number of the connection on which the silence began, or 0; infinite once a later one has got its own time. */
-  #heardOn = 0;
-  #lookedAt = 0;
-  #looks = 0;
-  #asking = false;
+  #silenceStartedAt = 0;
+  /**
+   * The transporter's `connectionCount` when the current silence began, or 0 if it was disconnected then. It becomes
+   * Infinity once a newer connection has restarted the timer, so that this happens only once per silence.
+   */
+  #connectionAtSilence = 0;
+  #lastCheckAt = 0;
+  #checkCount = 0;
+  #isProbing = false;
   #connection: ChannelModel | null = null;
-  #blocked = false;
+  #isBlocked = false;
 
   constructor(broker: ServiceBroker, options: Required<WatchdogOptions>) {
     this.#broker = broker;
@@ -99,13 +114,16 @@ class Watchdog {
 
   start(): void {
     this.hear();
-    this.#lookedAt = this.#heardAt;
-    this.#timer = setInterval(() => void this.#look(), this.#options.limitMs / LOOKS);
+    this.#lastCheckAt = this.#silenceStartedAt;
+    this.#timer = setInterval(
+      () => void this.#check(),
+      this.#options.limitMs / CHECKS_PER_LIMIT,
+    );
   }
   hear(): void {
-    this.#heardAt = performance.now();
+    this.#silenceStartedAt = performance.now();
     const { connected, connectionCount } = this.#transporter;
-    this.#heardOn = connected ? connectionCount : 0;
+    this.#connectionAtSilence = connected ? connectionCount : 0;
   }
   stop(): void {
     clearInterval(this.#timer);
@@ -115,59 +133,69 @@ class Watchdog {
     return (this.#broker.transit as unknown as { tx: Transporter }).tx;
   }
 
-  async #look(): Promise<void> {
-    if (this.#asking) return;
+  async #check(): Promise<void> {
+    if (this.#isProbing) return;
     const { limitMs, urls, isAvailable } = this.#options;
     const now = performance.now();
-    const slept = now - this.#lookedAt > limitMs / 2;
-    this.#lookedAt = now;
-    if (slept || this.#blocked || this.#transporter.waitsForQueues) this.hear();
+    const wasSuspended = now - this.#lastCheckAt > limitMs / 2;
+    this.#lastCheckAt = now;
+    if (wasSuspended || this.#isBlocked || this.#transporter.waitsForQueues) this.hear();
     const { connected, connectionCount } = this.#transporter;
-    // Only the first new connection restarts the limit, or connections that keep failing would never end the process.
-    if (connected && connectionCount > this.#heardOn) {
-      this.#heardAt = now;
-      this.#heardOn = Number.POSITIVE_INFINITY;
+    // A new connection restarts the timer, but only once per silence. Otherwise a series of connections that all fail
+    // would keep the process alive for ever.
+    if (connected && connectionCount > this.#connectionAtSilence) {
+      this.#silenceStartedAt = now;
+      this.#connectionAtSilence = Number.POSITIVE_INFINITY;
     }
     if (connected) {
-      if (this.#looks++ % (LOOKS / PINGS) === 0) void ping(this.#broker);
+      if (this.#checkCount++ % (CHECKS_PER_LIMIT / PINGS_PER_LIMIT) === 0)
+        void ping(this.#broker);
     } else {
-      // After a lost connection the transporter reconnects by itself. The limit starts again when the broker is
-      // available.
-      this.#asking = true;
+      // The transporter is reconnecting by itself. The timer is reset as long as RabbitMQ is unreachable, because
+      // restarting the process would not help then.
+      this.#isProbing = true;
       if (!(await isAvailable(urls))) this.hear();
-      this.#asking = false;
+      this.#isProbing = false;
     }
-    const allowedMs = connected ? limitMs : RECONNECTING * limitMs;
-    if (performance.now() - this.#heardAt >= allowedMs - (EARLY * limitMs) / LOOKS)
-      this.#leave(allowedMs);
+    const allowedMs = connected ? limitMs : RECONNECT_LIMIT_FACTOR * limitMs;
+    if (
+      performance.now() - this.#silenceStartedAt >=
+      allowedMs - (EARLY_EXIT_CHECKS * limitMs) / CHECKS_PER_LIMIT
+    )
+      this.#exitProcess(allowedMs);
   }
 
-  #leave(limitMs: number): void {
+  #exitProcess(limitMs: number): void {
     const { exit } = this.#options;
     const logger = this.#broker.getLogger("WATCHDOG") as Logger;
     logger.error(
       `Nothing was received through the transporter for ${limitMs} ms; this process exits to be restarted.`,
     );
     this.stop();
-    exit(WATCHDOG_EXIT);
+    exit(WATCHDOG_EXIT_CODE);
   }
 
-  /** During a memory or disk alarm nobody can publish, even after a restart. */
+  /**
+   * Tracks whether RabbitMQ has blocked the current connection because of a memory or disk alarm. The watchdog doesn't
+   * exit during such an alarm, because a restarted process could not publish either.
+   */
   watchConnection(): void {
     const { connection } = this.#transporter;
     if (connection === this.#connection) return;
     this.#connection = connection;
-    this.#blocked = false;
-    const set = (blocked: boolean) => (): void => {
-      if (connection === this.#connection) this.#blocked = blocked;
+    this.#isBlocked = false;
+    const createBlockedListener = (isBlocked: boolean) => (): void => {
+      if (connection === this.#connection) this.#isBlocked = isBlocked;
     };
-    connection?.on("blocked", set(true)).on("unblocked", set(false));
+    connection
+      ?.on("blocked", createBlockedListener(true))
+      .on("unblocked", createBlockedListener(false));
   }
 }
 
 /** Sends a PING packet to this node itself through the transporter. */
 async function ping(broker: ServiceBroker): Promise<void> {
-  // A failure to send is noticed as silence.
+  // A send error is ignored here, because the watchdog notices that the ping doesn't arrive.
   await Promise.resolve()
     .then(() => broker.transit?.sendPing(broker.nodeID))
     .catch(() => {});
@@ -179,7 +207,7 @@ const isAnyReachable = async (urls: readonly string[]): Promise<boolean> =>
 async function isReachable(url: string): Promise<boolean> {
   try {
     const connection = await connect(url, {
-      timeout: REACH_MS,
+      timeout: CONNECT_TIMEOUT_MS,
       ...loadAmqpTlsFiles(url),
       ...parseLogin(url),
     });

@@ -1,4 +1,7 @@
-/** The backbone's actions on dead letters, with the building that each letter names. */
+/**
+ * The parameter and result schemas of the library's dead-letter actions, extended by the id of the building that each
+ * dead letter belongs to.
+ */
 import Type, { type Static } from "typebox";
 import {
   DeadLetterDetail as AnyDetail,
@@ -8,12 +11,12 @@ import {
 } from "#backbone/operations";
 import { nullable } from "#shared/fields";
 
-const tenant = { buildingId: nullable(Type.String()) };
-const Item = Type.Object({ ...AnyItem.properties, ...tenant });
-const Detail = Type.Object({ ...AnyDetail.properties, ...tenant });
+const buildingField = { buildingId: nullable(Type.String()) };
+const Item = Type.Object({ ...AnyItem.properties, ...buildingField });
+const Detail = Type.Object({ ...AnyDetail.properties, ...buildingField });
 const withDetail = <P>({ params }: { params: P }) => ({ params, result: Detail });
 
-export const questions = {
+export const deadLetterSchemas = {
   ...ofBackbone,
   list: { params: ofBackbone.list.params, result: page(Item) },
   show: withDetail(ofBackbone.show),
@@ -22,6 +25,6 @@ export const questions = {
   discard: withDetail(ofBackbone.discard),
   restore: withDetail(ofBackbone.restore),
 } as const;
-export type Answer<Q extends keyof typeof questions> = Static<
-  (typeof questions)[Q]["result"]
+export type DeadLetterResult<Q extends keyof typeof deadLetterSchemas> = Static<
+  (typeof deadLetterSchemas)[Q]["result"]
 >;

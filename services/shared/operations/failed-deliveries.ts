@@ -1,4 +1,7 @@
-/** Messages to the outside that have failed for good. Each sending domain offers `failedDeliveryActions`; `ops` merges them. */
+/**
+ * Declares the actions that list and retry outgoing messages, such as e-mails and webhooks, that have failed
+ * permanently. Every domain that sends messages implements these actions, and the `ops` service merges their results.
+ */
 import Type, { type Static } from "typebox";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";

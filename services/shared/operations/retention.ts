@@ -1,4 +1,7 @@
-/** How a service reports what it deletes automatically: `{service}.retained`, REST (services/ops) and the REPL. */
+/**
+ * The schemas with which a service reports the data that it deletes automatically. They are used by the action
+ * `{service}.retained`, by the REST routes of the `ops` service, and by the REPL.
+ */
 import Type, { type Static } from "typebox";
 import { closed, nullable, oneOf, Time } from "#backbone/contracts";
 
@@ -25,7 +28,7 @@ export const RetentionParams = Type.Object(
   closed,
 );
 
-export const RetainedSchema = Type.Object({
+export const RetentionReportSchema = Type.Object({
   service: Type.String(),
   collection: Type.String(),
   what: Type.String(),
@@ -42,5 +45,5 @@ export const RetainedSchema = Type.Object({
   }),
 });
 
-export type RetentionQuestion = Static<typeof RetentionParams>;
-export type Retained = Static<typeof RetainedSchema>;
+export type RetentionQuery = Static<typeof RetentionParams>;
+export type RetentionReport = Static<typeof RetentionReportSchema>;

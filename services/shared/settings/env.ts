@@ -1,42 +1,54 @@
-/** Reads and validates the shared settings of settings.ts and those of the domains, once. */
+/**
+ * Reads and validates all settings at once: the shared settings of settings.ts, and the settings that the domains
+ * declare.
+ */
 import {
   CRASH_POINTS,
   isCrashSpec,
   isRemotePlainAmqp,
   isRemotePlainMongo,
 } from "#backbone/support";
-import { fromFiles, type Source } from "./setting-files.ts";
+import { resolveFileSettings, type Source } from "./setting-files.ts";
 import { SETTINGS, type Setting } from "./settings.ts";
 
 export type SettingTable = Readonly<Record<string, Setting>>;
 
-/** For `interface Env extends ValuesOf<typeof table> {}`. */
-export type ValuesOf<T extends SettingTable> = {
+/**
+ * Maps a table of settings to the types of their parsed values. A domain adds its settings to `Env` with `interface Env
+ * extends SettingValues<typeof table> {}`.
+ */
+export type SettingValues<T extends SettingTable> = {
   -readonly [N in keyof T]: ReturnType<T[N]["read"]>;
 };
 
-/** All settings. Every domain adds its own by declaration merging. */
-export interface Env extends ValuesOf<typeof SETTINGS> {}
+/** The parsed values of all settings. Each domain adds its own settings to this interface by declaration merging. */
+export interface Env extends SettingValues<typeof SETTINGS> {}
 
-/** The `settings` of a contract. */
+/** The settings that a domain declares in its contract, with the rules that involve more than one setting. */
 export interface DomainSettings {
   readonly table: SettingTable;
-  /** Groups of settings that require each other. */
+  /** Groups of settings of which either all or none must be set. */
   readonly together?: readonly (readonly (keyof Env)[])[];
-  /** What is wrong with values that are valid one by one. A message must not show a value, which may be a secret. */
+  /**
+   * Checks combinations of values that are valid individually, and returns a message for each problem. A message must
+   * not include a setting's value, because the value may be a secret.
+   */
   readonly faultsOf?: (env: Env) => readonly string[];
   readonly requiredInProduction?: readonly (keyof Env)[];
-  /** Like `faultsOf`, for what is allowed in development only. */
+  /**
+   * Returns a message for each value that is allowed in development, but not in production. It is called only if
+   * NODE_ENV is `production`.
+   */
   readonly unsafeInProduction?: (env: Env, source: Source) => readonly string[];
 }
 
-/** What this file needs of a contract. */
+/** The parts of a domain's contract that are needed to read its settings. */
 interface Domain {
   readonly service: string;
   readonly settings?: DomainSettings;
 }
 
-/** Lists all invalid settings with the reasons, but without their values, which may be secrets. */
+/** The error for invalid settings. It lists every problem, but leaves out the values, because they may be secrets. */
 export class SettingsError extends Error {
   readonly faults: readonly string[];
   constructor(faults: readonly string[]) {
@@ -50,122 +62,136 @@ export class SettingsError extends Error {
 
 export type { Source };
 
-const SHARED: DomainSettings = {
+const SHARED_SETTINGS: DomainSettings = {
   table: SETTINGS,
-  faultsOf: findSharedFaults,
+  faultsOf: findSharedProblems,
   requiredInProduction: ["MONGO_URL", "AMQP_URL"],
-  unsafeInProduction,
+  unsafeInProduction: findUnsafeSettings,
 };
 
 /**
- * The shared settings, then those of each domain as a group.
- * @throws Error if a name is declared twice
+ * Returns one table with the shared settings, followed by the settings of each domain. A domain's first setting is
+ * marked with `begins`, so that it starts a new group in .env.example.
+ * @throws Error if a setting's name is declared twice
  */
-export function settingsOf(domains: readonly Domain[]): SettingTable {
-  const all: Record<string, Setting> = { ...SETTINGS };
+export function mergeSettings(domains: readonly Domain[]): SettingTable {
+  const table: Record<string, Setting> = { ...SETTINGS };
   for (const { service, settings } of domains)
     for (const [index, [name, setting]] of Object.entries(
       settings?.table ?? {},
     ).entries()) {
-      if (name in all)
+      if (name in table)
         throw new Error(`${service} declares the setting ${name}, which exists already.`);
-      all[name] = index === 0 ? { ...setting, begins: true } : setting;
+      table[name] = index === 0 ? { ...setting, begins: true } : setting;
     }
-  return all;
+  return table;
 }
 
 /**
- * The result has the shared settings and those of `domains`. `readEnv` of services/settings.ts passes all domains.
- * @throws SettingsError
+ * Parses and validates the shared settings and the settings of `domains`. To read the settings of all domains, use
+ * `readEnv` from services/settings.ts.
+ * @throws SettingsError if any setting is invalid
  */
 export function readSettings(
   domains: readonly Domain[],
-  given: Source = process.env,
+  variables: Source = process.env,
 ): Env {
-  const table = settingsOf(domains);
-  const { source, faults: ofFiles } = fromFiles(given, Object.keys(table));
-  // Settings whose file can't be read would otherwise also be reported as missing.
-  if (ofFiles.length > 0) throw new SettingsError(ofFiles);
-  const faults: string[] = [];
+  const table = mergeSettings(domains);
+  const { source, faults: fileProblems } = resolveFileSettings(
+    variables,
+    Object.keys(table),
+  );
+  // Stops here if a `NAME_FILE` setting has a problem, because the setting NAME would otherwise also be reported as
+  // missing.
+  if (fileProblems.length > 0) throw new SettingsError(fileProblems);
+  const problems: string[] = [];
   const values = Object.entries(table).map(([name, { read }]) => {
-    const given = source[name]?.trim() || undefined;
-    const isBlank = given === undefined && (source[name] ?? "") !== "";
+    const value = source[name]?.trim() || undefined;
+    const isBlank = value === undefined && (source[name] ?? "") !== "";
     return [
       name,
       read({
-        given,
+        given: value,
         isBlank,
-        refuse: (reason) => faults.push(`${name} must be ${reason}`),
+        refuse: (reason) => problems.push(`${name} must be ${reason}`),
       }),
     ];
   });
   const env: Env = Object.fromEntries(values);
   if (!source.TRANSPORTER_URL?.trim()) env.TRANSPORTER_URL = env.AMQP_URL;
-  const declared = [SHARED, ...domains.flatMap(({ settings }) => settings ?? [])];
-  faults.push(...brokenRules(declared, env, source));
-  if (faults.length > 0) throw new SettingsError(faults);
+  const declarations = [
+    SHARED_SETTINGS,
+    ...domains.flatMap(({ settings }) => settings ?? []),
+  ];
+  problems.push(...checkSettingRules(declarations, env, source));
+  if (problems.length > 0) throw new SettingsError(problems);
   return env;
 }
 
-function brokenRules(
-  declared: readonly DomainSettings[],
+function checkSettingRules(
+  declarations: readonly DomainSettings[],
   env: Env,
   source: Source,
 ): string[] {
   const isMissing = (name: string): boolean => !source[name]?.trim();
-  const halfSet = (group: readonly string[]): string[] => {
-    const missing = group.filter(isMissing);
-    return missing.length > 0 && missing.length < group.length
-      ? [`${missing.join(", ")} must be set too`]
+  const checkGroup = (group: readonly string[]): string[] => {
+    const missingNames = group.filter(isMissing);
+    return missingNames.length > 0 && missingNames.length < group.length
+      ? [`${missingNames.join(", ")} must be set too`]
       : [];
   };
-  const always = declared.flatMap(({ together = [], faultsOf }) => [
-    ...together.flatMap(halfSet),
+  const problems = declarations.flatMap(({ together = [], faultsOf }) => [
+    ...together.flatMap(checkGroup),
     ...(faultsOf?.(env) ?? []),
   ]);
-  if (env.NODE_ENV !== "production") return always;
+  if (env.NODE_ENV !== "production") return problems;
   return [
-    ...always,
-    ...declared
+    ...problems,
+    ...declarations
       .flatMap(({ requiredInProduction = [] }) => requiredInProduction.filter(isMissing))
       .map((name) => `${name} must be set when NODE_ENV=production`),
-    ...declared.flatMap((one) => one.unsafeInProduction?.(env, source) ?? []),
+    ...declarations.flatMap(
+      (declaration) => declaration.unsafeInProduction?.(env, source) ?? [],
+    ),
   ];
 }
 
-function findSharedFaults({ CRASH_AT, PUBLIC_URL, APP_URL }: Env): string[] {
-  const faults: string[] = [];
+function findSharedProblems({ CRASH_AT, PUBLIC_URL, APP_URL }: Env): string[] {
+  const problems: string[] = [];
   if (CRASH_AT !== "" && !isCrashSpec(CRASH_AT))
-    faults.push(
+    problems.push(
       `CRASH_AT must be one of ${CRASH_POINTS.join(", ")}, with :pass if it is not the first`,
     );
   if (!APP_URL && /[^/]/.test(URL.parse(PUBLIC_URL)?.pathname ?? ""))
-    faults.push(
+    problems.push(
       "PUBLIC_URL must have no path, because the portal needs a host name of its own, such as https://residents.example.com (with another app, set APP_URL)",
     );
-  return faults;
+  return problems;
 }
 
-/** Defaults that are allowed in development, but not in production. */
-function unsafeInProduction(env: Env, source: Source): string[] {
-  const faults = unencrypted(env, source);
+/** Returns a message for each shared setting whose value is allowed in development, but not in production. */
+function findUnsafeSettings(env: Env, source: Source): string[] {
+  const problems = findUnencryptedConnections(env, source);
   if (env.AMQP_URL.includes("guest:guest@"))
-    faults.push("AMQP_URL must not use the guest account when NODE_ENV=production");
+    problems.push("AMQP_URL must not use the guest account when NODE_ENV=production");
   if (env.CRASH_AT !== "")
-    faults.push(
+    problems.push(
       "CRASH_AT kills the process and must not be set when NODE_ENV=production",
     );
   if (env.APP_URL && !env.APP_URL.startsWith("https://"))
-    faults.push(
+    problems.push(
       "APP_URL must be an https:// URL when NODE_ENV=production, because e-mails contain links to it with tokens",
     );
-  return faults;
+  return problems;
 }
 
-/** These connections carry passwords, personal data and all calls between nodes. */
-function unencrypted(env: Env, source: Source): string[] {
+/**
+ * Returns a message for each connection to a remote MongoDB or RabbitMQ that doesn't use TLS. These connections must be
+ * encrypted, because they carry passwords, personal data and all calls between nodes.
+ */
+function findUnencryptedConnections(env: Env, source: Source): string[] {
   if (env.ALLOW_PLAIN_CONNECTIONS) return [];
-  const plain = {
+  const remedies = {
     MONGO_URL: isRemotePlainMongo(env.MONGO_URL) && "tls=true",
     AMQP_URL: isRemotePlainAmqp(env.AMQP_URL) && "amqps://",
     TRANSPORTER_URL:
@@ -173,7 +199,7 @@ function unencrypted(env: Env, source: Source): string[] {
       isRemotePlainAmqp(env.TRANSPORTER_URL) &&
       "amqps://",
   };
-  return Object.entries(plain).flatMap(([name, remedy]) =>
+  return Object.entries(remedies).flatMap(([name, remedy]) =>
     remedy
       ? `${name} must use TLS (${remedy}) when NODE_ENV=production and the server is another machine. Set ALLOW_PLAIN_CONNECTIONS=true only in a private network`
       : [],

@@ -1,6 +1,7 @@
 /**
- * `NAME_FILE` names a file that contains the setting NAME. Docker, Kubernetes and vaults provide secrets in this way.
- * `NAME_URL_PASSWORD` is the password of the user in NAME_URL, for tools such as Compose that can't encode it.
+ * Resolves settings that are given indirectly. `NAME_FILE` is the path of a file that contains the value of the setting
+ * NAME, which is how Docker, Kubernetes and vaults provide secrets. `NAME_URL_PASSWORD` is a password to insert into
+ * NAME_URL, for tools such as Compose that can't URL-encode it.
  */
 import { readFileSync } from "node:fs";
 import { isAbsolute } from "node:path";
@@ -8,37 +9,47 @@ import { getField } from "#backbone/basics";
 
 export type Source = Readonly<Record<string, string | undefined>>;
 
-export interface FromFiles {
-  /** All settings under their own names, without `NAME_FILE`. */
+export interface ResolvedSettings {
+  /** All settings under their own names. Each `NAME_FILE` has been replaced by NAME with the file's content. */
   source: Source;
   faults: readonly string[];
 }
 
-export const fileSettingOf = (name: string): string => `${name}_FILE`;
+export const toFileSettingName = (name: string): string => `${name}_FILE`;
 
-/** An empty file counts as not set. */
-export function fromFiles(given: Source, names: readonly string[]): FromFiles {
+/**
+ * Replaces each `NAME_FILE` setting by the content of its file, and inserts separately given passwords into their URLs.
+ * An empty file counts as a setting that is not set.
+ */
+export function resolveFileSettings(
+  variables: Source,
+  names: readonly string[],
+): ResolvedSettings {
   const faults: string[] = [];
-  const source = { ...given };
-  const urls = names.filter((name) => name.endsWith("_URL"));
-  for (const name of [...names, ...urls.map((url) => `${url}_PASSWORD`)]) {
-    const setting = fileSettingOf(name);
-    const path = given[setting]?.trim();
+  const source = { ...variables };
+  const urlSettings = names.filter((name) => name.endsWith("_URL"));
+  for (const name of [...names, ...urlSettings.map((url) => `${url}_PASSWORD`)]) {
+    const setting = toFileSettingName(name);
+    const path = variables[setting]?.trim();
     delete source[setting];
     if (!path) continue;
-    if (given[name]?.trim()) faults.push(`${name} and ${setting} must not both be set`);
-    else if (isAbsolute(path)) source[name] = read(path, setting, faults);
-    // The value is not shown, because it may be the secret itself.
+    if (variables[name]?.trim())
+      faults.push(`${name} and ${setting} must not both be set`);
+    else if (isAbsolute(path)) source[name] = readSettingFile(path, setting, faults);
+    // The message leaves out the value, because somebody may have put the secret itself there instead of a path.
     else faults.push(`${setting} must be an absolute path, such as /run/secrets/${name}`);
   }
-  for (const name of urls) {
+  for (const name of urlSettings) {
     const [url, password] = [source[name], source[`${name}_PASSWORD`]];
     if (url && password) source[name] = addPassword(url, password);
   }
   return { source, faults };
 }
 
-/** A URL without a user, or with a password of its own, stays as it is. */
+/**
+ * Inserts the password after the user name of a URL. A URL that has no user name, or already has a password, is
+ * returned unchanged.
+ */
 const addPassword = (url: string, password: string): string =>
   url.replace(
     /((?:^|[,;])\s*[a-z+]+:\/\/)([^:/]+)(?=@[^@/]*(?:\/|$))/g,
@@ -46,7 +57,11 @@ const addPassword = (url: string, password: string): string =>
       `${scheme}${user.replaceAll("@", "%40")}:${encodeURIComponent(password)}`,
   );
 
-function read(path: string, setting: string, faults: string[]): string | undefined {
+function readSettingFile(
+  path: string,
+  setting: string,
+  faults: string[],
+): string | undefined {
   try {
     return readFileSync(path, "utf8").trim();
   } catch (error) {

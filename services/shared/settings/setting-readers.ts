@@ -1,59 +1,75 @@
-/** Parsers for settings. If a value is invalid, they return the default, so that all errors are reported at once. */
+/**
+ * Parsers for the values of settings. A parser reports an invalid value and returns the default instead of throwing, so
+ * that all invalid settings can be reported at once.
+ */
 import { isHost, isUrl } from "#backbone/basics";
 
 export interface SettingInput {
-  /** Trimmed. undefined: not set or blank. */
+  /** The setting's value, trimmed. It is undefined if the setting is not set or is blank. */
   given: string | undefined;
-  /** It contains only spaces, which is different from not being set. */
+  /** Whether the setting is set, but contains only spaces. Some parsers reject such a value. */
   isBlank: boolean;
-  /** Completes "must be ..." without showing the value, which may be a secret. */
+  /**
+   * Reports the value as invalid. `reason` completes the sentence "NAME must be …", and must not include the value,
+   * which may be a secret.
+   */
   refuse: (reason: string) => void;
 }
 
-export type Reader<T> = (asked: SettingInput) => T;
+export type SettingReader<T> = (input: SettingInput) => T;
 
 export const text =
-  (fallback: string): Reader<string> =>
+  (fallback: string): SettingReader<string> =>
   ({ given = fallback }) =>
     given;
 
-export const checked =
-  (fallback: string, fits: (text: string) => boolean, reason: string): Reader<string> =>
+export const validatedText =
+  (
+    fallback: string,
+    isValid: (text: string) => boolean,
+    reason: string,
+  ): SettingReader<string> =>
   ({ given = fallback, refuse }) => {
-    if (fits(given)) return given;
+    if (isValid(given)) return given;
     refuse(reason);
     return fallback;
   };
 
-export const pattern = (fallback: string, form: RegExp, reason: string): Reader<string> =>
-  checked(fallback, (given) => form.test(given), reason);
+export const pattern = (
+  fallback: string,
+  regex: RegExp,
+  reason: string,
+): SettingReader<string> => validatedText(fallback, (value) => regex.test(value), reason);
 
-/** Comma-separated. */
+/** Returns a parser for a comma-separated list of strings. */
 export const list =
-  (fallback = ""): Reader<string[]> =>
+  (fallback = ""): SettingReader<string[]> =>
   ({ given = fallback }) =>
     given.split(",").flatMap((item) => item.trim() || []);
 
-export const words =
-  (fallback: readonly string[], known: readonly string[]): Reader<string[]> =>
+export const someOf =
+  (
+    fallback: readonly string[],
+    allowedWords: readonly string[],
+  ): SettingReader<string[]> =>
   ({ given, refuse }) => {
-    const found = given?.split(",").map((word) => word.trim()) ?? [...fallback];
-    if (found.every((word) => known.includes(word))) return found;
-    refuse(`one or more of ${known.join(", ")}, separated by commas`);
+    const items = given?.split(",").map((word) => word.trim()) ?? [...fallback];
+    if (items.every((word) => allowedWords.includes(word))) return items;
+    refuse(`one or more of ${allowedWords.join(", ")}, separated by commas`);
     return [...fallback];
   };
 
-/** The first value is the default. */
+/** Returns a parser that accepts one of the listed values. The first value is the default. */
 export const oneOf =
-  <const T extends string>(values: readonly [T, ...T[]]): Reader<T> =>
+  <const T extends string>(values: readonly [T, ...T[]]): SettingReader<T> =>
   ({ given = values[0], refuse }) => {
-    const found = values.find((known) => known === given);
-    if (found === undefined) refuse(`one of ${values.join(", ")}`);
-    return found ?? values[0];
+    const match = values.find((value) => value === given);
+    if (match === undefined) refuse(`one of ${values.join(", ")}`);
+    return match ?? values[0];
   };
 
 export const integer =
-  (fallback: number, min: number, max: number): Reader<number> =>
+  (fallback: number, min: number, max: number): SettingReader<number> =>
   ({ given = fallback, refuse }) => {
     const number = Number(given);
     if (Number.isInteger(number) && number >= min && number <= max) return number;
@@ -61,9 +77,9 @@ export const integer =
     return fallback;
   };
 
-/** A number from 0 to 1. */
-export const share =
-  (fallback: number): Reader<number> =>
+/** Returns a parser for a number from 0 to 1. */
+export const fraction =
+  (fallback: number): SettingReader<number> =>
   ({ given = fallback, refuse }) => {
     const number = Number(given);
     if (number >= 0 && number <= 1) return number;
@@ -72,52 +88,64 @@ export const share =
   };
 
 export const flag =
-  (fallback: boolean): Reader<boolean> =>
+  (fallback: boolean): SettingReader<boolean> =>
   ({ given = String(fallback), refuse }) => {
     if (given !== "true" && given !== "false") refuse("true or false");
     return given === "true" || (given !== "false" && fallback);
   };
 
-export const host = (fallback: string): Reader<string> =>
-  checked(fallback, isHost, "an address (127.0.0.1, 0.0.0.0, ::1) or a host name");
+export const host = (fallback: string): SettingReader<string> =>
+  validatedText(fallback, isHost, "an address (127.0.0.1, 0.0.0.0, ::1) or a host name");
 
-/** `faultOf` returns the problem, if any. */
-export const server =
-  (fallback: string, faultOf: (url: string) => string | undefined): Reader<string> =>
+/**
+ * Returns a parser for the connection URL of a server.
+ * @param findProblem returns what is wrong with a URL, or undefined if the URL is valid
+ */
+export const serverUrl =
+  (
+    fallback: string,
+    findProblem: (url: string) => string | undefined,
+  ): SettingReader<string> =>
   ({ given = fallback, isBlank, refuse }) => {
     const reason = isBlank
       ? "a URL, or not set: it contains only spaces"
-      : faultOf(given);
+      : findProblem(given);
     if (reason === undefined) return given;
     refuse(reason);
     return fallback;
   };
 
-export function url(fallback: string, protocols: readonly string[]): Reader<string> {
-  const starts = protocols.map((protocol) => `${protocol}//`);
+export function url(
+  fallback: string,
+  protocols: readonly string[],
+): SettingReader<string> {
+  const prefixes = protocols.map((protocol) => `${protocol}//`);
   return ({ given = fallback, refuse }) => {
     if (given === "") return given;
-    const begins = starts.some((start) => given.startsWith(start));
-    if (begins && isUrl(given)) return given;
+    const hasValidPrefix = prefixes.some((prefix) => given.startsWith(prefix));
+    if (hasValidPrefix && isUrl(given)) return given;
     refuse(
-      begins && given.includes("@")
+      hasValidPrefix && given.includes("@")
         ? "a valid URL: encode special characters in the user name and password as %xx"
-        : `a URL that begins with ${starts.join(" or ")} and names a host`,
+        : `a URL that begins with ${prefixes.join(" or ")} and names a host`,
     );
     return fallback;
   };
 }
 
-/** Comma-separated. `read` returns an item in canonical form, or undefined if it is invalid. */
-export const listOf =
+/**
+ * Returns a parser for a comma-separated list whose items are validated.
+ * @param parseItem returns an item in its canonical form, or undefined if the item is invalid
+ */
+export const parsedList =
   (
-    read: (item: string) => string | undefined,
+    parseItem: (item: string) => string | undefined,
     reason: string,
     fallback = "",
-  ): Reader<string[]> =>
-  (asked) => {
-    const found = list(fallback)(asked).map(read);
-    const valid = found.filter((item) => item !== undefined);
-    if (valid.length < found.length) asked.refuse(`${reason}, separated by commas`);
-    return valid;
+  ): SettingReader<string[]> =>
+  (input) => {
+    const items = list(fallback)(input).map(parseItem);
+    const validItems = items.filter((item) => item !== undefined);
+    if (validItems.length < items.length) input.refuse(`${reason}, separated by commas`);
+    return validItems;
   };

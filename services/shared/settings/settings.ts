@@ -1,6 +1,6 @@
 /**
- * The settings that the whole application shares, with their parsers, defaults and descriptions. A domain declares its
- * own with its contract. `npm run docs` generates .env.example from all of them.
+ * Declares the settings that the whole application shares, with their parsers, defaults and descriptions. A domain
+ * declares its own settings in its contract. `npm run docs` generates .env.example from all settings.
  */
 import { hostname } from "node:os";
 import { isAbsolute } from "node:path";
@@ -8,38 +8,38 @@ import { parseOrigin } from "#backbone/basics";
 import { checkAmqpUrl, checkMongoUrl } from "#backbone/support";
 import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
 import {
-  checked,
   flag,
+  fraction,
   host,
   integer,
   list,
-  listOf,
   oneOf,
+  parsedList,
   pattern,
-  type Reader,
-  server,
-  share,
+  type SettingReader,
+  serverUrl,
+  someOf,
   text,
   url,
-  words,
+  validatedText,
 } from "./setting-readers.ts";
 
 export interface Setting<T = unknown> {
-  read: Reader<T>;
-  /** Description in .env.example. */
+  read: SettingReader<T>;
+  /** The setting's description in .env.example. */
   help?: string | readonly string[];
-  /** Commented example for settings without a default. */
+  /** An example value, which .env.example shows as a comment. It is meant for settings without a default. */
   example?: string;
-  /** Starts a new group in .env.example. */
+  /** Whether this setting begins a new group of settings in .env.example. */
   begins?: true;
 }
 
 const DEFAULT_AMQP_URL = "amqp://guest:guest@127.0.0.1:5672";
 
-const publicPage = checked(
+const publicPageUrl = validatedText(
   "",
-  (given) =>
-    given === "" || (/^https?:\/\/[^\s/@]+(\/\S*)?$/.test(given) && URL.canParse(given)),
+  (value) =>
+    value === "" || (/^https?:\/\/[^\s/@]+(\/\S*)?$/.test(value) && URL.canParse(value)),
   "the whole address of a public page, without blanks, such as https://example.com/legal",
 );
 
@@ -96,7 +96,7 @@ export const SETTINGS = {
     ],
   },
   OTEL_TRACES_SAMPLER_ARG: {
-    read: share(1),
+    read: fraction(1),
     help: "For the samplers with a ratio: 0.05 keeps one trace in twenty.",
   },
   OTEL_SERVICE_NAME: {
@@ -105,7 +105,7 @@ export const SETTINGS = {
     example: "residents",
   },
   MONGO_URL: {
-    read: server("mongodb://127.0.0.1:27017/?replicaSet=rs0", checkMongoUrl),
+    read: serverUrl("mongodb://127.0.0.1:27017/?replicaSet=rs0", checkMongoUrl),
     begins: true,
     help: [
       "MongoDB replica set, 6.0 or later (in production 7.0.32 or 8.0.21). Not set: a private server is started.",
@@ -114,7 +114,7 @@ export const SETTINGS = {
     example: "mongodb://user:password@host1,host2,host3/?replicaSet=rs0&authSource=admin",
   },
   AMQP_URL: {
-    read: server(DEFAULT_AMQP_URL, checkAmqpUrl),
+    read: serverUrl(DEFAULT_AMQP_URL, checkAmqpUrl),
     help: [
       "RabbitMQ with the vhost for events. Not set: a private server is started.",
       "For a cluster, list its hosts, separated by commas. Encode special characters in the user name and password as %xx.",
@@ -123,8 +123,8 @@ export const SETTINGS = {
     example: "amqp://user:password@host1,host2:5673,host3/events",
   },
   TRANSPORTER_URL: {
-    // The default is AMQP_URL (env.ts).
-    read: server(DEFAULT_AMQP_URL, checkAmqpUrl),
+    // If this setting is not set, `readSettings` uses the value of AMQP_URL instead of the default below.
+    read: serverUrl(DEFAULT_AMQP_URL, checkAmqpUrl),
     help: [
       "RabbitMQ with the vhost for Moleculer's transporter. Whoever can write there can call any action. Same format as AMQP_URL.",
       "Default: AMQP_URL.",
@@ -152,7 +152,7 @@ export const SETTINGS = {
     help: "Prefix of the databases, {DB_PREFIX}_{service}, and namespace of the transporter.",
   },
   OPTIONAL_SERVICES: {
-    read: words([...OPTIONAL_SERVICES], [...OPTIONAL_SERVICES, "none"]),
+    read: someOf([...OPTIONAL_SERVICES], [...OPTIONAL_SERVICES, "none"]),
     begins: true,
     help: "Which of these services the installation has besides the core, or none. The same on every node. One that was added stays.",
   },
@@ -177,7 +177,7 @@ export const SETTINGS = {
     help: "Fill an empty database with a demo building (development only).",
   },
   DEMO_LOGINS: {
-    read: listOf((login) => login, "logins such as role:email:password"),
+    read: parsedList((login) => login, "logins such as role:email:password"),
     help: "Accounts that the portal's login page offers to this machine (development without PUBLIC_URL only).",
   },
   DEMO_LOGINS_PATH: {
@@ -205,21 +205,21 @@ export const SETTINGS = {
     example: '"Miller Property Management"',
   },
   FIRM_LOGO: {
-    read: checked(
+    read: validatedText(
       "",
-      (given) => given === "" || isAbsolute(given),
+      (value) => value === "" || isAbsolute(value),
       "the absolute path of a picture, such as /srv/residents/logo.png",
     ),
     help: "Its logo, shown on white: a PNG, JPEG, WebP or SVG file. The nodes of gateway and notifications read it at their start.",
     example: "/srv/residents/logo.png",
   },
   FIRM_IMPRINT_URL: {
-    read: publicPage,
+    read: publicPageUrl,
     help: "Its imprint and privacy notice, linked at registration, below every view and in every e-mail.",
     example: "https://example.com/imprint",
   },
   FIRM_PRIVACY_URL: {
-    read: publicPage,
+    read: publicPageUrl,
     example: "https://example.com/privacy",
   },
   RELAY_LEASE_MS: {
@@ -228,7 +228,8 @@ export const SETTINGS = {
     help: "Relay: lease of the active relay, maximum of unconfirmed messages, interval of the safety sweep.",
   },
   RELAY_WINDOW: {
-    // A round of the relay's sweep must be larger than twice this maximum.
+    // Twice this maximum must stay below MAX_CANDIDATES in mixins/relay/sweep.ts. Otherwise the relay's search for
+    // unpublished rows might find only rows that are already being published.
     read: integer(1_000, 1, 10_000),
   },
   RELAY_SWEEP_MS: {
@@ -266,7 +267,7 @@ export const SETTINGS = {
     help: "Trust X-Forwarded-For. Enable it only behind your own proxy.",
   },
   CORS_ORIGINS: {
-    read: listOf(parseOrigin, "origins such as https://app.example.com"),
+    read: parsedList(parseOrigin, "origins such as https://app.example.com"),
     help: "Origins from which browsers may call the API, separated by commas. Empty: none.",
   },
   BODY_LIMIT: {

@@ -1,74 +1,105 @@
-/** Reads the cells of a column by its type. What one cell leaves open, the other cells of its column may prove. */
+/**
+ * Parses the cells of an uploaded table according to their column's type. If a cell is ambiguous, such as `1.234`, the
+ * other cells of its column may decide how it is read.
+ */
 
-import { exponentOf } from "../formats/currency.ts";
-import type { ReadPhone } from "../formats/phone.ts";
-import type { Read, Values } from "./columns.ts";
+import { getCurrencyDigits } from "../formats/currency.ts";
+import type { PhoneParser } from "../formats/phone.ts";
+import type { CellResult, CellValues } from "./columns.ts";
 import {
   type DateOrder,
   type DecimalMark,
-  decimalMarkOf,
-  slashedOrderOf,
+  getDecimalMark,
+  getSlashDateOrder,
 } from "./conventions.ts";
-import { orderOf, readDate } from "./dates.ts";
-import { type Finding, finding } from "./findings.ts";
+import { detectDateOrder, readDate } from "./dates.ts";
+import { createFinding, type Finding } from "./findings.ts";
 import { readFloor } from "./floors.ts";
 import type { Cell } from "./grid.ts";
-import { decimalOf, markOf, shifted, writtenOf } from "./numbers.ts";
+import {
+  detectDecimalMark,
+  parseNumberText,
+  scaleToInteger,
+  toDecimal,
+} from "./numbers.ts";
 
-export interface Setting {
+export interface CellOptions {
   now: Date;
-  phoneOf: ReadPhone;
+  phoneOf: PhoneParser;
   country?: string | undefined;
   currency?: string | undefined;
   delimiter?: string | undefined;
-  /** As the sender has named them. */
+  /** The decimal mark that the user has specified in the request. It overrides what the cells suggest. */
   decimalMark?: DecimalMark | undefined;
+  /** The order of day and month that the user has specified in the request. */
   dateOrder?: DateOrder | undefined;
 }
 
-export type ReadCell<T> = (cell: Cell) => Read<T>;
-type Reader<T> = (column: readonly Cell[], setting: Setting) => ReadCell<T>;
+export type CellReader<T> = (cell: Cell) => CellResult<T>;
+type CellReaderFactory<T> = (
+  column: readonly Cell[],
+  options: CellOptions,
+) => CellReader<T>;
 
-/** What people write where they have nothing to say. */
-const NOTHING = /^([-–—]{1,3}|n\/a|k\. ?a\.)$/i;
-export const isNothing = ({ text }: Cell): boolean => NOTHING.test(text);
+/** Matches what people type to mark a cell as empty, such as `-`, `n/a` or the German `k. A.`. */
+const BLANK_MARKER = /^([-–—]{1,3}|n\/a|k\. ?a\.)$/i;
+export const isBlankMarker = ({ text }: Cell): boolean => BLANK_MARKER.test(text);
 
-/** What the cells prove, or `usual` if they prove nothing. undefined if they contradict each other. */
-function proven<T>(
-  proofs: readonly (T | undefined)[],
-  usual: T | undefined,
+/**
+ * Returns the convention, such as the decimal mark, on which the unambiguous cells of a column agree. Returns
+ * `fallback` if all cells are ambiguous, and undefined if the cells contradict each other.
+ */
+function resolveConvention<T>(
+  evidence: readonly (T | undefined)[],
+  fallback: T | undefined,
 ): T | undefined {
-  const [first = usual, other] = new Set(proofs.filter((one) => one !== undefined));
-  return other === undefined ? first : undefined;
+  const [convention = fallback, conflictingConvention] = new Set(
+    evidence.filter((value) => value !== undefined),
+  );
+  return conflictingConvention === undefined ? convention : undefined;
 }
 
-/** Programs separate by semicolons where the comma is the decimal mark, so the delimiter may contradict the country. */
-function usualMark({ country, delimiter }: Setting): DecimalMark | undefined {
-  const mark = country ? decimalMarkOf(country) : undefined;
+/**
+ * Returns the country's decimal mark, or undefined if the CSV delimiter suggests that the file is from another country.
+ * Spreadsheet programs use semicolons where the decimal mark is a comma, and commas elsewhere.
+ */
+function getDefaultDecimalMark({
+  country,
+  delimiter,
+}: CellOptions): DecimalMark | undefined {
+  const mark = country ? getDecimalMark(country) : undefined;
   return delimiter === (mark === "comma" ? "," : ";") ? undefined : mark;
 }
 
-/** @param isUnit whether this may stand beside a number */
-function numbers(
+/**
+ * Returns a function that parses a number in this column, and gives it as a decimal string such as `1234.5`.
+ * @param isUnit returns whether a text, such as `€` or `m2`, is allowed next to the number
+ */
+function createNumberReader(
   column: readonly Cell[],
-  setting: Setting,
+  options: CellOptions,
   isUnit: (unit: string) => boolean,
   fault: Finding,
-): ReadCell<string> {
-  const all = column.flatMap(({ text, number }) =>
-    number ? [] : (writtenOf(text) ?? []),
+): CellReader<string> {
+  const numberTexts = column.flatMap(({ text, number }) =>
+    number ? [] : (parseNumberText(text) ?? []),
   );
-  const mark = setting.decimalMark ?? proven(all.map(markOf), usualMark(setting));
+  const columnMark =
+    options.decimalMark ??
+    resolveConvention(numberTexts.map(detectDecimalMark), getDefaultDecimalMark(options));
   return ({ text, number }) => {
-    const written = writtenOf(number ?? text);
-    if (!written || (written.unit !== "" && !isUnit(written.unit))) return { fault };
-    const own = number ? "point" : (setting.decimalMark ?? markOf(written) ?? mark);
-    const value = decimalOf(written, own ?? "point");
+    const numberText = parseNumberText(number ?? text);
+    if (!numberText || (numberText.unit !== "" && !isUnit(numberText.unit)))
+      return { fault };
+    const cellMark = number
+      ? "point"
+      : (options.decimalMark ?? detectDecimalMark(numberText) ?? columnMark);
+    const value = toDecimal(numberText, cellMark ?? "point");
     if (value === undefined) return { fault };
-    return own || value === decimalOf(written, "comma")
+    return cellMark || value === toDecimal(numberText, "comma")
       ? { value }
       : {
-          fault: finding(
+          fault: createFinding(
             "NUMBER_AMBIGUOUS",
             "may have decimal places or thousands; send decimalMark=comma or decimalMark=point",
           ),
@@ -76,46 +107,52 @@ function numbers(
   };
 }
 
-const MEASURE = /^(%|‰|m2|qm|м2|кв\.?м\.?|\/10[0.,]*(stel)?)$/;
+const MEASURE_UNIT = /^(%|‰|m2|qm|м2|кв\.?м\.?|\/10[0.,]*(stel)?)$/;
 
-const decimal: Reader<string> = (column, setting) => {
-  const read = numbers(
+const createDecimalReader: CellReaderFactory<string> = (column, options) => {
+  const read = createNumberReader(
     column,
-    setting,
-    (unit) => MEASURE.test(unit),
-    finding("NUMBER_INVALID", "must be a number"),
+    options,
+    (unit) => MEASURE_UNIT.test(unit),
+    createFinding("NUMBER_INVALID", "must be a number"),
   );
-  const unitOf = ({ text }: Cell): string =>
-    (writtenOf(text)?.unit ?? "").replace(/[.,]|stel/g, "").replace("qm", "m2");
-  const first = column.map(unitOf).find((unit) => MEASURE.test(unit));
+  const getUnit = ({ text }: Cell): string =>
+    (parseNumberText(text)?.unit ?? "").replace(/[.,]|stel/g, "").replace("qm", "m2");
+  const columnUnit = column.map(getUnit).find((unit) => MEASURE_UNIT.test(unit));
   return (cell) =>
-    MEASURE.test(unitOf(cell)) && unitOf(cell) !== first
-      ? { fault: finding("MEASURE_DIFFERS", "has another unit than the rows above") }
+    MEASURE_UNIT.test(getUnit(cell)) && getUnit(cell) !== columnUnit
+      ? {
+          fault: createFinding("MEASURE_DIFFERS", "has another unit than the rows above"),
+        }
       : read(cell);
 };
 
-function whole(read: ReadCell<string>, places: number, fault: Finding): ReadCell<number> {
+function toIntegerReader(
+  read: CellReader<string>,
+  places: number,
+  fault: Finding,
+): CellReader<number> {
   return (cell) => {
-    const found = read(cell);
-    if (!("value" in found)) return found;
-    const value = shifted(found.value, places);
+    const result = read(cell);
+    if (!("value" in result)) return result;
+    const value = scaleToInteger(result.value, places);
     return value === undefined ? { fault } : { value };
   };
 }
 
-const integer: Reader<number> = (column, setting) => {
-  const fault = finding("NUMBER_NOT_WHOLE", "must be a whole number");
-  return whole(
-    numbers(column, setting, () => false, fault),
+const createIntegerReader: CellReaderFactory<number> = (column, options) => {
+  const fault = createFinding("NUMBER_NOT_WHOLE", "must be a whole number");
+  return toIntegerReader(
+    createNumberReader(column, options, () => false, fault),
     0,
     fault,
   );
 };
 
-const amount: Reader<number> = (column, setting) => {
-  const { currency } = setting;
+const createAmountReader: CellReaderFactory<number> = (column, options) => {
+  const { currency } = options;
   if (!currency) throw new Error("A table with amounts needs a currency.");
-  const names = ["en", "uk"].flatMap((locale) =>
+  const currencyNames = ["en", "uk"].flatMap((locale) =>
     (["code", "symbol", "narrowSymbol", "name"] as const).flatMap((currencyDisplay) =>
       new Intl.NumberFormat(locale, {
         style: "currency",
@@ -127,17 +164,22 @@ const amount: Reader<number> = (column, setting) => {
         .flatMap(({ type, value }) => (type === "currency" ? value.toLowerCase() : [])),
     ),
   );
-  const isUnit = (unit: string): boolean => names.includes(unit.replace(/\.$/, ""));
-  const places = exponentOf(currency);
-  const fault = finding(
+  const isUnit = (unit: string): boolean =>
+    currencyNames.includes(unit.replace(/\.$/, ""));
+  const places = getCurrencyDigits(currency);
+  const fault = createFinding(
     "AMOUNT_INVALID",
     `must be an amount in ${currency}, with at most ${places} decimal places`,
   );
-  const read = whole(numbers(column, setting, isUnit, fault), places, fault);
+  const read = toIntegerReader(
+    createNumberReader(column, options, isUnit, fault),
+    places,
+    fault,
+  );
   return (cell) =>
     cell.merged
       ? {
-          fault: finding(
+          fault: createFinding(
             "CELL_MERGED",
             "is merged with the cell above, and would count twice",
           ),
@@ -145,55 +187,62 @@ const amount: Reader<number> = (column, setting) => {
       : read(cell);
 };
 
-const date: Reader<string> = (column, { now, country, dateOrder }) => {
-  const usual = country ? slashedOrderOf(country) : undefined;
+const createDateReader: CellReaderFactory<string> = (
+  column,
+  { now, country, dateOrder },
+) => {
+  const countryOrder = country ? getSlashDateOrder(country) : undefined;
   const order =
     dateOrder ??
-    proven(
-      column.map(({ text }) => orderOf(text)),
-      usual,
+    resolveConvention(
+      column.map(({ text }) => detectDateOrder(text)),
+      countryOrder,
     );
   return ({ text, day }) => readDate(day ?? text, now, order);
 };
 
-const READERS: { [T in keyof Values]: Reader<Values[T]> } = {
+const READERS: { [T in keyof CellValues]: CellReaderFactory<CellValues[T]> } = {
   text:
     () =>
     ({ text }) => ({ value: text }),
-  integer,
-  decimal,
-  amount,
-  date,
+  integer: createIntegerReader,
+  decimal: createDecimalReader,
+  amount: createAmountReader,
+  date: createDateReader,
   phone:
-    (_, { phoneOf }) =>
+    (_, { phoneOf: parsePhone }) =>
     ({ text }) =>
-      phoneOf(text),
+      parsePhone(text),
   floor:
     () =>
     ({ text, number }) =>
       readFloor(number ?? text),
 };
 
-const NUMERIC: readonly (keyof Values)[] = ["integer", "decimal", "amount"];
+const NUMERIC_TYPES: readonly (keyof CellValues)[] = ["integer", "decimal", "amount"];
 
-export function readerOf<T extends keyof Values>(
+export function createCellReader<T extends keyof CellValues>(
   type: T,
   column: readonly Cell[],
-  setting: Setting,
-): ReadCell<Values[T]> {
-  const read = READERS[type](column, setting);
+  options: CellOptions,
+): CellReader<CellValues[T]> {
+  const read = READERS[type](column, options);
   return (cell) => {
     if (cell.fault) return { fault: cell.fault };
-    if (NUMERIC.includes(type) && !cell.number && writtenOf(cell.text)?.isRounded)
+    if (
+      NUMERIC_TYPES.includes(type) &&
+      !cell.number &&
+      parseNumberText(cell.text)?.isRounded
+    )
       return {
-        fault: finding(
+        fault: createFinding(
           "NUMBER_ROUNDED",
           "may have been rounded by the spreadsheet program; format it as a number and save it again",
         ),
       };
     if (cell.day && type !== "date")
       return {
-        fault: finding(
+        fault: createFinding(
           "CELL_IS_DATE",
           "was turned into a date by the spreadsheet program; format it as text and type it again",
         ),

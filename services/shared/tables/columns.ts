@@ -1,47 +1,77 @@
-/** How an import describes its columns. */
+/** The types with which a spreadsheet import declares the fields that it reads from the columns of a file. */
 import type { Finding } from "./findings.ts";
 
-export type Read<T> = { value: T } | { fault: Finding } | { leftOut: Finding };
+/** The result of parsing a cell: its value, an error (`fault`), or the reason why it is skipped (`leftOut`). */
+export type CellResult<T> = { value: T } | { fault: Finding } | { leftOut: Finding };
 
-/** What each type of column yields. */
-export interface Values {
+/** The type of the parsed value, for each type of column. */
+export interface CellValues {
   text: string;
   integer: number;
-  /** Exact, with a point: `85.32`. */
+  /** An exact decimal number as a string with a decimal point, such as `85.32`. */
   decimal: string;
-  /** Minor units of the table's currency. */
+  /** An amount of money in minor units of the table's currency, such as cents. */
   amount: number;
-  /** `2026-03-31`. */
+  /** A date in the form `2026-03-31`. */
   date: string;
-  /** E.164. */
+  /** A phone number in E.164 format, such as `+4930901820`. */
   phone: string;
   floor: number;
 }
 
 export interface ColumnDef {
-  type: keyof Values;
-  /** Separated by commas. Case, accents, spaces and punctuation do not matter. The column's own name counts too, unless it is in `otherwise`. */
+  type: keyof CellValues;
+  /**
+   * The headings that identify this field's column, separated by commas. Case, accents, spaces and punctuation are
+   * ignored. The field's own name is accepted too, unless it is listed in `fallbackHeadings`.
+   */
   headings: string;
-  /** They count if the table has none of `headings`. If it has several of these, the sender is asked. */
+  /**
+   * Headings that are used only if the file has none of `headings`. If the file has several of these, the user must
+   * choose the column.
+   */
   otherwise?: string;
-  /** They may mean something else, as `Status` and `Nr`. They count last, and only if a cell below passes `fits`. */
+  /**
+   * Headings that may also mean something else, such as `Status` or `Nr`. They are tried last, and only if at least one
+   * cell of the column passes `isPlausible`.
+   */
   vague?: string;
   fits?(text: string): boolean;
-  /** Whatever its heading says, a column is not this one if most of its cells pass. */
+  /**
+   * Returns whether a cell can't belong to this field. A column is not read as this field if that is true for most of
+   * its cells, even if its heading matches.
+   */
   misfits?(text: string, heading: string): boolean;
-  /** The import does not need it, so it refuses nothing: a wrong cell is left out, and so are rival columns. */
+  /**
+   * Marks a field that the import can do without, so that it causes no errors. An invalid cell is skipped, and the
+   * field is not read if its column is ambiguous.
+   */
   dispensable?: true;
-  /** A dash is a minus here, not a blank, unless the column has words. */
+  /**
+   * Makes a lone dash a value (a minus sign) instead of an empty cell. It has no effect if any cell of the column
+   * contains letters.
+   */
   keepsDash?: true;
-  /** A table may have several, such as `Telefon 1` and `Telefon 2`. The first with a value counts. */
+  /**
+   * Allows several columns for this field, such as `Telefon 1` and `Telefon 2`. The first column with a value is used.
+   */
   several?: true;
-  /** With `several`, for text: all of them count, separated by spaces. */
+  /**
+   * For a text field with `allowsMultiple`: joins the values of all its columns with spaces, instead of using only the
+   * first.
+   */
   joined?: true;
-  /** It is not looked for if the table has one of these columns. */
+  /**
+   * The names of other fields that take precedence. This field is not read if a column was already found for one of
+   * them.
+   */
   unless?: readonly string[];
-  /** It is not looked for if the sender has named one of these columns. */
+  /** The names of other fields that take precedence if the user has explicitly assigned a column to one of them. */
   unlessNamed?: readonly string[];
-  /** If it is missing and the table has that column twice, it is the first of the two. */
+  /**
+   * The name of another field. If no column is found for this field, but two columns are found for the other field,
+   * this field takes the first of the two.
+   */
   firstOfTwo?: string;
 }
 

@@ -1,36 +1,46 @@
-/** How people write numbers and dates in a country, according to the locale data of Node.js. */
+/** Finds out how people write numbers and dates in a country, from the locale data of Node.js. */
 
 export type DecimalMark = "comma" | "point";
 export type DateOrder = "dmy" | "mdy";
 
-/** Without the script, with which Intl would overlook the country. */
-const localeOf = (country: string): string =>
+/**
+ * Returns the locale of a country's main language, such as `de-AT` for `AT`. The script (`Latn`) is left out, because
+ * Intl would otherwise ignore the country.
+ */
+const getMainLocale = (country: string): string =>
   `${new Intl.Locale(`und-${country}`).maximize().language}-${country}`;
 
-export const decimalMarkOf = (country: string): DecimalMark =>
-  (0.5).toLocaleString(localeOf(country)).includes(",") ? "comma" : "point";
+export const getDecimalMark = (country: string): DecimalMark =>
+  (0.5).toLocaleString(getMainLocale(country)).includes(",") ? "comma" : "point";
 
-/** undefined where dates have dots: there, one with slashes comes from a program of another country. */
-export function slashedOrderOf(country: string): DateOrder | undefined {
-  const parts = new Intl.DateTimeFormat(localeOf(country)).formatToParts(0);
+/**
+ * Returns whether the day or the month comes first in a date such as `04/05/2026` in this country. Returns undefined
+ * for a country that writes dates with dots, because a date with slashes then comes from a foreign program.
+ */
+export function getSlashDateOrder(country: string): DateOrder | undefined {
+  const parts = new Intl.DateTimeFormat(getMainLocale(country)).formatToParts(0);
   if (parts.some(({ value }) => value.includes("."))) return undefined;
-  const [first] = parts;
-  return first?.type === "day" ? "dmy" : first?.type === "month" ? "mdy" : undefined;
+  const [firstPart] = parts;
+  return firstPart?.type === "day"
+    ? "dmy"
+    : firstPart?.type === "month"
+      ? "mdy"
+      : undefined;
 }
 
 const LETTERS = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
-let countries: ReadonlyMap<string, string> | undefined;
+let countryByTimeZone: ReadonlyMap<string, string> | undefined;
 
-/** undefined for zones such as UTC. */
-export function countryOfZone(timeZone: string): string | undefined {
-  countries ??= new Map(
+/** Returns the code of the country that a time zone belongs to, or undefined for zones such as UTC. */
+export function findCountryByTimeZone(timeZone: string): string | undefined {
+  countryByTimeZone ??= new Map(
     LETTERS.flatMap((a) => LETTERS.map((b) => new Intl.Locale(`und-${a}${b}`))).flatMap(
       (locale) =>
         (locale.getTimeZones() ?? []).map((zone) => [zone, locale.region ?? ""] as const),
     ),
   );
-  // Intl has its own names for some zones: Europe/Kiev.
-  return countries.get(
+  // The name is resolved through Intl first, because Intl uses older names for some zones, such as Europe/Kiev.
+  return countryByTimeZone.get(
     new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone,
   );
 }

@@ -1,45 +1,59 @@
-/** Splits CSV into cells. */
+/** Splits a CSV file into lines and cells. */
 
 import { CsvError, type Options, parse } from "csv-parse/sync";
 import { InvalidInputError } from "#backbone/basics";
-import { finding } from "./findings.ts";
-import { type Cell, type Line, withoutEdges } from "./grid.ts";
+import { createFinding } from "./findings.ts";
+import { type Cell, type Line, trimInvisible } from "./grid.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
 const DELIMITERS = [",", ";", "\t", "|"];
-/** Excel's line that names the delimiter. */
+/** Matches the first line with which Excel declares the delimiter, such as `sep=;`. */
 const SEPARATOR_LINE = /^"?sep=(.)"?\n/i;
-/** Exports write `'+49 30` and `="007"`, so that spreadsheet programs leave the text alone. */
+/**
+ * Exports write `'+49 30` or `="007"` to keep spreadsheet programs from converting a text. These two patterns remove
+ * such escaping.
+ */
 const TEXT_MARK = /^'(?=[=+@-])/;
 const TEXT_FORMULA = /^="([^"]*)"$/;
-/** What spreadsheet programs write for a formula that has failed. */
-const FAILED =
+/** Matches the error values that spreadsheet programs write for a failed formula, in English, German and Ukrainian. */
+const FORMULA_ERROR =
   /^#(N\/A|NV|REF!|BEZUG!|VALUE!|WERT!|NAME\?|DIV\/0!|NUM!|ZAHL!|Н\/Д|ЗНАЧ!|#{2,})$/;
 
-const CONTENT = /[^\s,;|][^\r\n]*/g;
+const LINE_WITH_CONTENT = /[^\s,;|][^\r\n]*/g;
 
-/** Those with content, without the cost of splitting them. Spreadsheet programs may add a million that have only delimiters. */
+/**
+ * Counts the lines that have content, without parsing the file. Lines with nothing but delimiters don't count, because
+ * spreadsheet programs may append a million of them.
+ */
 export function countLines(text: string): number {
   let count = 0;
-  while (CONTENT.test(text)) count++;
+  while (LINE_WITH_CONTENT.test(text)) count++;
   return count;
 }
 
-export interface Csv {
+export interface CsvCandidate {
   delimiter: string;
-  /** The first lines, without those that can't be split. */
+  /** The first lines of the file, in which the header is searched for. Lines that are not valid CSV are skipped. */
   head: Line[];
-  /** @throws InvalidInputError */
+  /**
+   * Parses the whole file with this delimiter.
+   * @throws InvalidInputError if the file is not valid CSV
+   */
   lines(): Line[];
 }
 
-/** @returns the file as split by each delimiter that it may have */
-export function readingsOf(sent: string): Csv[] {
-  // One file may have several kinds of line ends.
-  const whole = sent.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
-  const named = SEPARATOR_LINE.exec(whole)?.[1];
-  const text = named ? whole.replace(SEPARATOR_LINE, "\n") : whole;
-  return (named ? [named] : DELIMITERS).map((delimiter) => ({
+/**
+ * Returns one candidate for each delimiter that the file may use, so that the caller can choose the best. If the file
+ * declares its delimiter, there is only one candidate.
+ */
+export function listCsvCandidates(content: string): CsvCandidate[] {
+  // Line endings are normalised, because one file may mix several kinds.
+  const normalizedText = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
+  const declaredDelimiter = SEPARATOR_LINE.exec(normalizedText)?.[1];
+  const text = declaredDelimiter
+    ? normalizedText.replace(SEPARATOR_LINE, "\n")
+    : normalizedText;
+  return (declaredDelimiter ? [declaredDelimiter] : DELIMITERS).map((delimiter) => ({
     delimiter,
     head: split(text, {
       delimiter,
@@ -47,22 +61,23 @@ export function readingsOf(sent: string): Csv[] {
       relax_quotes: true,
       skip_records_with_error: true,
     }),
-    lines: () => linesOf(text, { delimiter }),
+    lines: () => parseLines(text, { delimiter }),
   }));
 }
 
-function linesOf(text: string, options: Options): Line[] {
+function parseLines(text: string, options: Options): Line[] {
   try {
     return split(text, options);
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    // As in Ann "Anni" Lee. Relaxing from the start would let a quote that is never closed swallow lines.
+    // A quote inside an unquoted cell, as in Ann "Anni" Lee, needs relaxed parsing. That is only the second attempt,
+    // because with relaxed parsing an unclosed quote could swallow the following lines without an error.
     if (error.code === "INVALID_OPENING_QUOTE" && !options.relax_quotes)
-      return linesOf(text, { ...options, relax_quotes: true });
+      return parseLines(text, { ...options, relax_quotes: true });
     const { lines = 1 } = error as { lines?: number };
     const message = error.message.split(":")[0]?.toLowerCase() ?? "is not valid CSV";
     throw new InvalidInputError(`Line ${lines} is not valid CSV: ${message}.`, {
-      errors: [{ path: `line ${lines}`, ...finding("CSV_INVALID", message) }],
+      errors: [{ path: `line ${lines}`, ...createFinding("CSV_INVALID", message) }],
     });
   }
 }
@@ -77,7 +92,7 @@ function split(text: string, options: Options): Line[] {
     skip_records_with_empty_values: true,
     trim: true,
     on_record: (record: string[], { lines: line }) => {
-      const cells = record.map(cellOf);
+      const cells = record.map(toCell);
       if (cells.some(Boolean)) lines.push({ line, cells });
       return [];
     },
@@ -85,10 +100,10 @@ function split(text: string, options: Options): Line[] {
   return lines;
 }
 
-function cellOf(written: string): Cell | undefined {
-  const text = withoutEdges(written).replace(TEXT_FORMULA, "$1").replace(TEXT_MARK, "");
+function toCell(rawText: string): Cell | undefined {
+  const text = trimInvisible(rawText).replace(TEXT_FORMULA, "$1").replace(TEXT_MARK, "");
   if (text === "") return undefined;
-  return FAILED.test(text)
-    ? { text, fault: finding("CELL_ERROR", `contains the error ${text}`) }
+  return FORMULA_ERROR.test(text)
+    ? { text, fault: createFinding("CELL_ERROR", `contains the error ${text}`) }
     : { text };
 }

@@ -1,4 +1,7 @@
-/** Why a part of a file was refused or left out. The portal has a text for each, in its section `tables/reasons`. */
+/**
+ * The codes that say why a part of an imported file was rejected or skipped. The portal has a translation for each
+ * code, in the section `tables/reasons` of its catalogue.
+ */
 export type FindingCode =
   | "HEADING_UNKNOWN"
   | "HEADING_MISSING"

@@ -1,4 +1,7 @@
-/** What an import says about a cell, a line or a file: an English sentence, and a code for programs and translations. */
+/**
+ * Defines findings. A finding is an error or a note that an import reports about a cell, a line or a file. It has an
+ * English message, and a code for applications and translations.
+ */
 import { checkSingleLine } from "#backbone/basics";
 import type { FindingCode } from "./finding-codes.ts";
 import type { LeftOut } from "./schemas.ts";
@@ -6,34 +9,42 @@ import type { LeftOut } from "./schemas.ts";
 export interface Finding {
   code: FindingCode;
   message: string;
-  /** What a translation needs. */
+  /** The values for the placeholders in a translation of the message. */
   values?: Record<string, string | number | string[]>;
 }
 
-export const finding = (
+export const createFinding = (
   code: FindingCode,
   message: string,
   values?: Finding["values"],
 ): Finding => ({ code, message, ...(values && { values }) });
 
-export const toLeftOut = (path: string, { message, ...coded }: Finding): LeftOut => ({
+export const toLeftOut = (
+  path: string,
+  { message, ...codeAndValues }: Finding,
+): LeftOut => ({
   path,
   reason: message,
-  ...coded,
+  ...codeAndValues,
 });
 
-/** @param lastDays those of the removed units that have the name; null if none was entered */
+/**
+ * Returns the error for a row that names a unit which has been removed from the building.
+ * @param lastDays the last day of each removed unit with that name, or null if no last day was entered
+ */
 export function explainRemovedUnit(
   lastDays: readonly (string | null | undefined)[],
 ): Finding {
   const lastDay = lastDays.filter(Boolean).sort().at(-1);
   return lastDay
-    ? finding("UNIT_UNKNOWN", `names a unit whose last day was ${lastDay}`, { lastDay })
-    : finding("UNIT_UNKNOWN", "names a unit that was removed without a last day");
+    ? createFinding("UNIT_UNKNOWN", `names a unit whose last day was ${lastDay}`, {
+        lastDay,
+      })
+    : createFinding("UNIT_UNKNOWN", "names a unit that was removed without a last day");
 }
 
-/** @returns undefined for one line of visible text */
-export function findTextFault(text: string): Finding | undefined {
+/** Returns an error unless the text is a single line of visible characters. */
+export function findTextProblem(text: string): Finding | undefined {
   const message = checkSingleLine(text);
-  return message ? finding("TEXT_INVALID", message) : undefined;
+  return message ? createFinding("TEXT_INVALID", message) : undefined;
 }

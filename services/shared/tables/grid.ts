@@ -1,43 +1,44 @@
-/** The cells of a file, before anything is known about their meaning. */
+/** The raw lines and cells of an uploaded table, before its header is found and its values are parsed. */
 
 import { type AppError, createTrimmer, InvalidInputError } from "#backbone/basics";
 import type { Finding } from "./findings.ts";
 
 export interface Cell {
-  /** As the person sees it. */
+  /** The cell's text, as a spreadsheet program displays it. */
   text: string;
-  /** Workbooks store numbers and dates independently of any country: `1234.5`, `2026-03-31`. */
+  /** The value of a numeric cell in an .xlsx file, such as `1234.5`. Its format doesn't depend on the country. */
   number?: string;
+  /** The value of a date cell in an .xlsx file, such as `2026-03-31`. */
   day?: string;
-  /** It has no value that could be read. */
+  /** The error if the cell has no usable value, for example because its formula has failed. */
   fault?: Finding;
-  /** It repeats the cell above, with which it is merged. */
+  /** Whether the cell is merged with the cell above it, and so only repeats that cell's value. */
   merged?: true;
 }
 
 export interface Line {
-  /** As an editor or a spreadsheet program counts, from 1. */
+  /** The line's number as an editor or a spreadsheet program shows it, starting at 1. */
   line: number;
-  /** Blank cells are absent. */
+  /** The cells by column index. A blank cell is undefined. */
   cells: (Cell | undefined)[];
 }
 
-/** Removes spaces and invisible characters from copied text. */
-export const withoutEdges = createTrimmer("\\s\\p{Cf}");
+/** Removes spaces and invisible characters from both ends of a text, where copying and pasting often adds them. */
+export const trimInvisible = createTrimmer("\\s\\p{Cf}");
 
-export const filledOf = ({ cells }: Line): Cell[] =>
+export const listFilledCells = ({ cells }: Line): Cell[] =>
   cells.filter((cell) => cell !== undefined);
 
-/** 0 is `A`, 26 is `AA`. */
-export const letterOf = (at: number): string =>
-  (at >= 26 ? letterOf(Math.floor(at / 26) - 1) : "") +
-  String.fromCharCode(65 + (at % 26));
+/** Converts a column's index to its letter in a spreadsheet, such as 0 to `A` and 26 to `AA`. */
+export const toColumnLetter = (columnIndex: number): string =>
+  (columnIndex >= 26 ? toColumnLetter(Math.floor(columnIndex / 26) - 1) : "") +
+  String.fromCharCode(65 + (columnIndex % 26));
 
-export const indexOfLetter = (letters: string): number =>
+export const toColumnIndex = (letters: string): number =>
   [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
-/** Asks the sender to give or correct an option. */
-export const optionFault = (option: string, fault: Finding): AppError =>
+/** Returns the error that asks the user to provide or correct an import option, such as `encoding`. */
+export const createOptionError = (option: string, fault: Finding): AppError =>
   new InvalidInputError(`The input is invalid: /${option} ${fault.message}.`, {
     errors: [{ path: `/${option}`, ...fault }],
   });

@@ -1,60 +1,80 @@
-/** Finds the header of a table, and which of its columns is which. */
+/**
+ * Finds the header line of an uploaded table, and decides which of the file's columns holds which field of the import.
+ */
 
 import { excerpt, type FieldError } from "#backbone/basics";
 import { fold } from "../text/fold.ts";
 import type { ColumnDef, Columns } from "./columns.ts";
-import { type Finding, finding } from "./findings.ts";
-import { filledOf, indexOfLetter, type Line, letterOf, optionFault } from "./grid.ts";
+import { createFinding, type Finding } from "./findings.ts";
+import {
+  createOptionError,
+  type Line,
+  listFilledCells,
+  toColumnIndex,
+  toColumnLetter,
+} from "./grid.ts";
 import { joinHeadings, type Layout } from "./layout.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
 export interface Header extends Line {
-  /** For each column that was found, its places in a line. */
+  /** For each field that was found, the indexes of its columns in the file. */
   places: Map<string, number[]>;
-  /** Why a place is not read, unless its heading is simply unknown. */
+  /** The reason why a column is not read, by column index. A column whose heading is simply unknown has no entry. */
   reasons: Map<number, Finding>;
-  /** The columns that the sender has named, now or for an earlier table with these headings. */
+  /**
+   * The fields to which the user has explicitly assigned a column, in this request or for an earlier file with the same
+   * headings.
+   */
   mapped: Set<string>;
-  /** The columns of amounts whose heading is their own name, not a synonym. */
+  /** The amount fields whose column has the field's own name as its heading, such as `Amount`, and not a synonym. */
   ownNamed: Set<string>;
   layout: Layout;
-  /** An earlier table was imported with the same headings and mapping. */
+  /** Whether an earlier file was imported with the same headings and the same mapping of columns. */
   isKnown: boolean;
-  /** What the sender has to decide. */
+  /** The problems that the user must resolve before the import can run, such as two columns that fit the same field. */
   questions: FieldError[];
 }
 
-/** `unit:Objekt` as a pair. */
+/** The user's assignment of columns to fields. For example, `unit:Objekt` becomes the pair `["unit", "Objekt"]`. */
 type Mapping = readonly (readonly [name: string, column: string])[];
 const IGNORE = "ignore";
-const IGNORED = finding("COLUMN_IGNORED", "it is ignored on request");
-const MAPPING = "/columns";
-const MAX_HEADING = 100;
+const IGNORED_REASON = createFinding("COLUMN_IGNORED", "it is ignored on request");
+const MAPPING_PATH = "/columns";
+const MAX_HEADING_LENGTH = 100;
 
-/** Makes `E-Mail` and `email` equal, and `Eigentuemer` and `Eigentümer`, and the Cyrillic and the Latin i. */
-const keyOf = (heading: string): string =>
-  fold(heading.slice(0, MAX_HEADING))
+/**
+ * Returns the key by which headings are compared. For example, `E-Mail` and `email` get the same key, and so do
+ * `Eigentuemer` and `Eigentümer`. The Cyrillic and the Latin i are treated as equal.
+ */
+const toHeadingKey = (heading: string): string =>
+  fold(heading.slice(0, MAX_HEADING_LENGTH))
     .replace(/[^\p{L}\p{N}]/gu, "")
     .replaceAll("і", "i")
     .replace(/(?<=[aou])e/g, "");
 
-/** `Anteil (‰)` and `Fläche in m²` without their remarks. */
-const stemOf = (heading: string): string =>
-  keyOf(heading.slice(0, MAX_HEADING).split(/[([（［]| in /)[0] ?? "");
+/**
+ * Returns the key of a heading without a trailing remark, so `Anteil (‰)` matches `Anteil`, and `Fläche in m²` matches
+ * `Fläche`.
+ */
+const toHeadingStem = (heading: string): string =>
+  toHeadingKey(heading.slice(0, MAX_HEADING_LENGTH).split(/[([（［]| in /)[0] ?? "");
 
-const keysOf = (list = ""): Set<string> =>
-  new Set(list.split(",").map(keyOf).filter(Boolean));
+const toHeadingKeys = (list = ""): Set<string> =>
+  new Set(list.split(",").map(toHeadingKey).filter(Boolean));
 
-/** @param text `unit:Objekt,name:C,ignore:Notiz` @throws InvalidInputError */
-function mappingOf(text: string | undefined, columns: Columns): Mapping {
+/**
+ * Parses the query parameter `columns`, such as `unit:Objekt,name:C,ignore:Notiz`.
+ * @throws InvalidInputError if a pair names an unknown field or lacks its column
+ */
+function parseMapping(text: string | undefined, columns: Columns): Mapping {
   const names = [...Object.keys(columns), IGNORE];
   return (text?.split(",") ?? []).map((pair) => {
     const [name = "", ...rest] = pair.split(":").map((part) => part.trim());
     const column = rest.join(":");
     if (names.includes(name) && column !== "") return [name, column];
-    throw optionFault(
+    throw createOptionError(
       "columns",
-      finding(
+      createFinding(
         "MAPPING_INVALID",
         `must be pairs such as ${names[0]}:B, of a heading or letter after one of ${names.join(", ")}`,
       ),
@@ -62,9 +82,12 @@ function mappingOf(text: string | undefined, columns: Columns): Mapping {
   });
 }
 
-interface Sought extends ColumnDef {
+interface Field extends ColumnDef {
   name: string;
-  /** The keys of `headings`, `otherwise` and `vague`. */
+  /**
+   * The comparison keys of the field's headings, in order of preference: rank 0 is `headings`, rank 1 is
+   * `fallbackHeadings`, and rank 2 is `vagueHeadings`.
+   */
   ranks: Set<string>[];
 }
 
@@ -74,58 +97,83 @@ interface Heading {
   stem: string;
 }
 
-/** `Amount (EUR)` is still the amount of a table in euros, which `Amount (VAT)` is not. */
-const isOwnName = ({ name, type }: Sought, heading: string, currency = ""): boolean =>
+/**
+ * Returns whether a heading is the own name of an amount field, optionally with the table's currency. In a table in
+ * euros, `Amount (EUR)` counts, but `Amount (VAT)` doesn't.
+ */
+const isFieldName = ({ name, type }: Field, heading: string, currency = ""): boolean =>
   type === "amount" &&
-  [name, name + currency, `${name} in ${currency}`].map(keyOf).includes(keyOf(heading));
+  [name, name + currency, `${name} in ${currency}`]
+    .map(toHeadingKey)
+    .includes(toHeadingKey(heading));
 
-function isCalled(
-  { type, several, ranks }: Sought,
+function matchesHeading(
+  { type, several: allowsMultiple, ranks: keysByRank }: Field,
   rank: number,
   { key, stem }: Heading,
 ): boolean {
-  const has = (at: number, word: string): boolean => ranks[at]?.has(word) === true;
-  if (rank === 0) return has(0, key);
-  // Beside a name or an address, a remark may say that it is somebody else's.
-  const plain = type === "text" || type === "phone" ? key : stem;
-  const word = several ? plain.replace(/\d\d?$/, "") : plain;
-  return has(rank, word) || (rank === 1 && has(0, word));
+  const hasKey = (listRank: number, word: string): boolean =>
+    keysByRank[listRank]?.has(word) === true;
+  if (rank === 0) return hasKey(0, key);
+  // For text and phone fields, a remark in the heading is not ignored. It may say that the column is about somebody
+  // else, as in `Name (owner)`.
+  const comparedKey = type === "text" || type === "phone" ? key : stem;
+  const word = allowsMultiple ? comparedKey.replace(/\d\d?$/, "") : comparedKey;
+  return hasKey(rank, word) || (rank === 1 && hasKey(0, word));
 }
 
-/** @returns false if another column is read instead */
-function assign(
+/**
+ * Assigns the columns to the field. Returns false if another column takes precedence, and then records why these
+ * columns are skipped.
+ */
+function assignColumns(
   header: Header,
-  { name, several, unless = [], unlessNamed = [] }: Sought,
-  found: number[],
+  {
+    name,
+    several: allowsMultiple,
+    unless: supersededBy = [],
+    unlessNamed: supersededByMapped = [],
+  }: Field,
+  matchingColumns: number[],
   isMapped: boolean,
 ): boolean {
-  const { places, reasons } = header;
-  const before = places.get(name);
-  const rival =
-    before && (!several || isMapped)
+  const { places: columnsByField, reasons: skipReasons } = header;
+  const assignedColumns = columnsByField.get(name);
+  const supersedingField =
+    assignedColumns && (!allowsMultiple || isMapped)
       ? name
-      : (unless.find((one) => places.has(one)) ??
-        unlessNamed.find((one) => header.mapped.has(one)));
-  if (!rival) places.set(name, [...(before ?? []), ...found]);
+      : (supersededBy.find((fieldName) => columnsByField.has(fieldName)) ??
+        supersededByMapped.find((fieldName) => header.mapped.has(fieldName)));
+  if (!supersedingField)
+    columnsByField.set(name, [...(assignedColumns ?? []), ...matchingColumns]);
   else
-    for (const at of found)
-      reasons.set(at, finding("COLUMN_SUPERSEDED", `another column is read as ${rival}`));
-  return !rival;
+    for (const columnIndex of matchingColumns)
+      skipReasons.set(
+        columnIndex,
+        createFinding(
+          "COLUMN_SUPERSEDED",
+          `another column is read as ${supersedingField}`,
+        ),
+      );
+  return !supersedingField;
 }
 
-function choiceOf(
+function createAmbiguityError(
   { line, cells }: Line,
   name: string,
-  found: readonly number[],
+  matchingColumns: readonly number[],
 ): FieldError {
-  const all = found
+  const labels = matchingColumns
     .slice(0, 10)
-    .map((at) => `${letterOf(at)} (${excerpt(cells[at]?.text ?? "", 40)})`);
+    .map(
+      (columnIndex) =>
+        `${toColumnLetter(columnIndex)} (${excerpt(cells[columnIndex]?.text ?? "", 40)})`,
+    );
   return {
     path: `line ${line}, column ${name}`,
-    ...finding(
+    ...createFinding(
       "COLUMN_AMBIGUOUS",
-      `may be ${all.join(" or ")}; choose with columns=${name}:${letterOf(found[0] ?? 0)}`,
+      `may be ${labels.join(" or ")}; choose with columns=${name}:${toColumnLetter(matchingColumns[0] ?? 0)}`,
       { column: name },
     ),
   };
@@ -135,78 +183,98 @@ export class HeaderFinder {
   readonly #required: readonly string[];
   readonly #definitions: Columns;
   readonly #mapping: string | undefined;
-  readonly #earlier: readonly Layout[];
+  readonly #earlierLayouts: readonly Layout[];
   readonly #currency: string | undefined;
   readonly #headerLine: number | undefined;
-  readonly #columns: Sought[];
+  readonly #fields: Field[];
 
   constructor(
     columns: Columns,
     required: readonly string[],
     options: { columns?: string | undefined; headerLine?: number | undefined },
-    earlier: readonly Layout[] = [],
+    earlierLayouts: readonly Layout[] = [],
     currency?: string,
   ) {
     this.#required = required;
     this.#definitions = columns;
-    // A wrong mapping is refused before the file is opened.
-    mappingOf(options.columns, columns);
+    // The mapping is parsed here only to reject an invalid mapping before the file is opened.
+    parseMapping(options.columns, columns);
     this.#mapping = options.columns;
-    this.#earlier = earlier;
+    this.#earlierLayouts = earlierLayouts;
     this.#currency = currency;
     this.#headerLine = options.headerLine;
-    this.#columns = Object.entries(columns).map(([name, def]) => ({
+    this.#fields = Object.entries(columns).map(([name, def]) => ({
       ...def,
       name,
       ranks: [
-        keysOf(def.otherwise).has(keyOf(name)) ? def.headings : `${name},${def.headings}`,
+        toHeadingKeys(def.otherwise).has(toHeadingKey(name))
+          ? def.headings
+          : `${name},${def.headings}`,
         def.otherwise,
         def.vague,
-      ].map(keysOf),
+      ].map(toHeadingKeys),
     }));
   }
 
-  missingIn = ({ places }: Header): string[] =>
-    this.#required.filter((name) => !places.has(name));
+  missingIn = ({ places: columnsByField }: Header): string[] =>
+    this.#required.filter((name) => !columnsByField.has(name));
 
-  /** The first line that names the required columns; without one, the line that comes closest. */
+  /**
+   * Returns the header, which is the first line that has a heading for every required field. If there is no such line,
+   * it returns the line with the most recognised fields.
+   */
   find(lines: readonly Line[]): Header {
-    const head = lines.slice(0, TABLE_LIMITS.headLines);
-    const at = this.#headerLine;
-    if (at !== undefined) {
-      const line = lines.find((one) => one.line === at) ?? { line: at, cells: [] };
-      return this.#read(line, head);
+    const firstLines = lines.slice(0, TABLE_LIMITS.headLines);
+    const headerLine = this.#headerLine;
+    if (headerLine !== undefined) {
+      const line = lines.find((candidate) => candidate.line === headerLine) ?? {
+        line: headerLine,
+        cells: [],
+      };
+      return this.#readAsHeader(line, firstLines);
     }
-    const all = head.map((line) => this.#read(line, head));
-    const complete = all.filter((one) => this.missingIn(one).length === 0);
-    const mapped = complete.filter(({ questions }) =>
-      questions.every(({ path }) => path !== MAPPING),
+    const candidates = firstLines.map((line) => this.#readAsHeader(line, firstLines));
+    const completeHeaders = candidates.filter(
+      (candidate) => this.missingIn(candidate).length === 0,
     );
-    const [first, ...later] = mapped.length > 0 ? mapped : complete;
-    if (!first)
+    const validHeaders = completeHeaders.filter(({ questions: errors }) =>
+      errors.every(({ path }) => path !== MAPPING_PATH),
+    );
+    const [firstHeader, ...laterHeaders] =
+      validHeaders.length > 0 ? validHeaders : completeHeaders;
+    if (!firstHeader)
       return (
-        all.toSorted((a, b) => b.places.size - a.places.size)[0] ??
-        this.#read({ line: 1, cells: [] }, [])
+        candidates.toSorted((a, b) => b.places.size - a.places.size)[0] ??
+        this.#readAsHeader({ line: 1, cells: [] }, [])
       );
-    // A title may begin with a heading too: "Wohnung", or "Einheit: alle".
-    const isBetter = (one: Header): boolean =>
-      one.places.size > first.places.size &&
-      filledOf(one).length > filledOf(first).length;
-    return (filledOf(first).length <= 2 && later.find(isBetter)) || first;
+    // A title above the table can look like a header, such as "Wohnung" or "Einheit: alle". So a line with at most two
+    // cells gives way to a later line with more cells and more recognised fields.
+    const isBetter = (candidate: Header): boolean =>
+      candidate.places.size > firstHeader.places.size &&
+      listFilledCells(candidate).length > listFilledCells(firstHeader).length;
+    return (
+      (listFilledCells(firstHeader).length <= 2 && laterHeaders.find(isBetter)) ||
+      firstHeader
+    );
   }
 
-  #read(line: Line, head: readonly Line[]): Header {
+  #readAsHeader(line: Line, firstLines: readonly Line[]): Header {
     const cells = Array.from(
       line.cells.slice(0, TABLE_LIMITS.maxColumns),
-      (cell, at) => ({
-        column: letterOf(at),
-        heading: excerpt(cell?.text ?? "", MAX_HEADING),
+      (cell, columnIndex) => ({
+        column: toColumnLetter(columnIndex),
+        heading: excerpt(cell?.text ?? "", MAX_HEADING_LENGTH),
       }),
     );
-    const joined = joinHeadings(cells);
-    const earlier = this.#earlier.find((one) => joined !== "" && one.headings === joined);
-    const layout = { headings: joined, columns: this.#mapping ?? earlier?.columns };
-    const mapping = mappingOf(layout.columns, this.#definitions);
+    const headingsKey = joinHeadings(cells);
+    const earlierLayout = this.#earlierLayouts.find(
+      (layout) => headingsKey !== "" && layout.headings === headingsKey,
+    );
+    const layout = {
+      headings: headingsKey,
+      columns: this.#mapping ?? earlierLayout?.columns,
+    };
+    const mapping = parseMapping(layout.columns, this.#definitions);
     const header: Header = {
       ...line,
       places: new Map(),
@@ -214,88 +282,118 @@ export class HeaderFinder {
       mapped: new Set(mapping.map(([name]) => name)),
       ownNamed: new Set(),
       layout,
-      isKnown: earlier !== undefined && earlier.columns === layout.columns,
+      isKnown: earlierLayout !== undefined && earlierLayout.columns === layout.columns,
       questions: [],
     };
-    const { places } = header;
+    const { places: columnsByField } = header;
     const headings = Array.from(
       line.cells.slice(0, TABLE_LIMITS.maxColumns),
-      (cell, at) => ({
-        at,
-        key: keyOf(cell?.text ?? ""),
-        stem: stemOf(cell?.text ?? ""),
+      (cell, columnIndex) => ({
+        at: columnIndex,
+        key: toHeadingKey(cell?.text ?? ""),
+        stem: toHeadingStem(cell?.text ?? ""),
       }),
     );
-    const taken = this.#map(
+    const usedColumns = this.#applyMapping(
       header,
       mapping,
       headings.map(({ key }) => key),
-      head,
+      firstLines,
     );
-    const below = head.filter((one) => one.line > line.line);
-    const seek = (sought: Sought, rank: number): void => {
-      const { name, several, fits, misfits, dispensable } = sought;
-      const headingAt = (at: number): string => cells[at]?.heading ?? "";
-      const isMisfit = (at: number): boolean => {
-        const texts = below.flatMap(({ cells }) => cells[at]?.text ?? []);
+    const linesBelow = firstLines.filter((candidate) => candidate.line > line.line);
+    const findColumns = (field: Field, rank: number): void => {
+      const {
+        name,
+        several: allowsMultiple,
+        fits: isPlausible,
+        misfits: isImplausible,
+        dispensable,
+      } = field;
+      const getHeading = (columnIndex: number): string =>
+        cells[columnIndex]?.heading ?? "";
+      const hasWrongContent = (columnIndex: number): boolean => {
+        const texts = linesBelow.flatMap(({ cells }) => cells[columnIndex]?.text ?? []);
         return (
-          texts.filter((text) => misfits?.(text, headingAt(at))).length > texts.length / 2
+          texts.filter((text) => isImplausible?.(text, getHeading(columnIndex))).length >
+          texts.length / 2
         );
       };
-      const free = headings.filter(({ at }) => !taken.has(at));
-      const own = free.filter(
-        ({ at }) => rank === 0 && isOwnName(sought, headingAt(at), this.#currency),
+      const unusedHeadings = headings.filter(
+        ({ at: columnIndex }) => !usedColumns.has(columnIndex),
       );
-      const isOwn = own.length === 1;
-      const found = (isOwn ? own : free.filter((one) => isCalled(sought, rank, one)))
-        .map(({ at }) => at)
-        .filter((at) => !isMisfit(at))
+      const exactMatches = unusedHeadings.filter(
+        ({ at: columnIndex }) =>
+          rank === 0 && isFieldName(field, getHeading(columnIndex), this.#currency),
+      );
+      const hasExactMatch = exactMatches.length === 1;
+      const matchingColumns = (
+        hasExactMatch
+          ? exactMatches
+          : unusedHeadings.filter((heading) => matchesHeading(field, rank, heading))
+      )
+        .map(({ at: columnIndex }) => columnIndex)
+        .filter((columnIndex) => !hasWrongContent(columnIndex))
         .filter(
-          (at) =>
-            rank < 2 || !fits || below.some(({ cells }) => fits(cells[at]?.text ?? "")),
+          (columnIndex) =>
+            rank < 2 ||
+            !isPlausible ||
+            linesBelow.some(({ cells }) => isPlausible(cells[columnIndex]?.text ?? "")),
         );
-      const isAmbiguous = found.length > 1 && rank > 0 && !several;
-      if (found.length === 0 || (isAmbiguous && dispensable)) return;
-      if (!assign(header, sought, found, header.mapped.has(name))) return;
-      if (isAmbiguous) header.questions.push(choiceOf(line, name, found));
-      if (isOwn) header.ownNamed.add(name);
-      for (const at of found) taken.add(at);
+      const isAmbiguous = matchingColumns.length > 1 && rank > 0 && !allowsMultiple;
+      if (matchingColumns.length === 0 || (isAmbiguous && dispensable)) return;
+      if (!assignColumns(header, field, matchingColumns, header.mapped.has(name))) return;
+      if (isAmbiguous)
+        header.questions.push(createAmbiguityError(line, name, matchingColumns));
+      if (hasExactMatch) header.ownNamed.add(name);
+      for (const columnIndex of matchingColumns) usedColumns.add(columnIndex);
     };
-    for (const rank of [0, 1, 2]) for (const sought of this.#columns) seek(sought, rank);
-    for (const { name, firstOfTwo = "" } of this.#columns) {
-      const twins = places.get(firstOfTwo) ?? [];
-      if (!places.has(name) && twins.length > 1) places.set(name, twins.splice(0, 1));
+    for (const rank of [0, 1, 2])
+      for (const field of this.#fields) findColumns(field, rank);
+    for (const { name, firstOfTwo: firstDuplicateOf = "" } of this.#fields) {
+      const duplicates = columnsByField.get(firstDuplicateOf) ?? [];
+      if (!columnsByField.has(name) && duplicates.length > 1)
+        columnsByField.set(name, duplicates.splice(0, 1));
     }
     return header;
   }
 
-  /** Applies the sender's mapping. @returns the places that it names */
-  #map(
-    { places, reasons, questions }: Header,
+  /**
+   * Assigns columns to fields as the user's mapping says, and returns the indexes of the columns that the mapping
+   * names.
+   */
+  #applyMapping(
+    { places: columnsByField, reasons: skipReasons, questions: errors }: Header,
     mapping: Mapping,
     keys: readonly string[],
-    head: readonly Line[],
+    firstLines: readonly Line[],
   ): Set<number> {
-    const width = Math.max(0, ...head.map(({ cells }) => cells.length));
-    const taken = new Set<number>();
+    const width = Math.max(0, ...firstLines.map(({ cells }) => cells.length));
+    const usedColumns = new Set<number>();
     for (const [name, column] of mapping) {
-      const named = [...keys.keys()].filter(
-        (at) => keys[at] !== "" && keys[at] === keyOf(column),
+      const matchingColumns = [...keys.keys()].filter(
+        (columnIndex) =>
+          keys[columnIndex] !== "" && keys[columnIndex] === toHeadingKey(column),
       );
-      const [at = /^[A-Z]{1,2}$/.test(column) ? indexOfLetter(column) : width, twin] =
-        named;
-      if (at >= width || twin !== undefined || taken.has(at)) {
-        const fault = finding(
+      const [
+        columnIndex = /^[A-Z]{1,2}$/.test(column) ? toColumnIndex(column) : width,
+        secondMatch,
+      ] = matchingColumns;
+      if (
+        columnIndex >= width ||
+        secondMatch !== undefined ||
+        usedColumns.has(columnIndex)
+      ) {
+        const fault = createFinding(
           "MAPPING_INVALID",
           `must name each column once, by its letter or by a heading that occurs once; ${excerpt(column, 40)} does not`,
         );
-        questions.push({ path: MAPPING, ...fault });
+        errors.push({ path: MAPPING_PATH, ...fault });
         continue;
       }
-      taken.add(at);
-      if (name === IGNORE) reasons.set(at, IGNORED);
-      else places.set(name, [...(places.get(name) ?? []), at]);
+      usedColumns.add(columnIndex);
+      if (name === IGNORE) skipReasons.set(columnIndex, IGNORED_REASON);
+      else columnsByField.set(name, [...(columnsByField.get(name) ?? []), columnIndex]);
     }
-    return taken;
+    return usedColumns;
   }
 }

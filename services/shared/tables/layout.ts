@@ -1,4 +1,7 @@
-/** What an import remembers of a table, so that the next one with the same headings is read alike. */
+/**
+ * Defines a table's layout, which an import stores so that the next file with the same headings is read in the same
+ * way.
+ */
 
 export interface SignWords {
   debtWord?: string | undefined;
@@ -6,11 +9,14 @@ export interface SignWords {
 }
 
 export interface Layout {
-  /** `A:Wohnung,B:Soll`. Empty for a table without a header. */
+  /**
+   * The column letters and headings that identify the layout, such as `A:Wohnung,B:Soll`. It is empty for a table
+   * without a header.
+   */
   headings: string;
-  /** The mapping with which it was read, if it had one. */
+  /** The user's mapping of columns to fields, such as `unit:A`, if the table was imported with a mapping. */
   columns?: string | undefined;
-  /** What its column `direction` says for a debt and for credit, if the sender has named that. */
+  /** The words that mean "debt" and "credit" in the table's column `direction`, if the user has specified them. */
   signWords?: SignWords | undefined;
 }
 

@@ -1,13 +1,13 @@
 export const TABLE_LIMITS = {
-  /** Lines with content, unless an import has its own limit. */
+  /** The maximum number of lines with content in a file, unless an import has its own limit. */
   maxLines: 100_000,
-  /** Bytes of a workbook's parts after unpacking. */
+  /** The maximum size of an .xlsx file's contents after unpacking, in bytes. */
   maxUnpacked: 40_000_000,
-  /** Cells of a workbook, with the gaps between them. */
+  /** The maximum number of cells in an .xlsx file, including the empty cells between filled cells. */
   maxCells: 1_000_000,
   maxColumns: 500,
-  /** The header is looked for in this many lines with content. */
+  /** The number of lines with content, from the top of a file, in which the header is searched for. */
   headLines: 50,
-  /** Entries of each list in an answer. */
+  /** The maximum number of entries in each list of an import's response, such as the list of errors. */
   maxTold: 100,
 };

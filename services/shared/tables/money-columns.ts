@@ -1,118 +1,175 @@
 /**
- * A column of amounts is chosen by what was said: a mapping, its own name, or an earlier import of the layout. One that
- * only a synonym names is doubted if another column holds amounts too. Only cells decide that, never a heading.
+ * Keeps an import from taking its amounts from the wrong column. A column is trusted if the user has mapped it, if its
+ * heading is the field's own name, or if the same layout was imported before. If only a synonym matched and another
+ * column holds amounts too, the user must choose. Such other columns are recognised by their cells, not by their
+ * headings.
  */
 import { excerpt } from "#backbone/basics";
-import { isNothing } from "./cells.ts";
-import { type Finding, finding } from "./findings.ts";
-import { type Cell, type Line, letterOf } from "./grid.ts";
+import { isBlankMarker } from "./cells.ts";
+import { createFinding, type Finding } from "./findings.ts";
+import { type Cell, type Line, toColumnLetter } from "./grid.ts";
 import type { Header } from "./header.ts";
-import { decimalOf, markOf, writtenOf } from "./numbers.ts";
+import { detectDecimalMark, parseNumberText, toDecimal } from "./numbers.ts";
 
 export interface MoneyRule {
-  /** The columns from which the import takes its amounts. */
+  /** The names of the fields from which the import takes its amounts. */
   names: readonly string[];
-  /** If this column is read, it proves the amounts. */
+  /**
+   * The name of a field that lets the import verify the amounts, such as a running balance. If the file has that field,
+   * the user never has to choose a column.
+   */
   provenBy?: string;
-  /** The table has many numbers that identify something, so only those with cents or a currency count. */
+  /**
+   * Makes a column count as money only if its numbers have cents or a currency sign. Set it for files with many other
+   * numbers, such as account numbers.
+   */
   needsCents?: boolean;
 }
 
 const CURRENCY =
   /^(?:|\p{L}{0,2}\p{Sc}|[a-z]{3}|euro|грн\.?|zł|kč|kr\.?|fr\.?|[sh]|[dc]r)$/u;
-/** More digits make an account or a reference. */
+/** The maximum length of an amount. A longer number is taken to be an account number or a reference. */
 const MAX_DIGITS = 13;
-/** Floors, rooms, people and months are counted up to here. */
-const MAX_COUNT = 12;
-/** A year's sum and a month's lie closer together than this factor. */
-const FAR = 20;
+/**
+ * A column whose numbers are all at most this large is taken to count something, such as floors, rooms, people or
+ * months.
+ */
+const MAX_SMALL_COUNT = 12;
+/**
+ * Whole numbers that exceed the largest amount by more than this factor are taken to be ids. The factor is above 12, so
+ * that a yearly total next to monthly amounts still counts as money.
+ */
+const MAX_AMOUNT_RATIO = 20;
 
-interface Figure {
+interface CellNumber {
   size: number;
-  /** It has decimal places as cents do, or a currency. */
+  /** Whether the number has a currency sign, or one or two decimal places that could be cents. */
   isLikeMoney: boolean;
 }
 
-/** @returns undefined if it can't be an amount */
-function parseFigure({ text, number, day }: Cell): Figure | undefined {
-  const written = day ? undefined : writtenOf(number ?? text);
-  if (!written) return undefined;
-  const { digits, unit } = written;
-  const value = decimalOf(
-    written,
-    markOf(written) ?? (digits.includes(",") ? "point" : "comma"),
+/** Returns the number in a cell, or undefined if the cell can't be an amount of money. */
+function parseCellNumber({ text, number, day }: Cell): CellNumber | undefined {
+  const numberText = day ? undefined : parseNumberText(number ?? text);
+  if (!numberText) return undefined;
+  const { digits, unit } = numberText;
+  const value = toDecimal(
+    numberText,
+    detectDecimalMark(numberText) ?? (digits.includes(",") ? "point" : "comma"),
   );
   if (!value || digits.length > MAX_DIGITS || /^0\d/.test(digits)) return undefined;
   if (!CURRENCY.test(unit) || unit === "kwh") return undefined;
-  const isLikeMoney = /[.,](?:\d\d|[1-9])$/.test(digits) || /\p{Sc}/u.test(unit);
-  return { size: Math.abs(Number(value)), isLikeMoney };
+  const looksLikeMoney = /[.,](?:\d\d|[1-9])$/.test(digits) || /\p{Sc}/u.test(unit);
+  return { size: Math.abs(Number(value)), isLikeMoney: looksLikeMoney };
 }
 
-/** @returns the figures that are not 0; none if most cells are something else */
-function listFigures(data: readonly Line[], at: number): Figure[] {
+/** Returns the non-zero numbers in a column. Returns an empty list unless most of its filled cells could be amounts. */
+function listColumnNumbers(data: readonly Line[], columnIndex: number): CellNumber[] {
   const cells = data
-    .flatMap(({ cells }) => cells[at] ?? [])
-    .filter((one) => !isNothing(one));
-  const figures = cells.flatMap((cell) => parseFigure(cell) ?? []);
-  return figures.length > cells.length / 2 ? figures.filter(({ size }) => size > 0) : [];
+    .flatMap(({ cells }) => cells[columnIndex] ?? [])
+    .filter((cell) => !isBlankMarker(cell));
+  const numbers = cells.flatMap((cell) => parseCellNumber(cell) ?? []);
+  return numbers.length > cells.length / 2
+    ? numbers.filter(({ size: magnitude }) => magnitude > 0)
+    : [];
 }
 
-/** Whether whole numbers count or name something: a floor, a running number, a year, a customer. */
-function areLabels(figures: readonly Figure[], amounts: readonly Figure[]): boolean {
-  const first = figures[0]?.size ?? 0;
-  const goUpBy = (step: number): boolean =>
-    figures.length > 1 && figures.every(({ size }, at) => size === first + at * step);
-  const largest = amounts.reduce((most, { size }) => Math.max(most, size), 0);
+/**
+ * Returns whether a column of whole numbers holds counts or identifiers instead of money, such as floors, row numbers,
+ * a year or customer numbers.
+ */
+function areIdsOrCounts(
+  numbers: readonly CellNumber[],
+  amounts: readonly CellNumber[],
+): boolean {
+  const firstValue = numbers[0]?.size ?? 0;
+  const increaseBy = (step: number): boolean =>
+    numbers.length > 1 &&
+    numbers.every(
+      ({ size: magnitude }, rowIndex) => magnitude === firstValue + rowIndex * step,
+    );
+  const largestAmount = amounts.reduce(
+    (max, { size: magnitude }) => Math.max(max, magnitude),
+    0,
+  );
   return (
-    figures.every(({ size }) => size <= MAX_COUNT) ||
-    goUpBy(1) ||
-    // One number in all rows is a year or an account. Near the amounts, it may be an advance that everybody has paid.
-    (goUpBy(0) && ((first > 2000 && first < 2100) || first > 2 * largest)) ||
-    (amounts.some(({ isLikeMoney }) => isLikeMoney) &&
-      figures.every(({ size }) => size > largest * FAR))
+    numbers.every(({ size: magnitude }) => magnitude <= MAX_SMALL_COUNT) ||
+    increaseBy(1) ||
+    // The same number in every row is probably a year or an account number. But if it is at most twice the largest
+    // amount, and not a year, it may be an advance that everybody has paid.
+    (increaseBy(0) &&
+      ((firstValue > 2000 && firstValue < 2100) || firstValue > 2 * largestAmount)) ||
+    (amounts.some(({ isLikeMoney: looksLikeMoney }) => looksLikeMoney) &&
+      numbers.every(
+        ({ size: magnitude }) => magnitude > largestAmount * MAX_AMOUNT_RATIO,
+      ))
   );
 }
 
-/** @returns the places of the columns of money that nobody has decided about */
-export function findUnreadMoney(
-  { places, reasons, cells: headings, mapped, ownNamed, isKnown }: Header,
+/**
+ * Returns the indexes of the columns that look like money, but are neither read nor explicitly ignored. Returns an
+ * empty list if the amount column is already certain.
+ */
+export function findUnreadMoneyColumns(
+  {
+    places: columnsByField,
+    reasons: skipReasons,
+    cells: headings,
+    mapped: mappedFields,
+    ownNamed: exactlyNamedFields,
+    isKnown: isKnownLayout,
+  }: Header,
   data: readonly Line[],
   { names, provenBy = "", needsCents }: MoneyRule,
 ): number[] {
-  const isSaid = isKnown || names.some((name) => mapped.has(name) || ownNamed.has(name));
-  if (isSaid || places.has(provenBy)) return [];
-  const read = new Set([...places.values()].flat());
-  const chosen = names.flatMap((name) => places.get(name) ?? []);
-  const amounts = chosen.flatMap((at) => listFigures(data, at));
-  return [...headings.keys()].filter((at) => {
-    if (read.has(at) || reasons.get(at)?.code === "COLUMN_IGNORED") return false;
-    const figures = listFigures(data, at);
+  const isDecided =
+    isKnownLayout ||
+    names.some((name) => mappedFields.has(name) || exactlyNamedFields.has(name));
+  if (isDecided || columnsByField.has(provenBy)) return [];
+  const readColumns = new Set([...columnsByField.values()].flat());
+  const amountColumns = names.flatMap((name) => columnsByField.get(name) ?? []);
+  const amounts = amountColumns.flatMap((columnIndex) =>
+    listColumnNumbers(data, columnIndex),
+  );
+  return [...headings.keys()].filter((columnIndex) => {
+    if (
+      readColumns.has(columnIndex) ||
+      skipReasons.get(columnIndex)?.code === "COLUMN_IGNORED"
+    )
+      return false;
+    const numbers = listColumnNumbers(data, columnIndex);
     const holdsAmounts =
-      figures.some(({ isLikeMoney }) => isLikeMoney) ||
-      (!needsCents && headings[at] !== undefined && !areLabels(figures, amounts));
-    const isCopyOf = (other: number): boolean =>
-      data.every(({ cells }) => cells[at]?.text === cells[other]?.text);
-    return holdsAmounts && ![...read].some(isCopyOf);
+      numbers.some(({ isLikeMoney: looksLikeMoney }) => looksLikeMoney) ||
+      (!needsCents &&
+        headings[columnIndex] !== undefined &&
+        !areIdsOrCounts(numbers, amounts));
+    const isCopyOf = (otherColumn: number): boolean =>
+      data.every(({ cells }) => cells[columnIndex]?.text === cells[otherColumn]?.text);
+    return holdsAmounts && ![...readColumns].some(isCopyOf);
   });
 }
 
-export function askAboutMoney(
-  { cells, places }: Header,
-  unread: readonly number[],
+export function describeUnreadMoney(
+  { cells, places: columnsByField }: Header,
+  unreadColumns: readonly number[],
   { names: [name] }: MoneyRule,
 ): Finding {
-  const columns = unread
+  const columns = unreadColumns
     .slice(0, 10)
-    .map((at) => `${letterOf(at)} (${excerpt(cells[at]?.text ?? "", 40)})`);
-  const letter = letterOf(unread[0] ?? 0);
-  const [debt] = places.has("credit") ? [] : (places.get("debt") ?? []);
-  const asPaid =
-    debt === undefined
+    .map(
+      (columnIndex) =>
+        `${toColumnLetter(columnIndex)} (${excerpt(cells[columnIndex]?.text ?? "", 40)})`,
+    );
+  const letter = toColumnLetter(unreadColumns[0] ?? 0);
+  const [debtColumn] = columnsByField.has("credit")
+    ? []
+    : (columnsByField.get("debt") ?? []);
+  const paidHint =
+    debtColumn === undefined
       ? ""
-      : `; if it holds what was paid, subtract it with columns=debt:${letterOf(debt)},credit:${letter}`;
-  return finding(
+      : `; if it holds what was paid, subtract it with columns=debt:${toColumnLetter(debtColumn)},credit:${letter}`;
+  return createFinding(
     "COLUMN_UNDECIDED",
-    `has amounts that are not understood in ${columns.join(" and ")}; name the column that counts with columns=${name}:${letter}, or leave the others out with columns=ignore:${letter}${asPaid}`,
+    `has amounts that are not understood in ${columns.join(" and ")}; name the column that counts with columns=${name}:${letter}, or leave the others out with columns=ignore:${letter}${paidHint}`,
     { columns: columns.join(", ") },
   );
 }

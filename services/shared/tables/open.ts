@@ -1,63 +1,68 @@
-/** Opens a file of any supported kind, and finds the table in it. */
+/** Opens an uploaded CSV or .xlsx file, and finds the table and its header in it. */
 
 import { excerpt } from "#backbone/basics";
 import { TooMuchWorkError } from "../workers/errors.ts";
-import { type Csv, countLines, readingsOf } from "./csv.ts";
+import { type CsvCandidate, countLines, listCsvCandidates } from "./csv.ts";
 import { decode } from "./encoding.ts";
 import { MalformedBodyError } from "./errors.ts";
-import { finding, toLeftOut } from "./findings.ts";
-import { filledOf, type Line, optionFault } from "./grid.ts";
+import { createFinding, toLeftOut } from "./findings.ts";
+import { createOptionError, type Line, listFilledCells } from "./grid.ts";
 import type { Header, HeaderFinder } from "./header.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 import type { LeftOut, TableOptions } from "./schemas.ts";
 
-export interface Opened {
+export interface OpenedTable {
   format: "csv" | "xlsx";
   encoding: string | null;
   sheet: string | null;
   delimiter?: string;
   header: Header;
-  /** With the header, and what stands above it. */
+  /** All lines of the table, including the header and any lines above it. */
   lines: Line[];
   leftOut: LeftOut[];
 }
 
-const ZIP = "504b0304";
-const REFUSED: Readonly<Record<string, string>> = {
+const ZIP_SIGNATURE = "504b0304";
+const UNSUPPORTED_FORMATS: Readonly<Record<string, string>> = {
   d0cf11e0: "an old workbook (.xls), or protected by a password",
   "25504446": "a PDF",
 };
 
-/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
+/**
+ * Opens a CSV or .xlsx file, which it tells apart by the first bytes, and finds the header.
+ * @throws InvalidInputError if the encoding, the sheet or the CSV syntax is wrong or ambiguous
+ * @throws MalformedBodyError if the file is damaged or has an unsupported format
+ * @throws TooMuchWorkError if the file exceeds a limit
+ */
 export async function openTable(
   file: string | Buffer,
   finder: HeaderFinder,
   { encoding, country, sheet }: TableOptions,
   maxLines: number,
-): Promise<Opened> {
+): Promise<OpenedTable> {
   const checkLength = (lines: number): void => {
     if (lines > maxLines)
       throw new TooMuchWorkError(`${maxLines.toLocaleString("en")} lines`);
   };
   const bytes = Buffer.from(file);
   const magic = bytes.toString("hex", 0, 4);
-  if (magic === ZIP) {
-    const opened = await openWorkbook(bytes, finder, sheet);
-    checkLength(opened.lines.length);
-    return opened;
+  if (magic === ZIP_SIGNATURE) {
+    const table = await openWorkbook(bytes, finder, sheet);
+    checkLength(table.lines.length);
+    return table;
   }
-  if (REFUSED[magic])
+  if (UNSUPPORTED_FORMATS[magic])
     throw new MalformedBodyError(
-      `The file is ${REFUSED[magic]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
+      `The file is ${UNSUPPORTED_FORMATS[magic]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
     );
   const decoded = decode(bytes, encoding, country);
   checkLength(countLines(decoded.text));
-  const { csv, header } = readingsOf(decoded.text)
-    .map((one): { csv: Csv; header: Header } => ({
-      csv: one,
-      header: finder.find(one.head),
+  const { csv, header } = listCsvCandidates(decoded.text)
+    .map((candidate): { csv: CsvCandidate; header: Header } => ({
+      csv: candidate,
+      header: finder.find(candidate.head),
     }))
-    .reduce((best, next) => (meritOf(next) > meritOf(best) ? next : best));
+    .reduce((best, next) => (scoreCandidate(next) > scoreCandidate(best) ? next : best));
   const { delimiter } = csv;
   return {
     format: "csv",
@@ -70,36 +75,43 @@ export async function openTable(
   };
 }
 
-/** The right delimiter yields the most known headings, and then the most cells. */
-function meritOf({ csv, header }: { csv: Csv; header: Header }): number {
-  const cells = filledOf(header).length || (csv.head[0]?.cells.length ?? 0);
+/**
+ * Scores a possible CSV delimiter. The best delimiter yields the most recognised headings, and ties are broken by the
+ * number of cells.
+ */
+function scoreCandidate({ csv, header }: { csv: CsvCandidate; header: Header }): number {
+  const cells = listFilledCells(header).length || (csv.head[0]?.cells.length ?? 0);
   return header.places.size + cells / (cells + 1);
 }
 
 async function openWorkbook(
   bytes: Buffer,
   finder: HeaderFinder,
-  wanted: string | undefined,
-): Promise<Opened> {
-  // Its libraries are loaded only for workbooks.
+  requestedSheet: string | undefined,
+): Promise<OpenedTable> {
+  // The .xlsx reader is imported on demand, so that its libraries are not loaded for CSV files.
   const { sheetsOf } = await import("./xlsx.ts");
-  const sheets = (await sheetsOf(bytes)).map((one) => ({
-    ...one,
-    header: finder.find(one.lines),
+  const sheets = (await sheetsOf(bytes)).map((sheet) => ({
+    ...sheet,
+    header: finder.find(sheet.lines),
   }));
-  const shown = sheets.filter(({ isHidden, lines }) => !isHidden && lines.length > 0);
-  const fitting = shown.filter(({ header }) => finder.missingIn(header).length === 0);
-  const [sheet, other] =
-    wanted !== undefined
-      ? sheets.filter(({ name }) => name.trim() === wanted)
-      : fitting.length > 0
-        ? fitting
-        : [shown[0] ?? sheets[0]];
-  if (!sheet || other) {
-    const names = (other ? fitting : sheets).map(({ name }) => name);
-    throw optionFault(
+  const visibleSheets = sheets.filter(
+    ({ isHidden, lines }) => !isHidden && lines.length > 0,
+  );
+  const matchingSheets = visibleSheets.filter(
+    ({ header }) => finder.missingIn(header).length === 0,
+  );
+  const [sheet, secondSheet] =
+    requestedSheet !== undefined
+      ? sheets.filter(({ name }) => name.trim() === requestedSheet)
+      : matchingSheets.length > 0
+        ? matchingSheets
+        : [visibleSheets[0] ?? sheets[0]];
+  if (!sheet || secondSheet) {
+    const names = (secondSheet ? matchingSheets : sheets).map(({ name }) => name);
+    throw createOptionError(
       "sheet",
-      finding(
+      createFinding(
         "SHEET_AMBIGUOUS",
         `must name the sheet to import: ${excerpt(names.join(", "), 500)}`,
         {
@@ -109,13 +121,13 @@ async function openWorkbook(
     );
   }
   const leftOut = sheets
-    .filter((one) => one !== sheet && one.lines.length > 0)
+    .filter((otherSheet) => otherSheet !== sheet && otherSheet.lines.length > 0)
     .map(({ name, isHidden }) =>
       toLeftOut(
         `sheet ${excerpt(name, 40)}`,
         isHidden
-          ? finding("SHEET_HIDDEN", "is hidden")
-          : finding("SHEET_NOT_READ", "is not the sheet that was read"),
+          ? createFinding("SHEET_HIDDEN", "is hidden")
+          : createFinding("SHEET_NOT_READ", "is not the sheet that was read"),
       ),
     );
   const { header, lines, name } = sheet;

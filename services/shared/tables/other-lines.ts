@@ -1,90 +1,108 @@
-/** Recognises the lines below a header that are no data: sums, repeated headers, footers. */
+/** Recognises the lines below a table's header that are not data, such as sums, repeated headers and footers. */
 
 import { fold } from "../text/fold.ts";
-import { type Finding, finding } from "./findings.ts";
-import { type Cell, filledOf, type Line } from "./grid.ts";
+import { createFinding, type Finding } from "./findings.ts";
+import { type Cell, type Line, listFilledCells } from "./grid.ts";
 import type { Header } from "./header.ts";
-import { decimalOf, markOf, writtenOf } from "./numbers.ts";
+import { detectDecimalMark, parseNumberText, toDecimal } from "./numbers.ts";
 
 const SUM_WORDS =
   "(grand |sub-?)?totals?|sum|(gesamt|zwischen|end)?summen?|(ins)?gesamt|разом|всього|усього|сума|підсумок|σ|∑";
-const SUM = new RegExp(`^(${SUM_WORDS}) ?:?$`);
-const SUM_OF = new RegExp(
+const SUM_LABEL = new RegExp(`^(${SUM_WORDS}) ?:?$`);
+const SUM_LABEL_WITH_TEXT = new RegExp(
   `^(${SUM_WORDS})[ :]|^\\d+ (units|flats|apartments|wohnungen|einheiten|квартири?)$`,
 );
 const NOTE =
   /^(\*|# \D|\/\/|(notes?|source|hinweis|quelle|anmerkung|примітка|джерело|stand) ?:|stand \d\d?\.\d|(as of|created|generated|exported|printed|erstellt|gedruckt|exportiert|станом на)[ :]|(page|seite|сторінка) \d)/;
-/** A rule below the table, or the fence of pasted Markdown, whose backticks are folded to apostrophes. */
-const RULE = /^[-_=~'.–—]{3,}$/;
-/** After an empty line, a lone text of this many words is a remark. */
-const SENTENCE = 5;
+/**
+ * Matches a line of dashes or similar characters below a table. It also matches the code fence of pasted Markdown,
+ * because `fold` turns backticks into apostrophes.
+ */
+const HORIZONTAL_RULE = /^[-_=~'.–—]{3,}$/;
+/** A line with a single cell counts as a remark if it follows an empty line and has at least this many words. */
+const MIN_REMARK_WORDS = 5;
 
-const REPEATED_HEADER = finding("HEADER_REPEATED", "repeats the header");
+const REPEATED_HEADER = createFinding("HEADER_REPEATED", "repeats the header");
 
-const labelOf = (cell: Cell | undefined): string => fold(cell?.text.slice(0, 100) ?? "");
+const toLabel = (cell: Cell | undefined): string => fold(cell?.text.slice(0, 100) ?? "");
 const isNumber = ({ text }: Cell): boolean =>
-  writtenOf(text) !== undefined && !/\p{L}{5}/u.test(text);
+  parseNumberText(text) !== undefined && !/\p{L}{5}/u.test(text);
 
-function numberOf(cell: Cell | undefined): number {
-  const written = cell && writtenOf(cell.number ?? cell.text);
-  return written ? Number(decimalOf(written, markOf(written) ?? "point")) : 0;
+function toNumber(cell: Cell | undefined): number {
+  const numberText = cell && parseNumberText(cell.number ?? cell.text);
+  return numberText
+    ? Number(toDecimal(numberText, detectDecimalMark(numberText) ?? "point"))
+    : 0;
 }
 
 /**
- * @param keys the places of the required columns
- * @returns why the line at this index is left out, or undefined
+ * Returns a function that tells why the line at an index is not data, or returns undefined for a data line.
+ * @param requiredColumns the indexes of the columns that hold the import's required fields
  */
-export function otherLines(
+export function createNonDataDetector(
   header: Header,
-  keys: readonly number[],
+  requiredColumns: readonly number[],
   lines: readonly Line[],
 ): (index: number) => Finding | undefined {
-  const read = [...header.places.values()].flat();
-  const isSumOfAll = (at: number, cell: Cell): boolean => {
+  const readColumns = [...header.places.values()].flat();
+  const isColumnTotal = (columnIndex: number, cell: Cell): boolean => {
     const sum = lines
       .slice(0, -1)
-      .reduce((all, { cells }) => all + numberOf(cells[at]), 0);
-    return lines.length > 2 && Math.abs(sum - numberOf(cell)) < 0.005;
+      .reduce((total, { cells }) => total + toNumber(cells[columnIndex]), 0);
+    return lines.length > 2 && Math.abs(sum - toNumber(cell)) < 0.005;
   };
   const isSum = (line: Line): boolean => {
     const { cells } = line;
-    const [label, ...words] = filledOf(line).filter((cell) => !isNumber(cell));
-    const lacksKey = keys.some((at) => cells[at] === undefined);
+    const [label, ...otherTexts] = listFilledCells(line).filter(
+      (cell) => !isNumber(cell),
+    );
+    const lacksRequiredCell = requiredColumns.some(
+      (columnIndex) => cells[columnIndex] === undefined,
+    );
     if (!label)
       return (
-        lacksKey &&
+        lacksRequiredCell &&
         line === lines.at(-1) &&
-        cells.some((cell, at) => cell && isSumOfAll(at, cell))
+        cells.some((cell, columnIndex) => cell && isColumnTotal(columnIndex, cell))
       );
-    const isKey = keys.some((at) => cells[at] === label);
-    const text = labelOf(label);
-    if (isKey && SUM.test(text)) return true;
-    // A payer or a resident may be called Total, but their line has everything that is required.
+    const isInRequiredColumn = requiredColumns.some(
+      (columnIndex) => cells[columnIndex] === label,
+    );
+    const text = toLabel(label);
+    if (isInRequiredColumn && SUM_LABEL.test(text)) return true;
+    // A payer or resident may be called "Total". So the line counts as a sum only if it has no other text, and the
+    // label is in a required column or a required cell is empty.
     return (
-      (isKey || lacksKey) && words.length === 0 && (SUM.test(text) || SUM_OF.test(text))
+      (isInRequiredColumn || lacksRequiredCell) &&
+      otherTexts.length === 0 &&
+      (SUM_LABEL.test(text) || SUM_LABEL_WITH_TEXT.test(text))
     );
   };
   return (index) => {
     const line = lines[index] as Line;
     const { cells } = line;
-    if (read.every((at) => cells[at] === undefined))
-      return finding("LINE_EMPTY", "has nothing in the columns that are read");
-    if (read.every((at) => cells[at]?.text === header.cells[at]?.text))
+    if (readColumns.every((columnIndex) => cells[columnIndex] === undefined))
+      return createFinding("LINE_EMPTY", "has nothing in the columns that are read");
+    if (
+      readColumns.every(
+        (columnIndex) => cells[columnIndex]?.text === header.cells[columnIndex]?.text,
+      )
+    )
       return REPEATED_HEADER;
-    if (isSum(line)) return finding("LINE_IS_SUM", "is a sum");
+    if (isSum(line)) return createFinding("LINE_IS_SUM", "is a sum");
     return isRemark(line, lines[index - 1] ?? header)
-      ? finding("LINE_IS_REMARK", "is a remark")
+      ? createFinding("LINE_IS_REMARK", "is a remark")
       : undefined;
   };
 }
 
-function isRemark(line: Line, above: Line): boolean {
-  const [only, other] = filledOf(line);
-  if (other) return false;
-  const text = labelOf(only);
+function isRemark(line: Line, previousLine: Line): boolean {
+  const [firstCell, secondCell] = listFilledCells(line);
+  if (secondCell) return false;
+  const text = toLabel(firstCell);
   return (
     NOTE.test(text) ||
-    RULE.test(text) ||
-    (line.line > above.line + 1 && text.split(" ").length >= SENTENCE)
+    HORIZONTAL_RULE.test(text) ||
+    (line.line > previousLine.line + 1 && text.split(" ").length >= MIN_REMARK_WORDS)
   );
 }

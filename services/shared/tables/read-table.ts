@@ -1,6 +1,6 @@
 /**
- * The one reader of the tables that people upload, as CSV or .xlsx (docs/developers/spreadsheets.md). It is heavy work: call it in
- * a worker thread.
+ * Reads the CSV and .xlsx tables that people upload, for all imports (see docs/developers/spreadsheets.md). Call it in
+ * a worker thread, because a large file would block the event loop.
  */
 
 import {
@@ -9,45 +9,66 @@ import {
   type FieldError,
   InvalidInputError,
 } from "#backbone/basics";
-import { phoneReader } from "../formats/phone.ts";
+import { loadPhoneParser } from "../formats/phone.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
-import { isNothing, type ReadCell, readerOf, type Setting } from "./cells.ts";
-import type { ColumnDef, Columns, Read, Values } from "./columns.ts";
+import {
+  type CellOptions,
+  type CellReader,
+  createCellReader,
+  isBlankMarker,
+} from "./cells.ts";
+import type { CellResult, CellValues, ColumnDef, Columns } from "./columns.ts";
 import type { FindingCode } from "./finding-codes.ts";
-import { type Finding, finding, toLeftOut } from "./findings.ts";
-import { type Cell, type Line, letterOf } from "./grid.ts";
+import { createFinding, type Finding, toLeftOut } from "./findings.ts";
+import { type Cell, type Line, toColumnLetter } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
 import type { Layout } from "./layout.ts";
 import { TABLE_LIMITS } from "./limits.ts";
-import { askAboutMoney, findUnreadMoney, type MoneyRule } from "./money-columns.ts";
-import { type Opened, openTable } from "./open.ts";
-import { otherLines } from "./other-lines.ts";
+import {
+  describeUnreadMoney,
+  findUnreadMoneyColumns,
+  type MoneyRule,
+} from "./money-columns.ts";
+import { type OpenedTable, openTable } from "./open.ts";
+import { createNonDataDetector } from "./other-lines.ts";
 import type { LeftOut, TableOptions, TableReport } from "./schemas.ts";
 
 export interface TableDef<C extends Columns> {
   columns: C;
-  /** The header must have them. Whether their cells may be blank is up to the import. */
+  /** The fields that must have a column in the file. The import itself checks whether their cells may be blank. */
   required: readonly (keyof C & string)[];
-  /** Decides the century of `1.4.21`. */
+  /** The current time, which decides the century of a two-digit year, as in `1.4.21`. */
   now: Date;
-  /** Required for columns of the type `amount`. */
+  /** The currency of the amounts. It is required if any field has the type `amount`. */
   currency?: string;
-  /** Set it if the table has amounts. */
+  /**
+   * Names the fields with amounts, so that the user must choose if the file has further columns of money. Set it for
+   * every table with amounts.
+   */
   money?: MoneyRule;
-  /** Those that the building has imported before, the newest first. */
+  /**
+   * The layouts (headings and column mappings) of the files that the building has imported before, with the newest
+   * first.
+   */
   layouts?: readonly Layout[] | undefined;
-  /** Lines with content. */
+  /** The maximum number of lines with content. */
   maxLines?: number;
-  /** The import itself judges the rows of a CSV file that have more cells than the header. */
+  /**
+   * Accepts CSV rows that have more cells than the header, instead of rejecting the file. The import must then check
+   * each row's `extraCells` itself.
+   */
   allowsLongRows?: boolean;
 }
 
 export interface Row<C extends Columns> {
   line: number;
-  /** Blank cells and those with a fault are absent. */
-  values: { -readonly [K in keyof C]?: Values[C[K]["type"]] };
+  /** The parsed values, by field. A field is absent if its cell is blank or invalid. */
+  values: { -readonly [K in keyof C]?: CellValues[C[K]["type"]] };
   faults?: Partial<Record<keyof C, Finding>>;
-  /** How many cells it has beyond the header. They continue the last column, if that is `joined`. */
+  /**
+   * The number of cells that the row has beyond the header's last column. If that column's field has `joinsValues`,
+   * these cells are appended to its value.
+   */
   extraCells?: number;
 }
 
@@ -55,23 +76,31 @@ export interface Table<C extends Columns> {
   rows: Row<C>[];
   report: TableReport;
   layout: Layout;
-  /** Sheets, lines and cells. */
+  /** The sheets, lines and cells that were skipped without being errors, each with its reason. */
   leftOut: LeftOut[];
-  /** The whole file, for what stands above the header or in columns that are not read. */
+  /** All raw lines of the table, for imports that need text above the header or in columns that are not read. */
   lines: Line[];
-  /** For cells outside the rows. `examples` decide what a cell leaves open, such as the decimal mark. */
-  createReader<T extends keyof Values>(
+  /**
+   * Returns a parser for cells outside of the data rows, such as a balance above the header.
+   * @param examples the cells from which ambiguous conventions, such as the decimal mark, are inferred
+   */
+  createReader<T extends keyof CellValues>(
     type: T,
     examples: readonly Cell[],
-  ): ReadCell<Values[T]>;
+  ): CellReader<CellValues[T]>;
 }
 
-export const TOO_MANY_CELLS = finding(
+export const TOO_MANY_CELLS = createFinding(
   "TOO_MANY_CELLS",
   "has more cells than the first line; put text that contains the separator in quotes",
 );
 
-/** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
+/**
+ * Reads an uploaded CSV or .xlsx file, finds its columns, and parses its rows.
+ * @throws InvalidInputError if the file as a whole is wrong or ambiguous
+ * @throws MalformedBodyError if the file can't be opened
+ * @throws TooMuchWorkError if the file exceeds a limit
+ */
 export async function readTable<C extends Columns>(
   file: string | Buffer,
   {
@@ -87,40 +116,48 @@ export async function readTable<C extends Columns>(
   options: TableOptions = {},
 ): Promise<Table<C>> {
   const finder = new HeaderFinder(columns, required, options, layouts, currency);
-  const opened = await openTable(file, finder, options, maxLines);
-  const { header, lines, leftOut, delimiter } = opened;
-  const below = lines.filter(({ line }) => line > header.line);
-  const missing = below.length === 0 ? required : finder.missingIn(header);
-  // With a refusal, so that a screen can offer the columns for a mapping.
-  const seen = (): TableReport => {
-    const report = reportOf(opened, below, options.country);
-    const isDoubtful = money && findUnreadMoney(header, below, money).length > 0;
-    return isDoubtful ? withoutGuess(report, money, []) : report;
+  const openedTable = await openTable(file, finder, options, maxLines);
+  const { header, lines, leftOut, delimiter } = openedTable;
+  const linesBelowHeader = lines.filter(({ line }) => line > header.line);
+  const missingFields =
+    linesBelowHeader.length === 0 ? required : finder.missingIn(header);
+  // Builds the report of the file's columns that is sent with an error, so that an app can let the user map the
+  // columns.
+  const getReport = (): TableReport => {
+    const report = buildReport(openedTable, linesBelowHeader, options.country);
+    const hasAmbiguousAmounts =
+      money && findUnreadMoneyColumns(header, linesBelowHeader, money).length > 0;
+    return hasAmbiguousAmounts ? clearAmountGuess(report, money, []) : report;
   };
-  refuse(header.questions, seen);
-  if (missing.length > 0) throw missingColumns(header, required, missing, seen());
-  const keys = required.flatMap((name) => header.places.get(name) ?? []);
-  const reasonOf = otherLines(header, keys, below);
+  throwIfErrors(header.questions, getReport);
+  if (missingFields.length > 0)
+    throw createMissingColumnsError(header, required, missingFields, getReport());
+  const requiredColumns = required.flatMap((name) => header.places.get(name) ?? []);
+  const findSkipReason = createNonDataDetector(header, requiredColumns, linesBelowHeader);
   for (const { line } of lines)
     if (line < header.line)
       leftOut.push(
-        toLeftOut(`line ${line}`, finding("ABOVE_HEADER", "stands above the header")),
+        toLeftOut(
+          `line ${line}`,
+          createFinding("ABOVE_HEADER", "stands above the header"),
+        ),
       );
-  const data = below.filter(({ line }, index) => {
-    const reason = reasonOf(index);
+  const data = linesBelowHeader.filter(({ line }, index) => {
+    const reason = findSkipReason(index);
     if (reason) leftOut.push(toLeftOut(`line ${line}`, reason));
     return !reason;
   });
-  const report = reportOf(opened, data, options.country);
-  if (money) refuseUnreadMoney(header, data, money, report);
-  const phoneOf = await phoneReader(options.country);
-  const setting = { ...options, now, currency, delimiter, phoneOf };
-  const rows = rowsOf(data, header, columns, setting, leftOut);
-  // In these lines, a name such as `Smith, John` would lose its end or push the other cells aside.
-  const long = allowsLongRows ? [] : rows.filter(({ extraCells }) => extraCells);
-  refuse(
-    long.map(({ line }) => ({ path: `line ${line}`, ...TOO_MANY_CELLS })),
-    seen,
+  const report = buildReport(openedTable, data, options.country);
+  if (money) rejectUnreadMoney(header, data, money, report);
+  const parsePhone = await loadPhoneParser(options.country);
+  const cellOptions = { ...options, now, currency, delimiter, phoneOf: parsePhone };
+  const rows = parseRows(data, header, columns, cellOptions, leftOut);
+  // Rows with more cells than the header are rejected, because they usually contain an unquoted delimiter. A name such
+  // as `Smith, John` would then lose its end, or shift the following cells.
+  const longRows = allowsLongRows ? [] : rows.filter(({ extraCells }) => extraCells);
+  throwIfErrors(
+    longRows.map(({ line }) => ({ path: `line ${line}`, ...TOO_MANY_CELLS })),
+    getReport,
   );
   return {
     rows,
@@ -128,42 +165,58 @@ export async function readTable<C extends Columns>(
     layout: header.layout,
     leftOut,
     lines,
-    createReader: (type, examples) => readerOf(type, examples, setting),
+    createReader: (type, examples) => createCellReader(type, examples, cellOptions),
   };
 }
 
-function rowsOf<C extends Columns>(
+function parseRows<C extends Columns>(
   lines: readonly Line[],
-  { places, cells: { length: width } }: Header,
+  { places: columnsByField, cells: { length: width } }: Header,
   columns: C,
-  setting: Setting,
+  cellOptions: CellOptions,
   leftOut: LeftOut[],
 ): Row<C>[] {
-  const readers = [...places].flatMap(([name, all]) =>
-    all.map((at) => {
-      const column = lines.flatMap(({ cells }) => cells[at] ?? []);
+  const readers = [...columnsByField].flatMap(([name, columnIndexes]) =>
+    columnIndexes.map((columnIndex) => {
+      const column = lines.flatMap(({ cells }) => cells[columnIndex] ?? []);
       const { type = "text", keepsDash } = columns[name] ?? {};
       const hasSigns = keepsDash && !column.some(({ text }) => /\p{L}/u.test(text));
-      return { name, at, hasSigns, read: readerOf(type, column, setting) };
+      return {
+        name,
+        at: columnIndex,
+        hasSigns,
+        read: createCellReader(type, column, cellOptions),
+      };
     }),
   );
-  const last = readers.find(({ name, at }) => at === width - 1 && columns[name]?.joined);
-  const putExtra = (row: Row<Columns>, extra: Line["cells"]): void => {
-    if (extra.some(Boolean)) row.extraCells = extra.length;
-    for (const cell of extra)
-      if (cell && last) put(row, last.name, last.read(cell), columns[last.name]);
+  const joinedLastColumn = readers.find(
+    ({ name, at: columnIndex }) => columnIndex === width - 1 && columns[name]?.joined,
+  );
+  const addExtraCells = (row: Row<Columns>, extraCells: Line["cells"]): void => {
+    if (extraCells.some(Boolean)) row.extraCells = extraCells.length;
+    for (const cell of extraCells)
+      if (cell && joinedLastColumn)
+        addToRow(
+          row,
+          joinedLastColumn.name,
+          joinedLastColumn.read(cell),
+          columns[joinedLastColumn.name],
+        );
   };
   return lines.map(({ line, cells }) => {
     const row: Row<Columns> = { line, values: {} };
-    for (const { name, at, hasSigns, read } of readers) {
-      const cell = cells[at];
+    for (const { name, at: columnIndex, hasSigns, read } of readers) {
+      const cell = cells[columnIndex];
       const reason =
         cell &&
-        (hasSigns || !isNothing(cell)) &&
-        put(row, name, read(cell), columns[name]);
-      if (reason) leftOut.push(toLeftOut(`line ${line}, column ${letterOf(at)}`, reason));
+        (hasSigns || !isBlankMarker(cell)) &&
+        addToRow(row, name, read(cell), columns[name]);
+      if (reason)
+        leftOut.push(
+          toLeftOut(`line ${line}, column ${toColumnLetter(columnIndex)}`, reason),
+        );
     }
-    if (setting.delimiter && width > 0) putExtra(row, cells.slice(width));
+    if (cellOptions.delimiter && width > 0) addExtraCells(row, cells.slice(width));
     return row as Row<C>;
   });
 }
@@ -171,61 +224,64 @@ function rowsOf<C extends Columns>(
 export const hasSecondValue = (leftOut: readonly LeftOut[], name: string): boolean =>
   leftOut.some(({ code, values }) => code === "SECOND_VALUE" && values?.column === name);
 
-const secondValue = (name: string): Finding =>
-  finding("SECOND_VALUE", `is a second value for ${name}`, { column: name });
+const createSecondValueFinding = (name: string): Finding =>
+  createFinding("SECOND_VALUE", `is a second value for ${name}`, { column: name });
 
-/** @returns why the cell is left out, if it is */
-function put(
+/** Adds a cell's value or error to the row. Returns the reason if the cell is skipped instead. */
+function addToRow(
   row: Row<Columns>,
   name: string,
-  found: Read<string | number>,
-  { joined, dispensable }: Partial<ColumnDef> = {},
+  result: CellResult<string | number>,
+  { joined: joinsValues, dispensable }: Partial<ColumnDef> = {},
 ): Finding | undefined {
-  if ("leftOut" in found) return found.leftOut;
-  if (dispensable && "fault" in found) return found.fault;
-  if (joined && name in row.values && "value" in found) {
-    row.values[name] = `${row.values[name]} ${found.value}`;
+  if ("leftOut" in result) return result.leftOut;
+  if (dispensable && "fault" in result) return result.fault;
+  if (joinsValues && name in row.values && "value" in result) {
+    row.values[name] = `${row.values[name]} ${result.value}`;
     return undefined;
   }
   if (name in row.values || row.faults?.[name])
-    return "value" in found && found.value === row.values[name]
+    return "value" in result && result.value === row.values[name]
       ? undefined
-      : secondValue(name);
-  if ("value" in found) row.values[name] = found.value;
-  else row.faults = { ...row.faults, [name]: found.fault };
+      : createSecondValueFinding(name);
+  if ("value" in result) row.values[name] = result.value;
+  else row.faults = { ...row.faults, [name]: result.fault };
   return undefined;
 }
 
-function reportOf(
-  { format, encoding, sheet, header }: Opened,
+function buildReport(
+  { format, encoding, sheet, header }: OpenedTable,
   data: readonly Line[],
   country: string | undefined,
 ): TableReport {
-  const names = new Map(
-    [...header.places].flatMap(([name, all]) => all.map((at) => [at, name] as const)),
+  const fieldByColumn = new Map(
+    [...header.places].flatMap(([name, columnIndexes]) =>
+      columnIndexes.map((columnIndex) => [columnIndex, name] as const),
+    ),
   );
-  const used = new Set(names.keys());
+  const usedColumns = new Set(fieldByColumn.keys());
   for (const { cells } of [header, ...data])
-    for (const [at, cell] of cells.entries()) if (cell) used.add(at);
-  if (used.size > TABLE_LIMITS.maxColumns)
+    for (const [columnIndex, cell] of cells.entries())
+      if (cell) usedColumns.add(columnIndex);
+  if (usedColumns.size > TABLE_LIMITS.maxColumns)
     throw new TooMuchWorkError(`${TABLE_LIMITS.maxColumns} columns`);
-  const columns = [...used]
+  const columns = [...usedColumns]
     .sort((a, b) => a - b)
-    .map((at) => {
-      const heading = excerpt(header.cells[at]?.text ?? "", 100);
-      const readAs = names.get(at) ?? null;
+    .map((columnIndex) => {
+      const heading = excerpt(header.cells[columnIndex]?.text ?? "", 100);
+      const readAs = fieldByColumn.get(columnIndex) ?? null;
       const reason =
-        header.reasons.get(at) ??
+        header.reasons.get(columnIndex) ??
         (heading
-          ? finding("HEADING_UNKNOWN", "its heading is not known")
-          : finding("HEADING_MISSING", "it has no heading"));
+          ? createFinding("HEADING_UNKNOWN", "its heading is not known")
+          : createFinding("HEADING_MISSING", "it has no heading"));
       return {
-        column: letterOf(at),
+        column: toColumnLetter(columnIndex),
         heading,
         readAs,
         reason: readAs ? null : reason.message,
         ...(!readAs && { code: reason.code }),
-        samples: samplesOf(data, at),
+        samples: listSamples(data, columnIndex),
       };
     });
   return {
@@ -238,76 +294,87 @@ function reportOf(
   };
 }
 
-const SAMPLES = 3;
+const MAX_SAMPLES = 3;
 
-function samplesOf(data: readonly Line[], at: number): string[] {
+function listSamples(data: readonly Line[], columnIndex: number): string[] {
   const texts = data
     .slice(0, TABLE_LIMITS.headLines)
-    .flatMap(({ cells }) => cells[at]?.text || []);
-  return [...new Set(texts)].slice(0, SAMPLES).map((text) => excerpt(text, 40));
+    .flatMap(({ cells }) => cells[columnIndex]?.text || []);
+  return [...new Set(texts)].slice(0, MAX_SAMPLES).map((text) => excerpt(text, 40));
 }
 
-function refuse(faults: readonly FieldError[], seen: () => TableReport): void {
-  const [first] = faults;
-  if (first)
+function throwIfErrors(
+  errors: readonly FieldError[],
+  getReport: () => TableReport,
+): void {
+  const [firstError] = errors;
+  if (firstError)
     throw new InvalidInputError(
-      `${first.path.replace(/^line/, "Line")} ${first.message}.`,
+      `${firstError.path.replace(/^line/, "Line")} ${firstError.message}.`,
       {
-        errors: faults.slice(0, TABLE_LIMITS.maxTold),
-        table: seen(),
+        errors: errors.slice(0, TABLE_LIMITS.maxTold),
+        table: getReport(),
       },
     );
 }
 
-/** A screen sends the report's columns back as the sender's choice, so it must not hold a guess at the amounts. */
-const withoutGuess = (
+/**
+ * Returns the report with all possible amount columns marked as not chosen. An app sends the report's mapping back as
+ * the user's choice, so a guessed amount column must not be preselected.
+ */
+const clearAmountGuess = (
   report: TableReport,
   { names }: MoneyRule,
-  rivals: readonly string[],
+  candidateColumns: readonly string[],
 ): TableReport => ({
   ...report,
-  columns: report.columns.map((one) =>
-    rivals.includes(one.column) || names.includes(one.readAs ?? "")
+  columns: report.columns.map((column) =>
+    candidateColumns.includes(column.column) || names.includes(column.readAs ?? "")
       ? {
-          ...one,
+          ...column,
           readAs: null,
           code: "COLUMN_UNCHOSEN" satisfies FindingCode,
           reason: "it may hold the amounts",
         }
-      : one,
+      : column,
   ),
 });
 
-function refuseUnreadMoney(
+function rejectUnreadMoney(
   header: Header,
   data: readonly Line[],
   rule: MoneyRule,
   report: TableReport,
 ): void {
-  const unread = findUnreadMoney(header, data, rule);
-  if (unread.length > 0)
-    refuse(
-      [{ path: `line ${header.line}`, ...askAboutMoney(header, unread, rule) }],
-      () => withoutGuess(report, rule, unread.map(letterOf)),
+  const unreadColumns = findUnreadMoneyColumns(header, data, rule);
+  if (unreadColumns.length > 0)
+    throwIfErrors(
+      [
+        {
+          path: `line ${header.line}`,
+          ...describeUnreadMoney(header, unreadColumns, rule),
+        },
+      ],
+      () => clearAmountGuess(report, rule, unreadColumns.map(toColumnLetter)),
     );
 }
 
-function missingColumns(
+function createMissingColumnsError(
   { line, cells }: Header,
   required: readonly string[],
-  missing: readonly string[],
+  missingFields: readonly string[],
   table: TableReport,
 ): AppError {
-  const seen = excerpt(cells.flatMap((cell) => cell?.text ?? []).join(", "), 300);
+  const headings = excerpt(cells.flatMap((cell) => cell?.text ?? []).join(", "), 300);
   const hint =
-    seen &&
-    ` Line ${line} has: ${seen}. Other headings are named like this: columns=${missing[0]}:A.`;
+    headings &&
+    ` Line ${line} has: ${headings}. Other headings are named like this: columns=${missingFields[0]}:A.`;
   return new InvalidInputError(
     `The table must have a header with the column${required.length > 1 ? "s" : ""} ${required.join(" and ")}, followed by rows.${hint}`,
     {
-      errors: missing.map((name) => ({
+      errors: missingFields.map((name) => ({
         path: `line ${line}, column ${name}`,
-        ...finding("COLUMN_MISSING", "is missing"),
+        ...createFinding("COLUMN_MISSING", "is missing"),
       })),
       table,
     },

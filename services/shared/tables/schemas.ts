@@ -1,9 +1,12 @@
-/** What the contract of an import needs: its body, its options, and the report in its answer. */
+/**
+ * The schemas that the contract of a spreadsheet import needs: the request body, the options, and the report in the
+ * response.
+ */
 import Type, { type Static, type TObject } from "typebox";
 import { Country, nullable, oneOf } from "../fields.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
-const option = (maxLength: number, description: string, example: string) =>
+const stringOption = (maxLength: number, description: string, example: string) =>
   Type.Optional(
     Type.String({
       minLength: 1,
@@ -14,9 +17,9 @@ const option = (maxLength: number, description: string, example: string) =>
     }),
   );
 
-/** They come from the query. */
+/** The options that say how to read a table. They are query parameters. */
 export const tableOptions = {
-  columns: option(
+  columns: stringOption(
     1_000,
     "Which column of the file is which, by heading or letter. `ignore:` leaves one out. The others are recognised by their headings.",
     "unit:Objekt,name:C,ignore:Notiz",
@@ -29,12 +32,12 @@ export const tableOptions = {
         "The line with the headings; 0 if there is none. Default: it is looked for.",
     }),
   ),
-  sheet: option(
+  sheet: stringOption(
     100,
     "The sheet of a workbook, if several have the required columns.",
     "Owners",
   ),
-  encoding: option(
+  encoding: stringOption(
     40,
     "Of a CSV file that is not in Unicode. Default: the charset of the Content-Type, or it is detected.",
     "windows-1252",
@@ -46,13 +49,16 @@ export const tableOptions = {
 type Options = Static<TObject<typeof tableOptions>>;
 export type TableOptions = { [K in keyof Options]?: Options[K] | undefined };
 
-/** The gateway fills one of them: `csv` with text in UTF-8, or `file` with any other content, in base64. */
-export const tableFile = (maxBytes: number) => ({
+/**
+ * Returns the schemas of the two parameters that can carry the uploaded file. The gateway puts UTF-8 text into `csv`,
+ * and any other content into `file`, in base64.
+ */
+export const buildFileParams = (maxBytes: number) => ({
   csv: Type.Optional(Type.String({ maxLength: maxBytes })),
   file: Type.Optional(Type.String({ maxLength: Math.ceil(maxBytes / 3) * 4 })),
 });
 
-export const tableBody = (maxBytes: number) =>
+export const buildTableBody = (maxBytes: number) =>
   ({
     types: [
       "text/csv",
@@ -122,7 +128,7 @@ const LeftOutSchema = Type.Object({
 });
 export type LeftOut = Static<typeof LeftOutSchema>;
 
-/** Fields of the answer. */
+/** The fields that every import's response has: how the file was read, and what was skipped. */
 export const tableResult = {
   table: Type.Optional(TableReportSchema),
   leftOut: Type.Array(LeftOutSchema, {

@@ -1,4 +1,7 @@
-/** Unpacks and scans the XML parts of a workbook, within limits. */
+/**
+ * Unpacks the XML files (called parts) inside an .xlsx archive and streams them through a SAX parser, within size
+ * limits.
+ */
 import sax from "sax";
 import { openZip } from "../files/zip.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
@@ -6,22 +9,28 @@ import { TABLE_LIMITS } from "./limits.ts";
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
-/** Names come without their namespace prefix, which programs choose freely. */
-export interface Scanner {
+/**
+ * The callbacks for the opening and closing tags of an XML file. Tag names are passed without their namespace prefix,
+ * because each program chooses its own prefixes.
+ */
+export interface XmlHandlers {
   open?(name: string, attributes: Attributes): void;
-  /** @param text of an element without children */
+  /**
+   * Is called for each closing tag.
+   * @param text the element's text, which is meaningful only for an element without child elements
+   */
   close?(name: string, text: string): void;
 }
 
-/** @returns false if the workbook has no such part */
-export type Scan = (path: string, scanner: Scanner) => Promise<boolean>;
+/** Streams one XML file of the workbook through the handlers. Returns false if the workbook has no file at this path. */
+export type ScanPart = (path: string, handlers: XmlHandlers) => Promise<boolean>;
 
-/** All that an archive without ZIP64 can have. */
+/** The maximum number of files in a workbook. It is the most that a ZIP archive can hold without the ZIP64 extension. */
 const MAX_PARTS = 65_535;
 
-const local = (name: string): string => name.slice(name.indexOf(":") + 1);
+const stripNamespace = (name: string): string => name.slice(name.indexOf(":") + 1);
 
-export async function partsOf(bytes: Buffer): Promise<Scan> {
+export async function openWorkbookArchive(bytes: Buffer): Promise<ScanPart> {
   const files = await openZip(bytes, {
     maxFiles: MAX_PARTS,
     maxBytes: TABLE_LIMITS.maxUnpacked,
@@ -30,32 +39,35 @@ export async function partsOf(bytes: Buffer): Promise<Scan> {
       new TooMuchWorkError(`${TABLE_LIMITS.maxUnpacked / 1e6} MB when unpacked`),
   });
   const parts = new Map(files.map((file) => [file.name.toLowerCase(), file]));
-  return async (path, scanner) => {
+  return async (path, handlers) => {
     const part = parts.get(path.toLowerCase());
     if (!part) return false;
-    const parser = parserOf(scanner);
+    const parser = createParser(handlers);
     const decoder = new TextDecoder("utf-8", { fatal: true });
-    for await (const piece of part.read())
-      parser.write(decoder.decode(piece, { stream: true }));
+    for await (const chunk of part.read())
+      parser.write(decoder.decode(chunk, { stream: true }));
     parser.close();
     return true;
   };
 }
 
-/** sax expands no entities that a document declares. */
-function parserOf({ open, close }: Scanner): sax.SAXParser {
+/**
+ * Creates a SAX parser that calls the handlers. sax doesn't expand entities that a document declares, so it is safe
+ * from entity expansion attacks.
+ */
+function createParser({ open, close }: XmlHandlers): sax.SAXParser {
   const parser = sax.parser(true);
   let text = "";
   parser.onerror = (error) => {
     throw error;
   };
-  parser.ontext = parser.oncdata = (piece) => {
-    text += piece;
+  parser.ontext = parser.oncdata = (chunk) => {
+    text += chunk;
   };
   parser.onopentag = ({ name, attributes }) => {
     text = "";
-    open?.(local(name), attributes as Attributes);
+    open?.(stripNamespace(name), attributes as Attributes);
   };
-  parser.onclosetag = (name) => close?.(local(name), text);
+  parser.onclosetag = (name) => close?.(stripNamespace(name), text);
   return parser;
 }

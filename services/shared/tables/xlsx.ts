@@ -1,16 +1,17 @@
 /**
- * Reads the sheets of a workbook (ECMA-376). The small readers on npm turn errors into blank cells, and drop number
- * formats and merged cells, each of which would be a silent misread.
+ * Reads the sheets of an .xlsx workbook (ECMA-376). We don't use one of the small readers on npm, because they turn
+ * error cells into blank cells, and drop number formats and merged cells. Each of those would silently import wrong
+ * data.
  */
 import { posix } from "node:path";
 import { getFormatFromId } from "numfmt";
 import { AppError } from "#backbone/basics";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { MalformedBodyError } from "./errors.ts";
-import { indexOfLetter, type Line } from "./grid.ts";
+import { type Line, toColumnIndex } from "./grid.ts";
 import { TABLE_LIMITS } from "./limits.ts";
-import { cellOf, type Stored } from "./xlsx-cell.ts";
-import { partsOf, type Scan } from "./xlsx-parts.ts";
+import { convertCell, type RawCell } from "./xlsx-cell.ts";
+import { openWorkbookArchive, type ScanPart } from "./xlsx-parts.ts";
 
 export interface Sheet {
   name: string;
@@ -18,20 +19,24 @@ export interface Sheet {
   lines: Line[];
 }
 
-interface Book {
-  scan: Scan;
+interface Workbook {
+  scan: ScanPart;
   strings: string[];
-  /** Number formats by the index of their style. */
+  /** The number format of each cell style, by the style's index. */
   patterns: string[];
   is1904: boolean;
-  /** Counts cells against the limit. */
+  /** Adds to the number of cells read so far, and throws TooMuchWorkError if the total exceeds the limit. */
   spend(cells: number): void;
 }
 
-/** @throws MalformedBodyError, TooMuchWorkError */
+/**
+ * Returns all sheets of an .xlsx file with their cells.
+ * @throws MalformedBodyError if the file is damaged or is not a workbook
+ * @throws TooMuchWorkError if the file exceeds a limit
+ */
 export async function sheetsOf(bytes: Buffer): Promise<Sheet[]> {
   try {
-    return await readBook(await partsOf(bytes));
+    return await readWorkbook(await openWorkbookArchive(bytes));
   } catch (error) {
     if (error instanceof AppError) throw error;
     throw new MalformedBodyError(
@@ -40,145 +45,166 @@ export async function sheetsOf(bytes: Buffer): Promise<Sheet[]> {
   }
 }
 
-async function readBook(scan: Scan): Promise<Sheet[]> {
-  const main = (await linksOf(scan, "")).get("officeDocument") ?? "xl/workbook.xml";
-  const links = await linksOf(scan, main);
-  const listed: (Omit<Sheet, "lines"> & { id: string })[] = [];
+async function readWorkbook(scan: ScanPart): Promise<Sheet[]> {
+  const workbookPath =
+    (await readRelationships(scan, "")).get("officeDocument") ?? "xl/workbook.xml";
+  const relationships = await readRelationships(scan, workbookPath);
+  const sheetEntries: (Omit<Sheet, "lines"> & { id: string })[] = [];
   let is1904 = false;
-  await scan(main, {
-    open(tag, { name = "", state = "visible", date1904, ...others }) {
+  await scan(workbookPath, {
+    open(tag, { name = "", state = "visible", date1904, ...otherAttributes }) {
       if (tag === "workbookPr") is1904 ||= date1904 === "1" || date1904 === "true";
       if (tag !== "sheet") return;
       const [, id = ""] =
-        Object.entries(others).find(([key]) => key.endsWith(":id")) ?? [];
-      listed.push({ name, isHidden: state !== "visible", id });
+        Object.entries(otherAttributes).find(([key]) => key.endsWith(":id")) ?? [];
+      sheetEntries.push({ name, isHidden: state !== "visible", id });
     },
   });
-  if (listed.length === 0) throw new Error("The archive has no sheets.");
-  let cells = 0;
-  const book: Book = {
+  if (sheetEntries.length === 0) throw new Error("The archive has no sheets.");
+  let cellCount = 0;
+  const workbook: Workbook = {
     scan,
     is1904,
-    strings: await stringsOf(scan, links.get("sharedStrings") ?? ""),
-    patterns: await patternsOf(scan, links.get("styles") ?? ""),
-    spend(more) {
-      cells += more;
-      if (cells > TABLE_LIMITS.maxCells)
+    strings: await readSharedStrings(scan, relationships.get("sharedStrings") ?? ""),
+    patterns: await readNumberFormats(scan, relationships.get("styles") ?? ""),
+    spend(count) {
+      cellCount += count;
+      if (cellCount > TABLE_LIMITS.maxCells)
         throw new TooMuchWorkError(`${TABLE_LIMITS.maxCells.toLocaleString("en")} cells`);
     },
   };
   const sheets: Sheet[] = [];
-  for (const { id, ...sheet } of listed)
-    sheets.push({ ...sheet, lines: await linesOf(book, links.get(id) ?? "") });
+  for (const { id, ...sheet } of sheetEntries)
+    sheets.push({
+      ...sheet,
+      lines: await readLines(workbook, relationships.get(id) ?? ""),
+    });
   return sheets;
 }
 
-/** The paths of the parts to which a part refers, by their id and by their kind. */
-async function linksOf(scan: Scan, part: string): Promise<Map<string, string>> {
+/**
+ * Returns the paths of the files in the archive that the file `part` refers to. Each path can be looked up both by its
+ * relationship's id and by its type, such as `styles`.
+ */
+async function readRelationships(
+  scan: ScanPart,
+  part: string,
+): Promise<Map<string, string>> {
   const { dir, base } = posix.parse(part);
-  const links = new Map<string, string>();
+  const relationships = new Map<string, string>();
   await scan(posix.join(dir, "_rels", `${base}.rels`), {
     open(_, { Id, Type = "", Target }) {
       if (!Id || !Target) return;
       const path = posix.resolve("/", dir, Target).slice(1);
-      links.set(Id, path).set(posix.basename(Type), path);
+      relationships.set(Id, path).set(posix.basename(Type), path);
     },
   });
-  return links;
+  return relationships;
 }
 
-async function stringsOf(scan: Scan, path: string): Promise<string[]> {
+async function readSharedStrings(scan: ScanPart, path: string): Promise<string[]> {
   const strings: string[] = [];
   let string = "";
-  // A guide to pronunciation is no part of the text.
-  let isGuide = false;
+  // Text inside an `rPh` element is skipped, because it is a pronunciation hint and not a part of the cell's text.
+  let isPhoneticHint = false;
   await scan(path, {
     open(tag) {
       if (tag === "si") string = "";
-      if (tag === "rPh") isGuide = true;
+      if (tag === "rPh") isPhoneticHint = true;
     },
     close(tag, text) {
-      if (tag === "rPh") isGuide = false;
-      if (tag === "t" && !isGuide) string += text;
+      if (tag === "rPh") isPhoneticHint = false;
+      if (tag === "t" && !isPhoneticHint) string += text;
       if (tag === "si") strings.push(string);
     },
   });
   return strings;
 }
 
-async function patternsOf(scan: Scan, path: string): Promise<string[]> {
-  const own = new Map<string | undefined, string | undefined>();
+async function readNumberFormats(scan: ScanPart, path: string): Promise<string[]> {
+  const customFormats = new Map<string | undefined, string | undefined>();
   const patterns: string[] = [];
-  let isOfCells = false;
+  let isInCellStyles = false;
   await scan(path, {
     open(tag, { numFmtId = "0", formatCode }) {
-      if (tag === "numFmt") own.set(numFmtId, formatCode);
-      if (tag === "cellXfs") isOfCells = true;
-      if (tag === "xf" && isOfCells)
+      if (tag === "numFmt") customFormats.set(numFmtId, formatCode);
+      if (tag === "cellXfs") isInCellStyles = true;
+      if (tag === "xf" && isInCellStyles)
         patterns.push(
-          own.get(numFmtId) || getFormatFromId(Number(numFmtId)) || "General",
+          customFormats.get(numFmtId) || getFormatFromId(Number(numFmtId)) || "General",
         );
     },
     close(tag) {
-      if (tag === "cellXfs") isOfCells = false;
+      if (tag === "cellXfs") isInCellStyles = false;
     },
   });
   return patterns;
 }
 
-/** `B3` is column 1 of line 3. */
-function addressOf(reference: string): { at: number; line: number } {
+/** Parses a cell address. For example, `B3` has the column index 1 and the line number 3. */
+function parseCellAddress(reference: string): { at: number; line: number } {
   const [, letters, line] = /^([A-Z]{1,3})(\d{1,7})$/.exec(reference) ?? [];
   if (!letters) throw new Error("A cell has no valid address.");
-  return { at: indexOfLetter(letters), line: Number(line) };
+  return { at: toColumnIndex(letters), line: Number(line) };
 }
 
-async function linesOf(book: Book, path: string): Promise<Line[]> {
+async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
   const lines = new Map<number, Line>();
   const merges: string[] = [];
-  let [line, at] = [0, -1];
-  let stored: Stored = { type: "n", pattern: "General" };
-  const isThere = await book.scan(path, {
+  let [line, columnIndex] = [0, -1];
+  let rawCell: RawCell = { type: "n", pattern: "General" };
+  const sheetExists = await workbook.scan(path, {
     open(tag, { r, t = "n", s = "0", ref }) {
-      if (tag === "row") [line, at] = [r ? addressOf(`A${r}`).line : line + 1, -1];
-      if (tag === "f") stored.isFormula = true;
+      if (tag === "row")
+        [line, columnIndex] = [r ? parseCellAddress(`A${r}`).line : line + 1, -1];
+      if (tag === "f") rawCell.isFormula = true;
       if (tag === "mergeCell" && ref) merges.push(ref);
       if (tag !== "c") return;
-      at = r ? addressOf(r).at : at + 1;
-      stored = { type: t, pattern: book.patterns[Number(s)] ?? "General" };
+      columnIndex = r ? parseCellAddress(r).at : columnIndex + 1;
+      rawCell = { type: t, pattern: workbook.patterns[Number(s)] ?? "General" };
     },
     close(tag, text) {
-      if (tag === "t") stored.value = (stored.value ?? "") + text;
+      if (tag === "t") rawCell.value = (rawCell.value ?? "") + text;
       if (tag === "v" && text !== "")
-        stored.value = stored.type === "s" ? sharedText(book, text) : text;
-      const cell = tag === "c" && cellOf(stored, book.is1904);
+        rawCell.value = rawCell.type === "s" ? getSharedString(workbook, text) : text;
+      const cell = tag === "c" && convertCell(rawCell, workbook.is1904);
       if (!cell) return;
       const row = lines.get(line) ?? { line, cells: [] };
-      book.spend(Math.max(1, at + 1 - row.cells.length));
-      row.cells[at] = cell;
+      workbook.spend(Math.max(1, columnIndex + 1 - row.cells.length));
+      row.cells[columnIndex] = cell;
       lines.set(line, row);
     },
   });
-  if (!isThere) throw new Error("A sheet is missing.");
-  for (const range of merges) fillDown(book, lines, range);
+  if (!sheetExists) throw new Error("A sheet is missing.");
+  for (const range of merges) fillDown(workbook, lines, range);
   return [...lines.values()];
 }
 
-function sharedText({ strings }: Book, index: string): string {
+function getSharedString({ strings }: Workbook, index: string): string {
   const text = strings[Number(index)];
   if (text === undefined) throw new Error("A shared text is missing.");
   return text;
 }
 
-/** A flat that is written once beside its three residents counts for each of them. */
-function fillDown(book: Book, lines: ReadonlyMap<number, Line>, range: string): void {
+/**
+ * Copies the value of a merged cell into the rows below it that the cell spans. For example, a flat's name that is
+ * merged across the rows of its three residents then applies to each of them.
+ */
+function fillDown(
+  workbook: Workbook,
+  lines: ReadonlyMap<number, Line>,
+  range: string,
+): void {
   const [from = "", to = from] = range.split(":");
-  const [{ at, line: first }, { line: last }] = [addressOf(from), addressOf(to)];
-  const cell = lines.get(first)?.cells[at];
+  const [{ at: columnIndex, line: firstLine }, { line: lastLine }] = [
+    parseCellAddress(from),
+    parseCellAddress(to),
+  ];
+  const cell = lines.get(firstLine)?.cells[columnIndex];
   if (!cell) return;
-  for (let line = first + 1; line <= last; line++) {
+  for (let line = firstLine + 1; line <= lastLine; line++) {
     const cells = lines.get(line)?.cells;
-    book.spend(Math.max(1, cells ? at + 1 - cells.length : 0));
-    if (cells) cells[at] ??= { ...cell, merged: true };
+    workbook.spend(Math.max(1, cells ? columnIndex + 1 - cells.length : 0));
+    if (cells) cells[columnIndex] ??= { ...cell, merged: true };
   }
 }

@@ -1,11 +1,14 @@
-/** Tables that spreadsheet programs open directly. */
+/**
+ * Writes CSV files that spreadsheet programs can open directly, with the delimiter and decimal mark of the user's
+ * language.
+ */
 import { type Options, stringify } from "csv-stringify/sync";
 import Type from "typebox";
 import { inChunks } from "#backbone/basics";
-import { decimal } from "#shared/money";
+import { toDecimalString } from "#shared/money";
 
-/** Parameters of a route that returns a table, and their sources. */
-export const sheetParams = {
+/** The parameters of a route that returns a CSV file. `csvHeaders` fills them from the request's headers. */
+export const csvParams = {
   acceptLanguage: Type.Optional(
     Type.String({
       description:
@@ -13,27 +16,33 @@ export const sheetParams = {
     }),
   ),
 };
-export const sheetHeaders = { acceptLanguage: "accept-language" } as const;
+export const csvHeaders = { acceptLanguage: "accept-language" } as const;
 
-/** Decided by the first language. Asked for each number: `toLocaleString` keeps its format, a new one takes 0.1 ms. */
+/**
+ * Returns whether the first language in an `Accept-Language` header uses a decimal comma. This runs for every number,
+ * so it uses `toLocaleString`, which caches its formatter. Creating a new formatter would take 0.1 ms each time.
+ */
 function hasDecimalComma(acceptLanguage: string): boolean {
-  const [first = ""] = acceptLanguage.split(/[,;]/);
+  const [firstLanguage = ""] = acceptLanguage.split(/[,;]/);
   try {
-    return (0.5).toLocaleString(first.trim()).includes(",");
+    return (0.5).toLocaleString(firstLanguage.trim()).includes(",");
   } catch {
     return false;
   }
 }
 
 /**
- * Formats "12.50" so that the reader's spreadsheet program recognises a number. With decimal commas it would read a
- * date.
+ * Gives a number such as "12.50" the decimal mark of the user's language. A spreadsheet program that expects decimal
+ * commas would otherwise read the number as a date.
  */
-export const sheetNumber = (decimal: string, acceptLanguage = ""): string =>
+export const formatCsvNumber = (decimal: string, acceptLanguage = ""): string =>
   hasDecimalComma(acceptLanguage) ? decimal.replace(".", ",") : decimal;
 
-/** Converts minor units to `90.00`, because people read these tables and transfer money manually. */
-export const sheetSums = (
+/**
+ * Converts amounts from minor units to a form such as `90.00`, because people read these files and transfer the amounts
+ * by hand.
+ */
+export const formatCsvAmounts = (
   currency: string,
   amounts: Readonly<Record<string, number>>,
   acceptLanguage?: string,
@@ -41,42 +50,54 @@ export const sheetSums = (
   Object.fromEntries(
     Object.entries(amounts).map(([name, amount]) => [
       name,
-      sheetNumber(decimal({ amount, currency }), acceptLanguage),
+      formatCsvNumber(toDecimalString({ amount, currency }), acceptLanguage),
     ]),
   );
 
-const optionsOf = (columns: readonly string[], acceptLanguage: string): Options => ({
+const buildCsvOptions = (
+  columns: readonly string[],
+  acceptLanguage: string,
+): Options => ({
   columns: [...columns],
   delimiter: hasDecimalComma(acceptLanguage) ? ";" : ",",
   escape_formulas: true,
   record_delimiter: "windows",
 });
 
-/** Converts formulas to text, and adds a byte order mark to indicate UTF-8. */
+/**
+ * Returns the rows as a CSV file with a header line. Cells that look like formulas are escaped, and a byte order mark
+ * tells spreadsheet programs that the file is UTF-8.
+ */
 export const sheetOf = (
   rows: readonly object[],
   columns: readonly string[],
   acceptLanguage = "",
 ): string =>
   stringify([...rows], {
-    ...optionsOf(columns, acceptLanguage),
+    ...buildCsvOptions(columns, acceptLanguage),
     bom: true,
     header: true,
   });
 
-/** A row may contain long texts, and formatting its dates and sums is slow. */
-const ROWS_AT_ONCE = 100;
+/**
+ * The number of rows that are formatted before yielding to the event loop. It is small, because a row may contain long
+ * texts, and formatting its dates and amounts is slow.
+ */
+const ROWS_PER_CHUNK = 100;
 
-/** Like `sheetOf`, for thousands of rows: other requests are served in between. */
+/**
+ * Returns thousands of items as a CSV file with a header line. It works in chunks, so that other requests are served in
+ * between.
+ */
 export async function longSheetOf<T>(
   items: readonly T[],
   columns: readonly string[],
-  rowOf: (item: T) => object,
+  toRow: (item: T) => object,
   acceptLanguage = "",
 ): Promise<string> {
-  const options = optionsOf(columns, acceptLanguage);
+  const options = buildCsvOptions(columns, acceptLanguage);
   let sheet = sheetOf([], columns, acceptLanguage);
-  for await (const some of inChunks(items, ROWS_AT_ONCE))
-    sheet += stringify(some.map(rowOf), options);
+  for await (const chunk of inChunks(items, ROWS_PER_CHUNK))
+    sheet += stringify(chunk.map(toRow), options);
   return sheet;
 }

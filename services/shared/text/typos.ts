@@ -1,78 +1,112 @@
-/** Finds words that may have been meant by a misspelt one: trigrams select candidates, an edit distance decides. */
-import { isPair } from "./words.ts";
+/**
+ * Helps the search to find the words that a misspelt word may have meant. Shared trigrams select the candidates, and
+ * the edit distance then decides.
+ */
+import { isCharacterPair } from "./words.ts";
 
-/** `leak` -> `^le lea eak`. The first trigram is marked, so that prefixes have their own ones. */
-export function gramsOfWord(word: string): string[] {
-  const marked = `^${word}`;
-  if (marked.length <= 3) return [marked];
+/**
+ * Returns the distinct trigrams of a word, such as `^le`, `lea` and `eak` for `leak`. The `^` marks the start, so that
+ * a word's beginning has a trigram of its own.
+ */
+export function toTrigrams(word: string): string[] {
+  const markedWord = `^${word}`;
+  if (markedWord.length <= 3) return [markedWord];
   return [
     ...new Set(
-      Array.from({ length: marked.length - 2 }, (_, index) =>
-        marked.slice(index, index + 3),
+      Array.from({ length: markedWord.length - 2 }, (_, index) =>
+        markedWord.slice(index, index + 3),
       ),
     ),
   ];
 }
 
-/** Consists of letters, so it can be misspelt and has other forms. 2025 is not a typing error for 2026. */
-export const isSpelt = (word: string): boolean =>
-  /^[\p{L}\p{M}]+$/u.test(word) && !isPair(word);
+/**
+ * Returns whether the word consists of letters, so that it can have typing errors and inflected forms. Numbers are
+ * excluded, because 2025 is not a typing error for 2026, and so are scripts without spaces, such as Chinese.
+ */
+export const isAlphabetic = (word: string): boolean =>
+  /^[\p{L}\p{M}]+$/u.test(word) && !isCharacterPair(word);
 
-/** Vowel signs and similar marks are not counted. */
-const lettersIn = (word: string): number => word.replace(/\p{M}/gu, "").length;
+/** Counts the letters of a word, without vowel signs and other combining marks. */
+const countLetters = (word: string): number => word.replace(/\p{M}/gu, "").length;
 
-/** Number of typing errors accepted in a word of this length. */
-export function editsIn(word: string): number {
-  const letters = isSpelt(word) ? lettersIn(word) : 0;
+/**
+ * Returns the number of typing errors that are tolerated in a word: none below 4 letters, one below 8, and otherwise
+ * two.
+ */
+export function getMaxTypos(word: string): number {
+  const letters = isAlphabetic(word) ? countLetters(word) : 0;
   return letters < 4 ? 0 : letters < 8 ? 1 : 2;
 }
 
-/** Minimum number of trigrams that a misspelt word shares with the correct one. Each error changes at most three. */
-export const sharedAtLeast = (word: string): number =>
-  Math.max(1, gramsOfWord(word).length - 3 * editsIn(word));
+/**
+ * Returns the minimum number of trigrams that a misspelt word must share with the intended word. Each typing error is
+ * assumed to change at most three trigrams.
+ */
+export const getMinSharedTrigrams = (word: string): number =>
+  Math.max(1, toTrigrams(word).length - 3 * getMaxTypos(word));
 
-/** Two swapped letters change four trigrams, which is all that a short word has. So all possible swaps are tried. */
-export function swappedIn(word: string): string[] {
-  if (editsIn(word) !== 1) return [];
+/**
+ * Returns every variant of a short word with two adjacent letters swapped. These are looked up directly, because a swap
+ * changes four trigrams, which may be all that a short word has.
+ */
+export function listLetterSwaps(word: string): string[] {
+  if (getMaxTypos(word) !== 1) return [];
   const letters = [...word];
   const swaps = letters
     .slice(1)
-    .map((letter, at) => letters.toSpliced(at, 2, letter, letters[at] ?? "").join(""));
+    .map((letter, index) =>
+      letters.toSpliced(index, 2, letter, letters[index] ?? "").join(""),
+    );
   return swaps.filter((swap) => swap !== word);
 }
 
-/** Minimum length before a part: `parent` does not contain `rent`. */
-const MIN_BEFORE = 3;
-const MIN_PART = 4;
-/** Length of inflections, as in Rohre and Rohren. */
-const MAX_ENDING = 2;
+/** The minimum number of letters before a word inside a compound. It keeps `rent` from matching `parent`. */
+const MIN_PREFIX_LENGTH = 3;
+const MIN_PART_LENGTH = 4;
+/** The maximum length of an inflectional ending that is ignored, such as "e" and "en" in "Rohre" and "Rohren". */
+const MAX_ENDING_LENGTH = 2;
 
-/** Aufzug and Aufzüge are parts of Personenaufzug. */
-export function isPartOf(word: string, whole: string): boolean {
-  if (lettersIn(word) < MIN_PART) return false;
-  if (whole.indexOf(word, MIN_BEFORE) !== -1) return true;
+/**
+ * Returns whether the word is a later part of a compound word. An inflectional ending is ignored, so both "Rohr" and
+ * "Rohre" (pipes) are parts of "Wasserrohr".
+ */
+export function isCompoundPart(word: string, compound: string): boolean {
+  if (countLetters(word) < MIN_PART_LENGTH) return false;
+  if (compound.indexOf(word, MIN_PREFIX_LENGTH) !== -1) return true;
   for (
     let length = word.length - 1;
-    length >= Math.max(MIN_PART, word.length - MAX_ENDING);
+    length >= Math.max(MIN_PART_LENGTH, word.length - MAX_ENDING_LENGTH);
     length--
   )
-    if (whole.length - length >= MIN_BEFORE && whole.endsWith(word.slice(0, length)))
+    if (
+      compound.length - length >= MIN_PREFIX_LENGTH &&
+      compound.endsWith(word.slice(0, length))
+    )
       return true;
   return false;
 }
 
-/** The edit distance with swapped letters as one error. Returns `limit` + 1 if it is higher than `limit`. */
-export function typosBetween(a: string, b: string, limit: number): number {
+/**
+ * Returns the edit distance between two words, in which swapping two adjacent letters counts as one edit. It stops
+ * early and returns `limit` + 1 once the distance must exceed `limit`.
+ */
+export function computeEditDistance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) > limit) return limit + 1;
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, index) => index)];
   for (let i = 1; i <= a.length; i++) {
     const row = [i];
     for (let j = 1; j <= b.length; j++) {
-      const at = (r: number, c: number): number => (r === i ? row[c] : rows[r]?.[c]) ?? 0;
-      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      const replaced = at(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      const best = Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, replaced);
-      row.push(swapped ? Math.min(best, at(i - 2, j - 2) + 1) : best);
+      const getDistance = (r: number, c: number): number =>
+        (r === i ? row[c] : rows[r]?.[c]) ?? 0;
+      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
+      const replaceCost = getDistance(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1);
+      const minCost = Math.min(
+        getDistance(i - 1, j) + 1,
+        getDistance(i, j - 1) + 1,
+        replaceCost,
+      );
+      row.push(isSwap ? Math.min(minCost, getDistance(i - 2, j - 2) + 1) : minCost);
     }
     if (Math.min(...row) > limit) return limit + 1;
     rows.push(row);

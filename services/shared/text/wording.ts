@@ -1,77 +1,90 @@
 /**
- * Finds what a text says in many wordings, in time that grows with the text alone. A list has one wording a line, or
- * several separated by `|`:
+ * Finds phrases from a list in a text, in time that is linear in the text's length. A list has one phrase per line, or
+ * several phrases separated by `|`. The notation is:
  *
- * - `smell/stink` is either word; `leak*`, `*rohr` and `*qualm*` are the beginning, the end and a part of a word;
- * - `..` stands for up to four words of the same clause, none of which is a negation;
- * - `.` is the end of a clause.
+ * - `smell/stink` matches either word.
+ * - `leak*`, `*rohr` and `*qualm*` match the beginning, the end and any part of a word.
+ * - `..` matches up to four words of the same clause, none of which may be a negation.
+ * - `.` matches the end of a clause.
  */
 import { fold } from "./fold.ts";
 
-/** A word, or the punctuation that ends a clause. */
+/** A word of a text, or the punctuation that ends a clause. */
 export interface Word {
-  /** Empty for punctuation. */
+  /**
+   * The word in the form in which it is compared, by default in lower case and without accents. It is empty for
+   * punctuation.
+   */
   spelt: string;
   written: string;
 }
-/** The positions of the first and the last word. */
+/** A range of words in a text, given by the positions of its first and its last word. */
 export interface Span {
   first: number;
   last: number;
 }
-export type Spelling = (word: string) => string;
-export type Finder = (words: readonly Word[]) => Span[];
+export type WordNormalizer = (word: string) => string;
+export type PhraseFinder = (words: readonly Word[]) => Span[];
 
-/** Without case, accents and apostrophes. */
-export const plainly: Spelling = (word) => fold(word).replaceAll("'", "");
+/** Returns a word in lower case, and without accents and apostrophes. */
+export const normalizeWord: WordNormalizer = (word) => fold(word).replaceAll("'", "");
 
-const PIECE = /([\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+)|[.,;:!?…\n–—]+/gu;
+const TOKEN = /([\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+)|[.,;:!?…\n–—]+/gu;
 
-export function wordsIn(text: string, spell: Spelling = plainly): Word[] {
-  const known = new Map<string, string>();
-  return [...text.matchAll(PIECE)].map(([written, word]) => {
-    const spelt = word === undefined ? "" : (known.get(word) ?? spell(word));
-    known.set(written, spelt);
-    return { spelt, written };
+export function splitIntoWords(
+  text: string,
+  normalize: WordNormalizer = normalizeWord,
+): Word[] {
+  const cache = new Map<string, string>();
+  return [...text.matchAll(TOKEN)].map(([original, word]) => {
+    const normalized = word === undefined ? "" : (cache.get(word) ?? normalize(word));
+    cache.set(original, normalized);
+    return { spelt: normalized, written: original };
   });
 }
 
-export const writtenIn = (words: readonly Word[], { first, last }: Span): string =>
+export const getOriginalText = (words: readonly Word[], { first, last }: Span): string =>
   words
     .slice(first, last + 1)
-    .map(({ written }) => written.toLowerCase())
+    .map(({ written: original }) => original.toLowerCase())
     .join(" ");
 
 const NEGATIONS = `not no never nobody dont doesnt didnt isnt arent wasnt hasnt havent wont cant cannot wouldnt
   nicht nie kein keine keinen keinem keiner niemand не ні немає нема ніхто ніколи`;
-const MOST_SKIPPED = 4;
+const MAX_GAP_WORDS = 4;
 const GAP = "..";
-const END = ".";
-/** Wordings are looked up by this many letters of their first word. */
-const KEY = 2;
+const CLAUSE_END = ".";
+/** Phrases are indexed by this number of letters at the start of their first word. */
+const INDEX_KEY_LENGTH = 2;
 
-type Test = (word: string) => boolean;
+type WordTest = (word: string) => boolean;
 interface Step {
-  /** undefined: the clause ends here. */
-  fits: Test | undefined;
-  /** How many other words may come before it. */
+  /** Tests whether a word matches this step of the phrase. It is undefined if the step requires the end of a clause. */
+  fits: WordTest | undefined;
+  /** The maximum number of other words that may come before the matching word. */
   skips: number;
 }
 
-const SPELT_OUT: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
-/** Keyboards without umlauts write `Tuer`. */
-const formsOf = (slot: string): string[] => [
+const UMLAUT_SPELLINGS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
+/**
+ * Returns the words that a slot such as `tür/tor` allows. It adds the spellings without umlauts, such as `tuer`, which
+ * people type on keyboards that lack them.
+ */
+const listAlternatives = (slot: string): string[] => [
   ...new Set(
     slot
       .split("/")
-      .flatMap((form) => [form, form.replace(/[äöü]/g, (one) => SPELT_OUT[one] ?? one)]),
+      .flatMap((form) => [
+        form,
+        form.replace(/[äöü]/g, (letter) => UMLAUT_SPELLINGS[letter] ?? letter),
+      ]),
   ),
 ];
 
-const isPart = (form: string): boolean => form.includes("*");
+const hasWildcard = (form: string): boolean => form.includes("*");
 
-function testOf(form: string, spell: Spelling): Test {
-  const part = spell(form.replaceAll("*", ""));
+function compileWordTest(form: string, normalize: WordNormalizer): WordTest {
+  const part = normalize(form.replaceAll("*", ""));
   if (form.startsWith("*"))
     return form.endsWith("*")
       ? (word) => word.includes(part)
@@ -79,29 +92,40 @@ function testOf(form: string, spell: Spelling): Test {
   return form.endsWith("*") ? (word) => word.startsWith(part) : (word) => word === part;
 }
 
-function stepsOf(slots: readonly string[], spell: Spelling): Step[] {
-  return slots.flatMap((slot, at): Step[] => {
+function compileSteps(slots: readonly string[], normalize: WordNormalizer): Step[] {
+  return slots.flatMap((slot, position): Step[] => {
     if (slot === GAP) return [];
-    if (slot === END) return [{ fits: undefined, skips: 0 }];
-    const forms = formsOf(slot);
-    const whole = new Set(
-      forms.filter((form) => !isPart(form)).map((form) => spell(form)),
+    if (slot === CLAUSE_END) return [{ fits: undefined, skips: 0 }];
+    const forms = listAlternatives(slot);
+    const wholeWords = new Set(
+      forms.filter((form) => !hasWildcard(form)).map((form) => normalize(form)),
     );
-    const parts = forms.filter(isPart).map((form) => testOf(form, spell));
-    const fits: Test = (word) => whole.has(word) || parts.some((test) => test(word));
-    return [{ fits, skips: slots[at - 1] === GAP ? MOST_SKIPPED : 0 }];
+    const wildcardTests = forms
+      .filter(hasWildcard)
+      .map((form) => compileWordTest(form, normalize));
+    const matches: WordTest = (word) =>
+      wholeWords.has(word) || wildcardTests.some((test) => test(word));
+    return [{ fits: matches, skips: slots[position - 1] === GAP ? MAX_GAP_WORDS : 0 }];
   });
 }
 
-/** Wordings by their first letters. "": those that begin with the end of a word. */
-function indexOf(list: string, spell: Spelling): Map<string, Step[][]> {
+/**
+ * Compiles a list of phrases, and indexes them by their first letters. Phrases that begin with a wildcard are stored
+ * under the empty key.
+ */
+function buildPhraseIndex(
+  list: string,
+  normalize: WordNormalizer,
+): Map<string, Step[][]> {
   const index = new Map<string, Step[][]>();
-  for (const wording of list.split(/[|\n]/)) {
-    const slots = wording.split(" ").filter((slot) => slot !== "");
+  for (const phrase of list.split(/[|\n]/)) {
+    const slots = phrase.split(" ").filter((slot) => slot !== "");
     if (slots[0] === undefined) continue;
-    const steps = stepsOf(slots, spell);
-    const keys = formsOf(slots[0]).map((form) =>
-      form.startsWith("*") ? "" : spell(form.replaceAll("*", "")).slice(0, KEY),
+    const steps = compileSteps(slots, normalize);
+    const keys = listAlternatives(slots[0]).map((form) =>
+      form.startsWith("*")
+        ? ""
+        : normalize(form.replaceAll("*", "")).slice(0, INDEX_KEY_LENGTH),
     );
     for (const key of keys.includes("") ? [""] : new Set(keys))
       index.set(key, [...(index.get(key) ?? []), steps]);
@@ -109,88 +133,122 @@ function indexOf(list: string, spell: Spelling): Map<string, Step[][]> {
   return index;
 }
 
-interface Reading {
+interface MatchContext {
   words: readonly Word[];
   negations: ReadonlySet<string>;
 }
-const NOWHERE = -1;
+const NO_MATCH = -1;
 
-/** The position of the last word, if the steps from `done` on fit the words from `from` on. */
-function endOf(
+/**
+ * Matches the steps from `stepIndex` on against the words from the position `from` on. Returns the position of the last
+ * matched word, or NO_MATCH.
+ */
+function findMatchEnd(
   steps: readonly Step[],
-  done: number,
-  text: Reading,
+  stepIndex: number,
+  text: MatchContext,
   from: number,
 ): number {
-  const step = steps[done];
+  const step = steps[stepIndex];
   if (!step) return from - 1;
-  if (!step.fits) return text.words[from]?.spelt ? NOWHERE : from - 1;
-  for (let at = from; at <= from + step.skips; at++) {
-    const word = text.words[at]?.spelt;
+  if (!step.fits) return text.words[from]?.spelt ? NO_MATCH : from - 1;
+  for (let position = from; position <= from + step.skips; position++) {
+    const word = text.words[position]?.spelt;
     if (!word) break;
-    const end = step.fits(word) ? endOf(steps, done + 1, text, at + 1) : NOWHERE;
-    if (end !== NOWHERE || text.negations.has(word)) return end;
+    const end = step.fits(word)
+      ? findMatchEnd(steps, stepIndex + 1, text, position + 1)
+      : NO_MATCH;
+    if (end !== NO_MATCH || text.negations.has(word)) return end;
   }
-  return NOWHERE;
+  return NO_MATCH;
 }
 
-/** Finds the longest wording that begins at each word. @param spell the same as for the text */
-export function finderOf(list: string, spell: Spelling = plainly): Finder {
-  const negations = new Set(NEGATIONS.split(/\s+/).map(spell));
-  const index = indexOf(list, spell);
-  const anywhere = index.get("") ?? [];
-  // Plain loops, because dozens of finders look at every word of every report.
+/**
+ * Compiles a list of phrases into a function that returns the longest match beginning at each word of a text.
+ * @param normalize must be the function with which the text's words were normalised
+ */
+export function createPhraseFinder(
+  list: string,
+  normalize: WordNormalizer = normalizeWord,
+): PhraseFinder {
+  const negations = new Set(NEGATIONS.split(/\s+/).map(normalize));
+  const index = buildPhraseIndex(list, normalize);
+  const wildcardPhrases = index.get("") ?? [];
+  // Plain loops are used for speed, because dozens of finders run over every word of every report.
   return (words) => {
     const text = { words, negations };
     const spans: Span[] = [];
     for (let first = 0; first < words.length; first++) {
-      const likely = index.get((words[first] as Word).spelt.slice(0, KEY));
-      const last = Math.max(
-        likely ? longest(likely, text, first) : NOWHERE,
-        longest(anywhere, text, first),
+      const candidates = index.get(
+        (words[first] as Word).spelt.slice(0, INDEX_KEY_LENGTH),
       );
-      if (last !== NOWHERE) spans.push({ first, last });
+      const last = Math.max(
+        candidates ? findLongestMatchEnd(candidates, text, first) : NO_MATCH,
+        findLongestMatchEnd(wildcardPhrases, text, first),
+      );
+      if (last !== NO_MATCH) spans.push({ first, last });
     }
     return spans;
   };
 }
 
-function longest(wordings: readonly Step[][], text: Reading, first: number): number {
-  let last = NOWHERE;
-  for (const steps of wordings) last = Math.max(last, endOf(steps, 0, text, first));
+function findLongestMatchEnd(
+  phrases: readonly Step[][],
+  text: MatchContext,
+  first: number,
+): number {
+  let last = NO_MATCH;
+  for (const steps of phrases) last = Math.max(last, findMatchEnd(steps, 0, text, first));
   return last;
 }
 
-/** Words that mean something only in the company of others. */
-export interface Sign {
+/** Phrases that count only in a certain context. All three fields are lists of phrases. */
+export interface ContextualPhrase {
   words: string;
-  /** One of these must be near, also in another sentence. */
+  /** If set, one of these phrases must occur nearby, possibly in another sentence. */
   near?: string;
-  /** None of these may be near. */
+  /** If set, none of these phrases may occur nearby. */
   unless?: string;
 }
 
-/** In words and punctuation: about a short sentence. */
-const NEAR = 12;
+/**
+ * The maximum distance at which another phrase counts as nearby, in words and punctuation marks. It is about the length
+ * of a short sentence.
+ */
+const CONTEXT_DISTANCE = 12;
 
-function nearness(spans: readonly Span[], length: number): (span: Span) => boolean {
+function createProximityTest(
+  spans: readonly Span[],
+  length: number,
+): (span: Span) => boolean {
   const covered = new Uint8Array(length);
   for (const { first, last } of spans)
-    covered.fill(1, Math.max(0, first - NEAR), last + NEAR + 1);
+    covered.fill(1, Math.max(0, first - CONTEXT_DISTANCE), last + CONTEXT_DISTANCE + 1);
   return ({ first, last }) => covered[first] === 1 || covered[last] === 1;
 }
 
-export function finderOfSigns(signs: readonly Sign[], spell: Spelling = plainly): Finder {
-  const finders = signs.map(({ words: list, near, unless }): Finder => {
-    const find = finderOf(list, spell);
-    const findNear = near === undefined ? undefined : finderOf(near, spell);
-    const findUnless = finderOf(unless ?? "", spell);
+export function createContextualFinder(
+  phrases: readonly ContextualPhrase[],
+  normalize: WordNormalizer = normalizeWord,
+): PhraseFinder {
+  const finders = phrases.map(({ words: list, near, unless }): PhraseFinder => {
+    const find = createPhraseFinder(list, normalize);
+    const findRequiredContext =
+      near === undefined ? undefined : createPhraseFinder(near, normalize);
+    const findExcludingContext = createPhraseFinder(unless ?? "", normalize);
     return (words) => {
-      const found = find(words);
-      if (found.length === 0) return found;
-      const isBacked = findNear ? nearness(findNear(words), words.length) : () => true;
-      const isExcused = nearness(findUnless(words), words.length);
-      return found.filter((span) => isBacked(span) && !isExcused(span));
+      const matches = find(words);
+      if (matches.length === 0) return matches;
+      const hasRequiredContext = findRequiredContext
+        ? createProximityTest(findRequiredContext(words), words.length)
+        : () => true;
+      const hasExcludingContext = createProximityTest(
+        findExcludingContext(words),
+        words.length,
+      );
+      return matches.filter(
+        (span) => hasRequiredContext(span) && !hasExcludingContext(span),
+      );
     };
   });
   return (words) => finders.flatMap((find) => find(words));

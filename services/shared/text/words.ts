@@ -1,88 +1,109 @@
-/** Splits text into words, in the same way for indexing, queries and highlighting. */
+/** Splits text into words for the search. The same rules are used for indexing, for queries and for highlighting. */
 import { createTrimmer, excerpt } from "#backbone/basics";
-import { APOSTROPHES, fold, isPlain } from "./fold.ts";
+import { APOSTROPHES, fold, isAsciiWord } from "./fold.ts";
 
-/** Increase this when the same text gives other words than before. Indexes with older rules are then rebuilt. */
-export const WORD_RULES = 3;
+/**
+ * The version of the rules that split text into words. Increase it whenever a text would give different words than
+ * before, so that the search indexes are rebuilt.
+ */
+export const WORD_RULES_VERSION = 3;
 
-/** Only the beginning of longer texts is indexed, in UTF-16 units. */
-const MAX_INDEXED = 10_000;
-/** Only the beginning of longer words is indexed. */
-const MAX_WORD = 64;
-/** Further words of a query are ignored. */
+/** The number of UTF-16 code units at the start of a text that are indexed. The rest of a longer text is ignored. */
+const MAX_INDEXED_LENGTH = 10_000;
+/** Longer words are truncated to this length, both in the index and in queries. */
+const MAX_WORD_LENGTH = 64;
+/** The maximum number of words in a query. Further words are ignored. */
 const MAX_QUERY_WORDS = 8;
 
-/** Scripts without spaces between words. Every pair of adjacent characters counts as a word. */
-const UNSPACED =
+/**
+ * Matches a character of a script without spaces between words, such as Chinese or Thai. In such text, every pair of
+ * adjacent characters counts as a word.
+ */
+const UNSPACED_CHARACTER =
   "[[\\p{L}\\p{M}\\p{Nl}]&&[\\p{Script=Han}\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Thai}\\p{Script=Lao}" +
   "\\p{Script=Khmer}\\p{Script=Myanmar}ー々〆〇ｰﾞﾟ\\u3099\\u309a]]";
-const LETTER = `[[\\p{L}\\p{M}\\p{N}\\p{Cf}\\p{Default_Ignorable_Code_Point}]--${UNSPACED}]`;
+const LETTER = `[[\\p{L}\\p{M}\\p{N}\\p{Cf}\\p{Default_Ignorable_Code_Point}]--${UNSPACED_CHARACTER}]`;
 const APOSTROPHE = `(?<=[\\p{L}\\p{M}])[${APOSTROPHES}](?=\\p{L})`;
 const HYPHENS = "[\\-‐‑﹣－]";
 const HYPHEN = `${HYPHENS}(?=[\\p{L}\\p{N}])`;
-/** B 12 is the same flat as B12 and B-12. */
-const LOOSE_SPACE = "(?<=(?<![\\p{L}\\p{M}\\p{N}])\\p{L})\\p{Zs}(?=\\p{Nd})";
-const POINT = "(?<=\\p{Nd})[.,](?=\\p{Nd})";
-/** C++ and C#. */
-const SIGN = "(?<=\\p{L})(?:\\+\\+|#(?![\\p{L}\\p{N}]))";
-const WORD = `${LETTER}(?:${LETTER}|${APOSTROPHE}|${HYPHEN}|${LOOSE_SPACE}|${POINT})*(?:${SIGN})?`;
-const RUN = `(?:${UNSPACED}[\\p{Cf}\\p{Default_Ignorable_Code_Point}]*)+`;
-const PICTURE = "(?![©®™])\\p{Extended_Pictographic}|\\p{Regional_Indicator}{2}";
-/** A ticket number: `#61` or `№ 61`. */
-const NUMBER = "(?<![\\p{L}\\p{N}])[#＃№]\\p{Zs}?\\d{1,9}(?![\\p{L}\\p{N}])";
-const BETWEEN = new RegExp(`${HYPHENS}|\\p{Zs}`, "v");
+/**
+ * Matches the space between a single letter and a number. It is treated like a hyphen, so that the flat "B 12" also
+ * matches "B12" and "B-12".
+ */
+const SPACE_BEFORE_NUMBER = "(?<=(?<![\\p{L}\\p{M}\\p{N}])\\p{L})\\p{Zs}(?=\\p{Nd})";
+const NUMBER_SEPARATOR = "(?<=\\p{Nd})[.,](?=\\p{Nd})";
+/** Matches the symbols at the end of "C++" and "C#", which are kept as a part of the word. */
+const SYMBOL_SUFFIX = "(?<=\\p{L})(?:\\+\\+|#(?![\\p{L}\\p{N}]))";
+const WORD = `${LETTER}(?:${LETTER}|${APOSTROPHE}|${HYPHEN}|${SPACE_BEFORE_NUMBER}|${NUMBER_SEPARATOR})*(?:${SYMBOL_SUFFIX})?`;
+const UNSPACED_RUN = `(?:${UNSPACED_CHARACTER}[\\p{Cf}\\p{Default_Ignorable_Code_Point}]*)+`;
+const EMOJI = "(?![©®™])\\p{Extended_Pictographic}|\\p{Regional_Indicator}{2}";
+/** Matches a ticket number, such as `#61` or `№ 61`. */
+const TICKET_NUMBER = "(?<![\\p{L}\\p{N}])[#＃№]\\p{Zs}?\\d{1,9}(?![\\p{L}\\p{N}])";
+const WORD_SEPARATOR = new RegExp(`${HYPHENS}|\\p{Zs}`, "v");
 const TOKEN = new RegExp(
-  `(?<run>${RUN})|(?<picture>${PICTURE})|(?<number>${NUMBER})|${WORD}`,
+  `(?<run>${UNSPACED_RUN})|(?<picture>${EMOJI})|(?<number>${TICKET_NUMBER})|${WORD}`,
   "gv",
 );
 
-interface Place {
+interface TextRange {
   start: number;
   end: number;
 }
-/** A part of a text with its position. */
-export interface Token extends Place {
-  /** The words under which it is indexed. */
+/** A word, number or emoji in a text, with its position. */
+export interface Token extends TextRange {
+  /** The words under which the token is indexed. For example, "Wi-Fi" is indexed as `wi`, `fi` and `wifi`. */
   words: string[];
 }
 
-/** A word of a query with its alternatives. */
+/** A word of a search query, with the other spellings that should match too. */
 export interface QueryWord {
   word: string;
   also: string[];
-  /** For pairs of characters: the number of the unspaced run they belong to. */
+  /**
+   * For a pair of characters from a script without spaces, such as Chinese: the offset at which its run of characters
+   * starts in the query. Pairs from the same run have the same value.
+   */
   run?: number;
 }
 
-/** A token with its words for the index and for queries. */
-interface Read extends Token {
+/** A token with both its words for the index (`words`) and the words to search for if it occurs in a query. */
+interface ScannedToken extends Token {
   asked: QueryWord[];
 }
 
-const only = (word: string): QueryWord => ({ word, also: [] });
+const toQueryWord = (word: string): QueryWord => ({ word, also: [] });
 
-function* read(text: string): Generator<Read> {
+function* scanTokens(text: string): Generator<ScannedToken> {
   for (const { 0: raw, index: start, groups = {} } of text.matchAll(TOKEN)) {
-    const place = { start, end: start + raw.length };
-    if (groups.run !== undefined) yield* pairsOf(raw, start);
+    const range = { start, end: start + raw.length };
+    if (groups.run !== undefined) yield* splitIntoPairs(raw, start);
     else if (groups.picture !== undefined)
-      yield { ...place, words: [raw], asked: [only(raw)] };
-    else if (groups.number !== undefined) yield { ...place, ...numberOf(raw) };
-    else yield { ...place, ...wordOf(raw) };
+      yield { ...range, words: [raw], asked: [toQueryWord(raw)] };
+    else if (groups.number !== undefined) yield { ...range, ...parseTicketNumber(raw) };
+    else yield { ...range, ...parseWord(raw) };
   }
 }
 
-/** The word under which a ticket number is indexed. */
-export const wordOfNumber = (number: number | string): string => `#${number}`;
+/** Returns the word under which a ticket's own number is indexed, such as `#61`. */
+export const toTicketNumberWord = (number: number | string): string => `#${number}`;
 
-/** `#61` is the ticket with that number, or a text that contains it. */
-function numberOf(raw: string): Omit<Read, keyof Place> {
+/**
+ * Parses a ticket number such as `#61`. In a query, it finds the ticket with that number, and also texts that contain
+ * 61.
+ */
+function parseTicketNumber(raw: string): Omit<ScannedToken, keyof TextRange> {
   const number = raw.replace(/\D/g, "");
-  return { words: [number], asked: [{ word: wordOfNumber(number), also: [number] }] };
+  return {
+    words: [number],
+    asked: [{ word: toTicketNumberWord(number), also: [number] }],
+  };
 }
 
-/** 電梯坏了 -> 電梯 梯坏 坏了 了: pairs of adjacent characters, and the last one. */
-function pairsOf(raw: string, start: number): Read[] {
+/**
+ * Splits text without spaces into all pairs of adjacent characters, followed by the last character alone. For example,
+ * 電梯坏了 gives 電梯, 梯坏, 坏了 and 了.
+ */
+function splitIntoPairs(raw: string, start: number): ScannedToken[] {
   const characters = [...raw.matchAll(/\P{M}[\p{M}\p{Cf}ﾞﾟ]*|\p{M}+/gu)].map(
     ({ 0: character, index }) => ({
       index: start + index,
@@ -90,115 +111,143 @@ function pairsOf(raw: string, start: number): Read[] {
       folded: fold(character),
     }),
   );
-  return characters.map(({ index, length, folded }, at) => {
-    const next = characters[at + 1];
+  return characters.map(({ index, length, folded }, position) => {
+    const next = characters[position + 1];
     const word = folded + (next?.folded ?? "");
     const end = next ? next.index + next.length : index + length;
     return {
       start: index,
       end,
       words: [word],
-      asked: next || at === 0 ? [{ ...only(word), run: start }] : [],
+      asked: next || position === 0 ? [{ ...toQueryWord(word), run: start }] : [],
     };
   });
 }
 
-/** Wi-Fi -> wi fi wifi; O’Brien -> obrien brien; 24.12.2026 -> 24.12.2026 2026. */
-function wordOf(raw: string): Omit<Read, keyof Place> {
-  if (isPlain(raw)) {
-    const word = cut(raw.toLowerCase());
-    return { words: [word], asked: [{ word, also: spellingsOf(raw, word) }] };
+/**
+ * Returns the index words and query words for one written word. For example, "Wi-Fi" is indexed as `wi`, `fi` and
+ * `wifi`, "O’Brien" as `obrien` and `brien`, and "24.12.2026" as itself and `2026`.
+ */
+function parseWord(raw: string): Omit<ScannedToken, keyof TextRange> {
+  if (isAsciiWord(raw)) {
+    const word = truncateWord(raw.toLowerCase());
+    return { words: [word], asked: [{ word, also: listOtherSpellings(raw, word) }] };
   }
-  const pieces = raw.split(BETWEEN).flatMap(piecesOf);
-  const whole = cut(pieces.map(({ word }) => word).join(""));
-  const joined = pieces.length > 1 && /\p{L}/u.test(whole) ? [whole] : [];
-  const words = pieces.flatMap(({ word, tail, parts }) => [word, ...tail, ...parts]);
-  const asked = pieces.map(({ word, tail, spellings }) => ({
+  const pieces = raw.split(WORD_SEPARATOR).flatMap(splitIntoPieces);
+  const joinedWord = truncateWord(pieces.map(({ word }) => word).join(""));
+  const joinedWords = pieces.length > 1 && /\p{L}/u.test(joinedWord) ? [joinedWord] : [];
+  const words = pieces.flatMap(({ word, tail: withoutArticle, parts: numberParts }) => [
     word,
-    also: [...joined, ...tail, ...spellings],
+    ...withoutArticle,
+    ...numberParts,
+  ]);
+  const queryWords = pieces.map(({ word, tail: withoutArticle, spellings }) => ({
+    word,
+    also: [...joinedWords, ...withoutArticle, ...spellings],
   }));
-  return { words: [...words, ...joined], asked };
+  return { words: [...words, ...joinedWords], asked: queryWords };
 }
 
 interface Piece {
   word: string;
-  /** The word after an elided or Arabic article: l'ascenseur, O'Brien, المصعد. */
+  /**
+   * The word without a short prefix before an apostrophe, or without the Arabic article, as in l'ascenseur, O'Brien and
+   * المصعد. The list is empty if there is no such prefix.
+   */
   tail: string[];
-  /** The year of a date. */
+  /** The parts of a number with dots that have more than two digits, such as the year of a date. */
   parts: string[];
-  /** Alternative spellings. */
+  /** Other spellings of the word that a query should match too, such as `groesse` for "Größe". */
   spellings: string[];
 }
 
-const withoutMarksAround = createTrimmer("'.");
+const trimPunctuation = createTrimmer("'.");
 
-/** A single character can contain several words: ½. */
-function piecesOf(raw: string): Piece[] {
+/**
+ * Folds a word and splits it at any separators that result. A single character can give several pieces, such as ½,
+ * which gives 1 and 2.
+ */
+function splitIntoPieces(raw: string): Piece[] {
   const pieces = fold(raw)
     .replaceAll(",", ".")
     .split(/[^\p{L}\p{N}\p{M}'.+#]+/u)
-    .map(withoutMarksAround)
+    .map(trimPunctuation)
     .filter((piece) => piece !== "");
   return pieces.map((piece) => {
-    const [first = "", second = "", ...more] = piece.split("'");
-    const word = cut(piece.replaceAll("'", ""));
+    const [first = "", second = "", ...furtherParts] = piece.split("'");
+    const word = truncateWord(piece.replaceAll("'", ""));
     return {
       word,
       tail:
-        first.length <= 2 && second.length >= 3 && more.length === 0
-          ? [cut(second)]
-          : articleOff(word),
+        first.length <= 2 && second.length >= 3 && furtherParts.length === 0
+          ? [truncateWord(second)]
+          : stripArabicArticle(word),
       parts: piece.includes(".")
         ? piece.split(".").filter((part) => part.length > 2)
         : [],
-      spellings: pieces.length === 1 ? spellingsOf(raw, word) : [],
+      spellings: pieces.length === 1 ? listOtherSpellings(raw, word) : [],
     };
   });
 }
 
-const articleOff = (word: string): string[] =>
+const stripArabicArticle = (word: string): string[] =>
   [...word.matchAll(/^ال(.{3,})$/gu)].map(([, rest = ""]) => rest);
 
-const cut = (word: string): string => excerpt(word, MAX_WORD, "");
+const truncateWord = (word: string): string => excerpt(word, MAX_WORD_LENGTH, "");
 
-/** ä, ö, ü, ø and å as they are written without them. */
-const SPELT: Readonly<Record<string, string>> = {
+/** The two-letter spellings that people use for ä, ö, ü, ø and å on keyboards without these letters. */
+const LETTER_DIGRAPHS: Readonly<Record<string, string>> = {
   ä: "ae",
   ö: "oe",
   ü: "ue",
   ø: "oe",
   å: "aa",
 };
-/** Except in words such as neue, blauer and quer, and at the end, as in blue. */
-const SPELT_OUT = /(?:ae|oe|(?<![aeq])ue|aa)(?=\p{L})/gu;
+/**
+ * Matches two letters that may stand for an umlaut or å, such as "oe". It doesn't match "ue" in words such as "neue",
+ * "blauer" and "quer", or a pair at the end of a word, as in "blue".
+ */
+const DIGRAPH = /(?:ae|oe|(?<![aeq])ue|aa)(?=\p{L})/gu;
 
-/** Groesse can mean Größe and vice versa; 61 can be a ticket number. */
-function spellingsOf(raw: string, word: string): string[] {
-  if (/^\d{1,9}$/.test(word)) return [wordOfNumber(word)];
-  const lower = raw.normalize("NFC").toLowerCase();
-  const long = lower.replace(/[äöüøå]/g, (letter) => SPELT[letter] ?? letter);
-  const short = word.replace(SPELT_OUT, (pair) => pair.charAt(0));
-  const others = [
-    ...(long === lower ? [] : [cut(fold(long).replaceAll("'", ""))]),
-    short,
+/**
+ * Returns the other spellings that a query word should match. For example, "Groesse" and "Größe" find each other, and
+ * "61" also finds the ticket #61.
+ */
+function listOtherSpellings(raw: string, word: string): string[] {
+  if (/^\d{1,9}$/.test(word)) return [toTicketNumberWord(word)];
+  const lowerCase = raw.normalize("NFC").toLowerCase();
+  const withDigraphs = lowerCase.replace(
+    /[äöüøå]/g,
+    (letter) => LETTER_DIGRAPHS[letter] ?? letter,
+  );
+  const withoutDigraphs = word.replace(DIGRAPH, (pair) => pair.charAt(0));
+  const spellings = [
+    ...(withDigraphs === lowerCase
+      ? []
+      : [truncateWord(fold(withDigraphs).replaceAll("'", ""))]),
+    withoutDigraphs,
   ];
-  return others.filter((other) => other !== word);
+  return spellings.filter((spelling) => spelling !== word);
 }
 
-/** Distinct words in order. */
-export const wordsOf = (text: string): string[] => [
-  ...new Set(read(excerpt(text, MAX_INDEXED, "")).flatMap(({ words }) => words)),
+/** Returns the distinct words under which a text is indexed, in the order of their first occurrence. */
+export const extractWords = (text: string): string[] => [
+  ...new Set(
+    scanTokens(excerpt(text, MAX_INDEXED_LENGTH, "")).flatMap(({ words }) => words),
+  ),
 ];
 
-/** The words with their positions. */
-export const tokensOf = (text: string): Token[] =>
-  [...read(text)].map(({ start, end, words }) => ({ start, end, words }));
+/** Splits a text into tokens, each with its index words and its position in the text. */
+export const tokenize = (text: string): Token[] =>
+  [...scanTokens(text)].map(({ start, end, words }) => ({ start, end, words }));
 
-const PAIR = new RegExp(`^${UNSPACED}`, "v");
-/** One or two characters of an unspaced script. */
-export const isPair = (word: string): boolean => PAIR.test(word);
+const PAIR = new RegExp(`^${UNSPACED_CHARACTER}`, "v");
+/**
+ * Returns whether the word is from a script without spaces, such as Chinese, and so consists of one or two characters.
+ */
+export const isCharacterPair = (word: string): boolean => PAIR.test(word);
 
-/** Words without a meaning for the search. They are ignored if other words remain. */
+/** Common words that don't help a search. They are removed from a query, unless the query has no other words. */
 const STOP_WORDS = new Set(
   [
     "a an the of to in on at by for from with and or not is are was were be been am do does did has have had will would",
@@ -207,37 +256,45 @@ const STOP_WORDS = new Set(
     "der die das ein eine einen einem einer und oder nicht ist sind war im in am an auf zu zum zur von vom mit fur wer",
     "was wann wo wie warum welche welcher welches ich du er sie es wir ihr mein meine dein den dem des bei aus als",
     "і й та або не в у на з із до від за що як де коли хто чому який яка яке чи є це я ти він вона ми ви вони для про",
-  ].flatMap((line) => line.split(" ").flatMap((word) => wordsOf(word))),
+  ].flatMap((line) => line.split(" ").flatMap((word) => extractWords(word))),
 );
 
-/** The distinct words of a query in order. @param ignored further words that are treated like the stop words */
+/**
+ * Returns the distinct words of a query in order, without stop words, and each with its other spellings.
+ * @param extraStopWords further words that are treated like the built-in stop words
+ */
 export function parseQueryWords(
   query: string,
-  ignored?: ReadonlySet<string>,
+  extraStopWords?: ReadonlySet<string>,
 ): QueryWord[] {
-  const all = [...read(query)].flatMap(({ asked }) => asked);
-  const words = [...new Map(all.map((asked) => [asked.word, asked])).values()];
-  const telling = words.filter(
-    ({ word }) => !STOP_WORDS.has(word) && !ignored?.has(word),
+  const allWords = [...scanTokens(query)].flatMap(({ asked: queryWords }) => queryWords);
+  const words = [
+    ...new Map(allWords.map((queryWord) => [queryWord.word, queryWord])).values(),
+  ];
+  const significantWords = words.filter(
+    ({ word }) => !STOP_WORDS.has(word) && !extraStopWords?.has(word),
   );
-  return joinedWithNeighbours(
-    (telling.length > 0 ? telling : words).slice(0, MAX_QUERY_WORDS),
+  return addJoinedVariants(
+    (significantWords.length > 0 ? significantWords : words).slice(0, MAX_QUERY_WORDS),
   );
 }
 
-/** `wi fi` also matches wifi, and `o brien` matches obrien: a part of one or two letters may belong to the next word. */
-function joinedWithNeighbours(words: readonly QueryWord[]): QueryWord[] {
-  const joined = (a?: QueryWord, b?: QueryWord): string[] =>
-    a && b && a.word.length <= 2 && !isPair(a.word) && /\p{L}$/u.test(a.word)
-      ? [cut(a.word + b.word)]
+/**
+ * Adds variants in which a word of one or two letters is joined with the next word. So the query `wi fi` also finds
+ * "wifi", and `o brien` finds "obrien".
+ */
+function addJoinedVariants(words: readonly QueryWord[]): QueryWord[] {
+  const joinIfShort = (a?: QueryWord, b?: QueryWord): string[] =>
+    a && b && a.word.length <= 2 && !isCharacterPair(a.word) && /\p{L}$/u.test(a.word)
+      ? [truncateWord(a.word + b.word)]
       : [];
-  return words.map((one, at) => ({
-    ...one,
+  return words.map((queryWord, position) => ({
+    ...queryWord,
     also: [
       ...new Set([
-        ...one.also,
-        ...joined(words[at - 1], one),
-        ...joined(one, words[at + 1]),
+        ...queryWord.also,
+        ...joinIfShort(words[position - 1], queryWord),
+        ...joinIfShort(queryWord, words[position + 1]),
       ]),
     ],
   }));

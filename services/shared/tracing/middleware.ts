@@ -1,24 +1,24 @@
 /**
- * Enables tracing for a node: loads OpenTelemetry before the first service starts, passes the trace through every call,
- * and creates a span for each action. Used only if OTEL_EXPORTER_OTLP_ENDPOINT is set.
+ * Enables tracing for a node. The middleware loads OpenTelemetry before the first service starts, passes the trace on
+ * with every call, and creates a span for each action. It is used only if OTEL_EXPORTER_OTLP_ENDPOINT is set.
  */
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { activeSpan, asMiddleware, inSpan, type Tracer } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 
-interface Traced {
+interface TraceMeta {
   traceparent?: string;
 }
 type Call = (action: string, params: unknown, options?: { meta?: object }) => unknown;
-type Handler = (ctx: Context<unknown, Traced>) => Promise<unknown>;
+type Handler = (ctx: Context<unknown, TraceMeta>) => Promise<unknown>;
 
-/** Empty if tracing is disabled. */
+/** Returns the tracing middleware in a list, or an empty list if tracing is disabled. */
 export const tracingMiddlewares = (env: Env): Middleware[] =>
   env.OTEL_EXPORTER_OTLP_ENDPOINT === "" ? [] : [tracingMiddleware(env)];
 
 function tracingMiddleware(env: Env): Middleware {
   let tracer: Tracer | undefined;
-  let endRequests = (): void => {};
+  let stopTracingRequests = (): void => {};
   return asMiddleware({
     name: "Tracing",
     async starting(broker: ServiceBroker) {
@@ -28,13 +28,16 @@ function tracingMiddleware(env: Env): Middleware {
       ]);
       tracer = openTelemetry(env, broker.getLogger("TRACING"));
       broker.backbone.tracer = tracer;
-      endRequests = traceRequests();
+      stopTracingRequests = traceRequests();
     },
     async stopped() {
-      endRequests();
+      stopTracingRequests();
       await tracer?.stop();
     },
-    /** The active span is more specific than the one that arrived with the request. */
+    /**
+     * Sends the active span along with each call as its parent. It replaces the `traceparent` that arrived with the
+     * request, because the active span is the more direct parent.
+     */
     call(next: Call): Call {
       return (action, params, options) => {
         const span = activeSpan();
@@ -43,12 +46,15 @@ function tracingMiddleware(env: Env): Middleware {
         return next(action, params, { ...options, meta });
       };
     },
-    /** Calls without a trace are internal: health checks, metrics, REPL queries. */
+    /**
+     * Runs each action in its own span. A call without a `traceparent` gets no span, because such calls are internal:
+     * health checks, metrics and REPL queries.
+     */
     localAction(
       next: Handler,
       { name, service }: { name: string; service: { name: string } },
     ) {
-      return (ctx: Context<unknown, Traced>) => {
+      return (ctx: Context<unknown, TraceMeta>) => {
         const parent = ctx.meta.traceparent;
         if (!tracer || !parent) return next(ctx);
         const kind = ctx.nodeID === ctx.broker.nodeID ? "internal" : "server";

@@ -1,4 +1,4 @@
-/** Selects the traces to keep, by the standard values of OTEL_TRACES_SAMPLER. */
+/** Decides which traces are kept, according to the standard values of the setting OTEL_TRACES_SAMPLER. */
 import {
   AlwaysOffSampler,
   AlwaysOnSampler,
@@ -8,9 +8,12 @@ import {
 } from "@opentelemetry/sdk-trace";
 import type { Env } from "#shared/settings/env";
 
-/** @param ratio of new traces to keep, 0 to 1 */
-export function samplerOf(name: Env["OTEL_TRACES_SAMPLER"], ratio: number): Sampler {
-  const own = {
+/**
+ * Creates the OpenTelemetry sampler with this name.
+ * @param ratio the fraction of new traces that the `traceidratio` samplers keep, from 0 to 1
+ */
+export function createSampler(name: Env["OTEL_TRACES_SAMPLER"], ratio: number): Sampler {
+  const rootSamplers = {
     always_on: () => new AlwaysOnSampler(),
     always_off: () => new AlwaysOffSampler(),
     traceidratio: () => new TraceIdRatioBasedSampler(ratio),
@@ -19,12 +22,12 @@ export function samplerOf(name: Env["OTEL_TRACES_SAMPLER"], ratio: number): Samp
     case "always_on":
     case "always_off":
     case "traceidratio":
-      return own[name]();
+      return rootSamplers[name]();
     case "parentbased_always_on":
-      return new ParentBasedSampler({ root: own.always_on() });
+      return new ParentBasedSampler({ root: rootSamplers.always_on() });
     case "parentbased_always_off":
-      return new ParentBasedSampler({ root: own.always_off() });
+      return new ParentBasedSampler({ root: rootSamplers.always_off() });
     case "parentbased_traceidratio":
-      return new ParentBasedSampler({ root: own.traceidratio() });
+      return new ParentBasedSampler({ root: rootSamplers.traceidratio() });
   }
 }

@@ -1,8 +1,8 @@
-/** What the pool and its threads send each other. */
+/** The messages that the worker pool and its threads send each other. */
 import type { AppError } from "#backbone/basics";
 
 export interface Task {
-  /** URL of the module. */
+  /** The URL of the module that exports the function to run. */
   module: string;
   name: string;
   parameters: unknown[];
@@ -12,8 +12,11 @@ export type Outcome =
   | { value: unknown }
   | { refusal: Pick<AppError, "name" | "message" | "status" | "code" | "data"> };
 
-/** A Buffer arrives in another thread as a plain Uint8Array. */
-export const received = (value: unknown): unknown =>
+/**
+ * Converts a Uint8Array back to a Buffer, and returns other values unchanged. A Buffer that is sent to another thread
+ * arrives there as a plain Uint8Array.
+ */
+export const restoreBuffer = (value: unknown): unknown =>
   value instanceof Uint8Array
     ? Buffer.from(value.buffer, value.byteOffset, value.length)
     : value;

@@ -1,19 +1,24 @@
-/** A thread receives a message in one piece, so a long list crosses as bytes that are read piece by piece. */
+/**
+ * Passes long lists between threads without blocking the event loop. A thread deserialises each message in one go, so a
+ * long list is sent as chunks of bytes, which the receiver deserialises one at a time.
+ */
 import { deserialize, serialize } from "node:v8";
 import { inChunks } from "#backbone/basics";
 
-/** `items` exists only for the compiler. */
-export type Packed<T> = Uint8Array[] & { readonly items?: T };
+/**
+ * A list that is serialised in chunks. The property `items` only carries the item type, and doesn't exist at run time.
+ */
+export type PackedList<T> = Uint8Array[] & { readonly items?: T };
 
-export async function pack<T>(items: readonly T[]): Promise<Packed<T>> {
-  const packed: Packed<T> = [];
-  for await (const piece of inChunks(items)) packed.push(serialize(piece));
-  return packed;
+export async function pack<T>(items: readonly T[]): Promise<PackedList<T>> {
+  const chunks: PackedList<T> = [];
+  for await (const chunk of inChunks(items)) chunks.push(serialize(chunk));
+  return chunks;
 }
 
-export async function unpack<T>(packed: Packed<T>): Promise<T[]> {
+export async function unpack<T>(chunks: PackedList<T>): Promise<T[]> {
   const items: T[] = [];
-  for await (const [bytes] of inChunks(packed, 1))
+  for await (const [bytes] of inChunks(chunks, 1))
     items.push(...deserialize(bytes as Uint8Array));
   return items;
 }

@@ -1,4 +1,7 @@
-/** Threads for work that would hold the event loop. They start at the first task, and end when they are idle. */
+/**
+ * Runs CPU-heavy tasks in worker threads, so that they don't block the event loop. A thread starts at its first task,
+ * and ends after it has been idle for a minute.
+ */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Piscina } from "piscina";
 import { getField } from "#backbone/basics";
@@ -6,108 +9,123 @@ import { messageOfError } from "#backbone/support";
 import { RemoteAppError } from "#shared/domain/app-error-regenerator";
 import { requirePackage } from "#shared/flow/lazy";
 import { TooMuchWorkError } from "./errors.ts";
-import { type Outcome, received, type Task } from "./messages.ts";
-import { boundedQueue, MAX_WAITING } from "./queue.ts";
+import { type Outcome, restoreBuffer, type Task } from "./messages.ts";
+import { createBoundedQueue, MAX_WAITING } from "./queue.ts";
 
 export const POOL_LIMITS = {
   threads: 2,
   maxWaiting: MAX_WAITING,
-  /** For one task, without its wait. Tasks may run within a transaction, which MongoDB ends after 60 s. */
+  /**
+   * The maximum duration of one task, not counting its time in the queue. It is well below 60 s, because a task may run
+   * within a transaction, which MongoDB aborts after that time.
+   */
   maxMs: 30_000,
-  /** For one thread: its heap and its buffers. */
+  /** The maximum memory of one thread in megabytes, counting its heap and its buffers. */
   maxMb: 384,
 };
 export type PoolLimits = typeof POOL_LIMITS;
 
-const IDLE_MS = 60_000;
-const LOOK_EVERY_MS = 50;
-/** V8 may end the whole process when a thread reaches its heap limit, so that limit lies far above ours. */
+const IDLE_TIMEOUT_MS = 60_000;
+const CHECK_INTERVAL_MS = 50;
+/**
+ * How far V8's own heap limit for a thread lies above `maxMb`. The margin is large, because V8 may end the whole
+ * process when a thread reaches V8's limit.
+ */
 const HEADROOM_MB = 512;
 
 type Thread = Piscina<Task, Outcome>;
 
 /**
- * Makes a function that runs an export of `module` in a thread. Its parameters and its result are copied: plain data,
- * or a Buffer. Long lists go as `Packed`.
+ * Returns a function that runs the export `name` of `module` in a worker thread. The arguments and the result are
+ * copied, so they must be plain data or Buffers. Send long lists as a `PackedList`.
  * @example const draw = inWorker<typeof drawSheet>(new URL(path, import.meta.url), "drawSheet");
- * @throws UnavailableError if too many tasks wait, TooMuchWorkError, and what the export throws
+ * @throws UnavailableError if too many tasks are waiting
+ * @throws TooMuchWorkError if the task exceeds its time or memory limit, and any error that the export throws
  */
-export type InWorker = <F extends (...parameters: never[]) => unknown>(
+export type WorkerRunner = <F extends (...parameters: never[]) => unknown>(
   module: URL,
   name: string,
 ) => (...parameters: Parameters<F>) => Promise<Awaited<ReturnType<F>>>;
 
-export function workerPool(limits: PoolLimits): InWorker {
-  // One Piscina for each thread tells whose memory a task uses. The thread that was used last is used next.
-  const free: Thread[] = [];
-  const queue = boundedQueue(limits.threads, limits.maxWaiting);
+export function createWorkerPool(limits: PoolLimits): WorkerRunner {
+  // Each thread has its own Piscina pool, so that we know which thread's memory to measure for a task. The list is a
+  // stack, so the most recently used thread is reused first.
+  const freeThreads: Thread[] = [];
+  const queue = createBoundedQueue(limits.threads, limits.maxWaiting);
   const run = async (task: Task): Promise<Outcome> => {
-    // Copying large parameters must not add to the turn that has made them.
+    // Yields to the event loop first. Otherwise building large arguments and copying them to the thread would block the
+    // loop in one stretch.
     await nextTurn();
-    const thread = free.pop() ?? newThread(limits);
-    return runLimited(thread, task, limits).finally(() => free.push(thread));
+    const thread = freeThreads.pop() ?? createThread(limits);
+    return runWithLimits(thread, task, limits).finally(() => freeThreads.push(thread));
   };
   return (module, name) =>
     async (...parameters) => {
       const outcome = await queue(() => run({ module: module.href, name, parameters }));
-      if ("value" in outcome) return received(outcome.value) as never;
+      if ("value" in outcome) return restoreBuffer(outcome.value) as never;
       const { refusal } = outcome;
       const { message, status, code, data } = refusal;
       throw new RemoteAppError(refusal.name, message, status, code, data);
     };
 }
 
-/** The pool of this process. */
-export const inWorker = workerPool(POOL_LIMITS);
+/** Wraps a module's export so that it runs in this process's shared worker pool. */
+export const inWorker = createWorkerPool(POOL_LIMITS);
 
-/** Piscina starts it on demand, and again after it has ended. */
-function newThread({ maxMb }: PoolLimits): Thread {
+/**
+ * Creates a Piscina pool with a single thread. Piscina starts that thread on demand, and restarts it after it has
+ * ended.
+ */
+function createThread({ maxMb }: PoolLimits): Thread {
   const { Piscina } = requirePackage<typeof import("piscina")>("piscina");
   const pool = new Piscina<Task, Outcome>({
     filename: new URL("./thread.ts", import.meta.url).href,
     minThreads: 0,
     maxThreads: 1,
-    idleTimeout: IDLE_MS,
+    idleTimeout: IDLE_TIMEOUT_MS,
     resourceLimits: { maxOldGenerationSizeMb: maxMb + HEADROOM_MB },
-    // Our own options (--input-type, --inspect) must not apply to the threads.
+    // The thread must not inherit this process's command-line options, such as --input-type or --inspect.
     execArgv: [],
-    // A thread that waits in Atomics.wait collects no garbage.
+    // Atomics are turned off, because an idle thread that waits in `Atomics.wait` doesn't collect garbage.
     atomics: "disabled",
     recordTiming: false,
   });
-  // A thread without a task has failed. The next task starts another.
+  // Piscina emits this event if a thread fails while it has no task. A warning is enough, because the next task starts
+  // a new thread.
   pool.on("error", (error) =>
     process.emitWarning(`A worker thread has failed: ${messageOfError(error)}`),
   );
   return pool;
 }
 
-async function runLimited(
+async function runWithLimits(
   thread: Thread,
   task: Task,
   { maxMs, maxMb }: PoolLimits,
 ): Promise<Outcome> {
-  const end = new AbortController();
-  const tooLarge = (): Error => new TooMuchWorkError(`${maxMb} MB of memory`);
-  // Looks are counted instead of time, so that a suspended process does not use it up.
-  let looks = 0;
+  const abortController = new AbortController();
+  const createMemoryError = (): Error => new TooMuchWorkError(`${maxMb} MB of memory`);
+  // The duration is measured by counting the checks instead of reading the clock, so that time in which the process was
+  // suspended doesn't count.
+  let checkCount = 0;
   const timer = setInterval(async () => {
-    if (++looks * LOOK_EVERY_MS >= maxMs)
-      end.abort(new TooMuchWorkError(`${maxMs / 1_000} s`));
-    else if ((await usedMb(thread)) > maxMb) end.abort(tooLarge());
-  }, LOOK_EVERY_MS);
+    if (++checkCount * CHECK_INTERVAL_MS >= maxMs)
+      abortController.abort(new TooMuchWorkError(`${maxMs / 1_000} s`));
+    else if ((await measureMemoryMb(thread)) > maxMb)
+      abortController.abort(createMemoryError());
+  }, CHECK_INTERVAL_MS);
   try {
-    return await thread.run(task, { signal: end.signal });
+    return await thread.run(task, { signal: abortController.signal });
   } catch (error) {
-    if (getField(error, "code") === "ERR_WORKER_OUT_OF_MEMORY") throw tooLarge();
-    throw end.signal.reason ?? error;
+    if (getField(error, "code") === "ERR_WORKER_OUT_OF_MEMORY") throw createMemoryError();
+    throw abortController.signal.reason ?? error;
   } finally {
     clearInterval(timer);
   }
 }
 
-async function usedMb({ threads: [worker] }: Thread): Promise<number> {
-  // Fails if the thread has ended in the meantime.
+async function measureMemoryMb({ threads: [worker] }: Thread): Promise<number> {
+  // The call fails if the thread has ended in the meantime, and the memory then counts as 0.
   const heap = await worker?.getHeapStatistics().catch(() => undefined);
   return heap ? (heap.used_heap_size + heap.external_memory) / 2 ** 20 : 0;
 }

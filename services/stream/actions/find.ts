@@ -1,6 +1,6 @@
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { type Reader, readerOf } from "#shared/domain/reader";
+import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
 import { nameKey } from "#shared/text/name-key";
 import { parsePhoneDigits } from "#shared/text/spellings";
 import { findExact } from "../exact-hits.ts";
@@ -15,7 +15,7 @@ const toGroup = <T>(page: { items: T[]; nextCursor: string | null } | null) =>
   page ? { items: page.items, isMore: page.nextCursor !== null } : NOTHING;
 
 /** Newer invoices whose numbers begin alike must not hide the one with exactly this number. */
-async function findInvoices({ one }: Reader, q: string) {
+async function findInvoices({ one }: TolerantReader, q: string) {
   const exact = await one("billing.listInvoices", { number: q, limit });
   return toGroup(
     exact?.items.length ? exact : await one("billing.listInvoices", { q, limit }),
@@ -23,7 +23,7 @@ async function findInvoices({ one }: Reader, q: string) {
 }
 
 /** The same holds for tickets, each of whose buildings counts from 1. */
-async function findTickets({ one }: Reader, text: string) {
+async function findTickets({ one }: TolerantReader, text: string) {
   const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
   const [alike, numbered] = await Promise.all([
     one("tickets.list", { text, limit }).then(toGroup),
@@ -43,7 +43,7 @@ async function findTickets({ one }: Reader, text: string) {
 export const findAnything = implement(
   "stream.findAnything",
   async ({ params: { q }, actor, call }) => {
-    const reader = readerOf(call);
+    const reader = createTolerantReader(call);
     const { one } = reader;
     const managed = buildingsOf(actor, "manage");
     const isName = q.length <= MAX_NAME;

@@ -1,4 +1,4 @@
-import { hearingOf } from "#shared/access/audience";
+import { getAudienceAccess } from "#shared/access/audience";
 import { implement } from "#shared/domain/implement";
 import { isKept, lastPosition, placeOf, readHeard } from "../repository.ts";
 
@@ -12,7 +12,7 @@ export const missed = implement(
     const after = params.after === undefined ? last : placeOf(Number(params.after));
     if (!(await isKept(db, after, last, now)))
       return { items: [], position: last, isGap: true };
-    const found = await readHeard(db, hearingOf(actor), after, last, PAGE);
+    const found = await readHeard(db, getAudienceAccess(actor), after, last, PAGE);
     const { topics } = params;
     const items = found.flatMap(({ _id: position, event }) =>
       event && (!topics || topics.includes(event.topic)) ? [{ position, event }] : [],

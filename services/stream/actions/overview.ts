@@ -2,16 +2,18 @@ import { DateTime } from "luxon";
 import pLimit from "p-limit";
 import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
-import { daysLater } from "#shared/business-time";
+import { startOfDayAfter } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
-import { type Reader, readerOf } from "#shared/domain/reader";
+import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
 import { BUILDINGS_AT_ONCE } from "../start/work.ts";
 
 const WEEKS = 8;
 
-async function loadActivity({ one }: Reader, buildingId: string, now: DateTime) {
-  const first = daysLater(now.startOf("week"), -7 * (WEEKS - 1));
-  const mondays = Array.from({ length: WEEKS + 1 }, (_, at) => daysLater(first, 7 * at));
+async function loadActivity({ one }: TolerantReader, buildingId: string, now: DateTime) {
+  const first = startOfDayAfter(now.startOf("week"), -7 * (WEEKS - 1));
+  const mondays = Array.from({ length: WEEKS + 1 }, (_, at) =>
+    startOfDayAfter(first, 7 * at),
+  );
   const bounds = mondays.map((monday) => monday.toJSDate().toISOString());
   const [tickets, late, usage] = await Promise.all([
     one("tickets.getActivity", { buildingId, bounds }),
@@ -25,7 +27,7 @@ async function loadActivity({ one }: Reader, buildingId: string, now: DateTime) 
   return {
     weeks: mondays.slice(0, -1).map((monday) => ({
       from: monday.toISODate() ?? "",
-      to: daysLater(monday, 6).toISODate() ?? "",
+      to: startOfDayAfter(monday, 6).toISODate() ?? "",
     })),
     tickets,
     overdue:
@@ -44,7 +46,7 @@ export const overview = implement(
   async ({ params: { buildingIds, timeZone: zone }, actor, call, now }) => {
     if (!buildingIds.every((id) => isManagerOf(actor, id)))
       throw new NotFoundError("The building");
-    const reader = readerOf(call);
+    const reader = createTolerantReader(call);
     const { one } = reader;
     const items = await pLimit(BUILDINGS_AT_ONCE).map(buildingIds, async (buildingId) => {
       const [money, totals, activity] = await Promise.all([

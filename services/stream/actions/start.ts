@@ -1,11 +1,11 @@
 import { implement } from "#shared/domain/implement";
-import { readerOf } from "#shared/domain/reader";
+import { createTolerantReader } from "#shared/domain/reader";
 import { awaitingOf } from "../start/awaiting.ts";
 import { claimsOf, loadIncidents, offersOf, postsOf, ticketsOf } from "../start/news.ts";
 import { listDangers, workOf } from "../start/work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {
-  const reader = readerOf(call);
+  const reader = createTolerantReader(call);
   const [
     unread,
     posts,

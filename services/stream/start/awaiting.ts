@@ -1,8 +1,8 @@
 /** What the caller has to pay, answer or accept as a resident or customer. */
-import type { Reader } from "#shared/domain/reader";
+import type { TolerantReader } from "#shared/domain/reader";
 import type { Awaiting } from "./schemas.ts";
 
-type Part = (reader: Reader, userId: string) => Promise<Awaiting[]>;
+type Part = (reader: TolerantReader, userId: string) => Promise<Awaiting[]>;
 
 /** Staff and providers also get the entries of others, which are dropped here. */
 const MIXED = { limit: 100 };
@@ -27,7 +27,7 @@ const invoices: Part = async ({ list }, payerId) => {
 
 /** Billing knows of a payment before the booking or job does, by minutes if their service is paused. */
 async function checkPaid(
-  { list }: Reader,
+  { list }: TolerantReader,
   subjectId: string,
 ): Promise<{ isPaid?: true }> {
   const [newest] = await list("billing.listPayments", { subjectId, limit: 1 });

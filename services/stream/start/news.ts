@@ -1,11 +1,11 @@
 /** What is new in the caller's buildings, and the homes that they are about to get. */
 import type { Actor } from "#shared/actor";
-import type { Reader } from "#shared/domain/reader";
+import type { TolerantReader } from "#shared/domain/reader";
 import type { Start } from "./schemas.ts";
 
 const SHOWN = 5;
 
-export async function postsOf({ list }: Reader): Promise<Start["posts"]> {
+export async function postsOf({ list }: TolerantReader): Promise<Start["posts"]> {
   // More than are shown, because removed posts stay in the feed as placeholders.
   const feed = await list("community.listPosts", { limit: 2 * SHOWN, covers: "tiny" });
   return feed
@@ -18,7 +18,7 @@ export async function postsOf({ list }: Reader): Promise<Start["posts"]> {
     .slice(0, SHOWN);
 }
 
-export async function ticketsOf({ list }: Reader): Promise<Start["tickets"]> {
+export async function ticketsOf({ list }: TolerantReader): Promise<Start["tickets"]> {
   const own = await list("tickets.list", {
     own: true,
     status: ["open", "in_progress", "deferred", "resolved"],
@@ -52,7 +52,7 @@ export async function ticketsOf({ list }: Reader): Promise<Start["tickets"]> {
   );
 }
 
-export async function loadIncidents({ list }: Reader, { memberships }: Actor) {
+export async function loadIncidents({ list }: TolerantReader, { memberships }: Actor) {
   const buildingIds = [...new Set(memberships.map(({ buildingId }) => buildingId))];
   const pages = await Promise.all(
     buildingIds.map((id) =>
@@ -68,7 +68,7 @@ export async function loadIncidents({ list }: Reader, { memberships }: Actor) {
   }));
 }
 
-export async function offersOf({ list }: Reader): Promise<Start["offers"]> {
+export async function offersOf({ list }: TolerantReader): Promise<Start["offers"]> {
   const offers = await list("residency.listOffers", {});
   return offers.map(({ unitId, unitName, buildingName }) => ({
     unitId,
@@ -77,7 +77,7 @@ export async function offersOf({ list }: Reader): Promise<Start["offers"]> {
   }));
 }
 
-export async function claimsOf({ list }: Reader): Promise<Start["claims"]> {
+export async function claimsOf({ list }: TolerantReader): Promise<Start["claims"]> {
   const residencies = await list("residency.listResidencies", {});
   return residencies.flatMap(({ id, unitName, buildingName, from, status }) =>
     status === "pending" || status === "upcoming"

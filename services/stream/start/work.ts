@@ -6,7 +6,7 @@ import {
   isStaffOf,
   staffBuildingsOf,
 } from "#shared/actor";
-import type { Reader } from "#shared/domain/reader";
+import type { TolerantReader } from "#shared/domain/reader";
 import type { Start, Work } from "./schemas.ts";
 
 /** One page of each list is counted. */
@@ -14,7 +14,7 @@ const limit = 100;
 /** A manager of many buildings must not use up the connections of other services. */
 export const BUILDINGS_AT_ONCE = 5;
 
-export async function workOf(reader: Reader, actor: Actor): Promise<Work[]> {
+export async function workOf(reader: TolerantReader, actor: Actor): Promise<Work[]> {
   const staffed = [...new Set(staffBuildingsOf(actor))];
   const managed = staffed.filter((id) => isManagerOf(actor, id));
   const isProvider = actor.roles.some(({ role }) => role === "provider");
@@ -27,7 +27,7 @@ export async function workOf(reader: Reader, actor: Actor): Promise<Work[]> {
 }
 
 export async function listDangers(
-  { list }: Reader,
+  { list }: TolerantReader,
   actor: Actor,
 ): Promise<Start["dangers"]> {
   if (staffBuildingsOf(actor).length === 0 && !isAdmin(actor)) return [];
@@ -45,7 +45,7 @@ export async function listDangers(
     }));
 }
 
-async function ofDesk({ one }: Reader): Promise<Work[]> {
+async function ofDesk({ one }: TolerantReader): Promise<Work[]> {
   const totals = await one("tickets.totals", { status: ["open", "in_progress"] });
   if (!totals) return [];
   const all = { buildingId: null, isMore: false };
@@ -56,7 +56,7 @@ async function ofDesk({ one }: Reader): Promise<Work[]> {
   ];
 }
 
-async function ofManager({ list }: Reader, managed: string[]): Promise<Work[]> {
+async function ofManager({ list }: TolerantReader, managed: string[]): Promise<Work[]> {
   const [cases, bookings] = await Promise.all([
     list("community.listCases", { status: "pending", limit }),
     list("booking.list", { status: "pending_approval", limit }),
@@ -92,7 +92,7 @@ async function ofManager({ list }: Reader, managed: string[]): Promise<Work[]> {
   return work;
 }
 
-async function ofProvider({ list }: Reader): Promise<Work[]> {
+async function ofProvider({ list }: TolerantReader): Promise<Work[]> {
   const quotes = (["requested", "countered"] as const).map((status) =>
     list("marketplace.listQuotes", { status, limit }),
   );

@@ -1,7 +1,7 @@
 import { DAY_MS, later, NotFoundError } from "#backbone/basics";
-import { namesOf } from "#shared/directory/names";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { AUTO_CLOSE_DAYS } from "../model.ts";
 import { comments, filterWithDuplicates, tickets } from "../repository.ts";
 
@@ -12,7 +12,7 @@ const saidBy = (authorId: string | null | undefined, text = "") =>
 export const brief = implement("tickets.brief", async (context) => {
   const { id, commentId } = context.params;
   const { db } = context.store;
-  const ticket = await byId(tickets(db))(id);
+  const ticket = await createIdLoader(tickets(db))(id);
   if (!ticket) throw new NotFoundError("The ticket");
   const comment =
     commentId === undefined
@@ -23,7 +23,7 @@ export const brief = implement("tickets.brief", async (context) => {
           visibility: "public",
         });
   const { title, priority, unitId, status, stepAt } = ticket;
-  const names = await namesOf(context, { units: [unitId] });
+  const names = await loadNames(context, { units: [unitId] });
   const closesAt = status === "resolved" ? later(stepAt, AUTO_CLOSE_DAYS * DAY_MS) : null;
   return {
     title,

@@ -1,9 +1,9 @@
-import { nameDanger } from "#shared/danger/kinds";
-import { dangersIn } from "#shared/danger/recognise";
+import { toReportedDanger } from "#shared/danger/kinds";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { implement } from "#shared/domain/implement";
 import { viewAdvice } from "../danger.ts";
 
 export const checkDanger = implement("tickets.checkDanger", async ({ params, actor }) => {
-  const [found] = dangersIn(params.text);
-  return { danger: found ? viewAdvice(nameDanger(found), actor.locale) : null };
+  const [found] = recogniseDangers(params.text);
+  return { danger: found ? viewAdvice(toReportedDanger(found), actor.locale) : null };
 });

@@ -1,11 +1,11 @@
 import type { Tx } from "#backbone";
 import { MalformedUploadError, newId } from "#backbone/basics";
-import { namesOf } from "#shared/directory/names";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
-import { dropFile, storeFile } from "#shared/files/file";
-import { fileSecret, linksOf } from "#shared/files/links";
+import { deleteFileContent, storeFile } from "#shared/files/file";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { readAll } from "#shared/files/stream";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import {
   type AttachmentDoc,
   attachments,
@@ -27,8 +27,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
   const { id: ticketId, sha256 } = params;
   if (!upload || !sha256) throw new MalformedUploadError();
   await findVisible(store.db, ticketId, actor);
-  const names = await namesOf(context, { people: [actor.userId] });
-  const links = linksOf(LINKS, await fileSecret(store.db), now);
+  const names = await loadNames(context, { people: [actor.userId] });
+  const links = createFileLinker(LINKS, await loadFileSecret(store.db), now);
   const _id = newId();
   try {
     const file = await storeFile(store.db, _id, params.name, await readAll(upload));
@@ -48,7 +48,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
         canWorkOn,
       );
       const limit = { collection: attachments, per: { ticketId }, most: MAX_ATTACHMENTS };
-      if (!(await hasRoom(tx, limit))) throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
+      if (!(await canAddWithinLimit(tx, limit)))
+        throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
       await attachments(tx).insertOne(doc);
       if (after.mergedInto || isPhotoReply(after, tx.now))
         await markReply(tx, after, actor);
@@ -56,7 +57,7 @@ export const createAttachment = implement("tickets.createAttachment", async (con
     };
     return await store.inTransaction(insert, { group: ticketId });
   } catch (error) {
-    await dropFile(store.db, _id);
+    await deleteFileContent(store.db, _id);
     throw error;
   }
 });

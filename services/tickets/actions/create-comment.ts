@@ -1,6 +1,6 @@
 import { newId } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
-import { nameDanger } from "#shared/danger/kinds";
+import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
@@ -27,7 +27,7 @@ export const createComment = implement("tickets.createComment", async (context) 
     authorId: actor.userId,
     body: body.trim(),
     visibility,
-    ...(isEmergency === false && { deniedDangers: dangers.map(nameDanger) }),
+    ...(isEmergency === false && { deniedDangers: dangers.map(toReportedDanger) }),
     ...stamp,
   };
   const names = await namesBefore(context, id, [actor.userId]);

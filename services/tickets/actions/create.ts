@@ -2,8 +2,8 @@ import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { matching, readTogether } from "#backbone/support";
 import { type Actor, isKey, isStaffOf } from "#shared/actor";
-import { nameDanger } from "#shared/danger/kinds";
-import { namesAmong } from "#shared/directory/names";
+import { toReportedDanger } from "#shared/danger/kinds";
+import { buildNamesQuery } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
 import { claimAlarm } from "../alarm-limit.ts";
@@ -38,7 +38,7 @@ export const create = implement("tickets.create", async (context) => {
   const { services, teams, named } = await readTogether(store, {
     services: matching<ServiceDoc>(SERVICES, { _id: buildingId }),
     teams: matching<TeamDoc>(TEAMS, { buildingId, categories: params.category }),
-    named: namesAmong([buildingId, params.unitId, reporterId, actor.userId]),
+    named: buildNamesQuery([buildingId, params.unitId, reporterId, actor.userId]),
   });
   const [service = usualService(buildingId)] = services;
   const [team] = teams;
@@ -67,7 +67,7 @@ export const create = implement("tickets.create", async (context) => {
     targets: targetsOf(service),
     caller: caller ?? null,
     ...(isEmergency === false
-      ? { deniedDangers: dangers.map(nameDanger) }
+      ? { deniedDangers: dangers.map(toReportedDanger) }
       : noteDangers(dangers)),
     source: source ?? (caller || recordedById ? "phone" : "app"),
   };

@@ -1,7 +1,7 @@
 import { ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { dropFile } from "#shared/files/file";
+import { deleteFileContent } from "#shared/files/file";
 import { attachments } from "../attachments.ts";
 import { findVisible } from "../repository.ts";
 
@@ -20,7 +20,7 @@ export const deleteAttachment = implement(
         );
       await attachments(tx).deleteOne({ _id });
     });
-    await dropFile(store.db, _id);
+    await deleteFileContent(store.db, _id);
     return {};
   },
 );

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { readerOf } from "#shared/domain/reader";
+import { createTolerantReader } from "#shared/domain/reader";
 import { seesVisits } from "../model.ts";
 import { findVisible, tickets } from "../repository.ts";
 
@@ -12,7 +12,9 @@ export const getVisit = implement("tickets.getVisit", async (context) => {
     ? await tickets(store.db).findOne({ _id: ticket.mergedInto.id })
     : ticket;
   if (!main?.work) return { visit: null };
-  const job = await readerOf(call).one("marketplace.visitOf", { id: main.work.jobId });
+  const job = await createTolerantReader(call).one("marketplace.visitOf", {
+    id: main.work.jobId,
+  });
   if (!job) return { visit: null, incomplete: true };
   const { isOff, ...visit } = job;
   return { visit: isOff ? null : visit };

@@ -1,7 +1,7 @@
 import { identity, mapPage } from "#backbone/contracts";
-import { namesOf } from "#shared/directory/names";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
-import { fileSecret, linksOf } from "#shared/files/links";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { findPage } from "#shared/mongo/find-page";
 import { attachments, LINKS, viewAttachment } from "../attachments.ts";
 import { filterAttachments } from "../repository.ts";
@@ -10,9 +10,9 @@ export const listAttachments = implement("tickets.listAttachments", async (conte
   const { params, actor, store, now } = context;
   const filter = await filterAttachments(store.db, params.id, actor);
   const page = await findPage(attachments(store.db), filter, params, identity);
-  const names = await namesOf(context, {
+  const names = await loadNames(context, {
     people: page.items.map(({ uploaderId }) => uploaderId),
   });
-  const links = linksOf(LINKS, await fileSecret(store.db), now);
+  const links = createFileLinker(LINKS, await loadFileSecret(store.db), now);
   return mapPage(page, (attachment) => viewAttachment(attachment, names, links));
 });

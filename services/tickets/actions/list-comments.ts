@@ -1,6 +1,6 @@
 import { identity, mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
-import { namesOf } from "#shared/directory/names";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { comments, filterReadable, findVisible } from "../repository.ts";
@@ -22,7 +22,7 @@ export const listComments = implement("tickets.listComments", async (context) =>
     params,
     identity,
   );
-  const names = await namesOf(context, {
+  const names = await loadNames(context, {
     people: page.items.map(({ authorId }) => authorId),
   });
   return mapPage(page, (comment) => viewComment(comment, names));

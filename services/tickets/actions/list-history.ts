@@ -1,5 +1,5 @@
 import { identity, mapPage } from "#backbone/contracts";
-import { namesOf } from "#shared/directory/names";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type Change, type HistoryDoc, history, namedIn, viewEntry } from "../history.ts";
@@ -15,7 +15,7 @@ export const listHistory = implement("tickets.listHistory", async (context) => {
     params,
     identity<HistoryDoc>,
   );
-  const names = await namesOf(context, namedIn(page.items));
+  const names = await loadNames(context, namedIn(page.items));
   const isShown = ({ field }: Change): boolean =>
     field !== "visitAt" || seesVisits(actor, ticket);
   return mapPage(page, (entry) =>

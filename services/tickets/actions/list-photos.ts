@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { fileSecret, linksOf } from "#shared/files/links";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { attachments, LINKS } from "../attachments.ts";
 import { filterWithDuplicates } from "../repository.ts";
 
@@ -10,7 +10,7 @@ export const listPhotos = implement(
       .find(await filterWithDuplicates(db, params.id))
       .sort({ _id: 1 })
       .toArray();
-    const links = linksOf(LINKS, await fileSecret(db), now);
+    const links = createFileLinker(LINKS, await loadFileSecret(db), now);
     return {
       items: files
         .filter(({ type }) => type.startsWith("image/"))

@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { FileLinkError } from "#shared/files/errors";
-import { fileSecret, readFileToken } from "#shared/files/links";
+import { loadFileSecret, readFileToken } from "#shared/files/links";
 import { serveFile } from "#shared/files/serve";
 
 import { attachments } from "../attachments.ts";
 
 export const openFile = implement("tickets.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await fileSecret(store.db), params.token, now);
+  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
   const file = await attachments(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
   return serveFile(context, id, file, { small, shared: true });

@@ -1,7 +1,7 @@
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
-import { nameDanger } from "#shared/danger/kinds";
+import { toReportedDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
@@ -28,7 +28,7 @@ export const update = implement("tickets.update", async (context) => {
     const change = (ticket: TicketDoc): TicketDoc => {
       const next = decide(ticket, changes, actor, tx.now);
       if (isEmergency === false)
-        return { ...next, deniedDangers: dangersOf(next).map(nameDanger) };
+        return { ...next, deniedDangers: dangersOf(next).map(toReportedDanger) };
       // A "no" holds only for the text that it was given for, but staff who correct a word must wake nobody.
       const isSame =
         next.title === ticket.title && next.description === ticket.description;

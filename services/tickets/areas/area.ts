@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
-import { keepName } from "#shared/directory/follow";
+import { saveName } from "#shared/directory/follow";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
@@ -31,7 +31,7 @@ export async function saveArea(tx: Tx<"tickets">, area: AreaDoc): Promise<void> 
   } catch (error) {
     throw isDuplicateKey(error) ? new AreaNameTakenError(area.name) : error;
   }
-  await keepName(tx, area);
+  await saveName(tx, area);
 }
 
 export const viewArea = viewOf(AreaSchema);

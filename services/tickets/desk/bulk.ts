@@ -3,7 +3,7 @@
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
-import { type Refusal, refusalOf } from "#shared/domain/refusal";
+import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
 
@@ -50,6 +50,6 @@ function decided(
       throw new NotFoundError("The ticket");
     return decide(before);
   } catch (error) {
-    return refusalOf(id, error);
+    return toRefusal(id, error);
   }
 }

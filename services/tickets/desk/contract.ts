@@ -5,7 +5,7 @@ import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, creation, Id, nullable, Time } from "#shared/fields";
 import { coverParams } from "#shared/files/file-links";
-import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
 import { DuplicateSchema, Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
   ActivitySchema,
@@ -98,13 +98,13 @@ export const deskActions = {
         }),
       ),
       sort: Type.Optional(SortSchema),
-      ...sheetParams,
+      ...csvParams,
     },
     result: Type.Object({ csv: Type.String(), omitted: Type.Optional(Type.Integer()) }),
     rest: {
       method: "GET",
       path: "/tickets/export",
-      headers: sheetHeaders,
+      headers: csvHeaders,
       perMinute: 6,
       file: { type: "text/csv", field: "csv", name: "tickets.csv" },
     },

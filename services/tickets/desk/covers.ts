@@ -1,5 +1,5 @@
-import type { Asking } from "#shared/directory/names";
-import { type CoverSize, IS_PICTURE, linkCovers } from "#shared/files/covers";
+import type { NameContext } from "#shared/directory/names";
+import { type CoverSize, createCoverLinker, PICTURE_FILTER } from "#shared/files/covers";
 import { attachments, LINKS } from "../attachments.ts";
 
 interface Listed {
@@ -14,15 +14,15 @@ const listIds = ({ id, duplicates = [] }: Listed): string[] => [
 
 /** Adds each ticket's first photo, or else one of the duplicates that it is listed with. One query serves all. */
 export async function addCovers<T extends Listed>(
-  context: Asking & { now: Date },
+  context: NameContext & { now: Date },
   listed: readonly T[],
   size: CoverSize,
 ): Promise<(T & { coverUrl: string | null })[]> {
   const [link, photos] = await Promise.all([
-    linkCovers(context, LINKS, size),
+    createCoverLinker(context, LINKS, size),
     attachments(context.store.db)
       .find(
-        { ticketId: { $in: listed.flatMap(listIds) }, ...IS_PICTURE },
+        { ticketId: { $in: listed.flatMap(listIds) }, ...PICTURE_FILTER },
         { sort: { _id: -1 }, projection: { ticketId: 1 } },
       )
       .toArray(),

@@ -2,7 +2,7 @@
  * The fields by which the desk finds and sorts tickets, derived whenever a ticket is written. They are never null,
  * because MongoDB can't answer queries for nullable fields from an index alone.
  */
-import { wordsOf } from "#shared/text/words";
+import { extractWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { FINAL } from "../states.ts";
 
@@ -46,7 +46,7 @@ export function deskOf(ticket: TicketDoc): Desk {
     merged: Boolean(ticket.mergedInto),
     words: [
       String(ticket.number),
-      ...wordsOf(`${ticket.title}\n${ticket.description}`),
+      ...extractWords(`${ticket.title}\n${ticket.description}`),
     ].slice(0, MOST_WORDS),
   };
 }

@@ -2,7 +2,7 @@
  * Stores AI hints for staff, without changing the ticket's status or version. Results for outdated texts are ignored.
  */
 import type { HandlersOf, Tx } from "#backbone";
-import { UNHURRIED } from "#shared/flow/lingering";
+import { LONG_LINGER } from "#shared/flow/lingering";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 
@@ -31,7 +31,7 @@ async function keep<H extends "flagged" | "summary">(
 
 export const onAi = {
   "ai.moderation_result": {
-    ...UNHURRIED,
+    ...LONG_LINGER,
     handleAll: (arrivals) =>
       keep(
         arrivals[0].tx,
@@ -44,7 +44,7 @@ export const onAi = {
   },
 
   "ai.summary_ready": {
-    ...UNHURRIED,
+    ...LONG_LINGER,
     handleAll: (arrivals) =>
       keep(
         arrivals[0].tx,

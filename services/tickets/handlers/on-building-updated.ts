@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { followNames } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/follow";
 import { recalculation } from "../hours/recalculate.ts";
 
-const names = followNames<"tickets">();
+const names = createNameHandlers<"tickets">();
 
 export const onBuildingUpdated = {
   /** Updates the name and the business hours, which the event does not contain. */

@@ -1,7 +1,7 @@
 import type { Db, Filter } from "mongodb";
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
-import { type Home, homesOf } from "#shared/access/homes";
+import { type Home, loadHomes } from "#shared/access/homes";
 import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
@@ -49,7 +49,7 @@ export async function seenIncidents(
 ): Promise<Filter<IncidentDoc>> {
   if (isStaffOf(actor, buildingId)) return { buildingId };
   if (!isResidentOf(actor, buildingId)) throw new NotFoundError("The building");
-  return { buildingId, $or: affecting(await homesOf(call, actor)) };
+  return { buildingId, $or: affecting(await loadHomes(call, actor)) };
 }
 
 /** @throws NotFoundError */

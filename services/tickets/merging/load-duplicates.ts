@@ -1,6 +1,6 @@
 /** What was merged into tickets, for those who work on them. */
 import type { Static } from "typebox";
-import type { Asking } from "#shared/directory/names";
+import type { NameContext } from "#shared/directory/names";
 import { namesOfTickets } from "../names.ts";
 import { tickets } from "../repository.ts";
 import type { DuplicateSchema } from "../schemas.ts";
@@ -8,7 +8,7 @@ import { viewDuplicate } from "../views.ts";
 
 /** @returns a function that lists the duplicates of one of these tickets, by number */
 export async function loadDuplicates(
-  context: Asking,
+  context: NameContext,
   mainIds: readonly string[],
 ): Promise<(mainId: string) => Static<typeof DuplicateSchema>[]> {
   const found = await tickets(context.store.db)

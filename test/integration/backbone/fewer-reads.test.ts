@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { OUTBOX } from "#backbone/operations";
 import { matching, readTogether, SessionCollection } from "#backbone/support";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { BacklogAge } from "../../../mixins/relay/backlog-age.ts";
@@ -61,7 +61,11 @@ describe("readTogether", () => {
 
 describe("reads by id", () => {
   it("share a command across collections, which keep their own documents", async () => {
-    const asked = [byId(cups)("1"), byId(pots)("1"), byId(pots)("2")];
+    const asked = [
+      createIdLoader(cups)("1"),
+      createIdLoader(pots)("1"),
+      createIdLoader(pots)("2"),
+    ];
     expect(await Promise.all(asked)).toEqual([
       { _id: "1", n: 1 },
       { _id: "1", n: -1 },
@@ -72,7 +76,7 @@ describe("reads by id", () => {
 
   it("need no second command for more than a hundred", async () => {
     const ids = Array.from({ length: 150 }, (_, n) => `${n}`);
-    const found = await Promise.all(ids.map(byId(cups)));
+    const found = await Promise.all(ids.map(createIdLoader(cups)));
     expect(found.map((doc) => doc?._id)).toEqual(ids);
     expect(
       await new SessionCollection(cups, client.startSession()).idsAmong(ids),

@@ -1,11 +1,11 @@
 /** The console draws figures per minute. Nodes add their own counts, and shared figures are stored once. */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
+import { API_REQUESTS, buildMetricOptions } from "#shared/metrics/app-metrics";
 import {
   ensureMinuteIndexes,
-  MinuteKeeper,
-  minutesIn,
+  MinuteRecorder,
+  minuteMetrics,
 } from "#shared/metrics/minute-keeper";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
@@ -18,10 +18,10 @@ describe("the minutes of a cluster", () => {
   const db = client.db(uniquePrefix());
   const time = { now: at("00:05") };
   const nodeOf = (name: string) => {
-    const metrics = new PrometheusMetrics(name, metricOptionsOf([]));
+    const metrics = new PrometheusMetrics(name, buildMetricOptions([]));
     return {
       metrics,
-      keeper: new MinuteKeeper(metrics, db, () => time.now, REQUESTS_OF_PEOPLE),
+      keeper: new MinuteRecorder(metrics, db, () => time.now, API_REQUESTS),
     };
   };
   const asked = (
@@ -35,11 +35,11 @@ describe("the minutes of a cluster", () => {
       status,
     });
   const shown = async () =>
-    (await minutesIn(db).find().sort({ _id: 1 }).toArray()).map(viewMinute);
+    (await minuteMetrics(db).find().sort({ _id: 1 }).toArray()).map(viewMinute);
 
   beforeEach(async () => {
     time.now = at("00:05");
-    await minutesIn(db).deleteMany({});
+    await minuteMetrics(db).deleteMany({});
   });
   afterAll(async () => {
     await db.dropDatabase();
@@ -111,7 +111,9 @@ describe("the minutes of a cluster", () => {
   it("are kept for as many days as the setting says", async () => {
     await ensureMinuteIndexes(db, 7);
     await ensureMinuteIndexes(db, 2);
-    const [index] = (await minutesIn(db).indexes()).filter(({ key }) => "until" in key);
+    const [index] = (await minuteMetrics(db).indexes()).filter(
+      ({ key }) => "until" in key,
+    );
     expect(index?.expireAfterSeconds).toBe(2 * 24 * 3600);
   });
 });

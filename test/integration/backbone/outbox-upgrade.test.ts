@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
-import { retentionOf } from "#shared/node/backbone";
+import { getRetentionSettings } from "#shared/node/backbone";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { countPendingRows } from "../../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
@@ -64,12 +64,12 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
   expect(effects.sort()).toEqual(ids.sort());
 
   // The next node that starts does not ask for them again.
-  await ensureBackboneIndexes(db, retentionOf(world.env));
+  await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   expect(await countPendingRows(db)).toBe(0);
 
   // The old index stays while it deletes marked rows.
   expect(await outbox.indexExists(OLD_INDEX)).toBe(true);
   await outbox.deleteMany({ publishedAt: { $ne: null } });
-  await ensureBackboneIndexes(db, retentionOf(world.env));
+  await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   expect(await outbox.indexExists(OLD_INDEX)).toBe(false);
 });

@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
 import { DEFAULT_LANE } from "../../../mixins/outbox/job-row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -149,14 +149,14 @@ describe("in one command", () => {
   });
 
   it("reads from separate callbacks, like those of two requests, share a query", async () => {
-    const request = (id: string) => setImmediate().then(() => byId(things)(id));
+    const request = (id: string) => setImmediate().then(() => createIdLoader(things)(id));
     const found = await Promise.all([request("a"), request("b")]);
     expect(found.map((doc) => doc?._id)).toEqual(["a", "b"]);
     expect(commands).toEqual(["find"]);
   });
 
   it("reads by id that come together are one query, and nothing is kept of it", async () => {
-    const read = byId(things);
+    const read = createIdLoader(things);
     const found = await Promise.all([read("a"), read("none"), read("b"), read("a")]);
     expect(found.map((doc) => doc?.n ?? null)).toEqual([1, null, 2, 1]);
     expect(commands).toEqual(["find"]);

@@ -7,7 +7,7 @@ import Type from "typebox";
 import { action, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import { readAll } from "#shared/files/stream";
-import { tableBody } from "#shared/tables/schemas";
+import { buildTableBody } from "#shared/tables/schemas";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -33,7 +33,7 @@ const slow = defineContract({
       access: "public",
       params: { csv: Type.String() },
       result: Type.Object({ csv: Type.String() }),
-      rest: { method: "POST", path: "/lists", textBody: tableBody(1_000) },
+      rest: { method: "POST", path: "/lists", textBody: buildTableBody(1_000) },
     }),
     take: action({
       summary: "Takes a file",

@@ -19,7 +19,7 @@ import type {
 } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { backboneOptions } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
@@ -102,7 +102,7 @@ export const setUpService = (
       ...backboneOptions({ env, registry, clock }),
       strict: true,
       restoreInput: registry.contract(schema.name)?.restoreInput,
-      metrics: new PrometheusMetrics(undefined, metricOptionsOf(contracts)),
+      metrics: new PrometheusMetrics(undefined, buildMetricOptions(contracts)),
       broker: {
         logger: {
           type: "Console",

@@ -1,7 +1,7 @@
 /** Measures the built-in triage and moderation on their model-labelled sets. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { dangersIn } from "#shared/danger/recognise";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { ROOT } from "../../../proof/world/root.ts";
 import { moderate } from "../../../services/ai/local/moderation.ts";
 import { triage } from "../../../services/ai/local/triage.ts";
@@ -37,8 +37,10 @@ export function measure(part: Part): Figure[] {
   const reports = rowsOf("triage", part).map(([, category, danger, text = ""]) => ({
     text,
     danger,
-    found: dangersIn(text)[0]?.kind ?? "-",
-    advised: dangersIn(text)[0]?.isSure ? dangersIn(text)[0]?.kind : undefined,
+    found: recogniseDangers(text)[0]?.kind ?? "-",
+    advised: recogniseDangers(text)[0]?.isSure
+      ? recogniseDangers(text)[0]?.kind
+      : undefined,
     isSorted: triage(text).category === category,
   }));
   const texts = rowsOf("moderation", part).map(([, label = "", text = ""]) => ({

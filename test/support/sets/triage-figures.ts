@@ -1,5 +1,5 @@
 /** Prints the figures of docs/contributors/measuring-rules.md for the parts that are named, or all, with the texts that go wrong. */
-import { dangersIn } from "#shared/danger/recognise";
+import { recogniseDangers } from "#shared/danger/recognise";
 import { readReports } from "../../../scripts/training/triage/train.ts";
 import { measure, PARTS } from "./triage-and-moderation.ts";
 
@@ -12,7 +12,7 @@ for (const part of asked.length > 0 ? asked : PARTS)
 
 function printCost(what: string, texts: readonly string[]): void {
   const before = process.cpuUsage();
-  for (const text of texts) dangersIn(text);
+  for (const text of texts) recogniseDangers(text);
   const { user, system } = process.cpuUsage(before);
   console.log(`${what}: ${((user + system) / 1000 / texts.length).toFixed(1)} ms`);
 }

@@ -15,7 +15,10 @@ import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
 import { claimQueues } from "#backbone/operations";
-import { refuseHalfRestored, unfinishedRestores } from "#shared/mongo/unfinished-restore";
+import {
+  assertNoUnfinishedRestore,
+  unfinishedRestores,
+} from "#shared/mongo/unfinished-restore";
 import { chooseBackup } from "../../../cli/backup/choose.ts";
 import { readManifest, writeManifest } from "../../../cli/backup/manifest.ts";
 import { makeFolder } from "../../../cli/system/make-folder.ts";
@@ -168,7 +171,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     });
     process.kill(pid, "SIGKILL");
     await done;
-    await expect(refuseHalfRestored(client, prefix)).rejects.toThrow(
+    await expect(assertNoUnfinishedRestore(client, prefix)).rejects.toThrow(
       /partly restored.*run the same `npm run restore` command again/,
     );
     expectClear(
@@ -180,7 +183,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(code).toBe(0);
     for (const service of SERVICES)
       expect(await things(service).countDocuments()).toBe(DOCUMENTS);
-    await refuseHalfRestored(client, prefix);
+    await assertNoUnfinishedRestore(client, prefix);
   });
 
   it.each([

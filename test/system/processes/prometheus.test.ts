@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
@@ -54,7 +54,7 @@ describe("the alerts", () => {
     const named = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
       ([name]) => name,
     );
-    const metrics = new PrometheusMetrics(undefined, metricOptionsOf(contracts));
+    const metrics = new PrometheusMetrics(undefined, buildMetricOptions(contracts));
     const known = new Set(
       Object.keys(metrics.table).map((name) => metrics.prometheusName(name)),
     );

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_PAYLOAD_BYTES, OUTBOX } from "#backbone/operations";
-import { retentionOf } from "#shared/node/backbone";
+import { getRetentionSettings } from "#shared/node/backbone";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -44,7 +44,7 @@ const world = await setUp(async (defer) => {
 describe("the deployed relay", () => {
   it("sweeps a backlog of the largest events, and takes as many from the change stream", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
-    await ensureBackboneIndexes(db, retentionOf(world.env));
+    await ensureBackboneIndexes(db, getRetentionSettings(world.env));
     const outbox = db.collection<OutboxRow>(OUTBOX);
     const insert = async () => {
       for (let n = 0; n < ROWS; n += 50)

@@ -1,7 +1,7 @@
 /** The watchdog faces a transporter that has lost its broker, and one that is connected but receives nothing. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { WATCHDOG_EXIT } from "#shared/node/watchdog";
+import { WATCHDOG_EXIT_CODE } from "#shared/node/watchdog";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
@@ -46,7 +46,7 @@ describe("the watchdog of the transporter", () => {
     const since = performance.now();
     await waitFor(() => node.child.exitCode !== null, { message: "the exit" });
     expect(performance.now() - since).toBeLessThan(2 * LIMIT_MS);
-    expect(node.child.exitCode).toBe(WATCHDOG_EXIT);
+    expect(node.child.exitCode).toBe(WATCHDOG_EXIT_CODE);
     expect(node.logs()).toContain(
       `Nothing was received through the transporter for ${LIMIT_MS} ms`,
     );

@@ -3,9 +3,14 @@
  * payment rows. The functions are pure.
  */
 
-import type { ReadCell } from "#shared/tables/cells";
-import { finding } from "#shared/tables/findings";
-import { type Cell, filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
+import type { CellReader } from "#shared/tables/cells";
+import { createFinding } from "#shared/tables/findings";
+import {
+  type Cell,
+  type Line,
+  listFilledCells,
+  toColumnIndex,
+} from "#shared/tables/grid";
 import { type Statement, sumAmounts } from "../parsed-statement.ts";
 import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
 import { type BalanceLabel, isDebit, parseBalanceLabel } from "./words.ts";
@@ -57,7 +62,7 @@ function sortByTime(rows: readonly BalanceRow[]): readonly BalanceRow[] | undefi
   if (unsignedOrder)
     throwInvalidLine(
       findMismatch(unsignedOrder)?.line ?? 1,
-      finding(
+      createFinding(
         "BANK_DIRECTION_MISSING",
         "The balance moves against the sign of the amount. Name the column that tells debits from credits, as in columns=direction:C.",
       ),
@@ -79,7 +84,7 @@ export interface BalanceLine {
   amount: number;
 }
 
-const readValidCells = <T>(read: ReadCell<T>, cells: readonly Cell[]): T[] =>
+const readValidCells = <T>(read: CellReader<T>, cells: readonly Cell[]): T[] =>
   cells.map(read).flatMap((result) => ("value" in result ? [result.value] : []));
 
 /** Splits a cell such as `250,00 S` into two cells: the amount, and the mark for debit or credit. */
@@ -97,7 +102,7 @@ export function readBalanceLines(
   movements: readonly Movement[],
 ): BalanceLine[] {
   const findColumnIndex = (name: Parameters<typeof findColumn>[1]): number =>
-    indexOfLetter(findColumn(table, name)?.column ?? "");
+    toColumnIndex(findColumn(table, name)?.column ?? "");
   const collectCells = (...columnIndexes: number[]): Cell[] =>
     movements
       .slice(0, 1_000)
@@ -112,13 +117,14 @@ export function readBalanceLines(
     ),
   );
   const readLine = (line: Line): BalanceLine[] => {
-    const [label, secondLabel] = filledOf(line).flatMap(
+    const [label, secondLabel] = listFilledCells(line).flatMap(
       ({ text }) => parseBalanceLabel(text) ?? [],
     );
     if (!label || secondLabel) return [];
-    const cells = [...label.values.map((text) => ({ text })), ...filledOf(line)].flatMap(
-      splitDirection,
-    );
+    const cells = [
+      ...label.values.map((text) => ({ text })),
+      ...listFilledCells(line),
+    ].flatMap(splitDirection);
     const numbers = cells.filter((cell) => !("value" in readDay(cell)));
     const row = line.line > table.report.headerLine ? line.cells : [];
     const [balance, debit] = (["balance", "debit"] as const).map(

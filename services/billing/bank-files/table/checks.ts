@@ -2,8 +2,8 @@
  * Checks that reject a bank's CSV or .xlsx export if there are signs that the whole table was misread. The functions
  * are pure.
  */
-import { finding } from "#shared/tables/findings";
-import { indexOfLetter } from "#shared/tables/grid";
+import { createFinding } from "#shared/tables/findings";
+import { toColumnIndex } from "#shared/tables/grid";
 import { hasSecondValue } from "#shared/tables/read-table";
 import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
@@ -20,7 +20,7 @@ export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
     if (hasSecondValue(leftOut, name))
       throwInvalidLine(
         Math.max(1, report.headerLine),
-        finding(
+        createFinding(
           "COLUMN_AMBIGUOUS",
           `The ${name} may be in column ${letters.join(" or ")}; choose with columns=${name}:${letters[0]}.`,
           { column: name },
@@ -61,7 +61,7 @@ export function checkSigns(table: BankTable, movements: readonly Movement[]): vo
   if (balancesProveCredits(movements)) return;
   for (const { column, readAs, code } of table.report.columns) {
     if (code === "COLUMN_IGNORED" || (readAs !== null && readAs !== "kind")) continue;
-    const columnIndex = indexOfLetter(column);
+    const columnIndex = toColumnIndex(column);
     // A dash counts as a minus only if its column also contains a plus. Otherwise it marks an empty cell.
     const hasPlus = movements.some(({ cells }) => cells[columnIndex]?.text === "+");
     const debitRow = movements.find(
@@ -72,7 +72,7 @@ export function checkSigns(table: BankTable, movements: readonly Movement[]): vo
     if (debitRow)
       throwInvalidLine(
         debitRow.line,
-        finding(
+        createFinding(
           "BANK_SIGNS_MISSING",
           `No amount has a minus, but column ${column} may say that this is a debit. Send columns=direction:${column} or columns=ignore:${column}.`,
         ),
@@ -100,7 +100,7 @@ export function checkSingleExport(
     if ((sectionByPayment.get(key) ?? section) !== section)
       throwInvalidLine(
         line,
-        finding(
+        createFinding(
           "BANK_EXPORTS_JOINED",
           "The same payment stands above the repeated header. Send each export by itself, or remove that header if these are two payments.",
         ),

@@ -2,7 +2,7 @@
  * Finds the bank account that a CSV or .xlsx export belongs to, if no column heading clearly identifies that account.
  * The functions are pure.
  */
-import { filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
+import { type Line, listFilledCells, toColumnIndex } from "#shared/tables/grid";
 import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { type BankTable, findColumn, type Movement } from "./rows.ts";
 import { isAccountLabel } from "./words.ts";
@@ -31,7 +31,7 @@ function findIbans({ cells }: Line): string[] {
  * cell or in two.
  */
 function findAccountNumber(line: Line): string[] {
-  const text = filledOf(line)
+  const text = listFilledCells(line)
     .map((cell) => cell.text.slice(0, 60))
     .join(" ");
   const [, label, number] = /^(\D{1,30})(\d{6,10})$/.exec(text) ?? [];
@@ -48,7 +48,7 @@ function findIbanInColumn(table: BankTable, movements: readonly Movement[]): str
   const hasNames = movements.some(({ entries }) => entries[0]?.name);
   return table.report.columns.flatMap(({ column, heading, readAs, code }) => {
     if (code === "COLUMN_IGNORED" || !isAccountLabel(heading)) return [];
-    const columnIndex = indexOfLetter(column);
+    const columnIndex = toColumnIndex(column);
     const [text = "", secondValue] = new Set(
       movements.map(({ cells }) => cells[columnIndex]?.text ?? ""),
     );

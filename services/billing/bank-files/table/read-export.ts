@@ -2,7 +2,7 @@
 
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { MalformedBodyError } from "#shared/tables/errors";
-import { type Finding, finding } from "#shared/tables/findings";
+import { createFinding, type Finding } from "#shared/tables/findings";
 import type { Layout } from "#shared/tables/layout";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
@@ -125,7 +125,7 @@ function checkAmountColumns(table: BankTable): void {
   if (!amount && !(credit && debit))
     throwInvalidLine(
       Math.max(1, table.report.headerLine),
-      finding(
+      createFinding(
         "BANK_AMOUNT_COLUMN_MISSING",
         "The table must have a column of amounts, or one of credits and one of debits. Name them like this: columns=amount:C, or columns=credit:C,debit:D.",
       ),
@@ -162,7 +162,7 @@ export async function readExport(
       return attachTableToErrors(error.data.table, () =>
         throwInvalidLine(
           Number(line),
-          finding(
+          createFinding(
             code === "COLUMN_MISSING" ? "BANK_DAY_COLUMN_MISSING" : code,
             `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
             values,

@@ -3,10 +3,10 @@
  * functions are pure.
  */
 
-import { currencyFault, exponentOf } from "#shared/formats/currency";
-import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
-import { indexOfLetter, type Line } from "#shared/tables/grid";
-import { writtenOf } from "#shared/tables/numbers";
+import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
+import { type Line, toColumnIndex } from "#shared/tables/grid";
+import { parseNumberText } from "#shared/tables/numbers";
 import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
 import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { StatementInvalidError } from "../errors.ts";
@@ -51,7 +51,7 @@ const throwInvalidCell = (
 ): never =>
   throwInvalidLine(
     line,
-    finding(code, `Its ${column} ${message}.`, { ...values, column }),
+    createFinding(code, `Its ${column} ${message}.`, { ...values, column }),
   );
 
 export const findColumn = ({ report }: BankTable, name: ColumnName) =>
@@ -74,7 +74,7 @@ function findHeadingCurrency(table: BankTable): string | undefined {
     (name) => CURRENCY_SUFFIX.exec(findColumn(table, name)?.heading ?? "")?.[1],
   )
     .map((suffix = "") => CURRENCY_SYMBOLS[suffix] ?? suffix)
-    .find((code) => code !== "" && !currencyFault(code));
+    .find((code) => code !== "" && !findCurrencyProblem(code));
 }
 
 /**
@@ -88,7 +88,7 @@ function checkDebitColumn(rows: readonly BankRow[]): void {
   if (negativeRow && positiveRow)
     throwInvalidLine(
       Math.max(negativeRow.line, positiveRow.line),
-      finding(
+      createFinding(
         "BANK_SIGNS_MIXED",
         "The column of debits has amounts with and without a minus, so one kind may be money that came back. Move those to the credits.",
       ),
@@ -100,7 +100,7 @@ function readSignedAmount({ line, values }: BankRow, hasDirection: boolean): num
   if (credit !== 0 && debit !== 0)
     throwInvalidLine(
       line,
-      finding("BANK_BOTH_SIDES", "It has both a credit and a debit."),
+      createFinding("BANK_BOTH_SIDES", "It has both a credit and a debit."),
     );
   if (credit !== 0 || debit !== 0) return credit - Math.abs(debit);
   if (!hasDirection || amount === 0) return amount;
@@ -108,7 +108,7 @@ function readSignedAmount({ line, values }: BankRow, hasDirection: boolean): num
   if ((isCredit(direction) || direction === "+") && amount > 0) return amount;
   return throwInvalidLine(
     line,
-    finding(
+    createFinding(
       "BANK_DIRECTION_INVALID",
       "Its direction must be debit or credit (D or C, S or H, Af or Bij), and agree with the sign. If the amounts have signs, leave the column out with columns=ignore:…",
     ),
@@ -135,18 +135,19 @@ function findSkipReason(
 ): Finding | undefined {
   const counterparty = values.name ?? values.payer ?? values.payee ?? values.iban;
   if (!counterparty && cells.some((cell) => isBalance(cell?.text)))
-    return finding("LINE_IS_BALANCE", "is a balance");
+    return createFinding("LINE_IS_BALANCE", "is a balance");
   if (values.day === undefined && values.status === undefined) {
     if (cells.some((cell) => parseBalanceLabel(cell?.text)))
-      return finding("LINE_IS_BALANCE", "is a balance");
-    if (isAccountLabel(cells[0]?.text)) return finding("LINE_IS_REMARK", "is a remark");
+      return createFinding("LINE_IS_BALANCE", "is a balance");
+    if (isAccountLabel(cells[0]?.text))
+      return createFinding("LINE_IS_REMARK", "is a remark");
   }
   if (
     ![...AMOUNT_COLUMNS, "fee" as const].some((name) => name in values || name in faults)
   )
-    return finding("AMOUNT_MISSING", "has no amount");
+    return createFinding("AMOUNT_MISSING", "has no amount");
   return isFailed(values.status)
-    ? finding("BANK_NOT_CARRIED_OUT", "was not carried out")
+    ? createFinding("BANK_NOT_CARRIED_OUT", "was not carried out")
     : undefined;
 }
 
@@ -159,7 +160,7 @@ function checkRow(
   if (status !== undefined && !pending && !isBooked(status))
     throwInvalidLine(
       line,
-      finding(
+      createFinding(
         "BANK_STATUS_UNKNOWN",
         `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${letters.status}.`,
       ),
@@ -167,7 +168,11 @@ function checkRow(
   for (const name of [...AMOUNT_COLUMNS, "fee", "direction", "text", "status"] as const)
     if (faults[name]) throwInvalidCell(line, name, faults[name]);
   if (day === undefined && !pending)
-    throwInvalidCell(line, "day", faults.day ?? finding("VALUE_MISSING", "is missing"));
+    throwInvalidCell(
+      line,
+      "day",
+      faults.day ?? createFinding("VALUE_MISSING", "is missing"),
+    );
 }
 
 /**
@@ -182,12 +187,12 @@ function checkLongRow(
   if (extraCells === 0) return;
   const amountIndexes = [...AMOUNT_COLUMNS, "balance"]
     .flatMap((name) => letters[name] ?? [])
-    .map(indexOfLetter);
+    .map(toColumnIndex);
   const hasAmountsAtOffset = (offset: number): boolean => {
     const shiftedCells = amountIndexes.flatMap((index) => cells[index + offset] ?? []);
     return (
       shiftedCells.length > 0 &&
-      shiftedCells.every(({ text }) => writtenOf(text) && !/\p{L}{4}/u.test(text))
+      shiftedCells.every(({ text }) => parseNumberText(text) && !/\p{L}{4}/u.test(text))
     );
   };
   if (
@@ -204,10 +209,13 @@ function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
   const statedCurrency =
     layout.headingCurrency ?? values.currency?.toUpperCase() ?? layout.currency;
   const currency = CURRENCY_SYMBOLS[statedCurrency] ?? statedCurrency;
-  if (currencyFault(currency) || exponentOf(currency) !== exponentOf(layout.currency))
+  if (
+    findCurrencyProblem(currency) ||
+    getCurrencyDigits(currency) !== getCurrencyDigits(layout.currency)
+  )
     throwInvalidLine(
       line,
-      finding(
+      createFinding(
         "BANK_OTHER_CURRENCY",
         `It is in ${currency}; the building's currency is ${layout.currency}.`,
       ),
@@ -286,7 +294,7 @@ export function parseMovements(
     letters,
     headingCurrency: findHeadingCurrency(table),
   };
-  const dayIndex = indexOfLetter(letters.day ?? "A");
+  const dayIndex = toColumnIndex(letters.day ?? "A");
   checkDebitColumn(table.rows);
   return table.rows.flatMap((row): Movement[] => {
     const { line, values } = row;

@@ -1,6 +1,6 @@
 /** Pure functions that convert Stripe's objects to billing's types. */
 import type Stripe from "stripe";
-import { exponentOf } from "#shared/formats/currency";
+import { getCurrencyDigits } from "#shared/formats/currency";
 import { computeShare } from "../../basics/money.ts";
 import { ProviderRefusedError } from "../errors.ts";
 import type { DisputeKind, DisputeStatus } from "../model.ts";
@@ -28,7 +28,8 @@ const STRIPE_DECIMALS: Readonly<Record<string, number>> = { ISK: 2, UGX: 2, MGA:
  */
 export function toStripeAmount(amount: number, currency: string): number {
   const extraDecimals =
-    (STRIPE_DECIMALS[currency] ?? exponentOf(currency)) - exponentOf(currency);
+    (STRIPE_DECIMALS[currency] ?? getCurrencyDigits(currency)) -
+    getCurrencyDigits(currency);
   if (extraDecimals >= 0) return amount * 10 ** extraDecimals;
   const unit = 10 ** -extraDecimals;
   if (amount % unit !== 0)
@@ -40,7 +41,8 @@ export function toStripeAmount(amount: number, currency: string): number {
 /** Converts an amount from Stripe's units to ISO 4217 minor units, rounding if necessary. */
 export function fromStripeAmount(amount: number, currency: string): number {
   const extraDecimals =
-    (STRIPE_DECIMALS[currency] ?? exponentOf(currency)) - exponentOf(currency);
+    (STRIPE_DECIMALS[currency] ?? getCurrencyDigits(currency)) -
+    getCurrencyDigits(currency);
   return extraDecimals >= 0
     ? computeShare(amount, 1, 10 ** extraDecimals)
     : amount * 10 ** -extraDecimals;

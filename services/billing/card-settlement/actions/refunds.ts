@@ -1,14 +1,14 @@
 import { checkVersion, ForbiddenError, NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
 import { viewRefund } from "../../card-payments/model.ts";
 import { findPayment, payments, refunds } from "../../card-payments/repository.ts";
 import { requestRefund } from "../refund.ts";
 
-const paymentQueue = new Serial();
+const paymentQueue = new KeyedQueue();
 
 export const createRefund = implement(
   "billing.createRefund",

@@ -1,6 +1,6 @@
 import type { Tx } from "#backbone";
 import { implement } from "#shared/domain/implement";
-import { finding } from "#shared/tables/findings";
+import { createFinding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
 import { loadBuildingContext } from "../../house-fees/charge.ts";
@@ -70,7 +70,7 @@ export const importOpeningBalances = implement(
         .filter(({ storedItems }) => storedItems.length > 0 && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
-          ...finding(
+          ...createFinding(
             "BALANCE_DIFFERS",
             "differs from the payer's opening balance in amount or day; send replace=true to correct that",
           ),

@@ -1,5 +1,5 @@
 /** Formats fixed-point integers for a locale. Pure. */
-import { exact, numberFormat } from "#shared/money";
+import { asNumericString, getNumberFormat } from "#shared/money";
 import { formatFixedPoint } from "../../basics/decimals.ts";
 
 /**
@@ -7,8 +7,8 @@ import { formatFixedPoint } from "../../basics/decimals.ts";
  * @param digits the number of decimal places in `value`: with 3, the value 1500 means 1.5
  */
 export const formatNumber = (locale: string, value: number, digits: number): string =>
-  numberFormat(locale, { maximumFractionDigits: digits }).format(
-    exact(formatFixedPoint(value, digits)),
+  getNumberFormat(locale, { maximumFractionDigits: digits }).format(
+    asNumericString(formatFixedPoint(value, digits)),
   );
 
 /** Formats a rate in basis points as a percentage, so 1900 becomes "19 %". */

@@ -1,10 +1,10 @@
 /** Renders an issued invoice as an A4 PDF. The same invoice always gives the same bytes. */
 import { DateTime } from "luxon";
-import { drawWindow, splitAddress } from "#shared/documents/envelope";
-import { drawPdf, newPaper, type Pdf } from "#shared/documents/pdf";
+import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
+import { createPdf, drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
-import { sumText } from "#shared/money";
-import { type Packed, unpack } from "#shared/workers/packed";
+import { formatCurrency } from "#shared/money";
+import { type PackedList, unpack } from "#shared/workers/packed";
 import { formatInGroups } from "../../basics/reference.ts";
 import { computeOutstanding, type InvoiceDoc } from "../model.ts";
 import { buildEpcPayload } from "./epc.ts";
@@ -52,7 +52,7 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
     CreationDate: createdAt,
     ModDate: createdAt,
   };
-  const doc = await newPaper({
+  const doc = await createPdf({
     margin: MARGIN,
     bufferPages: true,
     lang: invoiceWords(invoice.language).locale,
@@ -70,7 +70,7 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
  * still unpaid now.
  */
 export async function renderLetters(
-  packed: Packed<InvoiceDoc>,
+  packed: PackedList<InvoiceDoc>,
   buildings: Readonly<Record<string, { timeZone: string; address: string }>>,
   title: string,
 ): Promise<Buffer> {
@@ -105,7 +105,7 @@ function draw(doc: Pdf, letter: Letter): void {
       .setLocale(locale)
       .toLocaleString(DateTime.DATE_MED);
   const formatAmount = (amount: number): string =>
-    sumText(locale, { amount, currency: invoice.currency }, "code");
+    formatCurrency(locale, { amount, currency: invoice.currency }, "code");
   const context: DrawContext = {
     ...letter,
     doc,
@@ -139,7 +139,7 @@ function drawHeader(
   doc.font("bold").fontSize(11).text(seller.name);
   doc.font("regular").fontSize(SMALL_FONT_SIZE).fillColor(GREY).text(seller.address);
   if (seller.taxId) doc.text(`${words.taxId}: ${seller.taxId}`);
-  drawWindow(doc, seller, [
+  drawAddressWindow(doc, seller, [
     buyer.name,
     ...splitAddress(buyer.address, houseAddress, invoice.language),
   ]);

@@ -3,7 +3,7 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { isWriteConflict } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { Serial } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/serial";
 import { publishCorrection } from "../../basics/audit.ts";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
@@ -23,7 +23,7 @@ import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../r
 import { buildTransferJob } from "../send-transfer.ts";
 import { groupByPayoutSource, type PayoutSources } from "../sources.ts";
 
-const buildingQueue = new Serial();
+const buildingQueue = new KeyedQueue();
 
 /**
  * Creates a payout run, which pays the building's service providers what is due. Concurrent runs can't pay twice: they

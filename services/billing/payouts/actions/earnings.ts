@@ -4,7 +4,7 @@ import { CHUNK_SIZE } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { longSheetOf, sheetSums } from "#shared/text/spreadsheet";
+import { formatCsvAmounts, longSheetOf } from "#shared/text/spreadsheet";
 import { inWorker } from "#shared/workers/pool";
 import {
   type EarningDoc,
@@ -85,7 +85,7 @@ export const exportEarnings = implement(
       const view = viewEarning(earning);
       const { currency, amount, commission, net } = view;
       const sums = { amount, commission, net };
-      return { ...view, ...sheetSums(currency, sums, acceptLanguage) };
+      return { ...view, ...formatCsvAmounts(currency, sums, acceptLanguage) };
     };
     return {
       csv: await longSheetOf(ownEarnings, COLUMNS, toRow, acceptLanguage),

@@ -5,7 +5,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { sheetOf, sheetSums } from "#shared/text/spreadsheet";
+import { formatCsvAmounts, sheetOf } from "#shared/text/spreadsheet";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { toLocalDay } from "../../ledger/calendar.ts";
@@ -87,7 +87,7 @@ export const getPayoutRunCsv = implement(
     const { acceptLanguage } = params;
     const rows = payouts.map(({ amount, ...payout }) => ({
       ...payout,
-      ...sheetSums(currency, { amount }, acceptLanguage),
+      ...formatCsvAmounts(currency, { amount }, acceptLanguage),
       currency,
     }));
     return { csv: sheetOf(rows, columns, acceptLanguage) };

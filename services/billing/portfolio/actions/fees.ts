@@ -2,7 +2,7 @@ import pLimit from "p-limit";
 import type { Call } from "#backbone";
 import type { ResultOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
-import { refusalOf } from "#shared/domain/refusal";
+import { toRefusal } from "#shared/domain/refusal";
 import { dayToPeriod } from "../../house-fees/calendar.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { viewRuns } from "../../house-fees/view-runs.ts";
@@ -40,7 +40,7 @@ async function addPreview(call: Call, fee: Fee): Promise<Fee> {
         : missing.reduce((sum, { amount }) => sum + amount, run?.draftTotal ?? 0);
     return { ...fee, preview: { invoices, total, open } };
   } catch (error) {
-    const { code, message } = refusalOf(id, error);
+    const { code, message } = toRefusal(id, error);
     return { ...fee, refusal: { code, message } };
   }
 }

@@ -1,7 +1,7 @@
 import { CHUNK_SIZE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
+import { formatCsvNumber, longSheetOf } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoices/errors.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
@@ -59,7 +59,7 @@ export const exportJournal = implement(
       const period = closedPeriods.find(({ until }) => until >= (posting.day ?? ""));
       const row = buildJournalRow(posting, period?.accountNumbers ?? accountNumbers);
       const [debit, credit] = [row.debit, row.credit].map((sum) =>
-        sheetNumber(sum, acceptLanguage),
+        formatCsvNumber(sum, acceptLanguage),
       );
       return {
         ...row,

@@ -5,7 +5,7 @@ import type { Call } from "#backbone";
 import { DAY_MS, earlier, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { TooManyFeedsError } from "../../errors.ts";
 import { type BookingDoc, RELEASED_STATUSES } from "../../model.ts";
 import { bookings, feeds, findResource, resources } from "../../repository.ts";
@@ -41,7 +41,8 @@ export const createFeed = implement(
     return store.inTransaction(async (tx) => {
       const feedCollection = feeds(tx);
       const limit = { collection: feeds, per: { userId }, most: MAX_FEEDS_PER_USER };
-      if (!(await hasRoom(tx, limit))) throw new TooManyFeedsError(MAX_FEEDS_PER_USER);
+      if (!(await canAddWithinLimit(tx, limit)))
+        throw new TooManyFeedsError(MAX_FEEDS_PER_USER);
       await feedCollection.insertOne(feed);
       return { ...viewFeed(feed), ...buildFeedUrls(deps.home, token) };
     });

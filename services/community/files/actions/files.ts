@@ -6,11 +6,11 @@ import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { FileLinkError } from "#shared/files/errors";
-import { dropFile, storeFile } from "#shared/files/file";
-import { fileSecret, linksOf, readFileToken } from "#shared/files/links";
+import { deleteFileContent, storeFile } from "#shared/files/file";
+import { createFileLinker, loadFileSecret, readFileToken } from "#shared/files/links";
 import { serveFile } from "#shared/files/serve";
 import { readAll } from "#shared/files/stream";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { TooManyFilesError } from "../../errors.ts";
 import { type ContentDoc, mayRead } from "../../model.ts";
 import { buildCaseKey } from "../../moderation/moderation.ts";
@@ -33,7 +33,11 @@ export const createFile = implement("community.createFile", async (context) => {
   const { params, actor, store, now, upload } = context;
   if (!upload || !params.sha256) throw new MalformedUploadError();
   const ownerId = actor.userId;
-  const buildLinks = linksOf(FILE_LINK_PATH, await fileSecret(store.db), now);
+  const buildLinks = createFileLinker(
+    FILE_LINK_PATH,
+    await loadFileSecret(store.db),
+    now,
+  );
   const _id = newId();
   try {
     const metadata = await storeFile(store.db, _id, params.name, await readAll(upload));
@@ -46,7 +50,8 @@ export const createFile = implement("community.createFile", async (context) => {
         where: { subject: null },
         most: MAX_UNUSED_FILES,
       };
-      if (!(await hasRoom(tx, limit))) throw new TooManyFilesError(MAX_UNUSED_FILES);
+      if (!(await canAddWithinLimit(tx, limit)))
+        throw new TooManyFilesError(MAX_UNUSED_FILES);
       await fileCollection.insertOne(doc);
       await tx.schedule(buildUnusedFileJob(_id, now));
       const { name, type, bytes } = metadata;
@@ -60,7 +65,7 @@ export const createFile = implement("community.createFile", async (context) => {
       };
     });
   } catch (error) {
-    await dropFile(store.db, _id);
+    await deleteFileContent(store.db, _id);
     throw error;
   }
 });
@@ -119,7 +124,7 @@ export const linkFiles = implement(
   "community.linkFiles",
   async ({ params: { ids }, actor, call, store: { db }, now }) => {
     const viewer = await loadViewer(db, actor, call);
-    const buildLinks = linksOf(FILE_LINK_PATH, await fileSecret(db), now);
+    const buildLinks = createFileLinker(FILE_LINK_PATH, await loadFileSecret(db), now);
     const requestedFiles = await files(db)
       .find({ _id: { $in: ids } })
       .toArray();
@@ -187,7 +192,7 @@ const mayDelete = (
 
 export const openFile = implement("community.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await fileSecret(store.db), params.token, now);
+  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
   const file = await files(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
   return serveFile(context, getContentId(file), file, { small, shared: true });

@@ -1,6 +1,6 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { type Refusal, refusalOf } from "#shared/domain/refusal";
+import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import { attachFiles, shareFiles } from "../../files/files.ts";
 import type { PostDoc } from "../../model.ts";
 import { type Draft, draftPost, writePost } from "../../posts/write-post.ts";
@@ -27,7 +27,7 @@ export const announce = implement("community.announce", async (context) => {
       );
       drafts.push({ ...draft, post: { ...draft.post, batchId } });
     } catch (error) {
-      refused.push(refusalOf(id, error));
+      refused.push(toRefusal(id, error));
       firstError ??= error;
     }
   if (drafts.length === 0) throw firstError;

@@ -5,7 +5,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { can } from "#shared/access/rights";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { type Refusal, refusalOf } from "#shared/domain/refusal";
+import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import { MembersOnlyError } from "../../errors.ts";
 import { markRemoved, type PostDoc } from "../../model.ts";
 import { closeCase, saveStatusChange } from "../../moderation/case-changes.ts";
@@ -81,7 +81,7 @@ export const undoPosts = implement(
       const withdrawn: string[] = [];
       for (const id of ids) {
         const withdrawal = await prepareWithdrawal(tx, id, viewer).catch(
-          (error: unknown) => refusalOf(id, error),
+          (error: unknown) => toRefusal(id, error),
         );
         if ("code" in withdrawal) refused.push(withdrawal);
         else {

@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { homesOf, homesOrNone } from "#shared/access/homes";
+import { loadHomes, loadHomesOrEmpty } from "#shared/access/homes";
 import { can } from "#shared/access/rights";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
@@ -32,7 +32,7 @@ export const listPosts = implement("community.listPosts", async (context) => {
   const isSync = request.updatedSince !== undefined;
   // If the caller's units can't be loaded, a normal request just omits the posts addressed to these units. A sync
   // request (`updatedSince`) fails instead, because the client would never ask for the omitted posts again.
-  const viewer = await loadViewer(db, actor, call, isSync ? homesOf : homesOrNone);
+  const viewer = await loadViewer(db, actor, call, isSync ? loadHomes : loadHomesOrEmpty);
   if (
     buildingId !== undefined &&
     !can(actor, "visit", buildingId) &&

@@ -1,12 +1,12 @@
 /** Actions that upload, delete and serve profile pictures, and create links to them. */
 import { implement } from "#shared/domain/implement";
 import {
+  createPictureToken,
   type PictureDoc,
-  pictureToken,
   readPicture,
   servePicture,
 } from "#shared/files/inline-pictures";
-import { fileSecret } from "#shared/files/links";
+import { loadFileSecret } from "#shared/files/links";
 import { SessionEndedError } from "../../errors.ts";
 import { users } from "../../repository.ts";
 import { avatars, canSeeAvatar } from "../avatars.ts";
@@ -16,13 +16,13 @@ const buildAvatarUrl = (
   secret: string,
   avatar: Pick<PictureDoc, "_id" | "tag">,
   now: Date,
-): string => `/api/v1/avatars/${pictureToken(secret, avatar, now)}`;
+): string => `/api/v1/avatars/${createPictureToken(secret, avatar, now)}`;
 
 export const putAvatar = implement(
   "iam.putAvatar",
   async ({ actor: { userId }, store, upload, now }) => {
     const avatar = await readPicture(upload, AVATAR_SIZE);
-    const secret = await fileSecret(store.db);
+    const secret = await loadFileSecret(store.db);
     return store.inTransaction(async (tx) => {
       // Writes to the account too, so that this transaction conflicts with a concurrent deletion of the account.
       // Otherwise the picture could outlive the account.
@@ -53,7 +53,7 @@ export const linkAvatars = implement(
       avatars(db)
         .find(requestedFilter, { projection: { tag: 1 } })
         .toArray(),
-      fileSecret(db),
+      loadFileSecret(db),
     ]);
     const ownersFilter = { _id: { $in: avatarDocs.map(({ _id }) => _id) } };
     const owners = await users(db)

@@ -8,7 +8,7 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { revise } from "#shared/revise";
 import {
   DeputyExistsError,
@@ -50,7 +50,7 @@ async function checkCanAppoint(
     where: conflictingTerms,
     most: 1,
   };
-  if (!(await hasRoom(tx, limit))) throw new DeputyExistsError();
+  if (!(await canAddWithinLimit(tx, limit))) throw new DeputyExistsError();
 }
 
 export const nameDeputy = implement(

@@ -2,7 +2,7 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { PasskeyInvalidError, TooManyPasskeysError } from "../../errors.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
@@ -76,7 +76,8 @@ export const createPasskey = implement(
       // Checks the limit again, because the user may have started adding several passkeys while only one more was
       // allowed.
       const limit = { collection: passkeys, per: { userId }, most: MAX_PASSKEYS };
-      if (!(await hasRoom(tx, limit))) throw new TooManyPasskeysError(MAX_PASSKEYS);
+      if (!(await canAddWithinLimit(tx, limit)))
+        throw new TooManyPasskeysError(MAX_PASSKEYS);
       await collection.insertOne(doc).catch((error: unknown) => {
         throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
       });

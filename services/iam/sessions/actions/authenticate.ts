@@ -1,6 +1,6 @@
 import type { Actor } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { byId } from "#shared/mongo/by-id";
+import { createIdLoader } from "#shared/mongo/by-id";
 import { SessionEndedError } from "../../errors.ts";
 import { applySecondFactorRule, toActor } from "../../model.ts";
 import { sessions, users } from "../../repository.ts";
@@ -25,8 +25,8 @@ async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Ac
     now,
   );
   const [session, user] = await Promise.all([
-    byId(sessions(store.db))(sessionId),
-    byId(users(store.db))(userId),
+    createIdLoader(sessions(store.db))(sessionId),
+    createIdLoader(users(store.db))(userId),
   ]);
   const hasEnded =
     !session ||

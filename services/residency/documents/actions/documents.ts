@@ -14,12 +14,12 @@ import {
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { FileLinkError } from "#shared/files/errors";
-import { dropFile, type FileFacts, storeFile } from "#shared/files/file";
-import { fileSecret, readFileToken } from "#shared/files/links";
+import { deleteFileContent, type FileMetadata, storeFile } from "#shared/files/file";
+import { loadFileSecret, readFileToken } from "#shared/files/links";
 import { serveFile } from "#shared/files/serve";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
-import { hasRoom } from "#shared/mongo/limits";
+import { canAddWithinLimit } from "#shared/mongo/limits";
 import { DocumentRevisionsFullError, DocumentsFullError } from "../../errors.ts";
 import { findManagedBuilding } from "../../repository.ts";
 import {
@@ -60,7 +60,7 @@ async function withStoredFile<T>(
     upload,
     name,
   }: { store: Store<"residency">; upload: Readable | null; name: string },
-  write: (tx: ResidencyTx, fileId: string, fileInfo: FileFacts) => Promise<T>,
+  write: (tx: ResidencyTx, fileId: string, fileInfo: FileMetadata) => Promise<T>,
 ): Promise<T> {
   if (!upload) throw new MalformedUploadError();
   const fileId = newId();
@@ -68,7 +68,7 @@ async function withStoredFile<T>(
     const fileInfo = await storeFile(store.db, fileId, name, await readAll(upload));
     return await store.inTransaction((tx) => write(tx, fileId, fileInfo));
   } catch (error) {
-    await dropFile(store.db, fileId);
+    await deleteFileContent(store.db, fileId);
     throw error;
   }
 }
@@ -81,7 +81,7 @@ async function addRevision(
   tx: ResidencyTx,
   documentId: string,
   id: string,
-  fileInfo: FileFacts,
+  fileInfo: FileMetadata,
   revision: number,
 ) {
   const file = { ...fileInfo, revision };
@@ -128,7 +128,8 @@ export const createDocument = implement(
     return withStoredFile({ store, upload, name }, async (tx, fileId, fileInfo) => {
       const collection = documents(tx);
       const limit = { collection: documents, per: { buildingId }, most: MAX_DOCUMENTS };
-      if (!(await hasRoom(tx, limit))) throw new DocumentsFullError(MAX_DOCUMENTS);
+      if (!(await canAddWithinLimit(tx, limit)))
+        throw new DocumentsFullError(MAX_DOCUMENTS);
       const _id = newId();
       const versionFields = { version: 1, createdAt: tx.now, updatedAt: tx.now };
       const fileFields = await addRevision(tx, _id, fileId, fileInfo, 1);
@@ -247,7 +248,7 @@ export const listDocumentRevisions = implement(
 
 export const openFile = implement("residency.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await fileSecret(store.db), params.token, now);
+  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
   const file = await revisions(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
   return serveFile(context, id, file, { small, shared: true });

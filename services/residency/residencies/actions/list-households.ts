@@ -10,9 +10,9 @@ import {
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
 import { isKey, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { readerOf } from "#shared/domain/reader";
+import { createTolerantReader } from "#shared/domain/reader";
 import { nameKey, unitKey } from "#shared/text/name-key";
-import { matchSpellings } from "#shared/text/spellings";
+import { buildSpellingPatterns } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
 import { buildNotJoinedFilter } from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
@@ -127,7 +127,7 @@ async function loadFigures(
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
   const unitIds = pageUnits.map(({ _id }) => _id);
   const inOrder = allUnits.map(({ _id }) => _id);
-  const response = await readerOf(call).one("billing.listUnitFigures", {
+  const response = await createTolerantReader(call).one("billing.listUnitFigures", {
     buildingId,
     unitIds,
     inOrder,
@@ -203,7 +203,7 @@ async function loadUnitMatcher(
     return { unitId, name: account?.displayName, email: account?.email };
   });
   const [personKey, unitNameKey] = [nameKey(q), unitKey(q)];
-  const words = matchSpellings(q).map((word) => new RegExp(word, "iu"));
+  const words = buildSpellingPatterns(q).map((word) => new RegExp(word, "iu"));
   const matchesText = (text: string): boolean =>
     nameKey(text).includes(personKey) ||
     (words.length > 0 && words.every((word) => word.test(text)));

@@ -1,4 +1,4 @@
-import { unchanged } from "#shared/dated";
+import { createHistory } from "#shared/dated";
 import { implement } from "#shared/domain/implement";
 import type { UnitDoc } from "../../model.ts";
 import {
@@ -49,7 +49,8 @@ export const occupancy = implement(
     const useHistories = new Map(
       unitDocs.map((unit) => [unit._id, buildUseHistory(unit, building?.retiredAt)]),
     );
-    const getUseHistory = (unitId: string) => useHistories.get(unitId) ?? unchanged(true);
+    const getUseHistory = (unitId: string) =>
+      useHistories.get(unitId) ?? createHistory(true);
     const withHistory = (unit: UnitDoc) => ({
       id: unit._id,
       name: unit.name,

@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { having } from "#shared/flow/having";
+import { toSubstringPattern } from "#shared/flow/having";
 import { findPage } from "#shared/mongo/find-page";
 import { unitKey } from "#shared/text/name-key";
 import { viewUnit } from "../../model.ts";
@@ -16,7 +16,7 @@ export const listUnits = implement(
     const filter = {
       buildingId,
       retiredAt: retired ? { $gt: new Date(0) } : null,
-      ...(q !== undefined && { nameKey: having(unitKey(q)) }),
+      ...(q !== undefined && { nameKey: toSubstringPattern(unitKey(q)) }),
     };
     return findPage(units(store.db), filter, paging, viewUnit);
   },

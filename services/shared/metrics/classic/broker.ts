@@ -1,8 +1,8 @@
-/** The state of a broker and of its registry. */
+/** Defines the metrics about the state of a Moleculer broker and its service registry. */
 import { ServiceBroker } from "moleculer";
 import { type Family, gauge, info } from "./family.ts";
 
-type Listed = {
+type RegistryEntry = {
   name: string;
   fullName?: string;
   nodes?: unknown[];
@@ -61,13 +61,15 @@ export function brokerFamilies(broker: ServiceBroker): Family[] {
       "Available nodes.",
       () => nodes().filter(({ available }) => available).length,
     ),
-    ...catalog("service", () => registry.getServiceList({ grouping: true })),
-    ...catalog("action", () => registry.getActionList(withEndpoints)),
-    ...catalog("event", () => registry.getEventList(withEndpoints)),
+    ...buildRegistryFamilies("service", () =>
+      registry.getServiceList({ grouping: true }),
+    ),
+    ...buildRegistryFamilies("action", () => registry.getActionList(withEndpoints)),
+    ...buildRegistryFamilies("event", () => registry.getEventList(withEndpoints)),
   ];
 }
 
-const catalog = (kind: string, list: () => Listed[]): Family[] => [
+const buildRegistryFamilies = (kind: string, list: () => RegistryEntry[]): Family[] => [
   gauge(`moleculer_registry_${kind}s_total`, `Known ${kind}s.`, () => list().length),
   {
     name: `moleculer_registry_${kind}_endpoints_total`,

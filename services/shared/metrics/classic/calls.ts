@@ -1,19 +1,22 @@
-/** Counts and times the calls of actions, or of handlers of Moleculer's events. */
+/** Counts and times the calls of Moleculer actions and event handlers. */
 import type { Context } from "moleculer";
-import { Durations } from "./durations.ts";
+import { DurationHistogram } from "./durations.ts";
 import { type Family, type Labels, type Sample, withRate } from "./family.ts";
 
 export type Handler = (ctx: Context) => Promise<unknown>;
 
-/** Counters by their labels. */
-export class Tally {
+/** A counter that has a separate value for each combination of labels. */
+export class LabelledCounter {
   readonly #samples = new Map<string, Sample>();
 
-  /** @param key identifies the labels */
-  add(key: string, labels: Labels, by = 1): void {
+  /**
+   * Increments the counter for these labels.
+   * @param key a string that uniquely identifies the combination of labels
+   */
+  add(key: string, labels: Labels, amount = 1): void {
     const sample = this.#samples.get(key);
-    if (sample) sample.value += by;
-    else this.#samples.set(key, { labels, value: by });
+    if (sample) sample.value += amount;
+    else this.#samples.set(key, { labels, value: amount });
   }
 
   family(name: string, help: string): Family {
@@ -25,66 +28,87 @@ interface Series {
   labels: Labels;
   total: number;
   active: number;
-  durations: Durations;
+  durations: DurationHistogram;
 }
 
-export class Calls {
+export class CallMetrics {
   readonly #series = new Map<string, Series>();
-  readonly #errors = new Tally();
+  readonly #errors = new LabelledCounter();
 
-  /** Per call this costs a look-up by the caller and two readings of the clock. */
+  /**
+   * Wraps a handler so that its calls are counted and timed, separately for each calling service. The overhead per call
+   * is one map lookup and two readings of the clock.
+   */
   wrap(next: Handler, labels: Labels): Handler {
     const byCaller = new Map<Context["caller"], Series>();
     return (ctx) => {
       let series = byCaller.get(ctx.caller);
       if (!series) {
-        series = this.#seriesOf({ ...labels, caller: String(ctx.caller) });
+        series = this.#getSeries({ ...labels, caller: String(ctx.caller) });
         byCaller.set(ctx.caller, series);
       }
       return this.#time(series, next, ctx);
     };
   }
 
-  /** @param prefix such as `moleculer_request` @param what such as `Calls of actions` */
-  families(prefix: string, what: string): Family[] {
-    const all = (): Series[] => [...this.#series.values()];
-    const of = (field: "total" | "active") => () =>
-      all().map((one) => ({ labels: one.labels, value: one[field] }));
-    const times = () =>
-      all().flatMap(({ labels, durations }) =>
+  /**
+   * Returns the metric families for the number of calls, the running calls, their errors and their durations.
+   * @param prefix the start of the metrics' names, such as `moleculer_request`
+   * @param description the start of the help texts, such as `Calls of actions`
+   */
+  families(prefix: string, description: string): Family[] {
+    const listSeries = (): Series[] => [...this.#series.values()];
+    const createReader = (field: "total" | "active") => () =>
+      listSeries().map((series) => ({ labels: series.labels, value: series[field] }));
+    const readDurations = () =>
+      listSeries().flatMap(({ labels, durations }) =>
         durations.samples(labels, performance.now()),
       );
     return [
-      withRate({ name: `${prefix}_total`, help: `${what}.`, read: of("total") }),
-      { name: `${prefix}_active`, help: `${what} that are running.`, read: of("active") },
-      this.#errors.family(`${prefix}_error_total`, `${what} that ended in an error.`),
+      withRate({
+        name: `${prefix}_total`,
+        help: `${description}.`,
+        read: createReader("total"),
+      }),
+      {
+        name: `${prefix}_active`,
+        help: `${description} that are running.`,
+        read: createReader("active"),
+      },
+      this.#errors.family(
+        `${prefix}_error_total`,
+        `${description} that ended in an error.`,
+      ),
       withRate(
         {
           name: `${prefix}_time`,
-          help: `${what}: milliseconds.`,
-          suffixes: Durations.suffixes,
-          read: times,
+          help: `${description}: milliseconds.`,
+          suffixes: DurationHistogram.suffixes,
+          read: readDurations,
         },
         "_count",
       ),
     ];
   }
 
-  /** Moleculer wraps a remote action once per node and again when a node returns; they all share a series. */
-  #seriesOf(labels: Labels): Series {
+  /**
+   * Returns the series for these labels, and creates it if needed. Moleculer wraps a remote action once for each node,
+   * and again when a node reconnects, so several wrappers must share one series.
+   */
+  #getSeries(labels: Labels): Series {
     const key = JSON.stringify(labels);
     const series = this.#series.get(key) ?? {
       labels,
       total: 0,
       active: 0,
-      durations: new Durations(),
+      durations: new DurationHistogram(),
     };
     this.#series.set(key, series);
     return series;
   }
 
   async #time(series: Series, next: Handler, ctx: Context): Promise<unknown> {
-    const since = performance.now();
+    const startedAt = performance.now();
     series.total++;
     series.active++;
     try {
@@ -102,7 +126,7 @@ export class Calls {
     } finally {
       const now = performance.now();
       series.active--;
-      series.durations.add(now - since, now);
+      series.durations.add(now - startedAt, now);
     }
   }
 }

@@ -1,13 +1,15 @@
-/** The durations of one series of calls in milliseconds, as Moleculer's histograms show them. */
+/**
+ * Records the durations of one series of calls in milliseconds, and reports them in the form of Moleculer's histograms.
+ */
 import type { Labels, Sample } from "./family.ts";
 
 const BUCKETS = [1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000];
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
-/** Quantiles describe the calls of this period, and of those the latest `KEPT`. */
+/** The quantiles are calculated from the calls that ended within this time, but from at most `MAX_RECENT_CALLS` calls. */
 const WINDOW_MS = 60_000;
-const KEPT = 256;
+const MAX_RECENT_CALLS = 256;
 
-export class Durations {
+export class DurationHistogram {
   static readonly suffixes = [
     "_bucket",
     "_sum",
@@ -20,56 +22,57 @@ export class Durations {
   ];
   #count = 0;
   #sum = 0;
-  readonly #within = BUCKETS.map(() => 0);
-  /** A ring of the latest calls. */
-  readonly #took: number[] = [];
-  readonly #ended: number[] = [];
+  readonly #bucketCounts = BUCKETS.map(() => 0);
+  /** A ring buffer with the durations of the latest calls. `#recentEndTimes` has their end times at the same indexes. */
+  readonly #recentDurations: number[] = [];
+  readonly #recentEndTimes: number[] = [];
 
   add(ms: number, now: number): void {
-    const place = this.#count++ % KEPT;
-    this.#took[place] = ms;
-    this.#ended[place] = now;
+    const slot = this.#count++ % MAX_RECENT_CALLS;
+    this.#recentDurations[slot] = ms;
+    this.#recentEndTimes[slot] = now;
     this.#sum += ms;
     const bucket = BUCKETS.findIndex((bound) => ms <= bound);
-    if (bucket >= 0) this.#within[bucket] = (this.#within[bucket] ?? 0) + 1;
+    if (bucket >= 0) this.#bucketCounts[bucket] = (this.#bucketCounts[bucket] ?? 0) + 1;
   }
 
   samples(labels: Labels, now: number): Sample[] {
-    let below = 0;
-    const buckets = BUCKETS.map((le, at) => {
-      below += this.#within[at] ?? 0;
-      return { suffix: "_bucket", labels: { ...labels, le }, value: below };
+    let cumulativeCount = 0;
+    const buckets = BUCKETS.map((le, index) => {
+      cumulativeCount += this.#bucketCounts[index] ?? 0;
+      return { suffix: "_bucket", labels: { ...labels, le }, value: cumulativeCount };
     });
     return [
       ...buckets,
       { suffix: "_bucket", labels: { ...labels, le: "+Inf" }, value: this.#count },
       { suffix: "_sum", labels, value: this.#sum },
       { suffix: "_count", labels, value: this.#count },
-      ...this.#recent(labels, now),
+      ...this.#summarizeRecent(labels, now),
     ];
   }
 
-  #recent(labels: Labels, now: number): Sample[] {
-    const took = this.#took
-      .filter((_, at) => now - (this.#ended[at] ?? 0) <= WINDOW_MS)
+  #summarizeRecent(labels: Labels, now: number): Sample[] {
+    const durations = this.#recentDurations
+      .filter((_, index) => now - (this.#recentEndTimes[index] ?? 0) <= WINDOW_MS)
       .sort((a, b) => a - b);
-    if (took.length === 0) return [];
-    const mean = took.reduce((sum, ms) => sum + ms, 0) / took.length;
+    if (durations.length === 0) return [];
+    const mean = durations.reduce((sum, ms) => sum + ms, 0) / durations.length;
     const variance =
-      took.reduce((sum, ms) => sum + (ms - mean) ** 2, 0) / Math.max(1, took.length - 1);
-    const figures = {
-      min: Math.min(...took),
+      durations.reduce((sum, ms) => sum + (ms - mean) ** 2, 0) /
+      Math.max(1, durations.length - 1);
+    const statistics = {
+      min: Math.min(...durations),
       mean,
       variance,
       stddev: Math.sqrt(variance),
-      max: Math.max(...took),
+      max: Math.max(...durations),
     };
     return [
       ...QUANTILES.map((quantile) => ({
         labels: { ...labels, quantile },
-        value: took[Math.ceil(quantile * took.length) - 1] ?? 0,
+        value: durations[Math.ceil(quantile * durations.length) - 1] ?? 0,
       })),
-      ...Object.entries(figures).map(([name, value]) => ({
+      ...Object.entries(statistics).map(([name, value]) => ({
         suffix: `_${name}`,
         labels,
         value,

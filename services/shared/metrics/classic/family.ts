@@ -1,6 +1,6 @@
 /**
- * The metrics under the names of Moleculer's Prometheus reporter. That reporter keeps timers for every series; these
- * are computed when the page is read, so an idle node does nothing for them.
+ * Building blocks for metrics that have the names of Moleculer's own Prometheus reporter. That reporter runs timers for
+ * every series. Our metrics are computed only when they are scraped, so they cost an idle node nothing.
  */
 import type { Registry } from "prom-client";
 
@@ -8,13 +8,13 @@ export type Labels = Readonly<Record<string, string | number>>;
 export interface Sample {
   value: number;
   labels?: Labels;
-  /** Appended to the family's name, such as `_bucket`. */
+  /** A suffix that is appended to the metric family's name, such as `_bucket`. */
   suffix?: string;
 }
 export interface Family {
   name: string;
   help: string;
-  /** All suffixes that its samples can have. */
+  /** All name suffixes that the samples of this family can have. */
   suffixes?: readonly string[];
   read(): Sample[] | Promise<Sample[]>;
 }
@@ -25,7 +25,7 @@ export const gauge = (name: string, help: string, read: () => number): Family =>
   read: () => [{ value: read() }],
 });
 
-/** A text, as the label `value` of the number 1. */
+/** Creates an info metric, which reports a string as the label `value` of a sample that is always 1. */
 export const info = (
   name: string,
   help: string,
@@ -36,32 +36,33 @@ export const info = (
   read: () => [{ value: 1, labels: { value: read() } }],
 });
 
-/** Reads that follow each other faster get the previous rate. */
-const RATE_MS = 5_000;
+/** The minimum time between two calculations of a rate. A scrape that comes sooner gets the previous rate. */
+const MIN_RATE_INTERVAL_MS = 5_000;
 
 /**
- * Adds `_rate`: the increase per minute since the previous read.
- * @param of the suffix of the samples that count
+ * Adds samples with the suffix `_rate` to a metric family. They report the increase per minute since the previous
+ * scrape.
+ * @param countSuffix the suffix of the samples whose increase is measured, such as `_count`
  */
 export function withRate(
   family: Family,
-  of?: string,
+  countSuffix?: string,
   now = () => performance.now(),
 ): Family {
-  let since = now();
-  let known = new Map<string, { value: number; rate: number }>();
-  const keyOf = ({ labels }: Sample): string => JSON.stringify(labels ?? {});
+  let lastUpdatedAt = now();
+  let previousCounts = new Map<string, { value: number; rate: number }>();
+  const toKey = ({ labels }: Sample): string => JSON.stringify(labels ?? {});
   const read = async (): Promise<Sample[]> => {
     const samples = await family.read();
-    const counts = samples.filter(({ suffix }) => suffix === of);
-    const elapsed = now() - since;
-    if (elapsed >= RATE_MS) {
-      since += elapsed;
-      known = new Map(
+    const counts = samples.filter(({ suffix }) => suffix === countSuffix);
+    const elapsed = now() - lastUpdatedAt;
+    if (elapsed >= MIN_RATE_INTERVAL_MS) {
+      lastUpdatedAt += elapsed;
+      previousCounts = new Map(
         counts.map((count) => {
-          const increase = count.value - (known.get(keyOf(count))?.value ?? 0);
+          const increase = count.value - (previousCounts.get(toKey(count))?.value ?? 0);
           return [
-            keyOf(count),
+            toKey(count),
             { value: count.value, rate: (increase * 60_000) / elapsed },
           ];
         }),
@@ -70,7 +71,7 @@ export function withRate(
     const rates = counts.map((count) => ({
       ...count,
       suffix: "_rate",
-      value: known.get(keyOf(count))?.rate ?? 0,
+      value: previousCounts.get(toKey(count))?.rate ?? 0,
     }));
     return [...samples, ...rates];
   };
@@ -78,15 +79,20 @@ export function withRate(
 }
 
 /**
- * Adds the family as untyped metrics, one per suffix, because the names contradict Prometheus' rules for types: gauges
- * end in `_total`, and histograms have quantiles.
+ * Registers a metric family with prom-client, as one untyped metric per suffix. The metrics are untyped because
+ * Moleculer's names break Prometheus' rules for types: gauges end in `_total`, and histograms have quantiles.
  */
-export function addFamily(registry: Registry, family: Family, common: Labels): void {
-  // The registry asks all metrics of a page at once, so they share one reading.
-  let reading: Promise<Sample[]> | undefined;
+export function addFamily(
+  registry: Registry,
+  family: Family,
+  commonLabels: Labels,
+): void {
+  // prom-client collects all metrics of a scrape at the same time, so the metrics of one family share a single call of
+  // `read`.
+  let pendingSamples: Promise<Sample[]> | undefined;
   const read = (): Promise<Sample[]> =>
-    (reading ??= Promise.resolve(family.read()).finally(() => {
-      reading = undefined;
+    (pendingSamples ??= Promise.resolve(family.read()).finally(() => {
+      pendingSamples = undefined;
     }));
   for (const suffix of [undefined, ...(family.suffixes ?? [])]) {
     const name = family.name + (suffix ?? "");
@@ -96,9 +102,9 @@ export function addFamily(registry: Registry, family: Family, common: Labels): v
       type: "untyped",
       values: (await read())
         .filter((sample) => sample.suffix === suffix)
-        .map(({ value, labels }) => ({ labels: { ...common, ...labels }, value })),
+        .map(({ value, labels }) => ({ labels: { ...commonLabels, ...labels }, value })),
     });
-    // prom-client has no class for untyped metrics, and needs only these members.
+    // prom-client has no class for untyped metrics, so a plain object with the members that it needs is registered.
     registry.registerMetric({ name, get, reset: () => {} } as never);
   }
 }

@@ -1,24 +1,24 @@
 /**
- * The process and its machine. The page has no authentication, so it does not tell who the machine is: no host name,
- * user, network address or command line.
+ * Defines the metrics about the process and its machine. The metrics endpoint has no authentication, so nothing that
+ * identifies the machine is included: no host name, user, network address or command line.
  */
 import os from "node:os";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { type Family, gauge, info } from "./family.ts";
 
-const MEMORY = {
+const MEMORY_FIELDS = {
   heap_size_total: "heapTotal",
   heap_size_used: "heapUsed",
   rss: "rss",
   external: "external",
 } as const;
-const SPACES = {
+const HEAP_SPACE_FIELDS = {
   total: "space_size",
   used: "space_used_size",
   available: "space_available_size",
   physical: "physical_space_size",
 } as const;
-const HEAP = {
+const HEAP_FIELDS = {
   heap_size_total: "total_heap_size",
   executable_size_total: "total_heap_size_executable",
   physical_size_total: "total_physical_size",
@@ -40,23 +40,23 @@ export const processFamilies = (): Family[] => [
     "Resources that keep the process alive.",
     () => process.getActiveResourcesInfo().length,
   ),
-  ...Object.entries(MEMORY).map(([name, field]) =>
+  ...Object.entries(MEMORY_FIELDS).map(([name, field]) =>
     gauge(
       `process_memory_${name}`,
       `${field} of process.memoryUsage().`,
       () => process.memoryUsage()[field],
     ),
   ),
-  ...Object.entries(SPACES).map(([name, field]) => ({
+  ...Object.entries(HEAP_SPACE_FIELDS).map(([name, field]) => ({
     name: `process_memory_heap_space_size_${name}`,
     help: `${field} of each of V8's heap spaces.`,
     read: () =>
-      getHeapSpaceStatistics().map((one) => ({
-        labels: { space: one.space_name },
-        value: one[field],
+      getHeapSpaceStatistics().map((space) => ({
+        labels: { space: space.space_name },
+        value: space[field],
       })),
   })),
-  ...Object.entries(HEAP).map(([name, field]) =>
+  ...Object.entries(HEAP_FIELDS).map(([name, field]) =>
     gauge(
       `process_memory_heap_stat_${name}`,
       `${field} of V8's heap statistics.`,
@@ -66,27 +66,28 @@ export const processFamilies = (): Family[] => [
 ];
 
 export function osFamilies(): Family[] {
-  const cpus = briefly(os.cpus);
-  const spent = (mode: keyof os.CpuInfo["times"]): number =>
+  const cpus = cacheForOneSecond(os.cpus);
+  const sumCpuTime = (mode: keyof os.CpuInfo["times"]): number =>
     cpus().reduce((sum, { times }) => sum + times[mode], 0);
   const perCpu = (
     name: string,
     help: string,
-    of: (cpu: os.CpuInfo) => number,
+    getValue: (cpu: os.CpuInfo) => number,
   ): Family => ({
     name,
     help,
-    read: () => cpus().map((cpu, index) => ({ labels: { index }, value: of(cpu) })),
+    read: () => cpus().map((cpu, index) => ({ labels: { index }, value: getValue(cpu) })),
   });
-  let last = { busy: 0, idle: 0, percent: 0 };
+  let previous = { busy: 0, idle: 0, percent: 0 };
   const utilization = (): number => {
     const [busy, idle] = [
-      spent("user") + spent("nice") + spent("sys") + spent("irq"),
-      spent("idle"),
+      sumCpuTime("user") + sumCpuTime("nice") + sumCpuTime("sys") + sumCpuTime("irq"),
+      sumCpuTime("idle"),
     ];
-    const passed = busy + idle - last.busy - last.idle;
-    if (passed > 0) last = { busy, idle, percent: (100 * (busy - last.busy)) / passed };
-    return last.percent;
+    const elapsed = busy + idle - previous.busy - previous.idle;
+    if (elapsed > 0)
+      previous = { busy, idle, percent: (100 * (busy - previous.busy)) / elapsed };
+    return previous.percent;
   };
   return [
     gauge("os_memory_free", "Free bytes.", os.freemem),
@@ -97,11 +98,11 @@ export function osFamilies(): Family[] {
     info("os_release", "Its release.", os.release),
     info("os_arch", "Architecture.", os.arch),
     info("os_platform", "Platform.", os.platform),
-    ...[1, 5, 15].map((minutes, at) =>
+    ...[1, 5, 15].map((minutes, index) =>
       gauge(
         `os_cpu_load_${minutes}`,
         `Load average of ${minutes} min.`,
-        () => os.loadavg()[at] ?? 0,
+        () => os.loadavg()[index] ?? 0,
       ),
     ),
     gauge(
@@ -110,8 +111,8 @@ export function osFamilies(): Family[] {
       utilization,
     ),
     gauge("os_cpu_total", "Processors.", () => cpus().length),
-    gauge("os_cpu_user", "Milliseconds in user mode.", () => spent("user")),
-    gauge("os_cpu_system", "Milliseconds in system mode.", () => spent("sys")),
+    gauge("os_cpu_user", "Milliseconds in user mode.", () => sumCpuTime("user")),
+    gauge("os_cpu_system", "Milliseconds in system mode.", () => sumCpuTime("sys")),
     {
       name: "os_cpu_info_model",
       help: "Model of each processor.",
@@ -132,12 +133,15 @@ export function osFamilies(): Family[] {
   ];
 }
 
-/** One reading serves a whole page, because `os.cpus` reads a file for every processor. */
-function briefly<T>(read: () => T): () => T {
-  let kept: { value: T; until: number } | undefined;
+/**
+ * Caches the result of `read` for one second, so that one call serves a whole scrape. This matters for `os.cpus`, which
+ * reads a file for every processor.
+ */
+function cacheForOneSecond<T>(read: () => T): () => T {
+  let cached: { value: T; until: number } | undefined;
   return () => {
-    if (!kept || performance.now() > kept.until)
-      kept = { value: read(), until: performance.now() + 1_000 };
-    return kept.value;
+    if (!cached || performance.now() > cached.until)
+      cached = { value: read(), until: performance.now() + 1_000 };
+    return cached.value;
   };
 }

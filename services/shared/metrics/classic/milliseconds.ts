@@ -1,9 +1,12 @@
-/** Some histograms of seconds once more, in milliseconds and with names that end in `_time`. */
+/**
+ * Reports selected histograms a second time, converted from seconds to milliseconds. The names of these copies end in
+ * `_time` instead of `_seconds`.
+ */
 import type { Histogram, Registry } from "prom-client";
 import type { PrometheusMetrics } from "#shared/metrics/prometheus";
 import type { Family, Labels, Sample } from "./family.ts";
 
-const namesInSeconds = (metrics: PrometheusMetrics): string[] =>
+const listSourceHistograms = (metrics: PrometheusMetrics): string[] =>
   Object.entries(metrics.table).flatMap(([name, { alsoInMilliseconds }]) =>
     alsoInMilliseconds ? metrics.prometheusName(name) : [],
   );
@@ -12,7 +15,7 @@ export const millisecondFamilies = (
   metrics: PrometheusMetrics,
   registry: Registry,
 ): Family[] =>
-  namesInSeconds(metrics).map((source) => ({
+  listSourceHistograms(metrics).map((source) => ({
     name: source.replace(/seconds$/, "time"),
     help: `${source} in milliseconds.`,
     suffixes: ["_bucket", "_sum", "_count"],

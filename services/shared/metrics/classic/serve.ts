@@ -1,4 +1,7 @@
-/** Puts the classic metrics (family.ts) on a node's page. */
+/**
+ * Adds the "classic" metrics to a node's metrics endpoint. These are the metrics that have the names of Moleculer's own
+ * Prometheus reporter.
+ */
 import type { ServiceBroker } from "moleculer";
 import { asMiddleware } from "#backbone/support";
 import type { PrometheusMetrics } from "#shared/metrics/prometheus";
@@ -6,13 +9,16 @@ import { brokerFamilies } from "./broker.ts";
 import { addFamily } from "./family.ts";
 import { osFamilies, processFamilies } from "./machine.ts";
 import { millisecondFamilies } from "./milliseconds.ts";
-import type { Traffic } from "./traffic.ts";
+import type { TrafficMetrics } from "./traffic.ts";
 
-/** Call it when the broker is created: Moleculer's own middlewares are in place then, and no service yet. */
+/**
+ * Registers the metrics that have Moleculer's names, and the middleware that counts calls. Call it in the broker's
+ * `created` hook, when Moleculer's own middlewares are installed but no service exists yet.
+ */
 export function serveClassicMetrics(
   broker: ServiceBroker,
   metrics: PrometheusMetrics,
-  traffic: Traffic,
+  traffic: TrafficMetrics,
 ): void {
   const { registry } = metrics;
   if (!registry) return;

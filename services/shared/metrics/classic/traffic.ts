@@ -1,6 +1,6 @@
-/** Counts what passes through a broker: calls, Moleculer's events, and packets of the transporter. */
+/** Counts the traffic of a Moleculer broker: action calls, Moleculer's own events, and the transporter's packets. */
 import { type Context, Errors } from "moleculer";
-import { Calls, type Handler, Tally } from "./calls.ts";
+import { CallMetrics, type Handler, LabelledCounter } from "./calls.ts";
 import { type Family, gauge, withRate } from "./family.ts";
 
 interface Endpoint {
@@ -9,61 +9,70 @@ interface Endpoint {
   service?: { fullName: string };
 }
 
-/** A hook of a middleware that shows the arguments to `count` and passes them on. */
-const watching =
+/** Creates a middleware hook that calls `count` with the arguments, and then passes them on unchanged. */
+const createObserverHook =
   <A extends unknown[]>(count: (...args: A) => void) =>
   (next: (...args: A) => unknown) =>
     function (this: unknown, ...args: A): unknown {
       count(...args);
       return next.apply(this, args);
     };
-const counting = (tally: Tally, label: string) =>
-  watching((value: string) => tally.add(value, { [label]: value }));
+const createCountingHook = (counter: LabelledCounter, label: string) =>
+  createObserverHook((value: string) => counter.add(value, { [label]: value }));
 
-export class Traffic {
-  readonly #requests = new Calls();
-  readonly #received = new Calls();
-  readonly #levels: number[] = [];
-  readonly #timeouts = new Tally();
-  readonly #emitted = new Tally();
-  readonly #broadcast = new Tally();
-  readonly #broadcastLocal = new Tally();
-  readonly #packetsOut = new Tally();
-  readonly #packetsIn = new Tally();
-  readonly #wire = { sent: { total: 0, bytes: 0 }, received: { total: 0, bytes: 0 } };
+export class TrafficMetrics {
+  readonly #requests = new CallMetrics();
+  readonly #receivedEvents = new CallMetrics();
+  readonly #callsByDepth: number[] = [];
+  readonly #timeouts = new LabelledCounter();
+  readonly #emittedEvents = new LabelledCounter();
+  readonly #broadcast = new LabelledCounter();
+  readonly #broadcastLocal = new LabelledCounter();
+  readonly #packetsOut = new LabelledCounter();
+  readonly #packetsIn = new LabelledCounter();
+  readonly #transporterTotals = {
+    sent: { total: 0, bytes: 0 },
+    received: { total: 0, bytes: 0 },
+  };
 
-  /** Hooks that the broker applies while it is created. */
+  /**
+   * Returns the middleware hooks that count events and packets. Moleculer applies these hooks while it creates the
+   * broker.
+   */
   brokerHooks(): object {
-    const onWire = (sums: { total: number; bytes: number }) =>
-      watching((_topic: string, data?: Buffer) => {
-        sums.total++;
-        sums.bytes += data?.length ?? 0;
+    const countPackets = (totals: { total: number; bytes: number }) =>
+      createObserverHook((_topic: string, data?: Buffer) => {
+        totals.total++;
+        totals.bytes += data?.length ?? 0;
       });
     return {
-      emit: counting(this.#emitted, "event"),
-      broadcast: counting(this.#broadcast, "event"),
-      broadcastLocal: counting(this.#broadcastLocal, "event"),
-      transitPublish: watching(({ type }: { type: string }) =>
+      emit: createCountingHook(this.#emittedEvents, "event"),
+      broadcast: createCountingHook(this.#broadcast, "event"),
+      broadcastLocal: createCountingHook(this.#broadcastLocal, "event"),
+      transitPublish: createObserverHook(({ type }: { type: string }) =>
         this.#packetsOut.add(type, { type }),
       ),
-      transitMessageHandler: counting(this.#packetsIn, "type"),
-      transporterSend: onWire(this.#wire.sent),
-      transporterReceive: onWire(this.#wire.received),
+      transitMessageHandler: createCountingHook(this.#packetsIn, "type"),
+      transporterSend: countPackets(this.#transporterTotals.sent),
+      transporterReceive: countPackets(this.#transporterTotals.received),
     };
   }
 
-  /** Hooks for handlers. They must be the outermost, to see invalid input and timeouts. */
+  /**
+   * Returns the middleware hooks that measure action and event handlers. They must be the outermost hooks, so that they
+   * also count validation errors and timeouts.
+   */
   handlerHooks(): object {
     return {
       localAction: (next: Handler, action: Endpoint) =>
-        this.#action(next, action, "local"),
+        this.#wrapAction(next, action, "local"),
       remoteAction: (next: Handler, action: Endpoint) =>
-        this.#action(next, action, "remote"),
+        this.#wrapAction(next, action, "remote"),
       localEvent: (next: Handler, { name, group, service }: Endpoint) => {
-        const owner = String(service?.fullName);
-        return this.#received.wrap(next, {
-          service: owner,
-          group: group ?? owner,
+        const serviceName = String(service?.fullName);
+        return this.#receivedEvents.wrap(next, {
+          service: serviceName,
+          group: group ?? serviceName,
           event: name,
         });
       },
@@ -72,7 +81,7 @@ export class Traffic {
 
   families(): Family[] {
     const levels = () =>
-      this.#levels.flatMap((value, level) => [{ labels: { level }, value }]);
+      this.#callsByDepth.flatMap((value, level) => [{ labels: { level }, value }]);
     return [
       ...this.#requests.families("moleculer_request", "Calls of actions"),
       {
@@ -84,11 +93,11 @@ export class Traffic {
         "moleculer_request_timeout_total",
         "Calls of actions that timed out.",
       ),
-      ...this.#received.families(
+      ...this.#receivedEvents.families(
         "moleculer_event_received",
         "Calls of handlers of Moleculer's events",
       ),
-      this.#emitted.family(
+      this.#emittedEvents.family(
         "moleculer_event_emit_total",
         "Moleculer's events that were emitted.",
       ),
@@ -108,35 +117,35 @@ export class Traffic {
         "moleculer_transit_receive_total",
         "Packets received, by type.",
       ),
-      ...Object.entries(this.#wire).flatMap(([way, sums]) => [
+      ...Object.entries(this.#transporterTotals).flatMap(([direction, totals]) => [
         withRate(
           gauge(
-            `moleculer_transporter_packets_${way}_total`,
-            `Packets ${way}.`,
-            () => sums.total,
+            `moleculer_transporter_packets_${direction}_total`,
+            `Packets ${direction}.`,
+            () => totals.total,
           ),
         ),
         withRate(
           gauge(
-            `moleculer_transporter_packets_${way}_bytes`,
-            `Bytes ${way}.`,
-            () => sums.bytes,
+            `moleculer_transporter_packets_${direction}_bytes`,
+            `Bytes ${direction}.`,
+            () => totals.bytes,
           ),
         ),
       ]),
     ];
   }
 
-  #action(next: Handler, { name: action, service }: Endpoint, type: string): Handler {
+  #wrapAction(next: Handler, { name: action, service }: Endpoint, type: string): Handler {
     const labels = { service: String(service?.fullName ?? null), action };
-    const counted = this.#requests.wrap(next, { ...labels, type });
+    const countedHandler = this.#requests.wrap(next, { ...labels, type });
     const onError = (error: unknown): never => {
       if (error instanceof Errors.RequestTimeoutError) this.#timeouts.add(action, labels);
       throw error;
     };
     return (ctx: Context) => {
-      this.#levels[ctx.level] = (this.#levels[ctx.level] ?? 0) + 1;
-      return counted(ctx).catch(onError);
+      this.#callsByDepth[ctx.level] = (this.#callsByDepth[ctx.level] ?? 0) + 1;
+      return countedHandler(ctx).catch(onError);
     };
   }
 }

@@ -1,7 +1,7 @@
 import { InvalidInputError, NotFoundError, newId } from "#backbone/basics";
 import { identity, mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
-import { type Asking, type Names, namesOf } from "#shared/directory/names";
+import { loadNames, type NameContext, type Names } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { aggregateOf } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
@@ -14,8 +14,8 @@ import {
   viewIncident,
 } from "../incident.ts";
 
-const buildingNames = (context: Asking, buildingId: string): Promise<Names> =>
-  namesOf(context, { buildings: [buildingId] });
+const buildingNames = (context: NameContext, buildingId: string): Promise<Names> =>
+  loadNames(context, { buildings: [buildingId] });
 const dateOf = (time: string | null): Date | null =>
   time === null ? null : new Date(time);
 const headOf = ({

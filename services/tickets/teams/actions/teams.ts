@@ -4,8 +4,8 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { identity, mapPage } from "#backbone/contracts";
 import { isDuplicateKey } from "#backbone/support";
 import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
-import { keepName } from "#shared/directory/follow";
-import { namesOf } from "#shared/directory/names";
+import { saveName } from "#shared/directory/follow";
+import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { revise } from "#shared/revise";
@@ -40,7 +40,7 @@ async function saveTeam(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
   } catch (error) {
     throw isDuplicateKey(error) ? new CategoryTakenError() : error;
   }
-  await keepName(tx, team);
+  await saveName(tx, team);
 }
 
 const peopleIn = (some: readonly Pick<TeamDoc, "members">[]) => ({
@@ -63,7 +63,7 @@ export const createTeam = implement("tickets.createTeam", async (context) => {
     given: 0,
     ...stamp,
   };
-  const names = await namesOf(context, peopleIn([team]));
+  const names = await loadNames(context, peopleIn([team]));
   return store.inTransaction(async (tx) => {
     await saveTeam(tx, team);
     return viewTeam(team, names);
@@ -79,7 +79,7 @@ export const listTeams = implement("tickets.listTeams", async (context) => {
     params,
     identity<TeamDoc>,
   );
-  const names = await namesOf(context, peopleIn(page.items));
+  const names = await loadNames(context, peopleIn(page.items));
   return mapPage(page, (team) => viewTeam(team, names));
 });
 
@@ -102,7 +102,7 @@ export const updateTeam = implement("tickets.updateTeam", async (context) => {
     ...fields,
     ...(asked && { members: await membersOf(call, known.buildingId, asked) }),
   };
-  const names = await namesOf(context, peopleIn([{ ...known, ...changes }]));
+  const names = await loadNames(context, peopleIn([{ ...known, ...changes }]));
   return store.inTransaction(async (tx) => {
     const team = await managed(teams(tx), id, actor);
     checkVersion(team, ifMatch);
