@@ -43,7 +43,7 @@ const holder = (
   to,
 });
 const unit = (holders: Holder[], joint: Holder[] = []): UnitFacts[] => [
-  { unitId: "u", name: "A1", share: null, part: null, area: null, holders, joint },
+  { unitId: "u", name: "A1", share: null, listedShare: null, area: null, holders, joint },
 ];
 const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvoice => ({
   _id: days.from,
@@ -103,16 +103,19 @@ describe("a run", () => {
       fc.property(histories, amounts, rounds, (holders, amount, earlier) => {
         const run = (known: Holder[], standing: FeeInvoice[]) => [
           ...standing,
-          ...computeCharges(plan(amount), "2027-03", unit(known), standing).missing.map(
-            invoiceOf,
-          ),
+          ...computeCharges(
+            plan(amount),
+            "2027-03",
+            unit(known),
+            standing,
+          ).missingCharges.map(invoiceOf),
         ];
         const before = earlier.reduce<FeeInvoice[]>(
           (standing, { known, kept }) => some(run(some(holders, known), standing), kept),
           [],
         );
         const after = run(holders, before);
-        const { charges, missing } = computeCharges(
+        const { charges, missingCharges: missing } = computeCharges(
           plan(amount),
           "2027-03",
           unit(holders),
@@ -134,10 +137,12 @@ describe("a run", () => {
           real,
           ["Ann", "Bob", "Cem"].map((name) => holder(name, null, "2020-01-01")),
         );
-        const first = computeCharges(plan(amount), "2027-03", unit(thought)).missing.map(
-          invoiceOf,
-        );
-        const { charges, missing } = computeCharges(
+        const first = computeCharges(
+          plan(amount),
+          "2027-03",
+          unit(thought),
+        ).missingCharges.map(invoiceOf);
+        const { charges, missingCharges: missing } = computeCharges(
           plan(amount),
           "2027-03",
           units,

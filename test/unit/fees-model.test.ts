@@ -67,7 +67,7 @@ const unit = (holders: Holder[], more: Partial<UnitFacts> = {}): UnitFacts => ({
   unitId: "u",
   name: "A1",
   share: null,
-  part: null,
+  listedShare: null,
   area: null,
   holders,
   ...more,
@@ -202,7 +202,7 @@ describe("a charge plan", () => {
 
   it("goes by the units' own parts where no shares were set, and needs one of each", () => {
     const parts = (...all: (number | null)[]) =>
-      all.map((part, index) => unit(owners, { part, unitId: `u${index}` }));
+      all.map((part, index) => unit(owners, { listedShare: part, unitId: `u${index}` }));
     const charge = (units: ReturnType<typeof parts>) =>
       computeCharges(
         plan({ basis: "share", amount: 1_000 }),
@@ -305,7 +305,7 @@ describe("a unit that changes", () => {
       unitId: name,
       history: {
         inUse: always(true),
-        part: always(1),
+        listedShare: always(1),
         share: always(null),
         area: always(null),
         ...history,

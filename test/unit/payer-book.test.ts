@@ -64,7 +64,9 @@ describe("a book", () => {
             );
           ({
             invoice() {
-              book.offer(book.invoices.put({ ...sample, ...about, total: amount })._id);
+              book.markForSettlement(
+                book.invoices.put({ ...sample, ...about, total: amount })._id,
+              );
               post(owner, amount);
             },
             receipt() {
@@ -101,10 +103,10 @@ describe("a book", () => {
         expect([...ledger.values()].filter((rest) => rest !== 0)).toEqual([]);
         const isUndone = steps.some(({ what }) => what === "undo");
         const waiting = new Set(
-          book.credits().map((one) => one.accountId + one.currency),
+          book.listCredits().map((one) => one.accountId + one.currency),
         );
         const unpaid = book
-          .debts()
+          .listOpenDebts()
           .filter((one) => waiting.has(one.accountId + one.currency));
         expect(isUndone || unpaid.length === 0).toBe(true);
       },
@@ -144,7 +146,7 @@ describe("a transfer", () => {
     accountId,
     currency: "EUR",
     open,
-    age: id,
+    ageKey: id,
   });
   const [one, two] = [debt("one", 1_000), debt("two", 2_000)];
   const transfer = (more: Partial<TransferDoc>) =>

@@ -112,7 +112,7 @@ export async function loadEvidence(
   );
   const byRest = Map.groupBy(matchingInvoices, ({ rest }) => rest);
   const byAccount = Map.groupBy(matchingInvoices, ({ accountId }) => accountId);
-  const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
+  const debts = Map.groupBy(book.listOpenDebts(), ({ accountId }) => accountId);
   return (
     credit,
     {
@@ -138,7 +138,7 @@ export async function loadEvidence(
     const isUsualAmount = (id: string): boolean =>
       sumOpen(debts.get(id) ?? []) === amount ||
       (byAccount.get(id) ?? []).some(({ total }) => total === amount);
-    const paysAll = sumOpen(ownInvoices.map(({ _id }) => book.debt(_id))) === amount;
+    const paysAll = sumOpen(ownInvoices.map(({ _id }) => book.getDebt(_id))) === amount;
     return {
       reference: [...listAccountIds(referencedInvoices), ...quotedAccountIds],
       number: listAccountIds(

@@ -87,7 +87,7 @@ async function bookCredit(
   const { book } = booker;
   const { _id, amount, currency, held } = credit;
   if (held || mentions.isElsewhere) return booker.leaveOpen(_id, held ?? "elsewhere");
-  const namedInvoices = mentions.ownInvoices.map((invoice) => book.debt(invoice._id));
+  const namedInvoices = mentions.ownInvoices.map((invoice) => book.getDebt(invoice._id));
   const currencySources = namedInvoices.length > 0 ? namedInvoices : [settings];
   if (currencySources.some((source) => source.currency !== currency))
     return booker.leaveOpen(_id);
@@ -102,7 +102,7 @@ async function bookCredit(
   const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((debt) => debt.currency === currency)
-    .map(({ target }) => book.debt(target.id));
+    .map(({ target }) => book.getDebt(target.id));
   const parts = splitTransfer(amount, { namedInvoices, accountIds, debts });
   if (!parts) return booker.leaveOpen(_id);
   if (
@@ -201,7 +201,7 @@ export async function matchBatch(
     newTransfers,
     accountIds,
   );
-  const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
+  const debts = Map.groupBy(book.listOpenDebts(), ({ accountId }) => accountId);
   const collectEvidence = await loadEvidence(
     tx,
     book,

@@ -230,7 +230,7 @@ export class TransferBooker {
       parts: items.map(({ accountId, amount }) => ({ accountId, amount })),
       reopened: items.flatMap(({ _id }) =>
         book
-          .allocationsOf(_id)
+          .listAllocations(_id)
           .toReversed()
           .map(({ target }) => target.id),
       ),
@@ -451,7 +451,7 @@ export class TransferBooker {
   ): void {
     const { book } = this;
     const { subject } =
-      book.invoices.find(book.allocationsOf(item._id).at(-1)?.target.id ?? "") ?? {};
+      book.invoices.find(book.listAllocations(item._id).at(-1)?.target.id ?? "") ?? {};
     if (what === "returned") book.takeBack(item._id);
     else book.cancel(item._id);
     const posting = {

@@ -111,7 +111,7 @@ async function issuePaidInvoice(
     settings,
     kind: "invoice",
     drafts: [draft],
-    settle,
+    applyPrepayment: settle,
   });
   if (issuedInvoice && payment.returnedAmount)
     await moveReturnsToInvoice(tx, issuedInvoice, paymentId);

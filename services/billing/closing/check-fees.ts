@@ -48,7 +48,12 @@ function sumMissing(
   issuedInvoices: readonly FeeInvoice[],
 ): Pick<UnchargedFees[number], "amount" | "withoutPayer"> {
   if (!comparison) return { amount: null };
-  const { missing, open, openDays, priceOf } = comparison;
+  const {
+    missingCharges: missing,
+    open,
+    daysWithoutPayer: openDays,
+    priceDays: priceOf,
+  } = comparison;
   const invoicesByUnit = Map.groupBy(issuedInvoices, ({ unitId }) => unitId);
   const feesWithoutPayer = open
     .flatMap((unit) =>
@@ -118,7 +123,7 @@ export async function checkFees(
   let feeCorrections = 0;
   for (const plan of chargePlans) {
     const { _id: planId, name } = plan;
-    const units = occupancy.unitsFor(plan.payer);
+    const units = occupancy.listUnits(plan.payer);
     const duePeriods = listPeriods(plan, calendar, until);
     // Also check the periods after the plan's end, because the end may have been set after those periods were invoiced.
     const recentPeriods = listPeriods({ ...plan, to: null }, calendar, until);
@@ -137,12 +142,12 @@ export async function checkFees(
       const missing = sumMissing(comparison, issuedInvoices);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
-      if (comparison?.mispriced.length)
+      if (comparison?.mispricedInvoices.length)
         mispricedFees.push({
           planId,
           name,
           period,
-          invoices: comparison.mispriced.length,
+          invoices: comparison.mispricedInvoices.length,
         });
     }
   }

@@ -156,7 +156,7 @@ async function applyOutcome(
     return tx.reschedule(buildChargeJob({ ...data, timeZone, isTold: true }, tomorrow));
   }
   const { charging } = outcome;
-  const { run, added: addedDrafts } = await writeRun(tx, { ...charging, plan });
+  const { run, addedDrafts } = await writeRun(tx, { ...charging, plan });
   if (automatic === "issue") await beginIssuing(tx, run);
   const payload = {
     ...eventFields,

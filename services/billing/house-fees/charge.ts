@@ -44,7 +44,7 @@ export async function loadChargingContext(
     context,
     plan.buildingId,
   );
-  const units = occupancy.unitsFor(plan.payer);
+  const units = occupancy.listUnits(plan.payer);
   const run = await runs(context.db).findOne({ planId: plan._id, period });
   const { charges } = computeCharges(
     plan,

@@ -59,11 +59,7 @@ export const checkRuns: JobKind<"billing", CheckJobData> = {
       buildingId,
     );
     const occupancy = await loadOccupancy(call, db, buildingId, house.timeZone);
-    const { found: corrections } = await findCorrections(
-      db,
-      { id: buildingId },
-      occupancy,
-    );
+    const { corrections } = await findCorrections(db, { id: buildingId }, occupancy);
     return async (tx) => {
       await renameAccounts(tx, occupancy);
       let hasNewCorrection = false;

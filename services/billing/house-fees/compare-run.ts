@@ -17,14 +17,14 @@ export interface PlanPeriod {
 
 export interface RunComparison extends PeriodCharges {
   /** The invoices and drafts that charge their payer for days that this payer doesn't owe. */
-  wrong: FeeInvoice[];
+  wrongInvoices: FeeInvoice[];
   /**
    * The drafts whose amount, payer or payer's name differs from what the plan gives now. Their days count as not yet
    * invoiced.
    */
-  outdated: FeeInvoice[];
+  outdatedDrafts: FeeInvoice[];
   /** The issued invoices whose amount differs from the plan's price for their days. */
-  mispriced: FeeInvoice[];
+  mispricedInvoices: FeeInvoice[];
 }
 
 const hasOldName = ({ invoice, parts }: CheckedInvoice): boolean =>
@@ -56,7 +56,7 @@ export function compareRun(
       number === null &&
       (checkedInvoice.isWrong ||
         hasOldName(checkedInvoice) ||
-        total + rebate !== initialCharges.priceOf(unitId, days))
+        total + rebate !== initialCharges.priceDays(unitId, days))
     );
   });
   const keptInvoices = [...new Set(activeInvoices).difference(new Set(outdatedDrafts))];
@@ -66,14 +66,14 @@ export function compareRun(
       : initialCharges;
   return {
     ...currentCharges,
-    missing: new Rebates(currentCharges, keptInvoices, replacedInvoices)
-      .deduct(currentCharges.missing)
+    missingCharges: new Rebates(currentCharges, keptInvoices, replacedInvoices)
+      .deduct(currentCharges.missingCharges)
       .map((charge) => withReplacedInvoice(charge, replacedInvoices)),
-    wrong: filterInvoices(({ isWrong }) => isWrong),
-    outdated: outdatedDrafts,
+    wrongInvoices: filterInvoices(({ isWrong }) => isWrong),
+    outdatedDrafts,
     // An invoice with days outside the plan's term or the unit's time in use counts as wrong, so it is not listed here
     // too.
-    mispriced: filterInvoices(
+    mispricedInvoices: filterInvoices(
       ({ invoice, isInForce }) =>
         invoice.number !== null && isInForce && isMispriced(initialCharges, invoice),
     ),

@@ -65,7 +65,7 @@ export interface Correction extends NoteDecision {
 }
 
 interface CheckResult {
-  found: Correction[];
+  corrections: Correction[];
   unpriced: Refusal[];
 }
 
@@ -73,7 +73,7 @@ interface CheckResult {
  * Returns the last time at which a manager entered a unit change that is dated in or before the period, or 0 if there
  * is none. An invoice that was issued before that time may have the wrong price.
  */
-const findLastDatedChangeTime = ({ units, whole: periodSpan }: Pricing): number =>
+const findLastDatedChangeTime = ({ units, periodSpan }: Pricing): number =>
   units
     .flatMap(({ history }) => Object.values(history ?? {}) as FeeHistory<unknown>[])
     .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= periodSpan.to))
@@ -123,7 +123,7 @@ export async function findCorrections(
     runId,
     ...answers
   }: NoteAnswers & { id: string; runId?: string | undefined },
-  { unitsFor: listUnits }: Occupancy,
+  { listUnits }: Occupancy,
 ): Promise<CheckResult> {
   const allPlans = await plans(source).find({ buildingId }).toArray();
   const newestRuns = await runs(source)
@@ -140,30 +140,24 @@ export async function findCorrections(
     const activeInvoices = await loadActiveInvoices(invoices(source), run);
     const replacedInvoices = await loadReplacedInvoices(invoices(source), run);
     const result = checkRun(
-      { run, plan, standing: activeInvoices, replaced: replacedInvoices, answers },
+      { run, plan, activeInvoices, replacedInvoices, answers },
       listUnits(plan.payer),
       !!runId,
     );
-    corrections.push(...result.found);
+    corrections.push(...result.corrections);
     unpriced.push(...result.unpriced);
   }
-  return { found: corrections, unpriced };
+  return { corrections, unpriced };
 }
 
 interface RunInvoices extends Pick<Correction, "run" | "plan"> {
-  standing: readonly FeeInvoice[];
-  replaced: readonly ReplacedInvoice[];
+  activeInvoices: readonly FeeInvoice[];
+  replacedInvoices: readonly ReplacedInvoice[];
   answers: NoteAnswers;
 }
 
 function checkRun(
-  {
-    run,
-    plan,
-    standing: activeInvoices,
-    replaced: replacedInvoices,
-    answers,
-  }: RunInvoices,
+  { run, plan, activeInvoices, replacedInvoices, answers }: RunInvoices,
   units: readonly UnitFacts[],
   isRunRequested: boolean,
 ): CheckResult {
@@ -189,13 +183,13 @@ function checkRun(
   }
   const lastChangeTime = findLastDatedChangeTime(pricing);
   const rebates = new Rebates(pricing, activeInvoices, replacedInvoices);
-  const result: CheckResult = { found: [], unpriced: [] };
+  const result: CheckResult = { corrections: [], unpriced: [] };
   function tryAddCorrection(
     find: () => Omit<Correction, "run" | "plan"> | undefined,
   ): void {
     try {
       const correction = find();
-      if (correction) result.found.push({ ...correction, run, plan });
+      if (correction) result.corrections.push({ ...correction, run, plan });
     } catch (error) {
       result.unpriced = [toRefusal(run._id, error)];
     }
@@ -219,7 +213,7 @@ function checkRun(
     const { invoice, unitName } = checkedInvoice;
     const decision = decideNotes(invoice, computeDiscount(invoice, matchingPricing), {
       pricing,
-      replaced: replacedInvoices,
+      replacedInvoices,
       answers,
     });
     const { grant } = decision;
@@ -266,7 +260,7 @@ function checkRun(
   // If a payer has a discount that no invoice deducts yet, another invoice of that payer is replaced to deduct it.
   // Units that need another correction are skipped for now, so that the `discounts` in a request never change which
   // invoices the request corrects.
-  const busyUnitIds = new Set(result.found.map(({ invoice }) => invoice.unitId));
+  const busyUnitIds = new Set(result.corrections.map(({ invoice }) => invoice.unitId));
   for (const candidate of checkedInvoices)
     tryAddCorrection(() => {
       const {

@@ -59,9 +59,13 @@ export function decideNotes(
   granted: number,
   {
     pricing,
-    replaced: replacedInvoices,
+    replacedInvoices,
     answers,
-  }: { pricing: Pricing; replaced: readonly ReplacedInvoice[]; answers: NoteAnswers },
+  }: {
+    pricing: Pricing;
+    replacedInvoices: readonly ReplacedInvoice[];
+    answers: NoteAnswers;
+  },
 ): NoteDecision {
   const { unitId, accountId, number, total, credited = 0, rebate = 0 } = invoice;
   const unit = pricing.units.find((candidate) => candidate.unitId === unitId);

@@ -13,7 +13,7 @@ export interface CheckedInvoice {
    * Who owes which of the invoice's days. The invoice's own payer is preferred, so that an invoice doesn't move from
    * one joint owner to another.
    */
-  parts: { holder: Holder; days: Span; isOwn: boolean }[];
+  parts: { holder: Holder; days: Span; isInvoicePayer: boolean }[];
   /** Whether the invoice charges its payer for days that this payer doesn't owe. */
   isWrong: boolean;
   /** Whether the plan applies and the unit is in use on all days of the invoice. */
@@ -39,9 +39,9 @@ export function checkPayers(
         ...parts.map(({ days }) => days),
       ]))
         for (const part of listHolderDays([holder], unassignedDays))
-          parts.push({ ...part, isOwn: chargedHolders.includes(holder) });
+          parts.push({ ...part, isInvoicePayer: chargedHolders.includes(holder) });
     parts.sort((a, b) => a.days.from.localeCompare(b.days.from));
-    const payerDays = parts.flatMap(({ days, isOwn: isInvoicePayer }) =>
+    const payerDays = parts.flatMap(({ days, isInvoicePayer }) =>
       isInvoicePayer ? days : [],
     );
     // If the payer was deleted and nobody else is known for these days, the draft doesn't count as wrong.
@@ -60,7 +60,7 @@ export function checkPayers(
  * @throws the errors of `priceDays`
  */
 export function findDiscount(
-  { whole: periodSpan, priceOf: priceDays }: Pricing,
+  { periodSpan, priceDays }: Pricing,
   invoice: FeeInvoice,
 ): number | undefined {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
@@ -93,7 +93,7 @@ export function estimateDiscount(
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   try {
     const overcharges = pricings.map(
-      ({ priceOf: priceDays }) => total + rebate - priceDays(unitId, period),
+      ({ priceDays }) => total + rebate - priceDays(unitId, period),
     );
     return Math.max(goodwill, credited - Math.max(0, ...overcharges));
   } catch (error) {
@@ -109,7 +109,7 @@ export function estimateDiscount(
  * @throws the errors of `priceDays`
  */
 export const listRecharges = (
-  { priceOf: priceDays }: Pricing,
+  { priceDays }: Pricing,
   { invoice: { unitId }, unitName, parts }: CheckedInvoice,
 ): Charge[] =>
   parts

@@ -37,7 +37,7 @@ type Relation = Occupant["relation"];
 export interface FirstFee {
   from: string;
   /** When the fee's invoice was created, as an ISO timestamp. */
-  at: string;
+  recordedAt: string;
 }
 
 /**
@@ -95,7 +95,7 @@ interface Stay {
 type FindFirstFee = (occupant: Occupant, isAnyDebt?: boolean) => FirstFee | undefined;
 
 const compareFees = (a: FirstFee, b: FirstFee): number =>
-  a.from.localeCompare(b.from) || a.at.localeCompare(b.at);
+  a.from.localeCompare(b.from) || a.recordedAt.localeCompare(b.recordedAt);
 
 /**
  * Reorders overlapping stays so that the person who was charged first keeps paying. For example, if Ann has been
@@ -106,7 +106,7 @@ function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee)
   const fees = sortedStays.map(({ one: occupant }) => findFirstFee(occupant));
   const overlapsFee = (
     { one: occupant, to }: Stay,
-    { from, at: recordedAt }: FirstFee,
+    { from, recordedAt }: FirstFee,
   ): boolean =>
     // A person who was entered after the fee was created, and who had already left by then, is a seller and not a
     // co-owner.

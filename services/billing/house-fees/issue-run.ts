@@ -19,7 +19,7 @@ const KIND = "issue-run";
 export async function checkDrafts(
   tx: Tx<"billing">,
   run: RunDoc,
-  { unitsFor: listUnits }: Occupancy,
+  { listUnits }: Occupancy,
   draftId?: string,
 ): Promise<void> {
   const { planId, period, status } = run;
@@ -28,7 +28,7 @@ export async function checkDrafts(
   const activeInvoices = await loadActiveInvoices(invoices(tx), run);
   const outdatedDrafts = clipToPlanTerm(plan, parsePeriod(plan, period))
     ? compareRun({ plan, period, units: listUnits(plan.payer) }, activeInvoices, [])
-        .outdated
+        .outdatedDrafts
     : activeInvoices.filter(({ number }) => number === null);
   if (outdatedDrafts.some(({ _id }) => _id === (draftId ?? _id)))
     throw new RunOutdatedError(outdatedDrafts.length);
@@ -62,7 +62,7 @@ export async function issueBatch(
 
 export const issueRun = defineRunJob({
   kind: KIND,
-  during: "issuing",
-  after: "issued",
+  activeStatus: "issuing",
+  finalStatus: "issued",
   doBatch: (tx, { _id: runId, buildingId }) => issueBatch(tx, { runId, buildingId }),
 });

@@ -15,7 +15,7 @@ export interface PastDebt extends InvoiceAddressee {
   accountId: string;
   days: Span;
   /** When the debt was created, as an ISO timestamp. */
-  at: string;
+  recordedAt: string;
   /** When the invoice was cancelled by credit notes, as an ISO timestamp. */
   voidAt?: string;
   /**
@@ -105,7 +105,7 @@ export async function loadPastDebts(
         accountId,
         buyer,
         days,
-        at: recordedAt,
+        recordedAt,
         ...(status === "void" && { voidAt: updatedAt.toISOString() }),
         ...(run && {
           payer: run.payer,
@@ -119,7 +119,7 @@ export async function loadPastDebts(
       accountId,
       buyer: { name: "" },
       days: { from: day, to: day },
-      at: createdAt.toISOString(),
+      recordedAt: createdAt.toISOString(),
     })),
   ].sort((a, b) => a.days.from.localeCompare(b.days.from));
   return Map.groupBy(debts, ({ unitId }) => unitId);

@@ -69,14 +69,14 @@ export interface Charge {
 
 /** The prices of all units for one period of a plan. */
 export interface Pricing {
-  whole: Span;
+  periodSpan: Span;
   /** All units. Each unit's `inUse` has the days on which the unit is in use and the plan applies. */
   units: UnitFacts[];
   /**
    * Returns the price of the given days for a unit.
    * @throws SharesNotWholeError, ShareMissingError, AreaMissingError
    */
-  priceOf(unitId: string, days: Span): number;
+  priceDays(unitId: string, days: Span): number;
 }
 
 export interface PeriodCharges extends Pricing {
@@ -84,11 +84,11 @@ export interface PeriodCharges extends Pricing {
   /** Everything that is owed for the period. */
   charges: Charge[];
   /** The part of `charges` that no invoice or draft covers yet. */
-  missing: Charge[];
+  missingCharges: Charge[];
   /** Units with days for which no payer is known. */
   open: { unitId: string; unitName: string; days: number }[];
   /** The days for which no payer is known, by unit id. */
-  openDays: Map<string, Span[]>;
+  daysWithoutPayer: Map<string, Span[]>;
 }
 
 export const newPlan = (
@@ -142,11 +142,11 @@ function listShares(
 ): number[] {
   if (units.every(({ share }) => share === null)) {
     const incompleteUnits = unitsAtPlanRate.filter(
-      ({ part: listedShare }) => listedShare === null,
+      ({ listedShare }) => listedShare === null,
     );
     if (incompleteUnits[0])
       throw new ShareMissingError(incompleteUnits[0].name, incompleteUnits);
-    return units.map(({ part: listedShare }) => listedShare ?? 0);
+    return units.map(({ listedShare }) => listedShare ?? 0);
   }
   const shares = units.map(({ share }) => share ?? 0);
   const sum = shares.reduce((total, share) => total + share, 0);
@@ -216,9 +216,9 @@ export function pricePeriod(
     return prices;
   }
   return {
-    whole: span,
+    periodSpan: span,
     units: withDaysInUse(allUnits, stretches, activeInvoices),
-    priceOf: (unitId, requestedDays) =>
+    priceDays: (unitId, requestedDays) =>
       stretches.reduce((sum, stretch) => {
         const days = intersect(stretch.days, requestedDays);
         if (!days) return sum;
@@ -244,7 +244,7 @@ export function computeCharges(
   if (!planDays) throw new PlanNotDueError(plan.from, plan.to);
   if (!allUnits[0]) throw new PlanWithoutUnitsError();
   const pricing = pricePeriod(plan, period, allUnits, activeInvoices);
-  const { units, priceOf: priceDays } = pricing;
+  const { units, priceDays } = pricing;
   // Called only for its errors, so that a missing share or area is reported even if no unit has a payer yet.
   priceDays(allUnits[0].unitId, planDays);
   const unitAmounts = findUnitAmounts(plan.unitAmounts ?? [], span.from);
@@ -253,9 +253,9 @@ export function computeCharges(
     ...pricing,
     span: planDays,
     charges: [],
-    missing: [],
+    missingCharges: [],
     open: [],
-    openDays: new Map(),
+    daysWithoutPayer: new Map(),
   };
   for (const { unitId, name: unitName, holders, owners = [], inUse } of units) {
     if (!inUse) continue;
@@ -268,7 +268,7 @@ export function computeCharges(
     };
     for (const { holder, days } of listHolderDays(holders, inUse)) {
       result.charges.push(...buildCharge(holder, days));
-      result.missing.push(
+      result.missingCharges.push(
         ...subtractSpans(days, invoicedDays).flatMap((uninvoicedDays) =>
           buildCharge(holder, uninvoicedDays),
         ),
@@ -284,7 +284,7 @@ export function computeCharges(
       unitName,
       days: daysWithoutPayer.reduce((sum, gap) => sum + countDays(gap), 0),
     });
-    result.openDays.set(unitId, daysWithoutPayer);
+    result.daysWithoutPayer.set(unitId, daysWithoutPayer);
   }
   return result;
 }

@@ -41,19 +41,17 @@ export async function printRuns(
   const buildings: Record<string, SettingsDoc["house"]> = {};
   let title = "";
   for (const id of runIds) {
-    const {
-      buildingId,
-      period,
-      status,
-      found: runInvoices,
-    } = await readSnapshot(db, async (db) => ({
-      ...(await findRun(db, id, actor)),
-      found: await invoices(db)
-        .find({ runId: id, status: { $ne: "void" }, payerId: null })
-        .sort({ _id: 1 })
-        .batchSize(CHUNK_SIZE)
-        .toArray(),
-    }));
+    const { buildingId, period, status, runInvoices } = await readSnapshot(
+      db,
+      async (db) => ({
+        ...(await findRun(db, id, actor)),
+        runInvoices: await invoices(db)
+          .find({ runId: id, status: { $ne: "void" }, payerId: null })
+          .sort({ _id: 1 })
+          .batchSize(CHUNK_SIZE)
+          .toArray(),
+      }),
+    );
     const findEmail = await loadEmailLookup({ db, call }, buildingId, runInvoices);
     const postalInvoices = runInvoices.filter(
       (invoice) => findEmail(invoice) === undefined,

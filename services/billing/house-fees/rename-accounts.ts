@@ -12,7 +12,7 @@ import type { Occupancy } from "./units.ts";
 
 export async function renameAccounts(
   tx: Tx<"billing">,
-  { unitsFor: listUnits }: Occupancy,
+  { listUnits }: Occupancy,
 ): Promise<void> {
   const renamedPayers = [...listUnits("owner"), ...listUnits("tenant")].flatMap(
     ({ unitId, holders, joint = [] }) =>

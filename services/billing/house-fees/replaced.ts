@@ -41,7 +41,7 @@ export function listRemovedDays(
  * @throws the errors of `priceDays`
  */
 function priceRemovedDays(
-  { priceOf: priceDays }: Pricing,
+  { priceDays }: Pricing,
   unit: UnitFacts,
   invoice: FeeInvoice,
   price: number,
@@ -173,7 +173,7 @@ export class Rebates {
  */
 export function listReopenedCharges(
   unit: UnitFacts,
-  { priceOf: priceDays }: Pricing,
+  { priceDays }: Pricing,
   { days }: ReplacedInvoice,
   activeInvoices: readonly FeeInvoice[],
 ): Charge[] {

@@ -37,16 +37,16 @@ export const newRunJob = (
 interface RunJobDefinition {
   kind: string;
   /** The status that the run has while the job works on it. The job stops as soon as the run has another status. */
-  during: RunDoc["status"];
-  after: RunDoc["status"];
+  activeStatus: RunDoc["status"];
+  finalStatus: RunDoc["status"];
   /** Processes the next batch, and returns false if nothing was left to do. */
   doBatch(tx: Tx<"billing">, run: RunDoc): Promise<boolean>;
 }
 
 export const defineRunJob = ({
   kind,
-  during: activeStatus,
-  after: finalStatus,
+  activeStatus,
+  finalStatus,
   doBatch,
 }: RunJobDefinition): JobKind<"billing", RunJobData> => ({
   kind,

@@ -159,7 +159,7 @@ export function buildDrafts(
 export interface WriteRunResult {
   run: RunDoc;
   /** The newly inserted drafts. */
-  added: InvoiceDoc[];
+  addedDrafts: InvoiceDoc[];
 }
 
 /**
@@ -177,16 +177,16 @@ export async function writeRun(
   const activeInvoices = await loadActiveInvoices(invoices(tx), existingRun);
   const replacedInvoices = await loadReplacedInvoices(invoices(tx), existingRun);
   const {
-    missing: missingCharges,
+    missingCharges,
     open: unitsWithoutPayer,
-    outdated: outdatedDrafts,
+    outdatedDrafts,
   } = compareRun(charging, activeInvoices, replacedInvoices);
   if (
     existingRun &&
     missingCharges.length + outdatedDrafts.length === 0 &&
     isDeepStrictEqual(existingRun.open, unitsWithoutPayer)
   )
-    return { run: existingRun, added: [] };
+    return { run: existingRun, addedDrafts: [] };
   if (outdatedDrafts.length > 0)
     await discardDrafts(tx, { _id: { $in: outdatedDrafts.map(({ _id }) => _id) } });
   const runFields = { planId: plan._id, buildingId: plan.buildingId, period };
@@ -212,7 +212,7 @@ export async function writeRun(
     }),
   );
   if (addedDrafts.length > 0) await invoices(tx).insertMany(addedDrafts);
-  return { run, added: addedDrafts };
+  return { run, addedDrafts };
 }
 
 export const newRun = (

@@ -35,7 +35,7 @@ export async function redraft(
   if (run.status === "issued") throw new RunIssuedError();
   await discardDrafts(tx, { runId: run._id });
   const result = await writeRun(tx, charging);
-  publishCorrection(tx, "run_redrafted", run, { count: result.added.length });
+  publishCorrection(tx, "run_redrafted", run, { count: result.addedDrafts.length });
   return result.run;
 }
 
@@ -68,8 +68,8 @@ export async function beginCrediting(
 
 export const creditRun = defineRunJob({
   kind: KIND,
-  during: "crediting",
-  after: "cancelled",
+  activeStatus: "crediting",
+  finalStatus: "cancelled",
   async doBatch(tx, { _id: runId, creditReason: reason = "" }) {
     const issuedInvoices = await invoices(tx)
       .find({ runId, ...CREDITABLE }, { limit: BATCH_SIZE })

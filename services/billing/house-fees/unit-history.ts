@@ -23,7 +23,7 @@ export interface FeeHistory<T> extends History<T> {
 export interface UnitHistory {
   inUse: FeeHistory<boolean>;
   share: FeeHistory<number | null>;
-  part: FeeHistory<number | null>;
+  listedShare: FeeHistory<number | null>;
   area: FeeHistory<number | null>;
 }
 
@@ -93,7 +93,7 @@ export function listStretches(
   const starts = new Set([span.from]);
   for (const { unitId, history } of units) {
     if (!history) continue;
-    const { inUse, share, part: listedShare, area } = history;
+    const { inUse, share, listedShare, area } = history;
     const changeDays = [
       ...inUse.changes.map((change) => getInUseStartDay(unitId, change)),
       ...[share, listedShare, area].flatMap(({ changes }) => changes.map(getStartDay)),
@@ -107,7 +107,7 @@ export function listStretches(
       days: { from, to: nextStart ? dayBefore(nextStart) : span.to },
       units: units.flatMap((unit) => {
         if (!unit.history) return unit;
-        const { inUse, share, part: listedShare, area } = unit.history;
+        const { inUse, share, listedShare, area } = unit.history;
         if (
           !getValueOnDay(inUse, from, (change) => getInUseStartDay(unit.unitId, change))
         )
@@ -116,7 +116,7 @@ export function listStretches(
           getValueOnDay(listedShare, from, getStartDay) ?? findFirstValue(listedShare);
         return {
           ...unit,
-          part: currentListedShare,
+          listedShare: currentListedShare,
           share:
             getValueOnDay(share, from, getStartDay) ??
             (currentListedShare === null ? findFirstValue(share) : null),
@@ -193,11 +193,11 @@ export function withoutLaterChanges(unit: UnitFacts, time: Date): UnitFacts {
     first,
     changes: changes.filter(({ at }) => at <= time.toISOString()),
   });
-  const { inUse, share, part: listedShare, area } = unit.history;
+  const { inUse, share, listedShare, area } = unit.history;
   const history = {
     inUse: truncateHistory(inUse),
     share: truncateHistory(share),
-    part: truncateHistory(listedShare),
+    listedShare: truncateHistory(listedShare),
     area: truncateHistory(area),
   };
   return { ...unit, history };
@@ -210,7 +210,7 @@ export interface UnitFacts {
   /** The unit's share of the building in basis points, if a manager has set one for fees. */
   share: number | null;
   /** The unit's share from the building's list of units. It can use any scale, such as thousandths. */
-  part: number | null;
+  listedShare: number | null;
   /** The area in hundredths of a square metre. */
   area: number | null;
   holders: readonly Holder[];

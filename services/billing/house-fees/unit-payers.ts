@@ -22,7 +22,7 @@ export const RELATIONS: readonly Relation[] = ["owner", "tenant"];
 
 export interface UnitRecords {
   people: readonly Occupant[];
-  entered: readonly EnteredHolder[] | undefined;
+  enteredHolders: readonly EnteredHolder[] | undefined;
   /** When the unit was removed, or undefined while it is in use. */
   removedAt: string | undefined;
   timeZone: string;
@@ -32,7 +32,7 @@ export interface UnitRecords {
    * Returns the holder with the ids of their payer accounts.
    * @param people all people of the unit who have the same relation (owner or tenant) as the holder
    */
-  identify(holder: Holder, people: readonly Holder[]): Holder;
+  withAccountIds(holder: Holder, people: readonly Holder[]): Holder;
 }
 
 export interface Payers {
@@ -49,7 +49,7 @@ const toHolder = (occupant: Occupant): Holder => ({
 });
 
 function listRecordedPayers(
-  { people, timeZone, identify: withAccountIds }: UnitRecords,
+  { people, timeZone, withAccountIds }: UnitRecords,
   relation: Relation,
   fees: readonly PastDebt[] = [],
   debts: readonly PastDebt[] = [],
@@ -69,7 +69,7 @@ function listRecordedPayers(
       );
       // A debt that is no fee, such as an opening balance, gets an empty timestamp, so that it sorts before the fees of
       // the same day.
-      return fee && { from: fee.days.from, at: fee.payer ? fee.at : "" };
+      return fee && { from: fee.days.from, recordedAt: fee.payer ? fee.recordedAt : "" };
     },
   );
   return {
@@ -85,12 +85,7 @@ const mayOverlap = (a: Occupant, b: Occupant): boolean =>
 
 /** Returns whether the unit's past debts can change the result of `determinePayers`, and so must be loaded. */
 export function needsPastDebts(unit: UnitRecords): boolean {
-  const {
-    people,
-    entered: enteredHolders = [],
-    removedAt,
-    planned: chargedRelations,
-  } = unit;
+  const { people, enteredHolders = [], removedAt, planned: chargedRelations } = unit;
   const hasAccount = ({ accountIds = [] }: Holder): boolean => accountIds.length > 0;
   function isOrderInDoubt(relation: Relation): boolean {
     const occupants = people.filter((occupant) => occupant.relation === relation);
@@ -224,17 +219,17 @@ export function determinePayers(
   debts: readonly PastDebt[],
 ): Record<Relation, Payers & Pick<UnitFacts, "owners">> {
   const {
-    entered: enteredHolders = [],
+    enteredHolders = [],
     removedAt,
     planned: chargedRelations,
-    identify: withAccountIds,
+    withAccountIds,
   } = records;
   const until = removedAt ?? ALL_TIME.to;
   const people = records.people.flatMap((occupant) =>
     separateSellers(occupant, (seller, day, time) => {
       const { accountIds = [] } = withAccountIds(toHolder(seller), []);
       return debts.some(
-        ({ accountId, days, at: recordedAt }) =>
+        ({ accountId, days, recordedAt }) =>
           accountIds.includes(accountId) && days.from < day && recordedAt <= time,
       );
     }),
@@ -245,7 +240,7 @@ export function determinePayers(
    */
   const listFees = (relation: Relation): PastDebt[] =>
     debts.filter(
-      ({ payer, at: recordedAt, voidAt = until }) =>
+      ({ payer, recordedAt, voidAt = until }) =>
         payer === relation && recordedAt <= until && voidAt >= until,
     );
   function listDefaultPayers(relation: Relation): Payers {
@@ -265,7 +260,7 @@ export function determinePayers(
     owner: listDefaultPayers("owner"),
     tenant: listDefaultPayers("tenant"),
   };
-  if (!records.entered)
+  if (!records.enteredHolders)
     return {
       ...defaultPayers,
       tenant: { ...defaultPayers.tenant, owners: defaultPayers.owner.holders },

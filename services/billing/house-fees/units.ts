@@ -20,7 +20,7 @@ export interface Occupancy {
    * Returns all units, including removed ones, sorted by name. Their `holders` are the owners or the tenants, depending
    * on `payer`.
    */
-  unitsFor(payer: PlanDoc["payer"]): UnitFacts[];
+  listUnits(payer: PlanDoc["payer"]): UnitFacts[];
 }
 
 const nameCollator = new Intl.Collator("en", { numeric: true });
@@ -84,11 +84,11 @@ export async function loadOccupancy(
     .map(({ id, inUse = createHistory(true), ...unit }) => {
       const records: UnitRecords = {
         people: peopleByUnit.get(id) ?? [],
-        entered: listEnteredHolders(feeUnitById.get(id))?.map(withNames),
+        enteredHolders: listEnteredHolders(feeUnitById.get(id))?.map(withNames),
         removedAt: retiredIds.has(id) ? inUse.changes.at(-1)?.at : undefined,
         timeZone,
         planned: chargedRelations,
-        identify: (holder, unitPeople) => withAccounts(holder, id, unitPeople),
+        withAccountIds: (holder, unitPeople) => withAccounts(holder, id, unitPeople),
       };
       return { id, inUse, ...unit, records };
     });
@@ -121,7 +121,7 @@ export async function loadOccupancy(
       unitId: id,
       name,
       share,
-      part: listedShare,
+      listedShare,
       area,
       isRetired: retiredIds.has(id),
       firstDay: inUse.changes[0]?.from ?? null,
@@ -129,7 +129,7 @@ export async function loadOccupancy(
       undoneRemovals: details.undoneRemovals ?? [],
       history: {
         inUse: withEntryDays(inUse),
-        part: withEntryDays(shares),
+        listedShare: withEntryDays(shares),
         share: withEntryDays(getMeasureHistory(feeUnitById.get(id), "share")),
         area: withEntryDays(getMeasureHistory(feeUnitById.get(id), "area")),
       },
@@ -137,5 +137,5 @@ export async function loadOccupancy(
     unitsByPayer.owner.push({ ...unit, ...owner });
     unitsByPayer.tenant.push({ ...unit, ...tenant });
   }
-  return { unitsFor: (payer) => unitsByPayer[payer] };
+  return { listUnits: (payer) => unitsByPayer[payer] };
 }

@@ -36,7 +36,7 @@ export interface IssueRequest {
    */
   drafts: readonly InvoiceDoc[];
   /** Applies a payment that was made in advance, as for a booking. */
-  settle?: (invoice: InvoiceDoc) => InvoiceDoc;
+  applyPrepayment?: (invoice: InvoiceDoc) => InvoiceDoc;
 }
 
 /**
@@ -56,12 +56,7 @@ export async function issueAll(
   tx: Tx<"billing">,
   request: IssueRequest,
 ): Promise<InvoiceDoc[]> {
-  const {
-    settings,
-    kind,
-    drafts,
-    settle: applyPrepayment = (invoice) => invoice,
-  } = request;
+  const { settings, kind, drafts, applyPrepayment = (invoice) => invoice } = request;
   const { timeZone } = settings.house;
   const { year } = DateTime.fromJSDate(tx.now, { zone: timeZone });
   const { _id: buildingId, prefix } = settings;
@@ -76,7 +71,7 @@ export async function issueAll(
   const issuedInvoices: InvoiceDoc[] = [];
   for (const invoice of await chargeAccounts(tx, referencedInvoices, settings.house)) {
     const documents = await renderDocuments(invoice, settings.house);
-    files.push(...documents.all);
+    files.push(...documents.newFiles);
     issuedInvoices.push({ ...invoice, files: documents.files });
   }
   await storeFiles(tx, files);
@@ -95,7 +90,7 @@ export async function issueAll(
 async function renderDocuments(
   invoice: InvoiceDoc,
   { timeZone, address: houseAddress }: SettingsDoc["house"],
-): Promise<{ all: NewFile[]; files: NonNullable<InvoiceDoc["files"]> }> {
+): Promise<{ newFiles: NewFile[]; files: NonNullable<InvoiceDoc["files"]> }> {
   const toFile = (extension: string, content: Buffer): NewFile => ({
     id: newId(),
     name: `${invoice.number}.${extension}`,
@@ -106,7 +101,7 @@ async function renderDocuments(
     ? toFile("xml", Buffer.from(await renderXmlInWorker(invoice, timeZone)))
     : null;
   return {
-    all: xml ? [pdf, xml] : [pdf],
+    newFiles: xml ? [pdf, xml] : [pdf],
     files: { pdf: toStoredFile(pdf), xml: xml && toStoredFile(xml) },
   };
 }

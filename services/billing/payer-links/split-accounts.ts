@@ -39,7 +39,7 @@ async function findFirstPayer(
   db: Db,
   { _id: accountId, recordIds = [] }: AccountDoc,
   unitId: string,
-  { unitsFor }: Occupancy,
+  { listUnits: unitsFor }: Occupancy,
 ) {
   const { day, payer } = await findFirstDebt(db, accountId, unitId);
   const unit = unitsFor(payer).find((candidate) => candidate.unitId === unitId);
@@ -63,7 +63,7 @@ export async function findSplitAccounts(
   namedAccounts: readonly AccountDoc[],
   occupancy: Occupancy,
 ): Promise<Static<typeof SplitSchema>[]> {
-  const accountUses = RELATIONS.flatMap(occupancy.unitsFor).flatMap((unit) =>
+  const accountUses = RELATIONS.flatMap(occupancy.listUnits).flatMap((unit) =>
     unit.holders.flatMap((holder) =>
       (holder.accountIds ?? []).map((id, index) => ({
         id,

@@ -140,8 +140,8 @@ async function separateMoney(
   for (const { _id, itemId, target } of book.allocations.all) {
     if (movedIds.includes(itemId) === movedIds.includes(target.id)) continue;
     book.undo(_id);
-    book.offer(itemId);
-    book.offer(target.id);
+    book.markForSettlement(itemId);
+    book.markForSettlement(target.id);
   }
   await updateOpeningOffsets(tx, book, accountIds);
   await commitBook(tx, book);

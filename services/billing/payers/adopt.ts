@@ -191,7 +191,7 @@ function reduceAllocations(
     reversedItemIds.has(itemId) ? 0 : book.items.get(itemId).way === "card" ? 1 : 2;
   let remaining = amount;
   for (const { _id, itemId } of book
-    .allocationsOf(invoiceId)
+    .listAllocations(invoiceId)
     .sort((a, b) => rank(a) - rank(b)))
     remaining -= book.takeBack(itemId, book.undo(_id, remaining));
 }
@@ -226,7 +226,7 @@ function syncAllocations(
         withAccountChanges(account, { ibans: union(account.ibans, [iban]) }, book.now),
       );
   }
-  book.trim(_id);
+  book.releaseOverpayment(_id);
   // The invoice's amounts and status change only if its allocations now differ from `paid`, as when an overpayment has
   // become credit.
   const allocatedAmount = book.invoices.get(_id).paid;

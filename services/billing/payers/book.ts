@@ -59,7 +59,7 @@ export interface Debt {
   currency: string;
   open: number;
   /** A key that sorts older debts first. */
-  age: string;
+  ageKey: string;
 }
 
 const invoiceToDebt = (invoice: InvoiceDoc): Debt => ({
@@ -70,7 +70,7 @@ const invoiceToDebt = (invoice: InvoiceDoc): Debt => ({
     invoice.kind === "invoice" && invoice.number !== null
       ? computeOutstanding(invoice)
       : 0,
-  age: `${findOwedSince(invoice)?.toISOString()} ${invoice._id}`,
+  ageKey: `${findOwedSince(invoice)?.toISOString()} ${invoice._id}`,
 });
 
 const toAgeKey = ({ day, _id }: ItemDoc): string => `${day} ${_id}`;
@@ -81,7 +81,7 @@ const itemToDebt = (item: ItemDoc): Debt => ({
   accountId: item.accountId,
   currency: item.currency,
   open: item.side === "debt" ? item.open : 0,
-  age: toAgeKey(item),
+  ageKey: toAgeKey(item),
 });
 
 const AUTOMATIC = { isAutomatic: true };
@@ -94,9 +94,9 @@ export class AccountBook {
   readonly allocations = new DocumentCache<AllocationDoc>();
   readonly now: Date;
   /** The ids of the items that were added, taken back or restored. */
-  readonly moved = new Set<string>();
+  readonly movedItemIds = new Set<string>();
   /** The ids of the debts that had been paid by items that are now cancelled. */
-  readonly reopened = new Set<string>();
+  readonly reopenedDebtIds = new Set<string>();
   /**
    * The ids of the credit items and debts that have newly become open. `settle` allocates only where one side is in
    * this set.
@@ -107,20 +107,20 @@ export class AccountBook {
     this.now = now;
   }
 
-  debt(id: string): Debt {
+  getDebt(id: string): Debt {
     const invoice = this.invoices.find(id);
     return invoice ? invoiceToDebt(invoice) : itemToDebt(this.items.get(id));
   }
 
   /** Returns the loaded debts that are not fully paid, oldest first. */
-  debts(): Debt[] {
+  listOpenDebts(): Debt[] {
     return [...this.invoices.all.map(invoiceToDebt), ...this.items.all.map(itemToDebt)]
       .filter(({ open }) => open > 0)
-      .sort((a, b) => compareKeys(a.age, b.age));
+      .sort((a, b) => compareKeys(a.ageKey, b.ageKey));
   }
 
   /** Returns the loaded items that have credit left, oldest first. */
-  credits(): ItemDoc[] {
+  listCredits(): ItemDoc[] {
     return this.items.all
       .filter(({ side, open }) => side === "credit" && open > 0)
       .sort((a, b) => compareKeys(toAgeKey(a), toAgeKey(b)));
@@ -132,13 +132,13 @@ export class AccountBook {
    */
   add(item: ItemDoc, invoiceIds: readonly string[] = []): void {
     this.items.put(item);
-    this.moved.add(item._id);
-    this.offer(item._id);
+    this.movedItemIds.add(item._id);
+    this.markForSettlement(item._id);
     for (const id of invoiceIds) this.allocate(item._id, id);
   }
 
   /** Marks a credit item or a debt as newly open, so that the next call of `settle` tries to allocate it. */
-  offer(id: string): void {
+  markForSettlement(id: string): void {
     this.#unsettledIds.add(id);
   }
 
@@ -154,7 +154,7 @@ export class AccountBook {
     options: Pick<AllocationDoc, "isAutomatic"> = {},
   ): number {
     const { side, open, accountId, currency } = this.items.get(itemId);
-    const debt = this.debt(debtId);
+    const debt = this.getDebt(debtId);
     const amount = Math.min(maxAmount, open, debt.open);
     const isSameAccount = debt.accountId === accountId && debt.currency === currency;
     if (side !== "credit" || !isSameAccount || amount <= 0) return 0;
@@ -202,7 +202,7 @@ export class AccountBook {
       (a, b) => isLast(a) - isLast(b),
     ))
       if (this.undo(allocation._id, amount - this.items.get(itemId).open) > 0)
-        this.offer(
+        this.markForSettlement(
           allocation.itemId === itemId ? allocation.target.id : allocation.itemId,
         );
     this.#addTakenBack(itemId, amount);
@@ -214,13 +214,14 @@ export class AccountBook {
    * @returns the amount that was taken back
    */
   cancel(itemId: string, maxAmount?: number): number {
-    for (const { target } of this.allocationsOf(itemId)) this.reopened.add(target.id);
+    for (const { target } of this.listAllocations(itemId))
+      this.reopenedDebtIds.add(target.id);
     return this.takeBack(itemId, maxAmount);
   }
 
   /** Moves an automatic allocation to another debt, up to that debt's open amount. */
   redirect(allocationId: string, debtId: string): void {
-    const amount = this.undo(allocationId, this.debt(debtId).open);
+    const amount = this.undo(allocationId, this.getDebt(debtId).open);
     this.allocate(this.allocations.get(allocationId).itemId, debtId, amount, AUTOMATIC);
   }
 
@@ -232,7 +233,7 @@ export class AccountBook {
     const amount = Math.min(maxAmount, this.items.get(itemId).takenBack);
     if (amount <= 0) return 0;
     this.#addTakenBack(itemId, -amount);
-    this.offer(itemId);
+    this.markForSettlement(itemId);
     return amount;
   }
 
@@ -242,22 +243,22 @@ export class AccountBook {
    */
   credit(invoiceId: string, amount: number): void {
     this.invoices.put(applyCredit(this.invoices.get(invoiceId), amount, this.now));
-    this.trim(invoiceId);
+    this.releaseOverpayment(invoiceId);
   }
 
   /**
    * Undoes allocations until the invoice is no longer overpaid. Write-offs are undone first, and any money that is
    * freed becomes credit.
    */
-  trim(invoiceId: string): void {
+  releaseOverpayment(invoiceId: string): void {
     if (computeOutstanding(this.invoices.get(invoiceId)) >= 0) return;
     for (const { _id, itemId } of this.#sortForUndo(invoiceId))
       if (this.undo(_id, -computeOutstanding(this.invoices.get(invoiceId))) > 0)
-        this.offer(itemId);
+        this.markForSettlement(itemId);
   }
 
   /** Returns the allocations from or to an item or invoice, newest first. */
-  allocationsOf(id: string): AllocationDoc[] {
+  listAllocations(id: string): AllocationDoc[] {
     return this.allocations.all
       .filter(
         ({ itemId, target, amount }) => amount > 0 && [itemId, target.id].includes(id),
@@ -266,24 +267,24 @@ export class AccountBook {
   }
 
   /** Returns the accounts whose open debts, and the accounts whose credit, must be loaded before `settle` is called. */
-  needs(): { debts: string[]; credits: string[] } {
+  listAccountsToLoad(): { debtAccountIds: string[]; creditAccountIds: string[] } {
     const listAccountIds = (entries: readonly { accountId: string | undefined }[]) => [
       ...new Set(entries.flatMap(({ accountId }) => accountId ?? [])),
     ];
     return {
-      debts: listAccountIds(
-        this.credits().filter(({ _id }) => this.#unsettledIds.has(_id)),
+      debtAccountIds: listAccountIds(
+        this.listCredits().filter(({ _id }) => this.#unsettledIds.has(_id)),
       ),
-      credits: listAccountIds(
-        this.debts().filter(({ target }) => this.#unsettledIds.has(target.id)),
+      creditAccountIds: listAccountIds(
+        this.listOpenDebts().filter(({ target }) => this.#unsettledIds.has(target.id)),
       ),
     };
   }
 
   /** Allocates credit automatically: new credit pays the oldest debts, and new debts are paid from the oldest credit. */
   settle(): void {
-    const debts = Map.groupBy(this.debts(), ({ accountId }) => accountId);
-    for (const { _id, accountId } of this.credits())
+    const debts = Map.groupBy(this.listOpenDebts(), ({ accountId }) => accountId);
+    for (const { _id, accountId } of this.listCredits())
       for (const { target } of debts.get(accountId) ?? []) {
         if (this.items.get(_id).open === 0) break;
         if (this.#unsettledIds.has(_id) || this.#unsettledIds.has(target.id))
@@ -303,7 +304,7 @@ export class AccountBook {
   #sortForUndo(id: string): AllocationDoc[] {
     const rank = ({ itemId }: AllocationDoc): number =>
       this.#isWriteOff(itemId) ? 0 : 1;
-    return this.allocationsOf(id).sort((a, b) => rank(a) - rank(b));
+    return this.listAllocations(id).sort((a, b) => rank(a) - rank(b));
   }
 
   #withNextVersion<D extends { version: number; updatedAt: Date }>(doc: D): D {
@@ -311,7 +312,7 @@ export class AccountBook {
   }
 
   #addTakenBack(itemId: string, amount: number): void {
-    this.moved.add(itemId);
+    this.movedItemIds.add(itemId);
     const item = this.#withNextVersion(this.items.get(itemId));
     this.items.put({
       ...item,

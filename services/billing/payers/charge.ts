@@ -78,7 +78,7 @@ export async function chargeAccounts(
     const previousBalance = balances.get(accountId + invoice.currency) ?? 0;
     balances.set(accountId + invoice.currency, previousBalance + invoice.total);
     book.invoices.put({ ...invoice, previousBalance });
-    book.offer(invoice._id);
+    book.markForSettlement(invoice._id);
   }
   const accountIdsWithCredit = accountTotals.flatMap((totals) =>
     totals.credit > 0 ? totals.accountId : [],

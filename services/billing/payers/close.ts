@@ -18,7 +18,7 @@ import { reverseUnusedWriteOffs } from "./write-off.ts";
 export async function commitBook(tx: Tx<"billing">, book: AccountBook): Promise<void> {
   await updateOpeningOffsets(tx, book);
   await reverseUnusedWriteOffs(tx, book);
-  const { debts: debtAccountIds, credits: creditAccountIds } = book.needs();
+  const { debtAccountIds, creditAccountIds } = book.listAccountsToLoad();
   await loadDebts(tx, book, debtAccountIds);
   await loadCredits(tx, book, creditAccountIds);
   book.settle();
@@ -26,7 +26,7 @@ export async function commitBook(tx: Tx<"billing">, book: AccountBook): Promise<
   await syncProviderInvoices(tx, book);
   await saveBook(tx, book);
   await saveSettled(tx, ...book.invoices.changed);
-  const movedItems = [...book.moved].map((id) => book.items.get(id));
+  const movedItems = [...book.movedItemIds].map((id) => book.items.get(id));
   await scheduleRevisions(
     tx,
     movedItems.filter(({ kind }) => kind !== "write_off"),

@@ -80,7 +80,7 @@ export async function updateOpeningOffsets(
   book: AccountBook,
   regroupedAccountIds: readonly string[] = [],
 ): Promise<void> {
-  const movedItems = [...book.moved].map((id) => book.items.get(id));
+  const movedItems = [...book.movedItemIds].map((id) => book.items.get(id));
   const recheckedAccountIds = new Set([
     ...regroupedAccountIds,
     ...listAccountIds(movedItems.filter(isOpening)),
@@ -110,7 +110,7 @@ export async function updateOpeningOffsets(
   const affectedItems = book.items.all.filter(
     (item) =>
       isFromBankStatement(item) &&
-      (book.moved.has(item._id) || recheckedAccountIds.has(item.accountId)),
+      (book.movedItemIds.has(item._id) || recheckedAccountIds.has(item.accountId)),
   );
   // A merged account can have two opening balances. A transfer that is dated between them keeps its offset if it has
   // one, but gets no new offset.

@@ -84,7 +84,7 @@ export async function mergeAccounts(
   );
   const book = new AccountBook(tx.now);
   await loadCredits(tx, book, [account._id]);
-  for (const { _id } of book.credits()) book.offer(_id);
+  for (const { _id } of book.listCredits()) book.markForSettlement(_id);
   await updateOpeningOffsets(tx, book, [account._id]);
   await commitBook(tx, book);
   await scheduleRevisions(tx, [{ accountId: account._id, day: "1900-01-01" }]);

@@ -8,8 +8,10 @@ import { loadAllocations, loadInto } from "./load.ts";
 import { allocations, type Writer } from "./repository.ts";
 
 export async function reallocate(tx: Writer, book: AccountBook): Promise<void> {
-  if (book.reopened.size === 0) return;
-  const debts = book.debts().filter(({ target }) => book.reopened.has(target.id));
+  if (book.reopenedDebtIds.size === 0) return;
+  const debts = book
+    .listOpenDebts()
+    .filter(({ target }) => book.reopenedDebtIds.has(target.id));
   const automaticAllocations = await loadInto(tx, allocations, book.allocations, {
     accountId: { $in: debts.flatMap(({ accountId }) => accountId ?? []) },
     isAutomatic: true,
@@ -21,14 +23,17 @@ export async function reallocate(tx: Writer, book: AccountBook): Promise<void> {
     automaticAllocations.map(({ itemId }) => itemId),
   );
   const newestFirst = automaticAllocations
-    .map((allocation) => ({ ...allocation, age: book.debt(allocation.target.id).age }))
-    .sort((a, b) => (a.age < b.age ? 1 : -1));
-  for (const { accountId, currency, age: ageKey, target } of debts)
+    .map((allocation) => ({
+      ...allocation,
+      ageKey: book.getDebt(allocation.target.id).ageKey,
+    }))
+    .sort((a, b) => (a.ageKey < b.ageKey ? 1 : -1));
+  for (const { accountId, currency, ageKey, target } of debts)
     for (const allocation of newestFirst)
       if (
         allocation.accountId === accountId &&
         allocation.currency === currency &&
-        allocation.age > ageKey
+        allocation.ageKey > ageKey
       )
         book.redirect(allocation._id, target.id);
 }

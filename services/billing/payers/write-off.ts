@@ -51,7 +51,7 @@ export async function findLowestDebt(
       (sum, entry) => sum + (entry.currency === currency ? entry.open : 0),
       0,
     );
-  let balance = sumOpen(book.debts()) - sumOpen(book.credits());
+  let balance = sumOpen(book.listOpenDebts()) - sumOpen(book.listCredits());
   let lowestBalance = balance;
   for (const { amount } of dailySums.filter((dailySum) => dailySum.day > day).reverse()) {
     balance -= amount;
@@ -88,12 +88,12 @@ export async function loadDebtsAsOfDay(
   const ids = laterCredits.map(({ _id }) => _id);
   await loadAllocations(tx, book, ids);
   const laterAllocationsByDebt = Map.groupBy(
-    ids.flatMap((id) => book.allocationsOf(id)),
+    ids.flatMap((id) => book.listAllocations(id)),
     ({ target }) => target.id,
   );
   return [
     ...new Set([
-      ...book.debts().map(({ target }) => target.id),
+      ...book.listOpenDebts().map(({ target }) => target.id),
       ...laterAllocationsByDebt.keys(),
     ]),
   ]
@@ -106,7 +106,7 @@ export async function loadDebtsAsOfDay(
     })
     .map((id) => {
       const [debt, laterAllocations] = [
-        book.debt(id),
+        book.getDebt(id),
         laterAllocationsByDebt.get(id) ?? [],
       ];
       return {
@@ -116,7 +116,7 @@ export async function loadDebtsAsOfDay(
       };
     })
     .filter((debt) => debt.currency === currency)
-    .sort((a, b) => (a.age < b.age ? -1 : 1));
+    .sort((a, b) => (a.ageKey < b.ageKey ? -1 : 1));
 }
 
 /**
@@ -133,7 +133,7 @@ export function coverDebts(
     ({ later: laterAllocations }) => laterAllocations,
   )) {
     if (book.undo(allocation._id, book.items.get(itemId).open) === 0) return;
-    book.offer(allocation.itemId);
+    book.markForSettlement(allocation.itemId);
     book.allocate(itemId, allocation.target.id);
   }
 }

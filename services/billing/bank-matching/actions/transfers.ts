@@ -116,7 +116,7 @@ async function loadPayableInvoice(
     throw new OtherCurrencyError(transfer.currency, invoice.currency);
   if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
   book.invoices.load(await ensureMigrated(tx, [invoice]));
-  const { accountId } = book.debt(id);
+  const { accountId } = book.getDebt(id);
   if (!accountId) throw new NothingToPayError();
   return accountId;
 }
@@ -145,7 +145,7 @@ export const matchTransfer = implement(
         const duplicate = findRecordedCredit(
           transfer,
           parts,
-          [book.debt(invoiceId)],
+          [book.getDebt(invoiceId)],
           recordedPayments,
         );
         if (typeof duplicate === "object")

@@ -66,7 +66,7 @@ async function loadProposal(context: LoadContext, params: CorrectionParams) {
   await checkAnswers(context, params);
   const building = await loadBuildingContext(context, params.id);
   const checkResult = await findCorrections(context.db, params, building.occupancy);
-  const matches = checkResult.found.filter(buildCorrectionFilter(params));
+  const matches = checkResult.corrections.filter(buildCorrectionFilter(params));
   const batch = matches.slice(0, MAX_CORRECTIONS_PER_REQUEST);
   const names = await loadPayerNames(
     context.call,
@@ -81,18 +81,14 @@ async function loadProposal(context: LoadContext, params: CorrectionParams) {
     names,
     await loadManualInvoices(context.db, params.id, batch),
   );
-  return { ...building, names, next: batch, rest: summary, view };
+  return { ...building, names, batch, summary, view };
 }
 
 export const listFeeCorrections = implement(
   "billing.listFeeCorrections",
   async ({ params, actor, store: { db }, call, now }) => {
     checkManages(actor, params.id);
-    const {
-      next: batch,
-      view,
-      rest: summary,
-    } = await loadProposal({ db, call, now }, params);
+    const { batch, view, summary } = await loadProposal({ db, call, now }, params);
     return { corrections: batch.map(view), ...summary };
   },
 );
@@ -101,17 +97,15 @@ export const correctFees = implement(
   "billing.correctFees",
   async ({ params, actor, store, call, now }) => {
     checkManages(actor, params.id);
-    const {
-      next: batch,
-      rest: summary,
-      view,
-      ...building
-    } = await loadProposal({ db: store.db, call, now }, params);
+    const { batch, summary, view, ...building } = await loadProposal(
+      { db: store.db, call, now },
+      params,
+    );
     const invoiceIds = batch.map(({ invoice }) => invoice._id);
     return store.inTransaction(async (tx) => {
       // Looks for the wrong invoices again, because another request may have corrected some of them in the meantime.
       const currentResult = await findCorrections(tx, params, building.occupancy);
-      const corrections = currentResult.found.filter(
+      const corrections = currentResult.corrections.filter(
         buildCorrectionFilter({ id: params.id, invoiceIds }),
       );
       checkAllAnswered(corrections, params);
@@ -120,7 +114,7 @@ export const correctFees = implement(
       if (
         runId &&
         !currentResult.unpriced[0] &&
-        corrections.length === currentResult.found.length
+        corrections.length === currentResult.corrections.length
       )
         await storeRunAmount(tx, { id, runId });
       return {

@@ -101,11 +101,11 @@ export const previewPlan = implement(
     const {
       span,
       charges,
-      missing: missingCharges,
+      missingCharges,
       open: unitsWithoutPayer,
-      wrong: wrongInvoices,
-      outdated: outdatedDrafts,
-      mispriced: mispricedInvoices,
+      wrongInvoices,
+      outdatedDrafts,
+      mispricedInvoices,
     } = compareRun(
       charging,
       activeInvoices,

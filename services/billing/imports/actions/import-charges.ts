@@ -53,7 +53,7 @@ export const importCharges = implement(
       id,
     );
     const { timeZone } = settings.house;
-    const units = occupancy.unitsFor(payer);
+    const units = occupancy.listUnits(payer);
     const { rows, table, leftOut, layout, ...file } = await readInWorker(input, {
       units,
       currency,

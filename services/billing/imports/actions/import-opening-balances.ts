@@ -42,7 +42,7 @@ export const importOpeningBalances = implement(
     const file = await readInWorker(
       input,
       {
-        units: occupancy.unitsFor(payer),
+        units: occupancy.listUnits(payer),
         day,
         currency,
         timeZone,

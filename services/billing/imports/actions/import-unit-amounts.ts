@@ -36,7 +36,7 @@ export const importUnitAmounts = implement(
       { db: store.db, call, now },
       storedPlan.buildingId,
     );
-    const allUnits = occupancy.unitsFor(storedPlan.payer);
+    const allUnits = occupancy.listUnits(storedPlan.payer);
     const units = allUnits.filter((unit) => existsOnDay(unit, span.from));
     const sheet = await readInWorker(input, {
       units: allUnits,

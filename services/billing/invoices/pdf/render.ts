@@ -38,8 +38,8 @@ export interface Letter {
 interface DrawContext extends Letter {
   doc: Pdf;
   words: Words;
-  sum: (amount: number) => string;
-  day: (time: Date | string) => string;
+  formatAmount: (amount: number) => string;
+  formatDay: (time: Date | string) => string;
 }
 
 /** Renders one invoice, which must already be issued. */
@@ -110,8 +110,8 @@ function draw(doc: Pdf, letter: Letter): void {
     ...letter,
     doc,
     words,
-    sum: formatAmount,
-    day: formatDay,
+    formatAmount,
+    formatDay,
   };
   drawHeader(context, formatTitle(invoice));
   drawLines(context);
@@ -132,7 +132,7 @@ function collectBytes(doc: PDFKit.PDFDocument): Promise<Buffer> {
 }
 
 function drawHeader(
-  { doc, invoice, words, day: formatDay, houseAddress }: DrawContext,
+  { doc, invoice, words, formatDay, houseAddress }: DrawContext,
   title: string,
 ): void {
   const { seller, buyer, issuedAt, dueAt, period, corrects } = invoice;
@@ -156,7 +156,7 @@ function drawHeader(
   doc.moveDown(1.2);
 }
 
-function drawLines({ doc, invoice, words, sum: formatAmount }: DrawContext): void {
+function drawLines({ doc, invoice, words, formatAmount }: DrawContext): void {
   const { locale } = words;
   const titles = [
     words.text,
@@ -190,7 +190,7 @@ function drawLines({ doc, invoice, words, sum: formatAmount }: DrawContext): voi
   doc.font("regular").fontSize(NORMAL_FONT_SIZE).moveDown(0.6);
 }
 
-function drawTotals({ doc, invoice, words, sum: formatAmount }: DrawContext): void {
+function drawTotals({ doc, invoice, words, formatAmount }: DrawContext): void {
   const { locale } = words;
   const rows = [
     [words.net, formatAmount(invoice.net)],
@@ -219,8 +219,8 @@ function drawPaymentTerms({
   doc,
   invoice,
   words,
-  sum: formatAmount,
-  day: formatDay,
+  formatAmount,
+  formatDay,
 }: DrawContext): void {
   const { taxes, kind, paid, seller, reference, dueAt, note } = invoice;
   for (const { category } of taxes)
@@ -246,12 +246,7 @@ function drawPaymentTerms({
  * Prints the payer's previous balance for information. It is not included in the invoice's total or in the requested
  * transfer.
  */
-function drawPreviousBalance({
-  doc,
-  invoice,
-  words,
-  sum: formatAmount,
-}: DrawContext): void {
+function drawPreviousBalance({ doc, invoice, words, formatAmount }: DrawContext): void {
   const { previousBalance: balance, kind } = invoice;
   if (typeof balance !== "number" || kind !== "invoice") return;
   doc.moveDown(0.6);

@@ -85,7 +85,7 @@ export const createRepayment = implement(
       const { currency } = itemFields;
       await loadCredits(tx, book, [params.id]);
       const credit = book
-        .credits()
+        .listCredits()
         .reduce((sum, item) => sum + (item.currency === currency ? item.open : 0), 0);
       const { way, amount = credit } = params;
       if (amount > credit || credit === 0)
@@ -136,7 +136,7 @@ export const createWriteOff = implement(
       const isSelected = ({ target, currency }: Debt): boolean =>
         currency === itemFields.currency &&
         (invoiceDebts?.debtIds.includes(target.id) ?? true);
-      if (!book.debts().some(isSelected)) throw new NothingToPayError();
+      if (!book.listOpenDebts().some(isSelected)) throw new NothingToPayError();
       const debts = await loadDebtsAsOfDay(tx, book, itemFields, settings.house.timeZone);
       const item = addWriteOff(
         book,
@@ -144,7 +144,7 @@ export const createWriteOff = implement(
         invoiceDebts
           ? debts
               .filter(isSelected)
-              .map(({ target }) => ({ ...book.debt(target.id), later: [] }))
+              .map(({ target }) => ({ ...book.getDebt(target.id), later: [] }))
           : debts,
         { ...itemFields, amount },
         await findLowestDebt(tx, book, itemFields),

@@ -43,7 +43,7 @@ async function loadInvoice(
   const invoice = await findManagedInvoice(tx, request);
   getPayableAmount(invoice);
   book.invoices.load(await ensureMigrated(tx, [invoice]));
-  if (book.debt(request.id).accountId !== accountId)
+  if (book.getDebt(request.id).accountId !== accountId)
     throw new NotFoundError("The invoice");
 }
 
@@ -56,11 +56,13 @@ export const allocateCredit = implement(
       if (invoiceId)
         await loadInvoice(tx, book, id, { id: invoiceId, actor, ifMatch: undefined });
       else await loadDebts(tx, book, [id]);
-      const debts = book.debts();
+      const debts = book.listOpenDebts();
       if (!debts[0]) throw new NothingToPayError();
       await loadCredits(tx, book, [id]);
       let allocatedAmount = 0;
-      for (const { _id } of book.credits().filter(({ _id }) => _id === (itemId ?? _id)))
+      for (const { _id } of book
+        .listCredits()
+        .filter(({ _id }) => _id === (itemId ?? _id)))
         for (const { target } of debts)
           allocatedAmount += book.allocate(
             _id,
