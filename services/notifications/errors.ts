@@ -33,6 +33,8 @@ export const AddressUnknownError = failure("ADDRESS_UNKNOWN");
  * provider's text.
  */
 export const ChannelUnavailableError = failure("CHANNEL_AWAY");
+/** The mail server has got the whole e-mail, but has not responded, so it may have delivered it. */
+export const UnconfirmedError = failure("UNCONFIRMED");
 
 /** Too many messages: all must wait. */
 export class ThrottledError extends failure("THROTTLED") {

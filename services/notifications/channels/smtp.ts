@@ -3,10 +3,16 @@
 import { isIPv4 } from "node:net";
 import { requirePackage } from "#shared/flow/lazy";
 import { canonicalEmail } from "#shared/formats/email";
+import { UnconfirmedError } from "../errors.ts";
 import { LOGO_ID, type Message, type Sender } from "./channel.ts";
 import { type SmtpFailure, verdictOf } from "./smtp-verdict.ts";
 
-const TIMEOUT_MS = 10_000;
+const CONNECT_TIMEOUT_MS = 10_000;
+/**
+ * The time limit for one e-mail. A server may scan a message before it confirms it, and giving up then causes duplicates
+ * (RFC 5321, 4.5.3.2.6). So the limit is as long as `SEND_DEADLINE_MS` allows.
+ */
+const SEND_TIMEOUT_MS = 45_000;
 
 export interface SmtpSettings {
   /** smtp:// or smtps:// */
@@ -42,9 +48,9 @@ export function createSmtpTransport(url: string, from: string) {
     {
       url: withLoginProtected(url),
       pool: true,
-      connectionTimeout: TIMEOUT_MS,
-      greetingTimeout: TIMEOUT_MS,
-      socketTimeout: TIMEOUT_MS,
+      connectionTimeout: CONNECT_TIMEOUT_MS,
+      greetingTimeout: CONNECT_TIMEOUT_MS,
+      socketTimeout: SEND_TIMEOUT_MS,
     },
     { from },
   );
@@ -52,12 +58,20 @@ export function createSmtpTransport(url: string, from: string) {
 
 export function smtpSender({ url, from, defaultName, perSecond }: SmtpSettings): Sender {
   const transport = createSmtpTransport(url, from);
+  /** The attempts, by their signals, whose message has been written to the server up to its end. */
+  const transmitted = new WeakSet<AbortSignal>();
+  transport.use("stream", ({ message, data }, done) => {
+    const markTransmitted = () => transmitted.add(data.signal as AbortSignal);
+    message.processFunc((stream) => stream.once("end", markTransmitted));
+    done();
+  });
   const domain = domainOf(from);
   return {
     channel: "email",
     perSecond,
     async send(message) {
       const { notificationId, address, subject, text, html, house } = message;
+      const signal = AbortSignal.timeout(SEND_TIMEOUT_MS);
       try {
         // Repeated attempts have the same Message-ID, so that mail servers can drop duplicates.
         const messageId = `<${notificationId}@${domain}>`;
@@ -82,9 +96,13 @@ export function smtpSender({ url, from, defaultName, perSecond }: SmtpSettings):
           ...parts,
           messageId,
           headers: headersOf(message),
+          signal,
         });
       } catch (error) {
-        throw verdictOf(error as SmtpFailure);
+        const failure = error as SmtpFailure;
+        if (transmitted.has(signal) && failure.responseCode === undefined)
+          throw new UnconfirmedError("The mail server has not confirmed the message.");
+        throw verdictOf(failure);
       }
     },
     close: () => transport.close(),

@@ -10,6 +10,7 @@ import {
   QuietHoursError,
   RefusedError,
   ThrottledError,
+  UnconfirmedError,
 } from "../errors.ts";
 import { brandMail } from "../mail/branding.ts";
 import { houseOf } from "../mail/building-brand.ts";
@@ -48,6 +49,8 @@ export type DeliverTools = JobTools<"notifications">;
 const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000, 600_000, 3_600_000] as const;
 /** Another run has already completed it. */
 const NOTHING: Ending = { ids: [], outcome: { status: "dropped" } };
+/** An e-mail that may have been delivered is sent again at most this often. Earlier failures of any kind count. */
+const MAX_UNCONFIRMED_RESENDS = 2;
 /** Older notifications are dropped. */
 export const MAX_AGE_MS = DAY_MS;
 
@@ -59,6 +62,8 @@ export function retryAfter(
   now: Date,
 ): Retry | null {
   if (error instanceof RefusedError || error instanceof AddressDeadError) return null;
+  if (error instanceof UnconfirmedError && failures > MAX_UNCONFIRMED_RESENDS)
+    return null;
   if (error instanceof QuietHoursError)
     return { inMs: error.until.getTime() - now.getTime(), free: true };
   const throttled = error instanceof ThrottledError;

@@ -18,10 +18,10 @@ import { notifications, subscriptionsOf } from "../repository.ts";
 import type { DeadAddress } from "./outcomes.ts";
 
 /**
- * Together with the wait for the rate limit (10 s), this is well below a job's lease (60 s), so no other node sends the
+ * Together with the wait for the rate limit (10 s), this is below a job's lease (60 s), so no other node sends the
  * message at the same time.
  */
-export const SEND_DEADLINE_MS = 30_000;
+export const SEND_DEADLINE_MS = 48_000;
 
 export interface Sent {
   /** Number of addresses that have received it, including earlier attempts. */

@@ -1,19 +1,23 @@
 /** The adapters that keep messages or send them by SMTP: what they send, and what each answer means. */
 
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { createWorld } from "../../../proof/world/cluster.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import {
+  createSmtpTransport,
   smtpSender,
   withLoginProtected,
 } from "../../../services/notifications/channels/smtp.ts";
+import { retryAfter } from "../../../services/notifications/delivery/deliver.ts";
 import {
   AddressDeadError,
   ChannelUnavailableError,
   RefusedError,
   ThrottledError,
+  UnconfirmedError,
 } from "../../../services/notifications/errors.ts";
 import { htmlOf } from "../../../services/notifications/mail/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
@@ -174,6 +178,49 @@ describe("e-mail by SMTP", () => {
     await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelUnavailableError);
     await sendAs("near", "");
     expect(peer.logins).toEqual(["near"]);
+  });
+
+  it("an e-mail is unconfirmed if the server gets all of it, and has not responded at the time limit", async () => {
+    const limit = new AbortController();
+    using timeout = jest.spyOn(AbortSignal, "timeout").mockReturnValue(limit.signal);
+    peer.isSilent = true;
+    const sending = sender.send(message("slow@example.com")).catch((error) => error);
+    await waitFor(() => peer.to("slow@example.com")[0], { message: "the e-mail" });
+    peer.isSilent = false;
+    limit.abort();
+    expect(await sending).toBeInstanceOf(UnconfirmedError);
+    expect(timeout).toHaveBeenCalledWith(45_000);
+    const { options } = createSmtpTransport(peer.url, "x@example.com");
+    expect(options.socketTimeout).toBe(45_000);
+  });
+
+  it("a time limit that passes before the server has the e-mail is an outage, and nothing is sent later", async () => {
+    const limit = new AbortController();
+    jest.spyOn(AbortSignal, "timeout").mockReturnValueOnce(limit.signal);
+    peer.onRecipient = () => void limit.abort();
+    const error = await sender.send(message("early@example.com")).catch((one) => one);
+    peer.onRecipient = () => undefined;
+    jest.restoreAllMocks();
+    await sender.send(message("next@example.com"));
+    expect(error).toBeInstanceOf(ChannelUnavailableError);
+    expect(peer.to("early@example.com")).toEqual([]);
+  });
+
+  it("an e-mail that the server gets whole and rejects for now is an outage, not unconfirmed", async () => {
+    peer.onMessage = () => ({ code: 451, text: "greylisted" });
+    const error = await sender.send(message("grey@example.com")).catch((one) => one);
+    peer.onMessage = () => undefined;
+    expect(error).toBeInstanceOf(ChannelUnavailableError);
+  });
+
+  it("an unconfirmed e-mail is sent again twice, and one that met an outage more often", () => {
+    const now = new Date();
+    const listDelays = (error) =>
+      [1, 2, 3].map((failures) => retryAfter(failures, error, now, now));
+    expect(listDelays(new UnconfirmedError("Silence."))).toEqual([1_000, 5_000, null]);
+    expect(listDelays(new ChannelUnavailableError("Down."))).toEqual([
+      1_000, 5_000, 30_000,
+    ]);
   });
 
   it("a server that is away is away", async () => {

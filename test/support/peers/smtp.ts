@@ -24,6 +24,8 @@ export class SmtpPeer {
   onRecipient: (to: string) => SmtpAnswer | undefined = () => undefined;
   /** Returning undefined accepts the message. */
   onMessage: (mail: Mail) => SmtpAnswer | undefined = () => undefined;
+  /** The server keeps each message, but never confirms it. */
+  isSilent = false;
   readonly #server: SMTPServer;
 
   private constructor(server: SMTPServer, port: number) {
@@ -57,7 +59,7 @@ export class SmtpPeer {
           };
           const refused = refusal(peer.onMessage(mail));
           if (!refused) peer.mails.push(mail);
-          callback(refused);
+          if (!peer.isSilent) callback(refused);
         });
       },
     });
