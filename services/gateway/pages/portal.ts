@@ -91,14 +91,16 @@ function policyOf({ STRIPE_SECRET_KEY, STRIPE_PUBLISHABLE_KEY }: Env): string {
   // A gateway that runs apart from billing needs no secret key.
   const hasStripe = STRIPE_SECRET_KEY || STRIPE_PUBLISHABLE_KEY;
   const stripe = (...hosts: string[]): string =>
-    hasStripe ? hosts.map((host) => ` https://${host}.stripe.com`).join("") : "";
+    hasStripe ? hosts.map((host) => ` https://${host}`).join("") : "";
+  // Link is Stripe's wallet. The payment form offers it if the Stripe account has it enabled.
+  const link = ["link.com", "*.link.com"];
   return [
     "default-src 'none'",
-    `script-src 'self'${stripe("js", "*.js")}`,
-    `connect-src 'self'${stripe("api")}`,
-    `frame-src 'self'${stripe("js", "*.js", "hooks")}`,
+    `script-src 'self'${stripe("js.stripe.com", "*.js.stripe.com")}`,
+    `connect-src 'self'${stripe("api.stripe.com", ...link)}`,
+    `frame-src 'self'${stripe("js.stripe.com", "*.js.stripe.com", "hooks.stripe.com", ...link)}`,
     "style-src 'self'",
-    "img-src 'self' data: blob:",
+    `img-src 'self' data: blob:${stripe("*.link.com")}`,
     "manifest-src 'self'",
     "worker-src 'self'",
     "base-uri 'none'",

@@ -118,7 +118,7 @@ describeInChromium("paying with Stripe", () => {
     ["pk_test_1", true],
     ["", false],
   ])(
-    "a gateway without the secret key and with the publishable key %j allows the script: %s",
+    "a gateway without the secret key and with the publishable key %j allows the script and Link: %s",
     async (key, isAllowed) => {
       const pages = new Map(
         portalPages({
@@ -133,6 +133,14 @@ describeInChromium("paying with Stripe", () => {
       expect(
         res.getHeader("Content-Security-Policy").includes("https://js.stripe.com"),
       ).toBe(isAllowed);
+      const allowingLink = res
+        .getHeader("Content-Security-Policy")
+        .split("; ")
+        .filter((directive) => directive.includes("https://*.link.com"))
+        .map((directive) => directive.split(" ")[0]);
+      expect(allowingLink).toEqual(
+        isAllowed ? ["connect-src", "frame-src", "img-src"] : [],
+      );
     },
   );
 });
