@@ -1,6 +1,6 @@
 /**
  * Jobs that were given up. They stay until an operator retries or discards them, in a collection of their own, so that their
- * keys are free. A closed one keeps who has decided what, and loses its data.
+ * keys are free. One that an operator closes keeps who has decided what, and loses its data.
  */
 import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
@@ -45,6 +45,8 @@ export interface FailedJobDoc {
 /** Longer texts are no ids, and a longer list is about nobody in particular. */
 const MAX_ID_LENGTH = 100;
 const MAX_MENTIONS = 10_000;
+/** The `closedBy` of a schedule's failed run that no operator has closed. */
+const BY_LATER_RUN = "system:later-run";
 const UUIDS = new RegExp(UUID, "g");
 
 /** Messages may quote the data. */
@@ -106,6 +108,16 @@ export async function keepFailedJob(
     failedJobs(tx).later.updateOne({ _id }, ERASE);
 }
 
+/**
+ * Closes the failed runs of a schedule that were due before this successful run. They keep their data, which is only the due
+ * time, so that an operator can still retry them.
+ */
+export function closeEarlierRuns(tx: Tx, service: string, { _id, kind }: JobDoc): void {
+  const key = { $gt: REPEAT_KEY, $lt: _id.slice(_id.lastIndexOf(REPEAT_KEY)) };
+  const $set = { status: "discarded", closedAt: tx.now, closedBy: BY_LATER_RUN } as const;
+  failedJobs(tx).later.updateMany({ status: "open", service, kind, key }, { $set });
+}
+
 /** Operators still see that such a job has failed, but can only discard it. */
 export const eraseFailedJobs = (tx: Tx, personId: string): void =>
   failedJobs(tx).later.updateMany({ mentions: personId }, ERASE);
@@ -140,7 +152,7 @@ export async function closeFailedJob(
 ): Promise<FailedJob> {
   const doc = await failedJobs(tx).findOne({ _id: id, service });
   if (!doc) throw new NotFoundError(`The failed job ${id} of ${service}`);
-  if (doc.status !== "open")
+  if (doc.status !== "open" && doc.closedBy !== BY_LATER_RUN)
     throw new FailedJobStateError(`The job was ${doc.status} already.`);
   if (status === "retried") await scheduleAgain(tx, doc);
   const closed = { status, closedAt: tx.now, closedBy: by, ...(reason && { reason }) };

@@ -19,7 +19,7 @@ import { later } from "../util/time/clock.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
 import { groupBy } from "../util/values/records.ts";
-import { keepFailedJob } from "./failed-jobs.ts";
+import { closeEarlierRuns, keepFailedJob } from "./failed-jobs.ts";
 import type { Gate } from "./gate.ts";
 import {
   ACCIDENTS,
@@ -223,6 +223,7 @@ export class JobRun<O extends string> {
 
   #recordRun(tx: Tx<O>, result: "done" | "failed", failures = 0): void {
     if (!this.#schedule) return;
+    if (result === "done") closeEarlierRuns(tx, this.#options.service, this.#job);
     const lastRun = { endedAt: tx.now, result };
     libraryCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
       { _id: this.#schedule },

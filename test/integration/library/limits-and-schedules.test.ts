@@ -232,6 +232,43 @@ describe("repeat", () => {
     await becomes("ready");
   });
 
+  it("a successful run closes the earlier failed runs, which can still be retried, and no other failed job", async () => {
+    const { ground, startNodes, moveTo } = await openOffice();
+    let brokenDays = [undefined, 2, 3, 5];
+    const [node] = await startNodes(1, {
+      repeat: { cron: "0 3 * * *" },
+      run: ({ data }) =>
+        brokenDays.includes(data.dueAt?.getUTCDate()) &&
+        Promise.reject(new Error("No template.")),
+      retryAfter: () => null,
+    });
+    const list = async (status) =>
+      (await node.call("office.failedJobs.list", { status })).items;
+    const listKeys = async (status) =>
+      (await list(status)).map(({ key }) => key.slice(0, 17));
+    await node
+      .getLocalService("office")
+      .transaction(null, (tx) =>
+        tx.schedule({ kind: "report", key: "by hand", data: {} }),
+      );
+    await ground.settled();
+    for (const day of [2, 3, 4, 5]) await moveTo(`2087-03-0${day}T03:00Z`);
+    expect(await listKeys("discarded")).toEqual([
+      "repeat@2087-03-03",
+      "repeat@2087-03-02",
+    ]);
+
+    brokenDays = [];
+    const [{ id, closedBy }] = await list("discarded");
+    await node.call("office.failedJobs.retry", { id }, { meta: { user: { id: "kim" } } });
+    await ground.settled();
+    expect([closedBy, await listKeys("retried")]).toEqual([
+      "system:later-run",
+      ["repeat@2087-03-03"],
+    ]);
+    expect(await listKeys("open")).toEqual(["repeat@2087-03-05", "by hand"]);
+  });
+
   it("makes one run of the times that pass during a pause", async () => {
     const { ground, startNodes, jump, moveTo } = await openOffice();
     const runs = [];
