@@ -35,6 +35,21 @@ export const consumedAmong = (
     return [...runningServices];
   });
 
+/** Returns those of the given queues that have messages and no consumer. */
+export const findUnreadQueues = (
+  amqpUrl: string,
+  queues: readonly string[],
+): Promise<string[]> =>
+  withConnection(amqpUrl, async (connection) => {
+    const unread: string[] = [];
+    for (const queue of queues) {
+      const state = await withChannel(connection, (channel) => channel.checkQueue(queue));
+      if (state && state.messageCount > 0 && state.consumerCount === 0)
+        unread.push(queue);
+    }
+    return unread;
+  });
+
 /**
  * Records in RabbitMQ that this installation owns the queues. This check keeps the restore of a copy, such as a test
  * system, from emptying the queues of the original.

@@ -34,10 +34,10 @@ run(async () => {
   const mongo = await reachMongo({ mayBeNew: false });
   try {
     const teams = teamsIn(mongo.client.db(`${mongo.prefix}_ops`));
-    const amqpUrl = mongo.amqpUrl
-      ? URL.parse(parseAmqpUrls(mongo.amqpUrl)[0] ?? "")
-      : null;
-    const api = managementOf(process.env, mongo.dataDir, amqpUrl);
+    const servers = mongo.amqpUrl
+      ? parseAmqpUrls(mongo.amqpUrl).map((url) => new URL(url))
+      : [];
+    const api = managementOf(process.env, mongo.dataDir, servers[0] ?? null);
     await checkVhost(api);
     if (!plan) {
       if (!(await teams.findOne({ _id: name })))
@@ -57,7 +57,7 @@ run(async () => {
     report(team);
     if (password === undefined)
       say("the password is unchanged; --new-password replaces it");
-    else say(`shown only now: AMQP_URL=${loginUrl(api, name, password, amqpUrl)}`);
+    else reportLogin(api, name, password, servers);
   } finally {
     await mongo.close();
   }
@@ -104,9 +104,24 @@ function report({ name, consumes, publishes }: Team): void {
   }
 }
 
-/** Host and port are those by which the product reaches the broker, if they are known. */
-function loginUrl(api: Management, team: string, password: string, known: URL | null) {
-  const server = known ?? { protocol: "amqp:", host: api.hostname };
+/**
+ * Prints the team's URLs. `AMQP_URL` is always one plain URL, because most clients accept no list.
+ * @param servers the URLs by which the product reaches RabbitMQ, if they are known
+ */
+function reportLogin(
+  api: Management,
+  team: string,
+  password: string,
+  servers: readonly URL[],
+): void {
   const user = encodeURIComponent(userOf(team, api));
-  return `${server.protocol}//${user}:${password}@${server.host}/${encodeURIComponent(api.vhost)}`;
+  const urls = (
+    servers.length > 0 ? servers : [{ protocol: "amqp:", host: api.hostname }]
+  ).map(
+    ({ protocol, host }) =>
+      `${protocol}//${user}:${password}@${host}/${encodeURIComponent(api.vhost)}`,
+  );
+  say(`shown only now: AMQP_URL=${urls[0]}`);
+  if (urls.length > 1)
+    say(`one URL for each host, to be tried in turn: AMQP_URLS=${urls.join(",")}`);
 }

@@ -1,10 +1,11 @@
 /** Checks what events need: rights in MongoDB, the relay, queues and consumers. */
 import { newId } from "#backbone/basics";
-import { readReleases } from "#backbone/operations";
+import { mainQueueName, readReleases } from "#backbone/operations";
 import { listOmitted } from "#shared/installation/optional-services";
 import { events } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
-import { consumedAmong } from "../backup/queues.ts";
+import { teamsIn } from "../../services/ops/teams/team.ts";
+import { consumedAmong, findUnreadQueues } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { type Databases, writeAs } from "../installation/transaction.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
@@ -103,5 +104,26 @@ export async function checkConsumers(
       `Nobody consumes the events of ${idle.join(", ")}`,
       "check SERVICES, and see the logs of the nodes",
     );
+  await checkTeamQueues(amqpUrl, databases);
   return `all ${expected.length} queues${paused.length > 0 ? " without a pause" : ""} are consumed`;
+}
+
+/** A team's service is not part of this installation, so its absence is advice, and no fault. @throws Advice */
+async function checkTeamQueues(
+  amqpUrl: string,
+  { client, prefix }: Databases,
+): Promise<void> {
+  const teams = await teamsIn(client.db(`${prefix}_ops`)).distinct("_id", {
+    isActive: true,
+  });
+  if (teams.length === 0) return;
+  const unread = await findUnreadQueues(
+    amqpUrl,
+    teams.map((team) => mainQueueName(team)),
+  );
+  if (unread.length > 0)
+    throw new Advice(
+      `The queues of Residents are consumed, but nobody reads the messages in ${unread.join(", ")}`,
+      "ask the team whether its service is running, and whether it tries every RabbitMQ host",
+    );
 }

@@ -1,6 +1,8 @@
 """The service `visits` plans a visit for every new ticket: inbox, retries and dead letters.
 
     AMQP_URL=... MONGO_URL=mongodb://host/visits?replicaSet=rs0 python consumer.py
+
+If RabbitMQ has several hosts, set AMQP_URLS to their URLs, separated by commas.
 """
 
 import json
@@ -18,7 +20,7 @@ from pymongo.database import Database
 from pymongo.errors import ConnectionFailure
 from pymongo.read_concern import ReadConcern
 
-from publisher import add_to_outbox
+from publisher import OUTAGES, add_to_outbox, connect
 
 SERVICE = os.environ.get("SERVICE", "visits")
 # Where a copy goes after the first to fifth failure.
@@ -130,7 +132,7 @@ def receive(db: Database, channel: BlockingChannel, method, properties, body: by
 def consume(db: Database) -> None:
     # No message is taken while the database is away, because each delivery counts to the limit of 20.
     db.inbox.create_index("at", expireAfterSeconds=90 * 24 * 3600)
-    with pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"])) as connection:
+    with connect() as connection:
         channel = connection.channel()
         channel.confirm_delivery()
         channel.basic_qos(prefetch_count=10)
@@ -144,6 +146,6 @@ if __name__ == "__main__":
     while True:
         try:
             consume(database)
-        except (pika.exceptions.AMQPError, ConnectionFailure) as outage:
+        except OUTAGES as outage:
             log.warning("%r; connecting again", outage)
         time.sleep(2)

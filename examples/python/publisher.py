@@ -1,17 +1,21 @@
 """The outbox of the service `visits`, and the process that publishes it.
 
     AMQP_URL=... MONGO_URL=mongodb://host/visits?replicaSet=rs0 python publisher.py
+
+If RabbitMQ has several hosts, set AMQP_URLS to their URLs, separated by commas.
 """
 
 import json
 import logging
 import os
+import re
 import time
 import uuid
 from datetime import datetime, timezone
 
 import pika
 from pika.adapters.blocking_connection import BlockingChannel
+from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pymongo import MongoClient
 from pymongo.client_session import ClientSession
 from pymongo.database import Database
@@ -19,8 +23,17 @@ from pymongo.errors import ConnectionFailure
 
 SERVICE = os.environ.get("SERVICE", "visits")
 ACCESS_REFUSED = 403
+# pika does not wrap a failed DNS lookup or a handshake that times out in an AMQPError.
+OUTAGES = (pika.exceptions.AMQPError, AMQPConnectorException, OSError, ConnectionFailure)
 
 log = logging.getLogger(SERVICE)
+
+
+def connect() -> pika.BlockingConnection:
+    """Tries the RabbitMQ hosts in turn, so that the service keeps working while one is down."""
+    urls = os.environ.get("AMQP_URLS") or os.environ["AMQP_URL"]
+    hosts = re.split(r",(?=amqps?://)", urls)
+    return pika.BlockingConnection([pika.URLParameters(url) for url in hosts])
 
 
 def add_to_outbox(
@@ -61,7 +74,7 @@ def publish(db: Database, channel: BlockingChannel, row: dict) -> None:
 
 def relay(db: Database) -> None:
     db.outbox.create_index("at")
-    with pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"])) as connection:
+    with connect() as connection:
         channel = connection.channel()
         channel.confirm_delivery()
         while True:
@@ -79,6 +92,6 @@ if __name__ == "__main__":
     while True:
         try:
             relay(client.get_default_database())
-        except (pika.exceptions.AMQPError, ConnectionFailure) as outage:
+        except OUTAGES as outage:
             log.warning("%r; connecting again", outage)
         time.sleep(2)

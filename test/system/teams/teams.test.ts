@@ -1,12 +1,16 @@
 /** Services of other teams beside the real product: the example in Python, the limits of a login, and their dead letters. */
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type ConfirmChannel, connect, type Options } from "amqplib";
 import { newId } from "#backbone/basics";
 import type { PrometheusMetrics } from "#shared/metrics/prometheus";
+import { checkConsumers } from "../../../cli/doctor/events.ts";
+import { Advice } from "../../../cli/terminal/report.ts";
 import type { Body } from "../../../proof/world/product.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -131,6 +135,58 @@ describe("a team's login", () => {
       (error: Error) => error.message,
     );
     expect(outcome).toMatch(/may be forged|ACCESS.REFUSED/);
+  });
+});
+
+describe("a team on a RabbitMQ with several hosts", () => {
+  const readUrls = (output) =>
+    [/AMQP_URL=(\S+)/, /AMQP_URLS=(\S+)/].map((line) => line.exec(output)?.[1]);
+
+  it("gets no list of URLs if there is one host", async () => {
+    expect(readUrls(await command(["single"]))).toEqual([expect.any(String), undefined]);
+  });
+
+  it("is named by doctor until the example reads its queue, although the first host is down", async () => {
+    // This host ends every connection at once.
+    const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+    await once(broken, "listening");
+    afterTest(() => broken.close());
+    const { AMQP_URL: working, MONGO_URL, DB_PREFIX } = world.env;
+    const down = Object.assign(new URL(working), {
+      host: `127.0.0.1:${broken.address().port}`,
+    });
+    const output = await command(["audit", "--consumes", "lead.*"], {
+      AMQP_URL: `${down},${working}`,
+    });
+    afterTest(() => command(["audit", "--remove"]));
+    const [AMQP_URL, AMQP_URLS] = readUrls(output);
+    const second = AMQP_URL.replace(down.host, new URL(working).host);
+    expect([new URL(AMQP_URL).host, AMQP_URLS]).toEqual([
+      down.host,
+      `${AMQP_URL},${second}`,
+    ]);
+
+    const check = () =>
+      checkConsumers(working, { client: world.client, prefix: DB_PREFIX }).catch(
+        (error) => error,
+      );
+    expect(String(await check())).not.toContain("audit.q");
+    await as(crm, send("app.events", "lead.created", envelope("lead.created")));
+    const advice = await check();
+    expect(advice).toBeInstanceOf(Advice);
+    expect(advice.message).toContain("audit.q");
+
+    const mongo = Object.assign(new URL(MONGO_URL), { pathname: `${DB_PREFIX}_audit` });
+    const child = spawn(await ensurePython(), ["-B", join(EXAMPLES, "consumer.py")], {
+      env: { SERVICE: "audit", AMQP_URL, AMQP_URLS, MONGO_URL: mongo.href },
+      stdio: "ignore",
+    });
+    afterTest(() => child.kill());
+    await waitFor(async () => !String(await check()).includes("audit.q"), {
+      message: "a consumer of audit.q",
+      everyMs: 200,
+      deadlineMs: 90_000,
+    });
   });
 });
 
