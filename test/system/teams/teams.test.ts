@@ -143,7 +143,10 @@ describe("a team on a RabbitMQ with several hosts", () => {
     [/AMQP_URL=(\S+)/, /AMQP_URLS=(\S+)/].map((line) => line.exec(output)?.[1]);
 
   it("gets no list of URLs if there is one host", async () => {
-    expect(readUrls(await command(["single"]))).toEqual([expect.any(String), undefined]);
+    expect(readUrls(await command(["single", "--publishes=single.*"]))).toEqual([
+      expect.any(String),
+      undefined,
+    ]);
   });
 
   it("is named by doctor until the example reads its queue, although the first host is down", async () => {
