@@ -28,6 +28,7 @@ export { blankAnswersWith } from "../idempotency/blank-answers.ts";
 export { commandKey, runOnce } from "../idempotency/command.ts";
 export { RateGate } from "../jobs/gate.ts";
 export { matching, readTogether } from "../mongo/batching/read-together.ts";
+export { disableDeferredInserts } from "../mongo/batching/write-buffer.ts";
 export { MAX_TIME_MS, WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { dropIndexes } from "../mongo/drop-indexes.ts";
 export { type FindPageOptions, findPage } from "../mongo/find-page.ts";

@@ -1,3 +1,4 @@
+import { disableDeferredInserts } from "#backbone/support";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { ensureStatementIndexes } from "./bank-files/repository.ts";
@@ -80,6 +81,8 @@ export default domain(billing, {
     await Promise.all(INDEXES.map((ensure) => ensure(db)));
   },
   async prepare(backbone, _logger, deps) {
+    // The ledger reads through `tx.session`, which would restart a function that has a deferred insert.
+    disableDeferredInserts(backbone.database("billing"));
     await scheduleEarlierBuildings(backbone);
     sampleBilling(backbone.database("billing"), deps);
   },

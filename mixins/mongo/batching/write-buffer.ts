@@ -43,6 +43,10 @@ export class DeferralFailed extends Error {
  */
 const nonDeferringDatabases = new WeakSet<Db>();
 
+/** Turns off the buffering of awaited inserts for a service whose functions use `tx.session` after their inserts. */
+export const disableDeferredInserts = (db: Db): void =>
+  void nonDeferringDatabases.add(db);
+
 /** Whether the error was caused by what the transaction's function has done, and not by a write conflict or an outage. */
 export const isCausedByFunction = (error: unknown): boolean =>
   !isTransientTransactionError(error) && !affectsAllOperations(error);

@@ -1,5 +1,5 @@
 /** Refunds that race for one payment, in billing alone: from two processes' worth of brokers, on real servers. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -53,6 +53,7 @@ const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
 
 describe("refunds of one payment", () => {
   it("twenty at once, on two nodes, never pay back more than was paid", async () => {
+    const warn = jest.spyOn(process, "emitWarning");
     const ask = (index: number): Promise<string> =>
       (brokers[index % 2] as ServiceBroker)
         .call(
@@ -80,6 +81,10 @@ describe("refunds of one payment", () => {
     expect(sandbox.book.all[0]?.refunds).toHaveLength(12);
     expect(await payments(db).findOne({ _id: payment._id })).toMatchObject({
       refundedAmount: 1_200,
+    });
+    // An operator could do nothing about a warning that billing's own code causes.
+    expect(warn).not.toHaveBeenCalledWith(expect.anything(), {
+      code: "BACKBONE_FUNCTION_REPEATED",
     });
   });
 });
