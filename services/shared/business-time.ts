@@ -9,7 +9,7 @@ import { patterned } from "./fields.ts";
 const ClockTime = patterned(
   "^([01][0-9]|2[0-3]):[0-5][0-9]$|^24:00$",
   "must be a time from 00:00 to 24:00, such as 08:00",
-  { examples: ["08:00"], description: "HH:MM, up to 24:00." },
+  { examples: ["08:00"], description: "A time of day as HH:MM, from 00:00 to 24:00." },
 );
 
 export const BusinessHoursSchema = Type.Object(
@@ -18,7 +18,7 @@ export const BusinessHoursSchema = Type.Object(
       minItems: 1,
       maxItems: 7,
       uniqueItems: true,
-      description: "1 is Monday.",
+      description: "The days of the week, from 1 (Monday) to 7 (Sunday).",
     }),
     from: ClockTime,
     to: ClockTime,

@@ -32,20 +32,20 @@ export const PostalAddress = Type.String({
   format: "postal-address",
   examples: ["12 Linden Street\n10969 Berlin"],
   description:
-    "In lines, as on an envelope. A single line is divided at its commas when it is printed.",
+    "A postal address with line breaks, as on an envelope. An address without line breaks is split at its commas when it is printed.",
 });
 
 export const Email = Type.String({
   format: "email",
   maxLength: MAX_EMAIL_LENGTH,
   description:
-    "Compared in lower case. International domains are stored in their ASCII form (xn--).",
+    "An e-mail address. Addresses are compared in lower case, and international domains are stored in their ASCII form (xn--).",
 });
 export const TimeZone = Type.String({
   minLength: 2,
   maxLength: 60,
   format: "time-zone",
-  description: "IANA name, e.g. Europe/Berlin.",
+  description: "The IANA name of a time zone, such as Europe/Berlin.",
 });
 
 /**
@@ -74,16 +74,21 @@ export const TaxId = line(30);
 export const NameSchema = Type.Object({
   id: Id,
   name: nullable(
-    Type.String({ description: "null: the person has deleted the account." }),
+    Type.String({
+      description: "The name, or null if the person has deleted their account.",
+    }),
   ),
-  version: Type.Integer({ description: "Version of the named object." }),
+  version: Type.Integer({
+    description: "The current version of the person, unit or building.",
+  }),
 });
 
 /**
  * The schema of a person's name in a response. A placeholder replaces the name if the person has deleted their account.
  */
 export const PersonName = Type.String({
-  description: "For people who have left: `Former resident`, in the reader's language.",
+  description:
+    "The person's name. If they have deleted their account, it is `Former resident`, in the caller's language.",
 });
 
 /** The schemas of the fields that every REST resource has. */
@@ -142,6 +147,6 @@ export const creation = (
 export const ReasonText = nullable(
   Type.String({
     description:
-      "`reason` for display: in the reader's language, if the system has given it.",
+      "The `reason` as it should be displayed. A reason that the system has given is translated into the caller's language.",
   }),
 );

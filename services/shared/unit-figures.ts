@@ -6,19 +6,26 @@ import Type, { type Static } from "typebox";
 import { nullable } from "#shared/fields";
 
 export const UnitFiguresSchema = Type.Object({
-  area: nullable(Type.Integer({ description: "In hundredths of a square metre." })),
+  area: nullable(
+    Type.Integer({ description: "The unit's area, in hundredths of a square metre." }),
+  ),
   feeShare: nullable(
-    Type.Integer({ description: "In basis points, if fees have shares of their own." }),
+    Type.Integer({
+      description:
+        "The unit's share of the fees in basis points, if the building uses separate shares for fees.",
+    }),
   ),
   balances: Type.Array(
     Type.Object({
       currency: Type.String(),
-      balance: Type.Integer({ description: "What is open, less credit." }),
+      balance: Type.Integer({
+        description: "The unpaid amount minus any credit, in minor units.",
+      }),
       overdue: Type.Integer(),
     }),
     {
       description:
-        "A payer's credit, and debts that name no unit, count for the first of the payer's units.",
+        "The unit's balance in each currency. If a payer has several units, their credit and any debts that name no unit count towards their first unit.",
     },
   ),
 });

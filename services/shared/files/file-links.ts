@@ -6,11 +6,12 @@ import { described, Id, nullable, oneOf, patterned } from "#shared/fields";
 export const linkFields = {
   url: Type.String({
     description:
-      "Path on this server that returns the file for 15 minutes without a token.",
+      "A path on this server that returns the file. It needs no access token, and is valid for 15 minutes.",
   }),
   thumbnailUrl: nullable(
     Type.String({
-      description: "The same for the thumbnail (WebP, at most 480 pixels).",
+      description:
+        "A path that returns the file's thumbnail, as a WebP of at most 480 pixels. It needs no access token, and is valid for 15 minutes.",
     }),
   ),
 };
@@ -19,7 +20,7 @@ export const coverParams = {
   covers: Type.Optional(
     described(
       oneOf("small", "tiny"),
-      "Adds `coverUrl`. `small`: at most 480 pixels. `tiny`: a square of 112.",
+      "Adds `coverUrl`, a link to the first picture, to each item. With `small`, the picture is at most 480 pixels wide and high. With `tiny`, it is a square of 112 pixels.",
     ),
   ),
 };
@@ -27,7 +28,7 @@ export const CoverUrl = Type.Optional(
   nullable(
     Type.String({
       description:
-        "Path on this server that returns the first picture for 15 minutes without a token.",
+        "A path on this server that returns the item's first picture. It needs no access token, and is valid for 15 minutes.",
     }),
   ),
 );

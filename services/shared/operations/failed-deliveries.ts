@@ -11,13 +11,15 @@ export const DeliveryChannel = oneOf("email", "sms", "push", "webhook");
 export const FailedDeliverySchema = Type.Object({
   id: Id,
   channel: DeliveryChannel,
-  what: Type.String({ description: "The template, or the event type of a webhook." }),
+  what: Type.String({
+    description: "The name of the message's template or, for a webhook, the event type.",
+  }),
   recipientId: described(
     nullable(Id),
-    "The person, or the webhook endpoint. null: an address without an account.",
+    "The id of the person or of the webhook endpoint. It is null if the message was sent to an address that has no account.",
   ),
   cause: Type.String({
-    description: "Code of the last failure, such as REFUSED or HTTP_500.",
+    description: "The code of the last failure, such as REFUSED or HTTP_500.",
   }),
   failedAt: Time,
 });

@@ -21,7 +21,7 @@ export const RetentionParams = Type.Object(
         minimum: 1,
         maximum: 3_650,
         description:
-          "Preview: what would be deleted immediately with this retention period, for one setting or for all.",
+          "Previews a retention period of this many days: the response counts the documents that would be deleted immediately. It applies to `setting`, or to all settings if none is given.",
       }),
     ),
   },
@@ -35,13 +35,17 @@ export const RetentionReportSchema = Type.Object({
   setting: nullable(RetentionSetting),
   keptDays: nullable(
     Type.Number({
-      description: "0: for ever. null: each document has its own expiry.",
+      description:
+        "The number of days for which documents are kept. 0 means for ever, and null means that each document has its own expiry time.",
     }),
   ),
-  documents: Type.Integer({ description: "About." }),
+  documents: Type.Integer({
+    description: "The approximate number of documents in the collection.",
+  }),
   oldestAt: nullable(Time),
   goes: Type.Integer({
-    description: "Documents that expire within a day, or with `days`: immediately.",
+    description:
+      "The number of documents that will be deleted within a day. If the request has `days`, it is the number that this retention period would delete immediately.",
   }),
 });
 

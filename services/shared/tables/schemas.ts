@@ -21,7 +21,7 @@ const stringOption = (maxLength: number, description: string, example: string) =
 export const tableOptions = {
   columns: stringOption(
     1_000,
-    "Which column of the file is which, by heading or letter. `ignore:` leaves one out. The others are recognised by their headings.",
+    "Assigns columns of the file to fields, as `field:column` pairs. A column is given by its heading or its letter, and `ignore:column` skips it. All other columns are recognised by their headings.",
     "unit:Objekt,name:C,ignore:Notiz",
   ),
   headerLine: Type.Optional(
@@ -29,17 +29,17 @@ export const tableOptions = {
       minimum: 0,
       maximum: TABLE_LIMITS.headLines,
       description:
-        "The line with the headings; 0 if there is none. Default: it is looked for.",
+        "The number of the line with the headings, or 0 if the file has none. By default, the line is detected.",
     }),
   ),
   sheet: stringOption(
     100,
-    "The sheet of a workbook, if several have the required columns.",
+    "The name of the sheet to import. It is needed if several sheets of a workbook have the required columns.",
     "Owners",
   ),
   encoding: stringOption(
     40,
-    "Of a CSV file that is not in Unicode. Default: the charset of the Content-Type, or it is detected.",
+    "The encoding of a CSV file that is not in Unicode. By default, the charset of the Content-Type header is used, or the encoding is detected.",
     "windows-1252",
   ),
   country: Type.Optional(Country),
@@ -76,13 +76,13 @@ export const buildTableBody = (maxBytes: number) =>
 const code = Type.Optional(
   Type.String({
     description:
-      "The reason as a constant. Decide and translate by it, not by the sentence.",
+      "A constant code for the reason. Use it for decisions and translations, because the English sentence may change.",
     examples: ["DATE_AMBIGUOUS"],
   }),
 );
 const values = Type.Optional(
   Type.Record(Type.String(), Type.Unknown(), {
-    description: "What a translation of the code needs.",
+    description: "The values for the placeholders in a translation of the code.",
   }),
 );
 
@@ -97,26 +97,35 @@ const TableReportSchema = Type.Object(
     sheet: nullable(Type.String()),
     country: nullable(
       Type.String({
-        description: "By whose conventions numbers, dates and phone numbers were read.",
+        description:
+          "The country whose conventions were used to read numbers, dates and phone numbers.",
       }),
     ),
     headerLine: Type.Integer(),
     columns: Type.Array(
       Type.Object({
-        column: Type.String({ description: "Its letter." }),
+        column: Type.String({ description: "The column's letter, such as A." }),
         heading: Type.String(),
         readAs: nullable(Type.String()),
-        reason: nullable(Type.String({ description: "Why it was left out." })),
+        reason: nullable(
+          Type.String({
+            description:
+              "The reason why the column was not read, or null if it was read.",
+          }),
+        ),
         code,
         samples: Type.Optional(
           Type.Array(Type.String(), {
-            description: "Its first values. They are not stored.",
+            description: "Up to three of the column's first values. They are not stored.",
           }),
         ),
       }),
     ),
   },
-  { description: "How the file was read. Absent for JSON." },
+  {
+    description:
+      "Describes how the file was read. It is absent if the request was sent as JSON.",
+  },
 );
 export type TableReport = Static<typeof TableReportSchema>;
 
