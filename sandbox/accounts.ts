@@ -52,7 +52,7 @@ export class Accounts {
    * Ends the review of an account. An approved account becomes active, and any other account is marked as lacking an
    * identity document.
    */
-  review(account: Account, isApproved: boolean): void {
+  finishReview(account: Account, isApproved: boolean): void {
     const missing = isApproved ? [] : ["individual.verification.document"];
     Object.assign(account, {
       isSubmitted: true,
@@ -60,10 +60,10 @@ export class Accounts {
       canPayOut: isApproved,
       missing,
     });
-    this.#context.tell("account.updated", { account: account.id });
+    this.#context.emit("account.updated", { account: account.id });
   }
 
-  link(
+  createLink(
     { id }: Account,
     { returnUrl, refreshUrl }: Pick<OnboardingLink, "returnUrl" | "refreshUrl">,
   ): OnboardingLink {
@@ -76,7 +76,7 @@ export class Accounts {
     return link;
   }
 
-  byToken(token: string): OnboardingLink | undefined {
+  findLink(token: string): OnboardingLink | undefined {
     return this.#links.get(token);
   }
 

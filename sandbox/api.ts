@@ -5,9 +5,9 @@ import type { ApiResponse } from "./keys.ts";
 
 export interface ApiRequest {
   method: string;
-  place: string;
+  resource: string;
   id: string;
-  verb: string;
+  action: string;
   query: URLSearchParams;
   /** The connected account on whose behalf the request is made. Undefined for the installation's own account. */
   account: string | undefined;
@@ -27,11 +27,11 @@ export function handleApiRequest(
   url: string,
   request: ApiRequest,
 ): ApiResponse {
-  const { method, place: resource, account, query, sent: body } = request;
+  const { method, resource, account, query, sent: body } = request;
   try {
     if (resource === "payments") return handlePayments(book, url, request);
     if (resource === "accounts") return handleAccounts(book, url, request);
-    if (resource === "movements") return [200, book.funds.page(account, query)];
+    if (resource === "movements") return [200, book.funds.listPage(account, query)];
     return resource === "transfers" && method === "POST"
       ? [201, book.transfer(body)]
       : NOT_FOUND;
@@ -44,7 +44,7 @@ export function handleApiRequest(
 function handlePayments(
   book: PaymentBook,
   url: string,
-  { method, id, verb: action, account, key, sent: body }: ApiRequest,
+  { method, id, action, account, key, sent: body }: ApiRequest,
 ): ApiResponse {
   /**
    * Converts a payment for a response. The secret token is shown only as part of `payUrl`, and only while the payment
@@ -76,12 +76,12 @@ function handlePayments(
 function handleAccounts(
   { accounts }: PaymentBook,
   url: string,
-  { method, id, verb: action, sent: body }: ApiRequest,
+  { method, id, action, sent: body }: ApiRequest,
 ): ApiResponse {
   if (id === "") return method === "POST" ? [201, accounts.open(body.kind)] : NOT_FOUND;
   const account = accounts.find(id);
   if (!account) return NOT_FOUND;
   if (action !== "links") return [200, account];
-  const { token, expiresAt } = accounts.link(account, body);
+  const { token, expiresAt } = accounts.createLink(account, body);
   return [201, { url: `${url}/onboard/${token}`, expiresAt }];
 }

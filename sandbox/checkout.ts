@@ -14,7 +14,7 @@ import type { Webhooks } from "./webhooks.ts";
 export interface Checkout {
   book: PaymentBook;
   webhooks: Webhooks;
-  later(work: () => void): void;
+  runDelayed(work: () => void): void;
 }
 
 /**
@@ -28,7 +28,7 @@ export async function handleCheckout(
   form: URLSearchParams | undefined,
   returnUrl: string | null,
 ): Promise<PageResponse> {
-  const payment = checkout.book.byToken(token);
+  const payment = checkout.book.findByToken(token);
   if (!payment) return { status: 404, html: notFoundPage() };
   const returnTarget = returnUrl === null ? undefined : URL.parse(returnUrl);
   if (
@@ -72,10 +72,10 @@ async function submitPaymentForm(
     checkout.book.decline(payment, card.declined);
     return { status: 402, html: payPage(payment) };
   }
-  if (button === "3ds" || card.asks)
+  if (button === "3ds" || card.needs3ds)
     return { status: 200, html: threeDSecurePage(payment) };
   await charge(checkout, payment, card);
-  return card.breaks ? { status: 500, html: notFoundPage() } : undefined;
+  return card.showsErrorPage ? { status: 500, html: notFoundPage() } : undefined;
 }
 
 /**
@@ -83,7 +83,7 @@ async function submitPaymentForm(
  * dispute later.
  */
 async function charge(
-  { book, webhooks, later: runDelayed }: Checkout,
+  { book, webhooks, runDelayed }: Checkout,
   payment: Payment,
   card: TestCard,
 ): Promise<void> {
@@ -93,10 +93,10 @@ async function charge(
       return;
     }
     const event = book.succeed(payment, card);
-    if (card.webhook === "twice" && event) webhooks.tell(event);
+    if (card.webhook === "twice" && event) webhooks.deliver(event);
     if (card.disputed) runDelayed(() => book.dispute(payment, card.disputed));
   };
-  if (card.late || card.isDebit) {
+  if (card.isDelayed || card.isDebit) {
     book.process(payment);
     return runDelayed(finish);
   }
@@ -109,7 +109,8 @@ async function charge(
  * card.
  */
 function chooseTestCard(button: string, form: URLSearchParams): TestCard | undefined {
-  if (button === "allow") return { says: "" };
-  if (button === "decline") return { says: "", declined: "The cardholder has refused." };
+  if (button === "allow") return { description: "" };
+  if (button === "decline")
+    return { description: "", declined: "The cardholder has refused." };
   return findTestCard(form.get("number") ?? "");
 }

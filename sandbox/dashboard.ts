@@ -98,13 +98,13 @@ function runAction(book: PaymentBook, form: URLSearchParams): void {
   const [action, id] = [form.get("do"), form.get("id") || undefined];
   const [payment, account] = [book.find(id ?? ""), book.accounts.find(id ?? "")];
   const payout = book.funds
-    .of(id)
+    .listMovements(id)
     .findLast(({ kind, amount }) => kind === "payout" && amount < 0);
   if (payment) runPaymentAction(book, payment, form);
   else if (action === "payOut") book.funds.payOut(id);
-  else if (action === "failPayout" && payout) book.funds.fail(payout);
+  else if (action === "failPayout" && payout) book.funds.failPayout(payout);
   else if (account && (action === "restrict" || action === "activate"))
-    book.accounts.review(account, action === "activate");
+    book.accounts.finishReview(account, action === "activate");
   else throw new RefusedError(INVALID_ACTION_MESSAGE);
 }
 

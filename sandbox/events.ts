@@ -10,7 +10,7 @@ export interface SandboxEvent {
 
 export interface SandboxContext {
   clock: () => Date;
-  tell(type: string, data: SandboxEvent["data"]): SandboxEvent;
+  emit(type: string, data: SandboxEvent["data"]): SandboxEvent;
 }
 
 /** Thrown if the state of a payment or account doesn't allow the request. The response then has status 409. */

@@ -54,13 +54,13 @@ export class Funds {
     return movement;
   }
 
-  of(account: string | undefined): Movement[] {
+  listMovements(account: string | undefined): Movement[] {
     return this.all.filter((movement) => movement.account === account);
   }
 
   /** Returns the account's balance in each currency, in minor units. */
   balances(account?: string): Map<string, number> {
-    const groups = Map.groupBy(this.of(account), ({ currency }) => currency);
+    const groups = Map.groupBy(this.listMovements(account), ({ currency }) => currency);
     return new Map(
       [...groups].map(([currency, movements]) => [currency, sumNetAmounts(movements)]),
     );
@@ -84,9 +84,9 @@ export class Funds {
         currency,
         payout,
       });
-      for (const movement of this.of(account))
+      for (const movement of this.listMovements(account))
         if (movement.currency === currency) movement.paidOutBy ??= id;
-      this.#context.tell("payout.paid", { account });
+      this.#context.emit("payout.paid", { account });
       return [payoutMovement];
     });
   }
@@ -95,7 +95,7 @@ export class Funds {
    * Simulates that the bank returns a payout, which restores the account's balance. Does nothing if the payout has
    * already failed.
    */
-  fail({ account, amount, currency, payout }: Movement): void {
+  failPayout({ account, amount, currency, payout }: Movement): void {
     if (
       !payout ||
       this.all.some(
@@ -104,7 +104,7 @@ export class Funds {
     )
       return;
     this.move({ account, kind: "payout", amount: -amount, currency, payout });
-    this.#context.tell("payout.failed", { account });
+    this.#context.emit("payout.failed", { account });
   }
 
   /**
@@ -112,14 +112,14 @@ export class Funds {
    * @param query selects the movements by time (`since`) or by payout id (`payout`); `after` is the id of the previous
    * page's last movement
    */
-  page(
+  listPage(
     account: string | undefined,
     query: URLSearchParams,
   ): { items: Movement[]; next?: string | undefined } {
     const [since, payout, after] = ["since", "payout", "after"].map((name) =>
       query.get(name),
     );
-    const matches = this.of(account)
+    const matches = this.listMovements(account)
       .filter(({ at, paidOutBy }) =>
         payout ? paidOutBy === payout : at >= (since ?? ""),
       )

@@ -7,7 +7,7 @@ const KEY_LIFETIME_MS = 24 * 3_600_000;
 export type ApiResponse = [status: number, value: object];
 
 export class IdempotencyKeys {
-  readonly #responses = new Map<string, { answer: ApiResponse; until: number }>();
+  readonly #responses = new Map<string, { response: ApiResponse; expiresAt: number }>();
   readonly #clock: () => Date;
 
   constructor(clock: () => Date) {
@@ -16,14 +16,16 @@ export class IdempotencyKeys {
 
   find(key: string): ApiResponse | undefined {
     const entry = this.#responses.get(key);
-    return entry && entry.until > this.#clock().getTime() ? entry.answer : undefined;
+    return entry && entry.expiresAt > this.#clock().getTime()
+      ? entry.response
+      : undefined;
   }
 
-  keep(key: string, response: ApiResponse): void {
+  save(key: string, response: ApiResponse): void {
     if (key !== "")
       this.#responses.set(key, {
-        answer: response,
-        until: this.#clock().getTime() + KEY_LIFETIME_MS,
+        response,
+        expiresAt: this.#clock().getTime() + KEY_LIFETIME_MS,
       });
   }
 }

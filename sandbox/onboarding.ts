@@ -15,7 +15,7 @@ export function onboard(
   token: string,
   form: URLSearchParams | undefined,
 ): PageResponse {
-  const link = accounts.byToken(token);
+  const link = accounts.findLink(token);
   const account = link && accounts.find(link.account);
   if (!link || !account)
     return { status: 404, html: page("This link does not exist", "") };
@@ -23,6 +23,6 @@ export function onboard(
   if (!form) return { status: 200, html: page("Set up your account", FORM) };
   link.isUsed = true;
   const button = form.get("do") ?? "submit";
-  if (button !== "leave") accounts.review(account, button === "submit");
+  if (button !== "leave") accounts.finishReview(account, button === "submit");
   return { to: link.returnUrl };
 }

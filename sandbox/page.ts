@@ -25,8 +25,7 @@ const renderCardTable = (withDebits = true): string => {
     ([, { isDebit }]) => withDebits || !isDebit,
   );
   const rows = offeredCards.map(
-    ([number, { says: description }]) =>
-      `<tr><td>${number}<td>${escapeHtml(description)}`,
+    ([number, { description }]) => `<tr><td>${number}<td>${escapeHtml(description)}`,
   );
   return `<table>${rows.join("")}</table>`;
 };

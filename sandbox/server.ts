@@ -83,7 +83,7 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   const book = new PaymentBook(
     (event) => {
       saveState();
-      webhooks.tell(event);
+      webhooks.deliver(event);
     },
     savedState,
     clock,
@@ -134,21 +134,24 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
     const response =
       failure && !afterwards ? failure : handleApiRequest(book, sandbox.url, request);
     saveState();
-    if (failure && isKept) keys.keep(request.key, failure);
+    if (failure && isKept) keys.save(request.key, failure);
     // Saves the response for its idempotency key, unless the request created a payment. `book` stores those keys
     // itself, so that they survive a restart.
-    else if (response[0] === 201 && (request.place !== "payments" || request.id !== ""))
-      keys.keep(request.key, response);
+    else if (
+      response[0] === 201 &&
+      (request.resource !== "payments" || request.id !== "")
+    )
+      keys.save(request.key, response);
     return failure ?? response;
   }
 
   function routePage(
-    { place: resource, id, query }: Omit<ApiRequest, "sent">,
+    { resource, id, query }: Omit<ApiRequest, "sent">,
     form: URLSearchParams | undefined,
   ): Promise<PageResponse> | PageResponse | undefined {
     if (resource === "pay")
       return handleCheckout(
-        { book, webhooks, later: runDelayed },
+        { book, webhooks, runDelayed },
         id,
         form,
         query.get("return_url"),
@@ -192,9 +195,9 @@ function parseRequest({
   const key = String(headers["idempotency-key"] ?? "");
   return {
     method,
-    place: resource,
+    resource,
     id,
-    verb: action,
+    action,
     query,
     key,
     account: headers["sandbox-account"]?.toString(),

@@ -36,7 +36,7 @@ export class Webhooks {
     this.#clock = clock;
   }
 
-  tell(event: SandboxEvent): void {
+  deliver(event: SandboxEvent): void {
     if (this.held) this.held.push(event);
     else void this.#sendWithRetries(event, 0);
   }

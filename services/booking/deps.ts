@@ -5,7 +5,7 @@ import { getServerUrl } from "#shared/settings/addresses";
 
 export interface BookingDeps {
   /** The public URL of this server, from which the links to calendar feeds are built. */
-  home: string;
+  baseUrl: string;
 }
 
 declare module "#shared/contract" {
@@ -15,5 +15,5 @@ declare module "#shared/contract" {
 }
 
 export const createDeps = ({ backbone: { env } }: ServiceBroker): BookingDeps => ({
-  home: getServerUrl(env),
+  baseUrl: getServerUrl(env),
 });

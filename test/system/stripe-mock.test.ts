@@ -61,7 +61,7 @@ describe("Stripe's own description takes", () => {
     await stripe.refund({ ...back, account });
     for (const which of [{ since: new Date() }, { payout: "po_123" }])
       expect(
-        (await stripe.movements({ account, of: which, after: "txn_123" })).items,
+        (await stripe.movements({ account, filter: which, after: "txn_123" })).items,
       ).not.toEqual([]);
     for (const kind of ["building", "provider"] as const) {
       const opened = await stripe.openAccount({

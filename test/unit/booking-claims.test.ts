@@ -118,7 +118,7 @@ describe("claims", () => {
         const days = computeAvailability(resource, {
           ...range,
           now,
-          taken: there,
+          reservations: there,
           isQuotaUsed: () => false,
         });
         expect(days.map(({ date }) => date)).toEqual([
@@ -156,7 +156,7 @@ describe("availability", () => {
     return computeAvailability(resource, {
       ...range,
       now,
-      taken: there,
+      reservations: there,
       isQuotaUsed: (time) => time >= +utc("2027-03-07T12:00"),
     });
   };
@@ -263,7 +263,7 @@ describe("availability", () => {
     const [day] = computeAvailability(resource, {
       ...range,
       now,
-      taken: [],
+      reservations: [],
       isQuotaUsed: () => false,
     });
     expect(day?.slots.map(({ reason, free }) => [reason, free])).toEqual(

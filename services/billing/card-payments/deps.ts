@@ -52,7 +52,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
       sandboxProvider({
         url: env.SANDBOX_PAYMENTS_URL,
         secret: env.SANDBOX_PAYMENTS_SECRET,
-        returnUrlOf: buildReturnUrl,
+        buildReturnUrl,
       }),
     );
   if (env.STRIPE_SECRET_KEY !== "")

@@ -128,7 +128,7 @@ export interface RemotePayout {
 export interface MovementsRequest {
   account?: AccountRef;
   /** Selects either the movements since a time, or the movements that one payout contains. */
-  of: { since: Date } | { payout: string };
+  filter: { since: Date } | { payout: string };
   /** The cursor for the next page, which the previous page returned as `next`. */
   after?: string | undefined;
 }
@@ -229,7 +229,7 @@ export interface PaymentProvider {
    * Verifies a webhook's signature, and parses its body.
    * @throws WebhookRefusedError if the signature or the body is invalid
    */
-  notice(body: string, signature: string, now: Date): WebhookEvent;
+  parseWebhook(body: string, signature: string, now: Date): WebhookEvent;
 }
 
 /**

@@ -75,7 +75,7 @@ export const bookPayoutJob: JobKind<"billing", JobData> = {
       return (tx) => recordPayout(tx, data);
     const page = await deps
       .providerOf(providerAccount.name)
-      .movements({ of: { payout: payout.ref }, after })
+      .movements({ filter: { payout: payout.ref }, after })
       .catch((error: unknown) => {
         if (error instanceof ProviderRefusedError) return { items: [], next: undefined };
         throw error;

@@ -138,7 +138,7 @@ export const readBalanceJob: JobKind<"billing", JobData> = {
     const { buildingId, since } = history;
     const { items, next } = await deps
       .providerOf(providerAccount.name)
-      .movements({ account: providerAccount.account, of: { since }, after });
+      .movements({ account: providerAccount.account, filter: { since }, after });
     // A payout can't be divided among the buildings until the provider has listed its movements. `upTo` stops at such a
     // payout, so that the next reading sees it again.
     const isPayoutIncomplete = ({ payout }: (typeof items)[number]) =>

@@ -95,7 +95,7 @@ export async function loadProviderStates(
         payment,
         provider,
         refunded: refunded.get(_id) ?? 0,
-        seen: await fetchRemotePayment(deps, provider),
+        remote: await fetchRemotePayment(deps, provider),
       }));
     }),
   );

@@ -30,7 +30,7 @@ export function sampleUnreconciled(db: Db, deps: BillingDeps): void {
       .limit(MAX_SAMPLED_PAYMENTS)
       .toArray();
     const amount = (await loadProviderStates(db, deps, recentPayments)).reduce(
-      (sum, { payment, refunded, seen: remote }) =>
+      (sum, { payment, refunded, remote }) =>
         sum +
         Math.abs(
           computeNetAmount(payment, refunded) -

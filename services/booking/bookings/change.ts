@@ -22,10 +22,10 @@ export interface BookingChange {
    * Decides whether the caller may change the booking. If not, the response is 404. By default, everybody who can see
    * the booking may change it.
    */
-  allowed?: (booking: BookingDoc) => boolean;
+  isAllowed?: (booking: BookingDoc) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
   /** Makes further writes in the same transaction, after the booking has been saved. */
-  done?: (tx: Tx<"booking">, before: BookingDoc, after: BookingDoc) => Promise<void>;
+  afterSave?: (tx: Tx<"booking">, before: BookingDoc, after: BookingDoc) => Promise<void>;
 }
 
 /**
@@ -34,7 +34,7 @@ export interface BookingChange {
  */
 export async function changeBooking(
   caller: Caller,
-  { id, allowed: isAllowed, decide, done: afterSave }: BookingChange,
+  { id, isAllowed, decide, afterSave }: BookingChange,
 ) {
   const { actor, store, ifMatch } = caller;
   const names = await loadNamesByBookingId(caller, id);

@@ -99,7 +99,7 @@ export function widenRange(resource: BookableDoc, { from, to }: Range): Range {
 export interface AvailabilityParams extends Range {
   now: Date;
   /** The reserved times that overlap the range after it has been extended by `widenRange`. */
-  taken: readonly Reservation[];
+  reservations: readonly Reservation[];
   /** Returns whether the caller has used up the quota for the week that contains `time`. */
   isQuotaUsed: (time: number) => boolean;
 }
@@ -154,7 +154,7 @@ function createSlotEvaluator(
 ): (slot: Slot) => SlotAvailability {
   const { capacity, noticeMinutes, bufferBeforeMinutes, bufferAfterMinutes, status } =
     resource;
-  const { now, taken: reservations, isQuotaUsed } = params;
+  const { now, reservations, isQuotaUsed } = params;
   const [before, after] = [
     bufferBeforeMinutes * MINUTE_MS,
     bufferAfterMinutes * MINUTE_MS,

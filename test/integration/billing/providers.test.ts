@@ -149,20 +149,22 @@ describe("the Stripe adapter", () => {
         paymentId: PAYMENT,
         createdAt: now,
       };
-      expect(stripe.notice(body, signature, now)).toMatchObject(notice);
-      expect(whyOf(() => stripe.notice(`${body} `, signature, now))).toBe("forged");
+      expect(stripe.parseWebhook(body, signature, now)).toMatchObject(notice);
+      expect(whyOf(() => stripe.parseWebhook(`${body} `, signature, now))).toBe("forged");
       expect(
-        whyOf(() => stripe.notice(body, signature, new Date(now.getTime() + 301_000))),
+        whyOf(() =>
+          stripe.parseWebhook(body, signature, new Date(now.getTime() + 301_000)),
+        ),
       ).toBe("old");
-      expect(whyOf(() => stripe.notice(body, "", now))).toBe("unsigned");
+      expect(whyOf(() => stripe.parseWebhook(body, "", now))).toBe("unsigned");
     }
     const foreign = signed("payment_intent.succeeded", intent, "whsec_other", now);
-    expect(whyOf(() => stripe.notice(foreign.body, foreign.signature, now))).toBe(
+    expect(whyOf(() => stripe.parseWebhook(foreign.body, foreign.signature, now))).toBe(
       "forged",
     );
     const refund = { object: "refund", id: "re_1", payment_intent: "pi_9", metadata: {} };
     const about = signed("refund.updated", refund, SECRETS[1], now);
-    expect(stripe.notice(about.body, about.signature, now)).toMatchObject({
+    expect(stripe.parseWebhook(about.body, about.signature, now)).toMatchObject({
       ref: "pi_9",
       paymentId: null,
     });
@@ -193,7 +195,7 @@ const { server, sandbox } = await setUp(async (defer) => {
   const sandbox = sandboxProvider({
     url: server.url,
     secret: SECRET,
-    returnUrlOf: () => null,
+    buildReturnUrl: () => null,
   });
   return { server, sandbox };
 });
@@ -208,7 +210,7 @@ describe("the sandbox adapter", () => {
     const stranger = sandboxProvider({
       url: server.url,
       secret: "another",
-      returnUrlOf: () => null,
+      buildReturnUrl: () => null,
     });
     await expect(stranger.read(first.ref)).rejects.toMatchObject({
       code: "PROVIDER_REFUSED",
@@ -250,7 +252,7 @@ describe("the sandbox adapter", () => {
     const before = sandboxProvider({
       url: first.url,
       secret: SECRET,
-      returnUrlOf: () => null,
+      buildReturnUrl: () => null,
     });
     const { ref, payUrl } = await before.start(asked());
     await pay(payUrl, "4242424242424242");
@@ -259,7 +261,7 @@ describe("the sandbox adapter", () => {
     const after = sandboxProvider({
       url: second.url,
       secret: SECRET,
-      returnUrlOf: () => null,
+      buildReturnUrl: () => null,
     });
     expect(await after.read(ref)).toMatchObject({ status: "succeeded" });
     await second.close();
@@ -284,21 +286,25 @@ describe("the sandbox adapter", () => {
       data: { payment: "pay_1", reference: PAYMENT },
     });
     const signature = signWebhook(body, SECRET, now);
-    expect(sandbox.notice(body, signature, now)).toMatchObject({
+    expect(sandbox.parseWebhook(body, signature, now)).toMatchObject({
       id: "evt_1",
       ref: "pay_1",
       paymentId: PAYMENT,
     });
-    expect(whyOf(() => sandbox.notice(`${body} `, signature, now))).toBe("forged");
+    expect(whyOf(() => sandbox.parseWebhook(`${body} `, signature, now))).toBe("forged");
     expect(
-      whyOf(() => sandbox.notice(body, signature, new Date(now.getTime() + 301_000))),
+      whyOf(() =>
+        sandbox.parseWebhook(body, signature, new Date(now.getTime() + 301_000)),
+      ),
     ).toBe("old");
     expect(
-      whyOf(() => sandbox.notice(body, signature, new Date(now.getTime() - 301_000))),
+      whyOf(() =>
+        sandbox.parseWebhook(body, signature, new Date(now.getTime() - 301_000)),
+      ),
     ).toBe("old");
-    expect(whyOf(() => sandbox.notice(body, "v1=1", now))).toBe("unsigned");
-    expect(whyOf(() => sandbox.notice("{}", signWebhook("{}", SECRET, now), now))).toBe(
-      "malformed",
-    );
+    expect(whyOf(() => sandbox.parseWebhook(body, "v1=1", now))).toBe("unsigned");
+    expect(
+      whyOf(() => sandbox.parseWebhook("{}", signWebhook("{}", SECRET, now), now)),
+    ).toBe("malformed");
   });
 });

@@ -100,7 +100,7 @@ it("a direct charge lives on its connected account, and its webhook names that",
     new Date(),
     "acct_1",
   );
-  expect(stripe.notice(body, signature, new Date())).toMatchObject({
+  expect(stripe.parseWebhook(body, signature, new Date())).toMatchObject({
     account: "acct_1",
     ref: null,
   });
@@ -161,7 +161,7 @@ it("balance transactions are read in pages, each with what it belongs to", async
     ),
   );
   const of = { since: new Date(0) };
-  const first = await stripe.movements({ of });
+  const first = await stripe.movements({ filter: of });
   expect(first.items.slice(0, 5)).toMatchObject([
     {
       kind: "payout",
@@ -174,7 +174,7 @@ it("balance transactions are read in pages, each with what it belongs to", async
     { kind: "other" },
     { kind: "charge", paymentRef: "pi_1" },
   ]);
-  expect(await stripe.movements({ of, after: first.next })).toMatchObject({
+  expect(await stripe.movements({ filter: of, after: first.next })).toMatchObject({
     items: [{ ref: "txn_c96" }],
     next: undefined,
   });

@@ -18,7 +18,7 @@ async function receiveWebhook(name: ProviderName, { params, now, store, deps }: 
   try {
     const webhookEvent = deps
       .providerOf(name)
-      .notice(params.body, params.signature ?? "", now);
+      .parseWebhook(params.body, params.signature ?? "", now);
     const isNew = await store.inTransaction((tx) => storeWebhook(tx, name, webhookEvent));
     countOutcome(isNew ? "received" : "repeated");
     return { received: true };

@@ -27,7 +27,7 @@ export interface SandboxSettings {
   url: string;
   secret: string;
   /** Returns the URL to which the payment page sends the payer back. */
-  returnUrlOf: (paymentId: string) => string | null;
+  buildReturnUrl: (paymentId: string) => string | null;
 }
 
 /** The form in which the sandbox sends a `T`: `ref` is called `id`, and the time `at` is an ISO string. */
@@ -129,7 +129,7 @@ const toRemotePayment = ({
 export function sandboxProvider({
   url,
   secret,
-  returnUrlOf: buildReturnUrl,
+  buildReturnUrl,
 }: SandboxSettings): PaymentProvider {
   async function callSandbox<T>(
     method: "GET" | "POST",
@@ -196,7 +196,7 @@ export function sandboxProvider({
         )
       );
     },
-    movements: async ({ account, of: filter, after }) => {
+    movements: async ({ account, filter, after }) => {
       const query = new URLSearchParams({
         ...("since" in filter ? { since: filter.since.toISOString() } : filter),
         ...(after !== undefined && { after }),
@@ -225,7 +225,7 @@ export function sandboxProvider({
       });
       return { ref: id, at: new Date(at) };
     },
-    notice: (body, signature, now) => {
+    parseWebhook: (body, signature, now) => {
       checkSignature(body, signature, secret, now);
       const { id, type, createdAt, data } = parseEvent(body);
       return {

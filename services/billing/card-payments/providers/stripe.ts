@@ -157,7 +157,7 @@ export function stripeProvider({
         )
       );
     },
-    movements: async ({ account, of: filter, after }) => {
+    movements: async ({ account, filter, after }) => {
       const listParams = {
         ...("since" in filter
           ? { created: { gte: Math.floor(filter.since.getTime() / 1000) } }
@@ -203,7 +203,7 @@ export function stripeProvider({
         ));
       return { ref: id, at: fromUnixTime(created) };
     },
-    notice: (body, signature, now) =>
+    parseWebhook: (body, signature, now) =>
       toWebhookEvent(verifyEvent(stripe, webhookSecrets, body, signature, now)),
   };
 }

@@ -41,11 +41,7 @@ export const confirmPayment = implement(
     const provider = payment.provider
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
-    const { there: providerRef, seen: remote } = await startAtProvider(
-      store.db,
-      provider,
-      payment,
-    );
+    const { providerRef, remote } = await startAtProvider(store.db, provider, payment);
     // The provider's status is checked too, because billing may not have processed the latest webhook yet.
     if (remote.status === "succeeded") throw new AlreadyPaidError();
     if (remote.status === "processing") throw new PaymentUnderWayError();
@@ -78,12 +74,12 @@ async function startAtProvider(
   db: Db,
   provider: PaymentProvider,
   payment: PaymentDoc,
-): Promise<{ there: ProviderRef; seen: RemotePayment }> {
+): Promise<{ providerRef: ProviderRef; remote: RemotePayment }> {
   const { _id: paymentId, provider: providerRef, amount, currency, subject } = payment;
   if (providerRef)
     return {
-      there: providerRef,
-      seen: await provider.read(providerRef.ref, providerRef.account),
+      providerRef,
+      remote: await provider.read(providerRef.ref, providerRef.account),
     };
   const account = await findReceivingAccount(db, provider.name, payment);
   const canWait = payment.expiresAt === null;
@@ -91,8 +87,8 @@ async function startAtProvider(
     provider.start({ key, paymentId, amount, currency, subject, account, canWait }),
   );
   return {
-    there: { name: provider.name, ref: remote.ref, ...(account && { account }) },
-    seen: remote,
+    providerRef: { name: provider.name, ref: remote.ref, ...(account && { account }) },
+    remote,
   };
 }
 

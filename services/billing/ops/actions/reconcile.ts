@@ -18,7 +18,7 @@ export const reconcile = implement(
       (payment) => payment,
     );
     const comparisons = await loadProviderStates(store.db, deps, page.items);
-    const items = comparisons.map(({ payment, provider, refunded, seen: remote }) => ({
+    const items = comparisons.map(({ payment, provider, refunded, remote }) => ({
       paymentId: payment._id,
       provider: provider.name,
       ref: provider.ref,

@@ -49,7 +49,7 @@ async function loadOwnEarnings(
   { userId }: Actor,
   { from, to }: { from?: string; to?: string },
   limit: number,
-): Promise<{ found: EarningDoc[]; omitted: number }> {
+): Promise<{ ownEarnings: EarningDoc[]; omitted: number }> {
   const updatedAt = {
     ...(from !== undefined && { $gte: new Date(from) }),
     ...(to !== undefined && { $lt: new Date(to) }),
@@ -68,13 +68,13 @@ async function loadOwnEarnings(
     ownEarnings.length < limit
       ? 0
       : await earnings(db).countDocuments(filter, { skip: limit });
-  return { found: ownEarnings, omitted };
+  return { ownEarnings, omitted };
 }
 
 export const exportEarnings = implement(
   "billing.exportEarnings",
   async ({ params, actor, store }) => {
-    const { found: ownEarnings, omitted } = await loadOwnEarnings(
+    const { ownEarnings, omitted } = await loadOwnEarnings(
       store.db,
       actor,
       params,
@@ -102,7 +102,7 @@ const render = inWorker<typeof renderStatement>(
 export const printEarnings = implement("billing.printEarnings", async (context) => {
   const { params, actor, store, now, sendFile } = context;
   const { from, to, language = "en" } = params;
-  const { found: ownEarnings, omitted } = await loadOwnEarnings(
+  const { ownEarnings, omitted } = await loadOwnEarnings(
     store.db,
     actor,
     params,

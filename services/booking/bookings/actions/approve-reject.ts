@@ -8,7 +8,7 @@ import { decideApproval } from "../decisions.ts";
 export const approve = implement("booking.approve", (context) =>
   changeBooking(context, {
     id: context.params.id,
-    allowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
+    isAllowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
     decide: (booking, now) => decideApproval(booking, "confirmed", null, now),
   }),
 );
@@ -16,7 +16,7 @@ export const approve = implement("booking.approve", (context) =>
 export const reject = implement("booking.reject", (context) =>
   changeBooking(context, {
     id: context.params.id,
-    allowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
+    isAllowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
     decide: (booking, now) =>
       decideApproval(booking, "rejected", context.params.reason, now),
   }),

@@ -9,7 +9,7 @@ export const finish = implement("booking.finish", (context) =>
   changeBooking(context, {
     id: context.params.id,
     decide,
-    async done(tx, before, { _id, to, version }) {
+    async afterSave(tx, before, { _id, to, version }) {
       const claim = await claims(tx).findOne({ _id });
       if (claim) await claims(tx).updateOne({ _id }, { $set: shortenClaim(claim, to) });
       await offerFreedTime(tx, before, `${_id}/${version}`);

@@ -44,7 +44,7 @@ export const createFeed = implement(
       if (!(await canAddWithinLimit(tx, limit)))
         throw new TooManyFeedsError(MAX_FEEDS_PER_USER);
       await feedCollection.insertOne(feed);
-      return { ...viewFeed(feed), ...buildFeedUrls(deps.home, token) };
+      return { ...viewFeed(feed), ...buildFeedUrls(deps.baseUrl, token) };
     });
   },
 );

@@ -36,7 +36,7 @@ export const availability = implement(
     const days = computeAvailability(resource, {
       ...range,
       now,
-      taken: reservations,
+      reservations,
       isQuotaUsed,
     });
     return { resourceId: resource._id, timeZone: resource.timeZone, days };

@@ -49,7 +49,7 @@ export const getSeries = implement("booking.getSeries", async (context) => {
 });
 
 interface SeriesChange {
-  allowed: (booking: BookingDoc) => boolean;
+  isAllowed: (booking: BookingDoc) => boolean;
   applies: (booking: BookingDoc, now: Date) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
 }
@@ -67,7 +67,7 @@ type Context = Pick<
  */
 async function changeSeries(
   context: Context,
-  { allowed: isAllowed, applies, decide }: SeriesChange,
+  { isAllowed, applies, decide }: SeriesChange,
 ) {
   const { params, actor, store } = context;
   const { id } = params;
@@ -96,7 +96,7 @@ async function changeSeries(
 
 export const cancelSeries = implement("booking.cancelSeries", (context) =>
   changeSeries(context, {
-    allowed: (booking) => canSee(context.actor, booking),
+    isAllowed: (booking) => canSee(context.actor, booking),
     applies: ({ status, from }, now) => ACTIVE_STATUSES.includes(status) && from > now,
     decide: (booking, now) => cancel(booking, context.actor, context.params.reason, now),
   }),
@@ -104,7 +104,7 @@ export const cancelSeries = implement("booking.cancelSeries", (context) =>
 
 export const approveSeries = implement("booking.approveSeries", (context) =>
   changeSeries(context, {
-    allowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
+    isAllowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
     applies: ({ status }) => status === "pending_approval",
     decide: (booking, now) => decideApproval(booking, "confirmed", null, now),
   }),

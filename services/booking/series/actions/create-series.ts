@@ -34,7 +34,7 @@ export const createSeries = implement("booking.createSeries", async (context) =>
   if (resource.price > 0) throw new SeriesNotFreeError();
   const dates = listSeriesDates(recurrence, resource.timeZone).map((date) => ({
     date,
-    verdict: checkSeriesDate(resource, date, now),
+    spanOrConflict: checkSeriesDate(resource, date, now),
   }));
   const booker = await resolveBooker(context, resource.buildingId, userId);
   const names = await loadBookingNames(context, [
@@ -44,7 +44,7 @@ export const createSeries = implement("booking.createSeries", async (context) =>
   const first = parseTime(params.from, resource.timeZone, "from");
   return inClaimTransaction(store, resource, { from: first, to: first }, async (tx) => {
     const [createdBookings, skipped]: [BookingDoc[], Conflict[]] = [[], []];
-    for (const { date, verdict: spanOrConflict } of dates) {
+    for (const { date, spanOrConflict } of dates) {
       if ("code" in spanOrConflict) skipped.push(spanOrConflict);
       else {
         const request = { id: newId(), resource, booker, span: spanOrConflict, seriesId };
