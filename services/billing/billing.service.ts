@@ -29,8 +29,8 @@ import { billing } from "./contract.ts";
 import { automaticChargeJob } from "./house-fees/automatic-runs.ts";
 import { checkRuns, onOccupancy } from "./house-fees/check-runs.ts";
 import { issueRun } from "./house-fees/issue-run.ts";
-import { onAreas } from "./house-fees/measures.ts";
 import { ensureFeeIndexes } from "./house-fees/repository.ts";
+import { onAreas } from "./house-fees/save-fee-units.ts";
 import { creditRun } from "./house-fees/undo-run.ts";
 import {
   addEarlierBuildings,
@@ -49,7 +49,7 @@ import { checkPaymentsJob } from "./ops/check-payments.ts";
 import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
 import { joinAccount, onResident } from "./payer-links/link-new-resident.ts";
-import { openAccounts } from "./payers/adopt.ts";
+import { openAccounts } from "./payers/migrate-invoices.ts";
 import { ensureReceiptIndexes } from "./payers/receipts.ts";
 import { ensurePayerIndexes } from "./payers/repository.ts";
 import { onPaymentDisputed } from "./payouts/handlers/on-payment-disputed.ts";

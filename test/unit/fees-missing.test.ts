@@ -5,7 +5,7 @@ import { countDays } from "../../services/billing/house-fees/calendar.ts";
 import {
   checkPayers,
   listRecharges,
-} from "../../services/billing/house-fees/differences.ts";
+} from "../../services/billing/house-fees/check-invoices.ts";
 import {
   computeHolders,
   type Holder,

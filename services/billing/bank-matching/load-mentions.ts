@@ -7,9 +7,9 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
-import { ensureMigrated } from "../payers/adopt.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
+import { ensureMigrated } from "../payers/migrate-invoices.ts";
 import { accounts, type Writer } from "../payers/repository.ts";
 import {
   findMentions,

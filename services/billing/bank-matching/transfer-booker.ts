@@ -15,9 +15,8 @@ import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import { getReceivableAccount } from "../payers/account.ts";
-import { ensureMigrated } from "../payers/adopt.ts";
 import { AccountBook, DocumentCache } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { getNetAmount, type ItemDoc, newItem, toSignedAmount } from "../payers/item.ts";
 import {
   loadAccounts,
@@ -26,6 +25,7 @@ import {
   loadItems,
   toReplaceOperation,
 } from "../payers/load.ts";
+import { ensureMigrated } from "../payers/migrate-invoices.ts";
 import { restoreReceipts, reverseReceipts } from "../payers/receipts.ts";
 import {
   buildArrivalEntry,

@@ -11,8 +11,8 @@ import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import type { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
-import { loadBookWithInvoice } from "../payers/open.ts";
+import { commitBook } from "../payers/commit-book.ts";
+import { loadBookWithInvoice } from "../payers/load-book.ts";
 import { buildInvoiceJob, toInvoiceSource } from "./invoice-payment.ts";
 import { addReturn, loadCardItems } from "./payer-items.ts";
 

@@ -12,7 +12,7 @@ import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
-import { loadUnpaidReturnAmount } from "../payers/sales.ts";
+import { loadUnpaidReturnAmount } from "../payers/provider-invoices.ts";
 import { moveReturnsToInvoice } from "./payer-items.ts";
 import { buildBookingSale, buildInvoiceLines, buildJobSale, type Sale } from "./sale.ts";
 

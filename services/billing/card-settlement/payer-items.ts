@@ -11,13 +11,13 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { billingSettings, invoices } from "../invoices/repository.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
 import { type ItemDoc, newItem } from "../payers/item.ts";
 import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
-import { loadBookWithInvoice } from "../payers/open.ts";
+import { loadBookWithInvoice } from "../payers/load-book.ts";
+import { loadInvoiceDebts } from "../payers/provider-invoices.ts";
 import { accounts } from "../payers/repository.ts";
-import { loadInvoiceDebts } from "../payers/sales.ts";
 import { buildNameAccountJob } from "./name-account.ts";
 
 const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>

@@ -6,8 +6,8 @@ import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { subtractSpans } from "../house-fees/calendar.ts";
+import { checkPayers } from "../house-fees/check-invoices.ts";
 import { compareRun, type RunComparison } from "../house-fees/compare-run.ts";
-import { checkPayers } from "../house-fees/differences.ts";
 import { listPeriods } from "../house-fees/open-periods.ts";
 import { pricePeriod } from "../house-fees/plan.ts";
 import {

@@ -15,8 +15,8 @@ import {
   timestampToDay,
   toMorning,
 } from "./calendar.ts";
-import { loadChargingContext } from "./charge.ts";
 import { beginIssuing } from "./issue-run.ts";
+import { loadChargingContext } from "./load-charging.ts";
 import { clipToPlanTerm, type PlanDoc } from "./plan.ts";
 import { plans } from "./repository.ts";
 import { buildDrafts, type ChargingContext, writeRun } from "./run.ts";

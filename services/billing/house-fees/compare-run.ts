@@ -3,10 +3,10 @@
  * comparison. Pure.
  */
 import { nameKey } from "#shared/text/name-key";
-import { type CheckedInvoice, checkPayers, isMispriced } from "./differences.ts";
+import { type CheckedInvoice, checkPayers, isMispriced } from "./check-invoices.ts";
 import { hasNoLogin } from "./identity.ts";
 import { computeCharges, type PeriodCharges, type PlanDoc } from "./plan.ts";
-import { Rebates, type ReplacedInvoice, withReplacedInvoice } from "./replaced.ts";
+import { Rebates, type ReplacedInvoice, withReplacedInvoice } from "./rebates.ts";
 import type { FeeInvoice, UnitFacts } from "./unit-history.ts";
 
 export interface PlanPeriod {

@@ -7,7 +7,6 @@ import { invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { suspendWriteOffs } from "../payers/write-off.ts";
-import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import {
   type CheckedInvoice,
   checkPayers,
@@ -15,9 +14,10 @@ import {
   findDiscount,
   isMispriced,
   listRecharges,
-} from "./differences.ts";
+} from "./check-invoices.ts";
+import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listReopenedCharges, Rebates, type ReplacedInvoice } from "./replaced.ts";
+import { listReopenedCharges, Rebates, type ReplacedInvoice } from "./rebates.ts";
 import {
   isBeingOrWasCancelled,
   loadActiveInvoices,

@@ -5,7 +5,7 @@
  */
 import type { Span } from "./calendar.ts";
 import type { Pricing } from "./plan.ts";
-import { type Grant, listRemovedDays, type ReplacedInvoice } from "./replaced.ts";
+import { type Grant, listRemovedDays, type ReplacedInvoice } from "./rebates.ts";
 import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 
 export interface NoteAnswers {

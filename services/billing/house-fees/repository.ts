@@ -12,7 +12,7 @@ import { invoices } from "../invoices/repository.ts";
 import { subtractSpans } from "./calendar.ts";
 import type { Holder } from "./holders.ts";
 import type { PeriodCharges, PlanDoc } from "./plan.ts";
-import type { ReplacedInvoice } from "./replaced.ts";
+import type { ReplacedInvoice } from "./rebates.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 

@@ -8,10 +8,10 @@ import { dayBefore } from "./calendar.ts";
 import { listEnteredHolders } from "./entered-holders.ts";
 import type { Holder } from "./holders.ts";
 import { type AccountKeys, indexAccounts } from "./identity.ts";
-import { getMeasureHistory } from "./measures.ts";
 import { loadPastDebts } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
 import { feeUnits, plans } from "./repository.ts";
+import { getMeasureHistory } from "./save-fee-units.ts";
 import type { FeeHistory, UnitFacts } from "./unit-history.ts";
 import { determinePayers, needsPastDebts, type UnitRecords } from "./unit-payers.ts";
 

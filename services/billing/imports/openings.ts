@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { inChunks, newId } from "#backbone/basics";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
 import {
   buildManualEntry,

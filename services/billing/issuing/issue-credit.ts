@@ -5,8 +5,8 @@ import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { buildFeeFilter } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { commitBook } from "../payers/close.ts";
-import { loadBook } from "../payers/open.ts";
+import { commitBook } from "../payers/commit-book.ts";
+import { loadBook } from "../payers/load-book.ts";
 import { issueAll } from "./issue.ts";
 import { draftReversal, isRefund } from "./refunds.ts";
 

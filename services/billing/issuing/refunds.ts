@@ -8,7 +8,7 @@ import { toLocalDay } from "../basics/days.ts";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { type SettingsDoc, toSeller } from "../invoices/settings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { newItem } from "../payers/item.ts";
 
 export const isRefund = ({ kind, corrects }: InvoiceDoc): boolean =>

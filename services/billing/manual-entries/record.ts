@@ -11,7 +11,7 @@ import { buildDayRangeFilter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import {
   InStatementError,
   NotManualError,
@@ -25,9 +25,9 @@ import {
   toSignedAmount,
 } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "../payers/load.ts";
+import { loadInvoiceDebts } from "../payers/provider-invoices.ts";
 import { reverseReceipts } from "../payers/receipts.ts";
 import { items } from "../payers/repository.ts";
-import { loadInvoiceDebts } from "../payers/sales.ts";
 
 /**
  * Checks that a transfer which a manager records is not already in an imported bank statement, either booked on this

@@ -16,14 +16,14 @@ import {
   union,
   withAccountChanges,
 } from "../payers/account.ts";
+import { buildPostingsFilter } from "../payers/balances.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
-import { updateOpeningOffsets } from "../payers/earlier-money.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { NotLinkedError } from "../payers/errors.ts";
 import { loadAllocations } from "../payers/load.ts";
 import { moveDocuments, saveWithInvoices } from "../payers/merge.ts";
+import { updateOpeningOffsets } from "../payers/opening-offsets.ts";
 import { allocations, items, type Writer } from "../payers/repository.ts";
-import { buildPostingsFilter } from "../payers/standing.ts";
 import { type AccountContents, type MovedRecords, selectUserRecords } from "./divide.ts";
 
 export interface UnlinkedUser {

@@ -5,12 +5,12 @@ import { toLocalDay } from "../basics/days.ts";
 import { getSourcePaymentId, type InvoiceDoc } from "../invoices/model.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { getLedgerId } from "./account.ts";
+import { loadAccountTotals } from "./balances.ts";
 import { AccountBook } from "./book.ts";
 import { resolveAccountIds } from "./find.ts";
 import { type NewItem, newItem } from "./item.ts";
 import { loadCredits, saveBook } from "./load.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
-import { loadAccountTotals } from "./standing.ts";
 
 /**
  * Adds the payment for a booking to the payer's account as a receipt that pays the booking's invoice. Before the

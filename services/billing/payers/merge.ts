@@ -14,10 +14,10 @@ import {
   withAccountChanges,
 } from "./account.ts";
 import { AccountBook } from "./book.ts";
-import { commitBook } from "./close.ts";
-import { updateOpeningOffsets } from "./earlier-money.ts";
+import { commitBook } from "./commit-book.ts";
 import { OtherLoginError } from "./errors.ts";
 import { loadCredits, toReplaceOperation } from "./load.ts";
+import { updateOpeningOffsets } from "./opening-offsets.ts";
 import { accounts, allocations, items } from "./repository.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
 

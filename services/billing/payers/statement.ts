@@ -10,10 +10,10 @@ import type { SettingsDoc } from "../invoices/settings.ts";
 import { parseCause } from "../ledger/cause.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import type { AccountDoc } from "./account.ts";
+import { buildPostingsFilter } from "./balances.ts";
 import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
 import { AccountStatementTooLongError } from "./errors.ts";
 import type { AccountStatementSchema, LineKindSchema } from "./schemas.ts";
-import { buildPostingsFilter } from "./standing.ts";
 
 export type AccountStatement = Static<typeof AccountStatementSchema>;
 export type LineKind = Static<typeof LineKindSchema>;

@@ -9,6 +9,7 @@ import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { toLocalDay } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { postEntries, postings } from "../ledger/postings.ts";
+import { buildPostingsFilter } from "./balances.ts";
 import type { AccountBook, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
 import {
@@ -20,7 +21,6 @@ import {
 } from "./item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 import { allocations, items } from "./repository.ts";
-import { buildPostingsFilter } from "./standing.ts";
 
 /**
  * Returns the lowest amount that the payer has owed at the end of any day since `day`. It is negative if the payer had

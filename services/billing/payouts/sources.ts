@@ -5,7 +5,7 @@
 import type { Tx } from "#backbone";
 import { payments } from "../card-payments/repository.ts";
 import { findActiveAccounts } from "../connected-accounts/accounts.ts";
-import { loadUnpaidReturnAmount } from "../payers/sales.ts";
+import { loadUnpaidReturnAmount } from "../payers/provider-invoices.ts";
 import { computeNetEarning, type EarningDoc } from "./model.ts";
 
 export interface PayoutSources {

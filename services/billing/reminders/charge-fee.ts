@@ -16,7 +16,7 @@ import { findSettings, invoices } from "../invoices/repository.ts";
 import { toSeller } from "../invoices/settings.ts";
 import { QUANTITY_ONE } from "../invoices/tax.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
-import { ensureMigrated } from "../payers/adopt.ts";
+import { ensureMigrated } from "../payers/migrate-invoices.ts";
 
 /**
  * The number of characters after which the list of invoice numbers in a fee's text is cut, so that the text fits into

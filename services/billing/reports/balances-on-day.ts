@@ -7,12 +7,12 @@ import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
-import { accounts, items, OPEN_ITEM_FILTER } from "../payers/repository.ts";
 import {
   type AccountTotals,
   buildPostingsFilter,
   hasPostingExceptions,
-} from "../payers/standing.ts";
+} from "../payers/balances.ts";
+import { accounts, items, OPEN_ITEM_FILTER } from "../payers/repository.ts";
 
 interface PostingSum {
   _id: { account: string; currency: string; isJob: boolean };

@@ -13,8 +13,8 @@ import { invoices } from "../invoices/repository.ts";
 import { parseCause } from "../ledger/cause.ts";
 import type { PeriodDoc } from "../ledger/periods.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
+import type { ReadContext } from "../payers/balances.ts";
 import { allocations, items } from "../payers/repository.ts";
-import type { ReadContext } from "../payers/standing.ts";
 
 const periodDocuments = declareCollection<PeriodDocumentsDoc>("period_documents");
 

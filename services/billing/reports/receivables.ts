@@ -6,8 +6,8 @@ import type { Db, Document, Filter } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
+import { OUTSTANDING_EXPRESSION } from "../payers/balances.ts";
 import { items, OPEN_ITEM_FILTER, UNPAID_FILTER } from "../payers/repository.ts";
-import { OUTSTANDING_EXPRESSION } from "../payers/standing.ts";
 import { AGES, type Receivable } from "./contract.ts";
 
 const DAYS_PER_AGE_BUCKET = 30;

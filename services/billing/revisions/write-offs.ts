@@ -8,7 +8,7 @@ import { publishCorrection } from "../basics/audit.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/close.ts";
+import { commitBook } from "../payers/commit-book.ts";
 import { buildManualEntry, getNetAmount } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadCredits, loadDebts } from "../payers/load.ts";
 import { items } from "../payers/repository.ts";

@@ -35,15 +35,15 @@ import {
   bookManualItem,
   reverseManualItem,
 } from "../../../services/billing/manual-entries/record.ts";
-import { openAccounts } from "../../../services/billing/payers/adopt.ts";
-import { AccountBook } from "../../../services/billing/payers/book.ts";
-import { getNetAmount, newItem } from "../../../services/billing/payers/item.ts";
-import { loadAccounts } from "../../../services/billing/payers/load.ts";
-import { accounts, items } from "../../../services/billing/payers/repository.ts";
 import {
   loadAccountTotals,
   viewAccounts,
-} from "../../../services/billing/payers/standing.ts";
+} from "../../../services/billing/payers/balances.ts";
+import { AccountBook } from "../../../services/billing/payers/book.ts";
+import { getNetAmount, newItem } from "../../../services/billing/payers/item.ts";
+import { loadAccounts } from "../../../services/billing/payers/load.ts";
+import { openAccounts } from "../../../services/billing/payers/migrate-invoices.ts";
+import { accounts, items } from "../../../services/billing/payers/repository.ts";
 import { ANN, BOB, entry, REVERSED } from "../../support/bank-files.ts";
 import { billingOn, NOW } from "../../support/fixtures/billing-db.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

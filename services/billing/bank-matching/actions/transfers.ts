@@ -22,8 +22,8 @@ import {
   findSettings,
   type ManagedChange,
 } from "../../invoices/repository.ts";
-import { ensureMigrated } from "../../payers/adopt.ts";
 import { loadAccounts } from "../../payers/load.ts";
+import { ensureMigrated } from "../../payers/migrate-invoices.ts";
 import { findRecordedCredit, type TransferPart } from "../matching.ts";
 import { filterNearby, loadRecordedPayments, overlaps } from "../recorded-payments.ts";
 import { canReturn } from "../returns.ts";

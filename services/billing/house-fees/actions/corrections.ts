@@ -3,8 +3,6 @@ import type { LoadContext } from "../../invoices/load-settings.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
-import { loadManualInvoices } from "../by-hand.ts";
-import { loadBuildingContext } from "../charge.ts";
 import {
   applyCorrections,
   type Correction,
@@ -14,6 +12,8 @@ import {
 } from "../corrections.ts";
 import { type NoteAnswers, parseDiscounts } from "../credit-notes.ts";
 import { NoteAnswerInvalidError } from "../errors.ts";
+import { loadBuildingContext } from "../load-charging.ts";
+import { loadManualInvoices } from "../manual-invoices.ts";
 import { loadPayerNames } from "../run.ts";
 import { viewCorrection } from "../views.ts";
 

@@ -9,8 +9,8 @@ import {
 } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issueAll, issuingGroup } from "../../issuing/issue.ts";
-import { loadBuildingContext } from "../charge.ts";
 import { checkDrafts } from "../issue-run.ts";
+import { loadBuildingContext } from "../load-charging.ts";
 import { runs } from "../repository.ts";
 
 export const issueInvoice = implement(

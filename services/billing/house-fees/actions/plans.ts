@@ -7,9 +7,9 @@ import { checkPlausibleDay, checkPlausibleTerm } from "../../basics/plausible-da
 import { PeriodBackwardsError, TaxRateError } from "../../invoices/errors.ts";
 import { checkManages, findSettings, invoices } from "../../invoices/repository.ts";
 import { rescheduleAfterChange, scheduleNextPeriod } from "../automatic-runs.ts";
-import { loadChargingContext, loadSettingsWithCurrency } from "../charge.ts";
 import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
+import { loadChargingContext, loadSettingsWithCurrency } from "../load-charging.ts";
 import { newPlan, parsePeriod, viewPlan } from "../plan.ts";
 import { keepFormerAmount, keepRatesBefore } from "../rates.ts";
 import {

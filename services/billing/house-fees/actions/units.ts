@@ -7,7 +7,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
-import { findUnrelatedUser } from "../../invoices/strangers.ts";
+import { findUnrelatedUser } from "../../invoices/unrelated-users.ts";
 import { scheduleRunCheck } from "../check-runs.ts";
 import {
   type EnteredHolder,
@@ -19,8 +19,8 @@ import {
 import { HoldersOverlapError, HolderUnknownError, UnitUnknownError } from "../errors.ts";
 import { findOverlapDay } from "../holders.ts";
 import { listNames } from "../identity.ts";
-import { saveFeeUnits } from "../measures.ts";
 import { type FeeUnitDoc, feeUnits, plans } from "../repository.ts";
+import { saveFeeUnits } from "../save-fee-units.ts";
 import { findRelationWarning, RELATIONS } from "../unit-payers.ts";
 
 /**

@@ -5,7 +5,7 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import { inWorker } from "#shared/workers/pool";
 import { endOfDay } from "../../basics/days.ts";
 import { dayToPeriod } from "../../house-fees/calendar.ts";
-import { loadBuildingContext } from "../../house-fees/charge.ts";
+import { loadBuildingContext } from "../../house-fees/load-charging.ts";
 import { runs } from "../../house-fees/repository.ts";
 import {
   type BillingContext,

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { createFinding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
-import { loadBuildingContext } from "../../house-fees/charge.ts";
+import { loadBuildingContext } from "../../house-fees/load-charging.ts";
 import { loadPayerNames } from "../../house-fees/run.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";

@@ -27,8 +27,8 @@ import {
 } from "../../invoices/repository.ts";
 import type { LineInputSchema, PartyInputSchema } from "../../invoices/schemas.ts";
 import { type SettingsDoc, toResidentBuyer, toSeller } from "../../invoices/settings.ts";
-import { findUnrelatedUser } from "../../invoices/strangers.ts";
 import { QUANTITY_ONE } from "../../invoices/tax.ts";
+import { findUnrelatedUser } from "../../invoices/unrelated-users.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { OtherLoginError } from "../../payers/errors.ts";
 import { findAccount } from "../../payers/repository.ts";

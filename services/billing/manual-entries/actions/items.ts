@@ -13,7 +13,7 @@ import {
 import { checkDay } from "../../invoices/settings.ts";
 import { postEntry } from "../../ledger/postings.ts";
 import { AccountBook, type Debt } from "../../payers/book.ts";
-import { commitBook } from "../../payers/close.ts";
+import { commitBook } from "../../payers/commit-book.ts";
 import {
   AboveCreditError,
   OpeningExistsError,
@@ -21,8 +21,8 @@ import {
 } from "../../payers/errors.ts";
 import { buildManualEntry, hideNote, newItem, viewItem } from "../../payers/item.ts";
 import { loadCredits, loadDebts } from "../../payers/load.ts";
+import { loadInvoiceDebts } from "../../payers/provider-invoices.ts";
 import { findAccount, findManagedAccount, items } from "../../payers/repository.ts";
-import { loadInvoiceDebts } from "../../payers/sales.ts";
 import { addWriteOff, findLowestDebt, loadDebtsAsOfDay } from "../../payers/write-off.ts";
 import {
   bookManualItem,

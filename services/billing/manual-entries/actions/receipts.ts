@@ -9,14 +9,14 @@ import {
   findSettings,
 } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
-import { ensureMigrated } from "../../payers/adopt.ts";
 import { ReceiptReversedError } from "../../payers/errors.ts";
 import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
-import { loadBookWithInvoice } from "../../payers/open.ts";
+import { loadBookWithInvoice } from "../../payers/load-book.ts";
+import { ensureMigrated } from "../../payers/migrate-invoices.ts";
+import { loadInvoiceDebts } from "../../payers/provider-invoices.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.ts";
 import { receipts } from "../../payers/receipts.ts";
 import { items } from "../../payers/repository.ts";
-import { loadInvoiceDebts } from "../../payers/sales.ts";
 import { bookManualItem, checkNotDuplicate, reverseManualItem } from "../record.ts";
 
 export const createReceipt = implement(

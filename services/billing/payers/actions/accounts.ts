@@ -13,20 +13,20 @@ import { IbanInvalidError, PayerUnknownError } from "../../invoices/errors.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { toResidentBuyer } from "../../invoices/settings.ts";
-import { findUnrelatedUser } from "../../invoices/strangers.ts";
+import { findUnrelatedUser } from "../../invoices/unrelated-users.ts";
 import {
   type AccountDoc,
   collectPayerDetails,
   union,
   withAccountChanges,
 } from "../account.ts";
+import { loadAccountTotals, viewAccount, viewAccounts } from "../balances.ts";
 import { AccountBook } from "../book.ts";
 import { NameMissingError, SameAccountError } from "../errors.ts";
 import { findOrOpenAccount, loadPayers } from "../find.ts";
 import { saveBook, toReplaceOperation } from "../load.ts";
 import { linkToUser, mergeAccounts } from "../merge.ts";
 import { accounts, findAccount, findManagedAccount } from "../repository.ts";
-import { loadAccountTotals, viewAccount, viewAccounts } from "../standing.ts";
 
 async function loadAccountPage(db: Db, filter: Filter<AccountDoc>, request: PageRequest) {
   const page = await findPage(accounts(db), filter, request, (account) => account);

@@ -5,14 +5,14 @@ import { findPage } from "#shared/mongo/find-page";
 import { NothingToPayError } from "../../invoices/errors.ts";
 import { getPayableAmount } from "../../invoices/model.ts";
 import { findManagedInvoice } from "../../invoices/repository.ts";
-import { ensureMigrated } from "../adopt.ts";
+import { viewAccount } from "../balances.ts";
 import { AccountBook } from "../book.ts";
-import { commitBook } from "../close.ts";
+import { commitBook } from "../commit-book.ts";
 import { AboveCreditError } from "../errors.ts";
 import { viewAllocation } from "../item.ts";
 import { loadAllocations, loadCredits, loadDebts } from "../load.ts";
+import { ensureMigrated } from "../migrate-invoices.ts";
 import { allocations, findAccount, findManagedAccount } from "../repository.ts";
-import { viewAccount } from "../standing.ts";
 
 export const listAllocations = implement(
   "billing.listAllocations",

@@ -6,8 +6,8 @@ import { viewConnectedAccount } from "../../connected-accounts/model.ts";
 import { connectedAccounts } from "../../connected-accounts/repository.ts";
 import { buildOwnInvoicesFilter, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
+import { viewAccounts } from "../../payers/balances.ts";
 import { accounts as payerAccounts } from "../../payers/repository.ts";
-import { viewAccounts } from "../../payers/standing.ts";
 import { viewEarning } from "../../payouts/model.ts";
 import { accounts, earnings } from "../../payouts/repository.ts";
 

@@ -5,13 +5,13 @@ import { runs } from "../../house-fees/repository.ts";
 import { billingSettings } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
-import { accounts } from "../../payers/repository.ts";
 import {
   type AccountTotals,
   compareByOverdue,
   loadAccountTotals,
   viewAccountTotals,
-} from "../../payers/standing.ts";
+} from "../../payers/balances.ts";
+import { accounts } from "../../payers/repository.ts";
 import { loadUnitNames } from "../../payers/unit-names.ts";
 import { loadBalancesOnDay } from "../../reports/balances-on-day.ts";
 import { loadManagedBuildingIds } from "../scope.ts";

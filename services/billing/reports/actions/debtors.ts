@@ -4,12 +4,12 @@ import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { loadTrialBalance } from "../../ledger/trial-balance.ts";
-import { accounts } from "../../payers/repository.ts";
 import {
   compareByOverdue,
   loadAccountTotals,
   viewAccountTotals,
-} from "../../payers/standing.ts";
+} from "../../payers/balances.ts";
+import { accounts } from "../../payers/repository.ts";
 import { loadBalancesOnDay } from "../balances-on-day.ts";
 
 export const listDebtors = implement(

@@ -4,13 +4,13 @@ import { readSnapshot } from "#shared/mongo/read-snapshot";
 import type { UnitFigures } from "#shared/unit-figures";
 import { feeUnits } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
+import { OUTSTANDING_EXPRESSION } from "../../payers/balances.ts";
 import {
   accounts,
   items,
   OPEN_ITEM_FILTER,
   UNPAID_FILTER,
 } from "../../payers/repository.ts";
-import { OUTSTANDING_EXPRESSION } from "../../payers/standing.ts";
 
 interface OpenAmount {
   _id: { accountId: string; unitId?: string; currency: string };

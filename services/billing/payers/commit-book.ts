@@ -3,11 +3,11 @@
 import type { Tx } from "#backbone";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
 import type { AccountBook } from "./book.ts";
-import { updateOpeningOffsets } from "./earlier-money.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
+import { updateOpeningOffsets } from "./opening-offsets.ts";
+import { syncProviderInvoices } from "./provider-invoices.ts";
 import { reallocate } from "./reallocate.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
-import { syncProviderInvoices } from "./sales.ts";
 import { saveSettled } from "./save-settled.ts";
 import { reverseUnusedWriteOffs } from "./write-off.ts";
 

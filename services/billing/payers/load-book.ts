@@ -1,8 +1,8 @@
 /** Creates an `AccountBook`, the in-memory copy of some payer accounts, for changing the payments of invoices. */
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { ensureMigrated } from "./adopt.ts";
 import { AccountBook } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";
+import { ensureMigrated } from "./migrate-invoices.ts";
 import type { Writer } from "./repository.ts";
 
 /** Returns a book that contains the invoices, their payer accounts and their allocations. */
