@@ -13,7 +13,7 @@ import { deadLetterActions } from "./dead-letters/actions.ts";
 import { DeadLetterArchiver } from "./dead-letters/archiver.ts";
 import { recordService } from "./installation/databases.ts";
 import { checkWhilePaused } from "./installation/pauses.ts";
-import { checkJobsName } from "./jobs/job.ts";
+import { checkJobsCollection } from "./jobs/job.ts";
 import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
 import { createTools, getBackbone } from "./service/backbone-of-service.ts";
@@ -79,7 +79,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
         this,
         new JobRunner({ service, backbone, tools }).add(jobKind),
       );
-      backbone.startChecks.push(() => checkJobsName(db));
+      backbone.startChecks.push(() => checkJobsCollection(db));
     },
     async started(this: ConsumingService) {
       const { declarations, connection, pauses } = getBackbone(this);

@@ -5,7 +5,7 @@ import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { recordService } from "./installation/databases.ts";
 import type { AnyJobKind } from "./jobs/job.ts";
 import type { InlineJobKind } from "./jobs/job-kind.ts";
-import { completeKind } from "./jobs/kinds.ts";
+import { validateAndComplete } from "./jobs/kinds.ts";
 import type { PoolOptions } from "./jobs/pool.ts";
 import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
@@ -64,7 +64,7 @@ export const jobsMixin = ({
           ),
         });
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
-      for (const kind of kinds) this.jobs.add(completeKind(kind));
+      for (const kind of kinds) this.jobs.add(validateAndComplete(kind));
     },
     async started(this: ServiceWithJobs) {
       const [backbone, service] = [getBackbone(this), normalizeServiceName(this)];

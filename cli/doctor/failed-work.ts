@@ -3,7 +3,7 @@ import {
   DEAD_LETTERS,
   FAILED_ROWS,
   JOBS,
-  jobsState,
+  loadJobsState,
   OUTBOX,
   type OutboxRow,
   TOO_MANY_FAILURES,
@@ -33,7 +33,7 @@ export async function countFailedWork({
   for (const { service } of contracts) {
     const db = client.db(`${prefix}_${service}`);
     const letters = await db.collection(DEAD_LETTERS).countDocuments({ status: "open" });
-    const jobs = await jobsState(db, service, new Date());
+    const jobs = await loadJobsState(db, service, new Date());
     const givenUp = jobs.reduce((sum, { failed = 0 }) => sum + failed, 0);
     const events = await db.collection<OutboxRow>(OUTBOX).countDocuments(FAILED_ROWS);
     const failing = jobs.some((kind) => kind.failing > 0)

@@ -79,7 +79,7 @@ export {
   /** @deprecated */ withSpan,
 } from "../telemetry/span.ts";
 export {
-  /** @deprecated */ codeOf,
+  /** @deprecated */ getErrorCode as codeOf,
   /** @deprecated */ isAllDuplicateKeys,
   /** @deprecated */ isDuplicateKey,
   /** @deprecated */ isInfrastructureFailure,

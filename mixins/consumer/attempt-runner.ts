@@ -14,8 +14,8 @@ import { findProcessedIds, isInboxDuplicate } from "../idempotency/inbox.ts";
 import {
   BookkeepingError,
   bookkeeping,
-  codeOf,
   countsAsAttempt,
+  getErrorCode,
   messageOfError,
 } from "../util/errors/failure.ts";
 import { describeError } from "../util/errors/report.ts";
@@ -83,7 +83,7 @@ export class AttemptRunner {
       logger.warn(
         `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
       );
-    meter.onPostponed(codeOf(error), item.state.waitedMs);
+    meter.onPostponed(getErrorCode(error), item.state.waitedMs);
     const delays = context.backbone.settings.retryDelaysSeconds;
     return this.#runSteps(postponeSteps(item.state, { delays, isOrdered }), item);
   }
@@ -242,7 +242,7 @@ export class AttemptRunner {
     const { context, logger, router, meter } = this.#options;
     const { eventType, eventId } = item.event;
     meter.onFailed(eventType);
-    item.state.errorCode = codeOf(error);
+    item.state.errorCode = getErrorCode(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );

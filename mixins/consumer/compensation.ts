@@ -15,7 +15,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
-import { completeKind } from "../jobs/kinds.ts";
+import { validateAndComplete } from "../jobs/kinds.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
@@ -30,7 +30,7 @@ export const createCompensationJob = (
   archive: Archive,
   handlers: Handlers,
 ): AnyJobKind<never> =>
-  completeKind({
+  validateAndComplete({
     kind: COMPENSATION_JOB,
     run:
       async ({ data }: JobDoc<{ id: string }>, tools) =>

@@ -7,7 +7,7 @@ import type { Filter } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { codeOf, isTransient, messageOfError } from "../util/errors/failure.ts";
+import { getErrorCode, isTransient, messageOfError } from "../util/errors/failure.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
@@ -254,7 +254,7 @@ const toDone = (id: string): Outcome => ({
 function toRefusal(id: string, error: unknown): Outcome {
   if (isTransient(error)) throw error;
   const message = messageOfError(error).slice(0, MAX_MESSAGE_LENGTH);
-  return { id, outcome: "refused", code: codeOf(error), message };
+  return { id, outcome: "refused", code: getErrorCode(error), message };
 }
 
 /**

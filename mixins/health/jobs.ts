@@ -5,7 +5,7 @@
  */
 
 import type { Db } from "mongodb";
-import { listLeftovers, type StoredSchedule } from "../jobs/stored-schedules.ts";
+import { listObsoleteJobIds, type StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
@@ -72,7 +72,14 @@ export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
   const { db, subject, runners, hasUnreportingNode, paused, schedules, now } = jobs;
   const findings = hasUnreportingNode
     ? []
-    : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
+    : await findUnclaimed(
+        db,
+        subject,
+        runners,
+        paused,
+        listObsoleteJobIds(schedules),
+        now,
+      );
   for (const schedule of schedules)
     if (!paused.includes(schedule._id))
       findings.push(...findOverdue(schedule, now), ...findFailedRun(schedule));

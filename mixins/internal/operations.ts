@@ -74,7 +74,7 @@ export {
   RunNowParams,
 } from "../jobs/action-schemas.ts";
 export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
-export { type JobsOfKind, jobsState } from "../jobs/state.ts";
+export { type JobsOfKind, loadJobsState } from "../jobs/state.ts";
 export { LOCKS } from "../mongo/held-locks.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";

@@ -66,7 +66,7 @@ export {
   withSpan,
 } from "../telemetry/span.ts";
 export {
-  codeOf,
+  getErrorCode,
   isAllDuplicateKeys,
   isAuthFailure,
   isDuplicateKey,

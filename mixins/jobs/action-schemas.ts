@@ -1,10 +1,10 @@
-/** Schemas of the actions on jobs, used by the services that own them and by those who call them. */
+/** The schemas of the actions on jobs, used by the services that offer these actions and by their callers. */
 import Type, { type Static } from "typebox";
 import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
 
 const Status = oneOf("open", "retried", "discarded");
 const Kind = Type.String({ minLength: 1, maxLength: 200 });
-const Cause = Type.Object({
+const ErrorReportSchema = Type.Object({
   code: Type.String(),
   message: Type.String(),
   place: Type.Optional(
@@ -37,8 +37,8 @@ export const FailedJobSchema = Type.Object({
   key: Type.String(),
   status: Status,
   failures: Type.Integer(),
-  error: Cause,
-  giveUpError: nullable(Cause),
+  error: ErrorReportSchema,
+  giveUpError: nullable(ErrorReportSchema),
   failedAt: Time,
   isErased: Type.Boolean({
     description: "Its data were erased with a person's, so it can't be retried",

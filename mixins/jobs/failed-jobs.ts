@@ -30,11 +30,14 @@ export interface FailedJobDoc {
   cause: EventMeta;
   failures: number;
   error: ErrorReport;
-  /** Its `giveUp` has failed too, and has stored nothing. */
+  /** The error of the job type's `giveUp` function, if that has failed too. Its result was then not stored. */
   giveUpError?: ErrorReport;
   failedAt: Date;
   status: FailedJob["status"];
-  /** What may be the id of a person in its key and data. */
+  /**
+   * The values in the job's key and data that could be a person's id. When a person's data are erased, their failed
+   * jobs are found through this list.
+   */
   mentions?: string[];
   isErased?: true;
   closedAt?: Date;
@@ -42,15 +45,21 @@ export interface FailedJobDoc {
   reason?: string;
 }
 
-/** Longer texts are no ids, and a longer list is about nobody in particular. */
+/**
+ * Limits for a failed job's `mentions`, its list of possible ids of people. A longer string is not an id, and a job
+ * with more values is not about any particular person.
+ */
 const MAX_ID_LENGTH = 100;
 const MAX_MENTIONS = 10_000;
 /** The `closedBy` of a schedule's failed run that no operator has closed. */
 const BY_LATER_RUN = "system:later-run";
-const UUIDS = new RegExp(UUID, "g");
+const UUID_PATTERN = new RegExp(UUID, "g");
 
-/** Messages may quote the data. */
-const ERASE: UpdateFilter<FailedJobDoc> = {
+/**
+ * The update that removes personal data from a failed job. It also clears the error messages, because they may quote
+ * the data.
+ */
+const ERASE_UPDATE: UpdateFilter<FailedJobDoc> = {
   $set: { isErased: true, key: "", "error.message": "" },
   $unset: { data: 1, mentions: 1, giveUpError: 1 },
 };
@@ -67,20 +76,23 @@ function listMentions(value: unknown): string[] {
   const text = formatId(value) ?? "";
   return [
     ...(text && text.length <= MAX_ID_LENGTH ? [text] : []),
-    ...(text.match(UUIDS) ?? []),
+    ...(text.match(UUID_PATTERN) ?? []),
   ];
 }
 
 export interface Failure {
   service: string;
-  /** With the kind as the program names it. */
+  /** The job, with `kind` as the application has declared it, without any prefix that it has in storage. */
   job: JobDoc;
   failures: number;
   error: unknown;
   giveUpError?: ErrorReport | undefined;
 }
 
-/** Call it in the transaction that ends the job. */
+/**
+ * Stores a permanently failed job for an operator. Call it in the transaction that deletes the job. If the job mentions
+ * a person whose data were erased, the job's data are erased immediately.
+ */
 export async function keepFailedJob(
   tx: Tx,
   { service, job, failures, error, giveUpError }: Failure,
@@ -105,7 +117,7 @@ export async function keepFailedJob(
     status: "open",
   });
   if ((await findErasedIds(tx, mentions)).size > 0)
-    failedJobs(tx).later.updateOne({ _id }, ERASE);
+    failedJobs(tx).later.updateOne({ _id }, ERASE_UPDATE);
 }
 
 /**
@@ -118,26 +130,29 @@ export function closeEarlierRuns(tx: Tx, service: string, { _id, kind }: JobDoc)
   failedJobs(tx).later.updateMany({ status: "open", service, kind, key }, { $set });
 }
 
-/** Operators still see that such a job has failed, but can only discard it. */
+/**
+ * Erases the key and the data of all failed jobs that mention a person. Operators still see these jobs, but can't retry
+ * them.
+ */
 export const eraseFailedJobs = (tx: Tx, personId: string): void =>
-  failedJobs(tx).later.updateMany({ mentions: personId }, ERASE);
+  failedJobs(tx).later.updateMany({ mentions: personId }, ERASE_UPDATE);
 
-/** Newest first, and without their data, which may be personal. */
+/** Returns a service's failed jobs, newest first. Their data are left out, because they may be personal. */
 export async function listFailedJobs(
   db: Db,
   service: string,
   { status = "open", kind, limit = 100 }: ListJobs,
 ): Promise<FailedJob[]> {
-  const found = await libraryCollection<FailedJobDoc>(db, FAILED_JOBS)
+  const docs = await libraryCollection<FailedJobDoc>(db, FAILED_JOBS)
     .find(
       { status, service, ...(kind && { kind }) },
       { sort: { _id: -1 }, limit, projection: { data: 0, mentions: 0 } },
     )
     .toArray();
-  return found.map(toView);
+  return docs.map(toView);
 }
 
-interface Step {
+interface CloseRequest {
   service: string;
   id: string;
   status: "retried" | "discarded";
@@ -145,19 +160,31 @@ interface Step {
   reason?: string | undefined;
 }
 
-/** @throws NotFoundError, FailedJobStateError */
+/**
+ * Retries or discards a failed job, and records who did it.
+ * @throws NotFoundError if the service has no such job
+ * @throws FailedJobStateError if the job is already closed, or can't be retried
+ */
 export async function closeFailedJob(
   tx: Tx,
-  { service, id, status, by, reason }: Step,
+  { service, id, status, by, reason }: CloseRequest,
 ): Promise<FailedJob> {
   const doc = await failedJobs(tx).findOne({ _id: id, service });
   if (!doc) throw new NotFoundError(`The failed job ${id} of ${service}`);
   if (doc.status !== "open" && doc.closedBy !== BY_LATER_RUN)
     throw new FailedJobStateError(`The job was ${doc.status} already.`);
   if (status === "retried") await scheduleAgain(tx, doc);
-  const closed = { status, closedAt: tx.now, closedBy: by, ...(reason && { reason }) };
-  failedJobs(tx).later.updateOne({ _id: id }, { $set: closed, $unset: { data: 1 } });
-  return toView({ ...doc, ...closed });
+  const closedFields = {
+    status,
+    closedAt: tx.now,
+    closedBy: by,
+    ...(reason && { reason }),
+  };
+  failedJobs(tx).later.updateOne(
+    { _id: id },
+    { $set: closedFields, $unset: { data: 1 } },
+  );
+  return toView({ ...doc, ...closedFields });
 }
 
 async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {

@@ -1,6 +1,7 @@
 /**
- * A rate limit shared by all nodes. Callers reserve the next free slot in a MongoDB document, based on the server's
- * clock. Providers count requests per account, not per process.
+ * A rate limit that all nodes share, because an external provider limits the requests of a whole account. Time is
+ * divided into slots, and a job reserves the next free slot in a MongoDB document before it starts. All times come from
+ * MongoDB's clock.
  */
 import type { Collection, Db } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
@@ -8,43 +9,59 @@ import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const RATE_LIMITS = "backbone.rate_limits";
 
-export interface Turn {
-  /** false: the wait would be longer than a job's lease permits. */
+export interface SlotReservation {
+  /** False if no slot was reserved, because the next free slot is too far in the future. */
   granted: boolean;
-  /** Milliseconds until the slot, or until the next request makes sense. */
+  /**
+   * The milliseconds until the reserved slot. If none was reserved, the milliseconds until the caller should try again.
+   */
   inMs: number;
 }
 
 export interface Gate {
-  take(): Promise<Turn>;
+  take(): Promise<SlotReservation>;
   pause?(ms: number): Promise<void>;
-  /** Whether a pause holds now. A job asks after waiting for its slot, which may be older than the pause. */
+  /**
+   * Returns whether the rate limit is paused now. A job checks this after waiting for its slot, because a pause may
+   * have begun since the slot was reserved.
+   */
   isPaused?(): Promise<boolean>;
-  /** As far as this node knows, a pause holds or has only just ended. */
+  /** Whether the rate limit is paused, or was paused in the last few seconds, as far as this node knows. */
   readonly wasPaused?: boolean;
 }
 
 interface GateDoc {
   _id: string;
-  /** The next free slot. */
+  /** The time of the next free slot. */
   next: Date;
-  /** Server time of the last change. */
+  /** The time of the last update, according to MongoDB's clock. */
   at: Date;
-  /** Whether the last request got a slot. */
+  /** Whether the last call of `take()` got a slot. */
   taken?: boolean;
-  /** The end of the latest pause. */
+  /** When the latest pause ends. */
   pausedUntil?: Date;
 }
 
-/** Maximum wait for a slot; well below the lease of a job. */
-export const MAX_HOLD_MS = 10_000;
+/**
+ * The longest that a job may wait for its slot. The job's lease (a lock that expires) is running during the wait, so
+ * this is well below the lease's length.
+ */
+export const MAX_SLOT_WAIT_MS = 10_000;
 
-const WENT_BACK = { $lt: [{ $add: ["$$NOW", MAX_HOLD_MS] }, "$at"] };
-/** The next free slot. One from before the server's clock went back does not count. */
-const FREE = { $cond: [WENT_BACK, "$$NOW", { $max: ["$next", "$$NOW"] }] };
-const PAUSED_UNTIL = { $cond: [WENT_BACK, "$$REMOVE", "$pausedUntil"] };
-/** A timer may fire this many milliseconds early, which must not cost the first slot after a pause. */
-const EARLY_MS = 5;
+const CLOCK_WENT_BACK = { $lt: [{ $add: ["$$NOW", MAX_SLOT_WAIT_MS] }, "$at"] };
+/**
+ * An expression for the time of the next free slot. If MongoDB's clock has been set back, the stored slot is ignored,
+ * because it would lie far in the future.
+ */
+const NEXT_FREE_SLOT = {
+  $cond: [CLOCK_WENT_BACK, "$$NOW", { $max: ["$next", "$$NOW"] }],
+};
+const PAUSED_UNTIL = { $cond: [CLOCK_WENT_BACK, "$$REMOVE", "$pausedUntil"] };
+/**
+ * A pause counts as over this long before its end. A timer can fire slightly early, and the job with the first slot
+ * after a pause would otherwise lose that slot.
+ */
+const TIMER_TOLERANCE_MS = 5;
 
 export class RateGate implements Gate {
   readonly #gates: Collection<GateDoc>;
@@ -53,58 +70,66 @@ export class RateGate implements Gate {
   /** By `performance.now()`. */
   #pausedUntil = Number.NEGATIVE_INFINITY;
 
-  /** @param perSecond 0 or Infinity: no limit, only pauses */
+  /** @param perSecond the number of slots in a second. With 0 or Infinity there is no limit, but pauses still apply. */
   constructor(db: Db, name: string, perSecond: number, collection = "gates") {
     this.#gates = libraryCollection<GateDoc>(db, collection);
     this.#name = name;
-    // Dates count whole milliseconds, and rounding down would exceed the limit.
+    // Round the interval up, because dates have whole milliseconds, and a shorter interval would exceed the limit.
     this.#intervalMs = perSecond === 0 ? 0 : Math.ceil(1_000 / perSecond);
   }
 
-  async take(): Promise<Turn> {
-    const taken = { $lte: [FREE, { $add: ["$$NOW", MAX_HOLD_MS] }] };
-    const next = { $cond: [taken, { $add: [FREE, this.#intervalMs] }, "$next"] };
-    const doc = await this.#change({ next, taken, pausedUntil: PAUSED_UNTIL });
+  async take(): Promise<SlotReservation> {
+    const isGranted = { $lte: [NEXT_FREE_SLOT, { $add: ["$$NOW", MAX_SLOT_WAIT_MS] }] };
+    const nextSlot = {
+      $cond: [isGranted, { $add: [NEXT_FREE_SLOT, this.#intervalMs] }, "$next"],
+    };
+    const doc = await this.#update({
+      next: nextSlot,
+      taken: isGranted,
+      pausedUntil: PAUSED_UNTIL,
+    });
     const granted = doc.taken === true;
-    const slot = doc.next.getTime() - (granted ? this.#intervalMs : 0);
-    return { granted, inMs: Math.max(0, slot - doc.at.getTime()) };
+    const slotTime = doc.next.getTime() - (granted ? this.#intervalMs : 0);
+    return { granted, inMs: Math.max(0, slotTime - doc.at.getTime()) };
   }
 
-  /** The provider has requested a pause, which applies to all nodes. */
+  /**
+   * Gives out no slot on any node for the next `ms` milliseconds, for example because the provider has sent
+   * `Retry-After`.
+   */
   async pause(ms: number): Promise<void> {
     const end = { $add: ["$$NOW", ms] };
-    await this.#change({
-      next: { $max: [FREE, end] },
+    await this.#update({
+      next: { $max: [NEXT_FREE_SLOT, end] },
       pausedUntil: { $max: [PAUSED_UNTIL, end] },
     });
   }
 
   async isPaused(): Promise<boolean> {
-    const $expr = { $gt: ["$pausedUntil", { $add: ["$$NOW", EARLY_MS] }] };
+    const $expr = { $gt: ["$pausedUntil", { $add: ["$$NOW", TIMER_TOLERANCE_MS] }] };
     const options = { readConcern: { level: "local" } } as const;
     return (await this.#gates.findOne({ _id: this.#name, $expr }, options)) !== null;
   }
 
   get wasPaused(): boolean {
-    return performance.now() < this.#pausedUntil + MAX_HOLD_MS;
+    return performance.now() < this.#pausedUntil + MAX_SLOT_WAIT_MS;
   }
 
-  async #change(fields: Partial<Record<keyof GateDoc, object>>): Promise<GateDoc> {
-    const change = () =>
+  async #update(fields: Partial<Record<keyof GateDoc, object>>): Promise<GateDoc> {
+    const update = () =>
       this.#gates.findOneAndUpdate(
         { _id: this.#name },
         [{ $set: { ...fields, at: "$$NOW" } }],
         {
           upsert: true,
           returnDocument: "after",
-          // If a failover loses a slot, it is used twice, which is harmless. So there is no need to wait for a
-          // majority.
+          // Don't wait for a majority. If a failover loses this write, one slot is used twice, which is harmless.
           writeConcern: { w: 1 },
         },
       );
-    const doc = (await change().catch((error: unknown) => {
-      // Two callers have created the document at the same time.
-      if (isDuplicateKey(error)) return change();
+    const doc = (await update().catch((error: unknown) => {
+      // Another caller has created the document at the same time, so try again to update it.
+      if (isDuplicateKey(error)) return update();
       throw error;
     })) as GateDoc;
     this.#pausedUntil = performance.now() + Number(doc.pausedUntil ?? 0) - Number(doc.at);

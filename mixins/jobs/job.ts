@@ -1,7 +1,10 @@
 /**
- * Jobs are work with effects outside MongoDB, and timers. A job is scheduled in the transaction of a change, so it
- * exists if and only if the change does. It runs at least once, at or after its due time, on any node. Each run has a
- * lease with a fencing token; its results are committed together with the end of the job, or not at all.
+ * The types of background jobs, and the queries that claim and release them. A job does work that has effects outside
+ * MongoDB, or that must happen later. It is scheduled in a transaction, so it exists only if that transaction commits.
+ * It runs at least once, on any node, at or after its due time.
+ *
+ * Each run holds a lease (a lock that expires) with a fencing token. The run's result is committed in the transaction
+ * that deletes the job, and only if the run still has that token.
  */
 
 import { randomUUID } from "node:crypto";
@@ -20,117 +23,160 @@ import { DAY_MS } from "../util/time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
-  /** Aborted when the run has passed its time limit, when its job is lost or replaced, and when its node stops without it. */
+  /**
+   * Aborted when the run must stop: it has exceeded its time limit, another node has taken over the job, the job was
+   * rescheduled, or this node is shutting down.
+   */
   readonly signal?: AbortSignal;
-  /** Starts no further job under this one's `perSecond` for so many milliseconds, on all nodes. For a `Retry-After`. */
+  /**
+   * Stops all jobs that share this job's rate limit (`perSecond`) from starting for `ms` milliseconds, on all nodes.
+   * Use it when a provider responds with `Retry-After`.
+   */
   readonly throttle?: (ms: number) => Promise<void>;
 }
 
 export interface Repeat {
-  /** Five fields, or six with the seconds first. */
+  /** A cron expression with five fields, such as `30 6 * * 1-5`. An optional sixth field in front gives the second. */
   readonly cron: string;
-  /** Default: UTC, so that all nodes agree. */
+  /**
+   * The time zone of the expression, such as `Europe/Berlin`. The default is UTC and not the machine's zone, so that
+   * all nodes agree.
+   */
   readonly timeZone?: string | undefined;
 }
 
-/** `free`: the failure was not caused by the job and does not count. */
+/**
+ * The milliseconds until a failed job runs again. With `free: true`, the failure was not the job's fault, and does not
+ * count as one of its failures.
+ */
 export type Retry = number | { inMs: number; free: true };
 
-/** After an outage of this length, the problem is probably specific to the job. Milliseconds. */
-const LONGEST_OUTAGE_MS = DAY_MS;
+/** If a job has met outage errors for this long, the cause is probably the job itself rather than an outage. */
+const MAX_OUTAGE_MS = DAY_MS;
 
 export type Unavailability = Pick<JobDoc, "awaySince">;
 
-/** From then on, failures caused by outages count too, so that every job ends. */
+/**
+ * Returns whether a job has been postponed by outages for more than a day (`awaySince` is when that began). Outage
+ * errors then count as failures, so that the job can't wait forever.
+ */
 export const isUnavailableTooLong = ({ awaySince }: Unavailability, now: Date): boolean =>
-  awaySince !== undefined && now.getTime() - awaySince.getTime() > LONGEST_OUTAGE_MS;
+  awaySince !== undefined && now.getTime() - awaySince.getTime() > MAX_OUTAGE_MS;
 
-/** The delay before the next attempt: as long as the outage has lasted, but between a second and a minute. */
+/**
+ * Returns the delay before a job is retried during an outage. It equals the outage's duration so far, but is at least a
+ * second and at most a minute.
+ */
 export const unavailablePauseMs = ({ awaySince }: Unavailability, now: Date): number =>
   Math.min(60_000, Math.max(1_000, awaySince ? now.getTime() - awaySince.getTime() : 0));
 
-/** Stores the results of a job in the transaction that ends it. May run several times. */
+/**
+ * Stores a job's result, in the transaction that deletes the job. It may be called several times, because the
+ * transaction can be retried.
+ */
 export type Settle<O extends string> = (tx: Tx<O>) => Promise<void>;
 
-/** The result of one of several runs. Its events must be published through its own `tx`. */
+/**
+ * One of several jobs that end together. `end` is the value that its `run` or `giveUp` has returned. Publish this job's
+ * events through this `tx`, so that they are attributed to the job.
+ */
 export interface End<O extends string, E> {
   readonly tx: Tx<O>;
   readonly end: E;
 }
 
-/** Stores the results of several runs in one transaction, with as few operations as for a single one. */
+/** Stores the results of several jobs in one transaction, so that one write can serve all of them. */
 export type EndTogether<O extends string, E> = (
   ends: readonly End<O, E>[],
 ) => Promise<void>;
 
 export interface AwaitedEvent {
-  /** The exact name of an event that the service consumes. */
+  /** The exact name of an event type that the service consumes, without wildcards. */
   readonly eventType: string;
-  /** Selects the events that concern this job. */
+  /** Returns whether an event with this payload concerns the job. */
   readonly where: (payload: Untyped) => boolean;
 }
 
-/** Whether the service has yet to handle such an event. It finds at least those that were committed before `dueAt`. */
+/**
+ * Returns whether a matching event exists that the service has not handled yet. It finds at least all events that were
+ * committed before `dueAt`.
+ */
 export type IsEventPending = (event: AwaitedEvent, dueAt: Date) => Promise<boolean>;
 
-interface Work<O extends string, D extends object, E> {
+interface JobKindBase<O extends string, D extends object, E> {
   readonly kind: string;
-  /** A run that takes longer has failed. Default: an hour. */
+  /** The time limit of one run in milliseconds. A run that takes longer counts as a failure. Default: one hour. */
   readonly timeoutMs?: number;
-  /** How many of its jobs run at a time on a node, unless they are in a lane of a pool. Default: 4. */
+  /**
+   * How many jobs of this type run at the same time on one node. Jobs in a pool's lane have the pool's limit instead.
+   * Default: 4.
+   */
   readonly concurrency?: number;
-  /** How many of its jobs start in a second, on all nodes together. */
+  /** How many jobs of this type may start in a second, on all nodes together. */
   readonly perSecond?: number | undefined;
-  /** Makes a job for each due time, whose `data` is `{ dueAt }`. */
+  /** A cron schedule. The library creates a job for each scheduled time, and passes that time as `data.dueAt`. */
   readonly repeat?: Repeat | undefined;
-  /** One sentence that tells an operator what a pause of this kind stops. */
+  /** A sentence that tells an operator what stops if they pause this job type. */
   readonly whilePaused?: string | undefined;
-  /** false: a job that is given up is not kept for operators, because its `giveUp` stores what they need. */
+  /**
+   * Whether a permanently failed job is kept for an operator. Set it to false if `giveUp` already stores what operators
+   * need. Default: true.
+   */
   readonly keepFailed?: boolean;
   /**
-   * For a timer that concludes something from a missing event, such as an unpaid order's time-out. While such an event is
-   * committed and the service has not handled it, the job is put off.
+   * Names an event that the job must wait for. For example, a job that cancels an unpaid order waits for a payment
+   * event that is already on its way. The job is postponed while such an event has been committed, but the service has
+   * not handled it yet.
    */
   waitsFor?(
     job: JobDoc<D>,
     tools: JobTools<O>,
   ): AwaitedEvent | undefined | Promise<AwaitedEvent | undefined>;
   /**
-   * The work itself. It may run again after a crash, so pass the job's id as idempotency key if the other side supports
-   * one.
+   * Does the job's work. It may run again after a crash, so pass the job's `_id` as an idempotency key to any external
+   * system that supports one.
    */
   run(job: JobDoc<D>, tools: JobTools<O>): Promise<E>;
-  /** Milliseconds until the next attempt after this many failures, or null to give up. `now`: the domain's clock. */
+  /**
+   * Returns the milliseconds until the next run after this many failures, or null to let the job fail permanently.
+   * @param now the current time according to the application's clock
+   */
   retryAfter(failures: number, error: unknown, job: JobDoc<D>, now: Date): Retry | null;
   giveUp(job: JobDoc<D>, error: unknown): E;
 }
 
-/** `E`: the result of a run. Each result is stored in its own transaction, unless the kind has `endTogether`. */
-export type JobKind<O extends string, D extends object = never, E = Settle<O>> = Work<
-  O,
-  D,
-  E
-> &
+/**
+ * A job type. `D` is the type of its data, and `E` is what a run returns. Each job's result is stored in a separate
+ * transaction, unless the type has `endTogether`.
+ */
+export type JobKind<
+  O extends string,
+  D extends object = never,
+  E = Settle<O>,
+> = JobKindBase<O, D, E> &
   (E extends Settle<O>
     ? { readonly endTogether?: never }
     : { readonly endTogether: EndTogether<O, E> });
 
-/** A job kind with any data and result. */
-export interface AnyJobKind<O extends string> extends Work<O, never, unknown> {
+/** A job type with any data and any result. */
+export interface AnyJobKind<O extends string> extends JobKindBase<O, never, unknown> {
   readonly endTogether?: EndTogether<O, never>;
 }
 
 /**
- * For jobs that only need our own databases and services, and therefore always succeed in the end: retried without
- * limit.
+ * Options for a job type that is retried without a limit. Use them for jobs that need only the application's own
+ * databases and services, and so succeed in the end.
  */
 export const untilDone = {
   retryAfter: (failures: number): Retry => backOff(failures, 1_000, 60_000),
   giveUp: () => async () => {},
 };
 
-/** @throws SetupError if the application has a collection with that name */
-export const checkJobsName = (db: Db): Promise<void> =>
+/**
+ * Checks that the collection for jobs doesn't hold the application's own documents.
+ * @throws SetupError if the application has its own collection with that name
+ */
+export const checkJobsCollection = (db: Db): Promise<void> =>
   rejectNameCollisions(db, { [JOBS]: withoutField("leasedUntil") }, async () =>
     (await libraryCollection(db, JOBS).indexes()).some(
       ({ key }) => key.lane && key.dueAt,
@@ -143,157 +189,187 @@ export async function ensureJobIndexes(db: Db): Promise<void> {
   await dropIndexes(jobs, ["lane_1_dueAt_1"]);
 }
 
-/** Another node may take a job this many milliseconds after the last renewal of its lease. */
+/**
+ * The length of a job's lease, the lock that a running job keeps renewing. Another node may take over the job this long
+ * after the last renewal.
+ */
 export const LEASE_MS = 60_000;
 /**
- * Up to this number, expired leases are considered accidents. Each further one doubles the lease, because the job
- * itself may be the cause.
+ * How often a job's lease may expire (lapse) before the job itself is suspected of crashing or blocking its node. Each
+ * further lapse doubles the length of its lease.
  */
-export const ACCIDENTS = 10;
-/**
- * Limit for the lease, in milliseconds. A job that kills its process does so only once in this time.
- */
-const LONGEST_LEASE_MS = 3_600_000;
+export const TOLERATED_LAPSES = 10;
+/** The longest lease. So a job that keeps crashing its process ends up doing that only once an hour. */
+const MAX_LEASE_MS = 3_600_000;
 
-/** The number of expired leases of a job, for our code and as an aggregation expression. */
-const lapsesOf = ({ lapses = 0, token }: JobDoc): number =>
+/**
+ * Returns how often a job's lease has expired, at the moment when the job is claimed. If the job still has a token, the
+ * previous run's lease has expired too. `LAPSES_EXPR` is the same as an aggregation expression.
+ */
+const countLapses = ({ lapses = 0, token }: JobDoc): number =>
   lapses + (token === null ? 0 : 1);
-const LAPSES = {
+const LAPSES_EXPR = {
   $add: [{ $ifNull: ["$lapses", 0] }, { $cond: [{ $eq: ["$token", null] }, 0, 1] }],
 };
-/** The lease in milliseconds; requires `lapses`. */
-const LEASE = {
+/** An aggregation expression for the length of a job's lease. The job's field `lapses` must have been updated before. */
+const LEASE_MS_EXPR = {
   $min: [
-    LONGEST_LEASE_MS,
+    MAX_LEASE_MS,
     {
       $multiply: [
         LEASE_MS,
-        { $pow: [2, { $max: [0, { $subtract: ["$lapses", ACCIDENTS] }] }] },
+        { $pow: [2, { $max: [0, { $subtract: ["$lapses", TOLERATED_LAPSES] }] }] },
       ],
     },
   ],
 };
 
-export interface Claim {
+export interface ClaimCriteria {
   lane: string;
   kinds: readonly string[];
-  /** The domain's clock. Leases use the server's. */
+  /** The application's clock, which decides whether jobs are due. Leases use MongoDB's clock instead. */
   now: Date;
 }
 
 /**
- * Claims the jobs of a lane that have been due longest. Uses majority reads, because the transaction that ends a job
- * may have a snapshot that is older than what only the primary knows.
+ * Claims up to `maxCount` due jobs of a lane, oldest first, by giving them a lease with a new token. It relies on
+ * majority reads, because the transaction that later ends a job may not see writes that only the primary has.
  */
 export async function claimJobs(
   jobs: Collection<JobDoc>,
-  claim: Claim,
-  most: number,
+  criteria: ClaimCriteria,
+  maxCount: number,
 ): Promise<JobDoc[]> {
   const token = randomUUID();
-  const taken = [
-    { $set: { lapses: LAPSES } },
+  const claimUpdate = [
+    { $set: { lapses: LAPSES_EXPR } },
     {
       $set: {
-        leasedUntil: { $add: ["$$NOW", LEASE] },
+        leasedUntil: { $add: ["$$NOW", LEASE_MS_EXPR] },
         token,
         attempts: { $add: ["$attempts", 1] },
       },
     },
   ];
-  const due = dueOf([claim.lane], claim);
-  if (most > 1) return claimSeveral(jobs, due, most, token, taken);
-  const job = await jobs.findOneAndUpdate(due, taken, {
+  const dueFilter = buildDueFilter([criteria.lane], criteria);
+  if (maxCount > 1) return claimSeveral(jobs, dueFilter, maxCount, token, claimUpdate);
+  const job = await jobs.findOneAndUpdate(dueFilter, claimUpdate, {
     sort: { dueAt: 1 },
     returnDocument: "after",
   });
   return job ? [job] : [];
 }
 
-/** One of the jobs that can be claimed, if any. A single read, which costs much less than a claim in each lane. */
+/**
+ * Returns any one job that could be claimed, or null if there is none. This single read is much cheaper than trying a
+ * claim in each lane.
+ */
 export const findDueJob = (
   jobs: Collection<JobDoc>,
   lanes: readonly string[],
-  claim: Omit<Claim, "lane">,
+  criteria: Omit<ClaimCriteria, "lane">,
 ): Promise<Pick<JobDoc, "kind"> | null> =>
-  jobs.findOne(dueOf(lanes, claim), { projection: { kind: 1 } });
+  jobs.findOne(buildDueFilter(lanes, criteria), { projection: { kind: 1 } });
 
-/** The earliest due time in these lanes, including that of running jobs. */
-export async function firstDueAt(
+/** Returns the earliest due time of the jobs with these lanes and types, including jobs that are running. */
+export async function findEarliestDueAt(
   jobs: Collection<JobDoc>,
   lanes: readonly string[],
   kinds: readonly string[],
 ): Promise<Date | undefined> {
   const options = { sort: { dueAt: 1 }, projection: { dueAt: 1 } } as const;
-  const own = jobsOf(lanes, kinds);
-  const first = await jobs.findOne(own, options);
-  if (!first || isDate(first.dueAt)) return first?.dueAt;
-  // Release 1.0.0 stores a text or a number as it gets it. Those sort before all dates, and are never due.
+  const filter = buildJobFilter(lanes, kinds);
+  const earliestJob = await jobs.findOne(filter, options);
+  if (!earliestJob || isDate(earliestJob.dueAt)) return earliestJob?.dueAt;
+  // Release 1.0.0 stored `dueAt` unconverted, even as a string or a number. Such values sort before all dates and never
+  // become due, so convert them to dates.
   const dueAt = {
     $convert: { input: "$dueAt", to: "date", onError: "$$NOW", onNull: "$$NOW" },
   };
-  await jobs.updateMany({ ...own, dueAt: { $not: { $type: "date" } } }, [
+  await jobs.updateMany({ ...filter, dueAt: { $not: { $type: "date" } } }, [
     { $set: { dueAt } },
   ]);
   return new Date(0);
 }
 
-const jobsOf = (lanes: readonly string[], kinds: readonly string[]): Filter<JobDoc> => ({
-  // Jobs in the default lane have no lane field.
+const buildJobFilter = (
+  lanes: readonly string[],
+  kinds: readonly string[],
+): Filter<JobDoc> => ({
+  // null matches the jobs in the default lane, which have no field `lane`.
   lane: { $in: (lanes.includes(DEFAULT_LANE) ? [null, ...lanes] : lanes) as string[] },
   kind: { $in: kinds },
 });
 
-const dueOf = (
+const buildDueFilter = (
   lanes: readonly string[],
-  { kinds, now }: Omit<Claim, "lane">,
+  { kinds, now }: Omit<ClaimCriteria, "lane">,
 ): Filter<JobDoc> => ({
-  ...jobsOf(lanes, kinds),
+  ...buildJobFilter(lanes, kinds),
   dueAt: { $lte: now },
   $expr: { $lte: ["$leasedUntil", "$$NOW"] },
 });
 
-/** Reads the jobs, then claims those that are unchanged. */
+/**
+ * Claims several jobs at once. It reads the due jobs, and then claims those that no other node has changed in the
+ * meantime.
+ */
 async function claimSeveral(
   jobs: Collection<JobDoc>,
-  due: Filter<JobDoc>,
-  most: number,
+  dueFilter: Filter<JobDoc>,
+  maxCount: number,
   token: string,
-  taken: Document[],
+  claimUpdate: Document[],
 ): Promise<JobDoc[]> {
-  const found = await jobs.find(due, { sort: { dueAt: 1 }, limit: most }).toArray();
-  if (found.length === 0) return [];
-  const these = { _id: { $in: found.map(({ _id }) => _id) } };
-  const unchanged = { ...these, $expr: { $in: ["$$ROOT", { $literal: found }] } };
-  const { modifiedCount } = await jobs.updateMany(unchanged, taken);
-  if (modifiedCount === found.length)
-    return found.map((job) => ({
+  const candidates = await jobs
+    .find(dueFilter, { sort: { dueAt: 1 }, limit: maxCount })
+    .toArray();
+  if (candidates.length === 0) return [];
+  const idFilter = { _id: { $in: candidates.map(({ _id }) => _id) } };
+  const unchangedFilter = {
+    ...idFilter,
+    $expr: { $in: ["$$ROOT", { $literal: candidates }] },
+  };
+  const { modifiedCount } = await jobs.updateMany(unchangedFilter, claimUpdate);
+  if (modifiedCount === candidates.length)
+    return candidates.map((job) => ({
       ...job,
       token,
       attempts: job.attempts + 1,
-      lapses: lapsesOf(job),
+      lapses: countLapses(job),
     }));
-  return jobs.find({ ...these, token }, { sort: { dueAt: 1 } }).toArray();
+  return jobs.find({ ...idFilter, token }, { sort: { dueAt: 1 } }).toArray();
 }
 
-/** Returns a claimed job without counting an attempt. @param dueAt default: as before */
+/**
+ * Gives up the claim on a job, so that any node can claim it again. This does not count as an attempt.
+ * @param dueAt a new due time. By default, the job keeps its due time.
+ */
 export async function releaseJob(
   jobs: Collection<JobDoc>,
   { _id, token }: JobDoc,
   dueAt?: Date,
 ): Promise<void> {
-  const back = { leasedUntil: new Date(0), token: null, ...(dueAt && { dueAt }) };
-  const update = { $set: back, $inc: { attempts: -1 } };
+  const releasedFields = {
+    leasedUntil: new Date(0),
+    token: null,
+    ...(dueAt && { dueAt }),
+  };
+  const update = { $set: releasedFields, $inc: { attempts: -1 } };
   const { matchedCount } = await jobs.updateOne({ _id, token }, update);
   if (matchedCount === 0) await releaseReplacement(jobs, { _id, token });
 }
 
-/** Ends the lease of a run whose job was replaced, so that the new job can start. @returns whether the job was replaced */
+/**
+ * Lets a rescheduled job start, once the old job's run has ended. Until then, the new job waits because it has taken
+ * over that run's lease.
+ * @returns whether the job had been rescheduled during this run
+ */
 export async function releaseReplacement(
   jobs: Collection<JobDoc>,
   { _id, token }: Pick<JobDoc, "_id" | "token">,
 ): Promise<boolean> {
   const replacement = { _id, token: null, replacedToken: token };
-  const free = { $set: { leasedUntil: new Date(0), replacedToken: null } };
-  return (await jobs.updateOne(replacement, free)).matchedCount > 0;
+  const releaseUpdate = { $set: { leasedUntil: new Date(0), replacedToken: null } };
+  return (await jobs.updateOne(replacement, releaseUpdate)).matchedCount > 0;
 }

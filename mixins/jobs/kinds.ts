@@ -1,4 +1,4 @@
-/** The kinds of jobs as programs declare them, and their defaults. */
+/** Validates the job types that an application declares, and adds their default options. */
 
 import { checkWhilePaused } from "../installation/pauses.ts";
 import { messageOfError } from "../util/errors/failure.ts";
@@ -7,18 +7,21 @@ import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
 import { backOff } from "../util/time/back-off.ts";
 import type { AnyJobKind, Retry } from "./job.ts";
 
-type Defaults = "retryAfter" | "giveUp";
-export type DeclaredJobKind = Omit<AnyJobKind<never>, Defaults> &
-  Partial<Pick<AnyJobKind<never>, Defaults>>;
+type DefaultedOption = "retryAfter" | "giveUp";
+export type DeclaredJobKind = Omit<AnyJobKind<never>, DefaultedOption> &
+  Partial<Pick<AnyJobKind<never>, DefaultedOption>>;
 
-/** With pauses that double from a second to an hour, these take about half a day. */
+/**
+ * By default, a job fails permanently after this many failures. That takes about 13 hours, because the delay doubles
+ * from a second up to an hour.
+ */
 const MAX_FAILURES = 25;
-/** The longest delay of Node's timers. */
+/** The longest delay that Node's timers support. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 const MAX_CONCURRENCY = 1_000;
 
-const OPTIONS = [
+const KNOWN_OPTIONS = [
   "kind",
   "run",
   "timeoutMs",
@@ -31,18 +34,21 @@ const OPTIONS = [
   "retryAfter",
   "giveUp",
   "endTogether",
-  // `jobKind` adds it.
+  // This is not an option, but the method that `jobKind()` adds.
   "job",
 ];
 
-const DEFAULTS: Pick<AnyJobKind<never>, Defaults> = {
+const DEFAULTS: Pick<AnyJobKind<never>, DefaultedOption> = {
   retryAfter: (failures) =>
     failures < MAX_FAILURES ? backOff(failures - 1, 1_000, 3_600_000) : null,
   giveUp: () => undefined,
 };
 
-/** @throws SetupError */
-export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
+/**
+ * Returns the job type with the default `retryAfter` and `giveUp`, if it doesn't have its own.
+ * @throws SetupError if an option is invalid
+ */
+export function validateAndComplete(declared: DeclaredJobKind): AnyJobKind<never> {
   const { kind, run, timeoutMs = 1, concurrency = 1 } = declared;
   if (
     typeof kind !== "string" ||
@@ -59,21 +65,27 @@ export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
       `give a whole number from 1 to ${MAX_CONCURRENCY}`,
     );
   checkWhilePaused(`The kind of job ${kind}`, declared.whilePaused);
-  warnOfUnknownOptions(`The kind of job ${kind}`, declared, OPTIONS);
+  warnOfUnknownOptions(`The kind of job ${kind}`, declared, KNOWN_OPTIONS);
   const isComplete = declared.retryAfter && declared.giveUp;
   return (isComplete ? declared : { ...DEFAULTS, ...declared }) as AnyJobKind<never>;
 }
 
-/** @throws SetupError */
-export function checkPerSecond(about: string, perSecond: unknown): void {
+/**
+ * Checks the option `perSecond` of a job type or a pool.
+ * @throws SetupError unless it is a number above 0
+ */
+export function checkPerSecond(subject: string, perSecond: unknown): void {
   if (typeof perSecond !== "number" || !(perSecond > 0))
     throw new SetupError(
-      `${about} has a wrong perSecond`,
+      `${subject} has a wrong perSecond`,
       "give a number above 0, such as 14, or 1 / 60 for one a minute",
     );
 }
 
-/** A mistake in `retryAfter` must neither end the job nor repeat it without a pause, so the default decides then. */
+/**
+ * Calls the job type's `retryAfter`. If that function throws or returns an invalid value, the default delay is used, so
+ * that the mistake neither ends the job nor retries it without a pause.
+ */
 export async function planRetry(
   kind: Pick<AnyJobKind<never>, "kind" | "retryAfter">,
   ...args: Parameters<AnyJobKind<never>["retryAfter"]>

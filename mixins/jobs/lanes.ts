@@ -1,22 +1,25 @@
 /**
- * Selects the lane for the next job of a pool by weight (smooth weighted round robin), so that a long queue in one lane
- * does not block the others.
+ * Chooses the lane (waiting line) from which a pool takes its next job. It uses smooth weighted round robin, so that a
+ * long backlog in one lane doesn't block the other lanes.
  */
 export type Weights = Readonly<Record<string, number>>;
 
 export class Lanes {
   readonly #weights: Weights;
   readonly #credits = new Map<string, number>();
-  /** Lanes that may contain jobs. */
-  readonly #open = new Set<string>();
-  /** Number of jobs known to wait in each lane. */
-  readonly #known = new Map<string, number>();
-  /** Lanes that are currently being checked for further jobs. */
-  readonly #lookedInto = new Set<string>();
+  /** The lanes in which a poll has found that there may be due jobs. */
+  readonly #mayHaveJobs = new Set<string>();
+  /** For each lane, the number of due jobs that this node has scheduled and not yet tried to claim. */
+  readonly #announcedCounts = new Map<string, number>();
+  /** The lanes from `#mayHaveJobs` in which a claim is in progress. */
+  readonly #beingChecked = new Set<string>();
 
   readonly #isFull: (lane: string) => boolean;
 
-  /** @param weights share of each lane, above 0 @param isFull such a lane gets no turn for now */
+  /**
+   * @param weights each lane's share of the jobs that are started, as a number above 0
+   * @param isFull returns whether a lane has reached its limit of running jobs, and must be skipped for now
+   */
   constructor(weights: Weights, isFull: (lane: string) => boolean = () => false) {
     this.#weights = weights;
     this.#isFull = isFull;
@@ -27,56 +30,70 @@ export class Lanes {
   }
 
   get anyOpen(): boolean {
-    return this.#listWaiting().size > 0;
+    return this.#listEligible().size > 0;
   }
 
-  #listWaiting(): Set<string> {
+  #listEligible(): Set<string> {
     return new Set(
-      [...this.#open, ...this.#known.keys()].filter((lane) => !this.#isFull(lane)),
+      [...this.#mayHaveJobs, ...this.#announcedCounts.keys()].filter(
+        (lane) => !this.#isFull(lane),
+      ),
     );
   }
 
+  /** Notes that a lane may have due jobs, so that it is chosen until a claim finds it empty. */
   open(lane: string): void {
-    if (lane in this.#weights) this.#open.add(lane);
+    if (lane in this.#weights) this.#mayHaveJobs.add(lane);
   }
 
-  /** A job was added: it gets a turn, which replaces a check of the lane. */
+  /** Notes that one due job was added to a lane. The lane is then chosen once for that job, without a poll. */
   add(lane: string): void {
-    if (lane in this.#weights) this.#known.set(lane, (this.#known.get(lane) ?? 0) + 1);
+    if (lane in this.#weights)
+      this.#announcedCounts.set(lane, (this.#announcedCounts.get(lane) ?? 0) + 1);
   }
 
-  /** Returns the next lane; call `found` or `empty` afterwards. undefined: all lanes are empty. */
+  /**
+   * Returns the lane from which to claim the next job, or undefined if no lane is eligible. After the claim, call
+   * `found` or `empty`.
+   */
   take(): string | undefined {
-    let best: string | undefined;
+    let bestLane: string | undefined;
     let total = 0;
-    for (const lane of this.#listWaiting()) {
+    for (const lane of this.#listEligible()) {
       const weight = this.#weights[lane] ?? 1;
       total += weight;
       this.#credits.set(lane, (this.#credits.get(lane) ?? 0) + weight);
-      if (best === undefined || this.#credit(lane) > this.#credit(best)) best = lane;
+      if (bestLane === undefined || this.#credit(lane) > this.#credit(bestLane))
+        bestLane = lane;
     }
-    if (best === undefined) return undefined;
-    this.#credits.set(best, this.#credit(best) - total);
-    if (this.#open.delete(best)) this.#lookedInto.add(best);
-    this.#takeKnown(best);
-    return best;
+    if (bestLane === undefined) return undefined;
+    this.#credits.set(bestLane, this.#credit(bestLane) - total);
+    if (this.#mayHaveJobs.delete(bestLane)) this.#beingChecked.add(bestLane);
+    this.#consumeAnnounced(bestLane);
+    return bestLane;
   }
 
-  /** There was a job for every turn. Unless all of them were announced, there may be more. */
+  /**
+   * Call it if a claim has got all the jobs that it asked for. A lane that a poll had opened then stays open, because
+   * it may have more jobs.
+   */
   found(lane: string): void {
-    if (this.#lookedInto.delete(lane)) this.open(lane);
+    if (this.#beingChecked.delete(lane)) this.open(lane);
   }
 
-  /** The lane was empty. It does not accumulate turns. */
+  /**
+   * Call it if a claim has found fewer jobs than it asked for. The lane loses its credit, so that it gets no unfair
+   * share when it has jobs again.
+   */
   empty(lane: string): void {
-    this.#lookedInto.delete(lane);
+    this.#beingChecked.delete(lane);
     this.#credits.delete(lane);
   }
 
-  #takeKnown(lane: string): void {
-    const left = (this.#known.get(lane) ?? 0) - 1;
-    if (left > 0) this.#known.set(lane, left);
-    else this.#known.delete(lane);
+  #consumeAnnounced(lane: string): void {
+    const remaining = (this.#announcedCounts.get(lane) ?? 0) - 1;
+    if (remaining > 0) this.#announcedCounts.set(lane, remaining);
+    else this.#announcedCounts.delete(lane);
   }
 
   #credit(lane: string): number {

@@ -1,38 +1,42 @@
 /**
- * Claims and runs the jobs of some lanes with limited concurrency. New jobs are announced; others are found by polling.
+ * A pool claims and runs the jobs of some lanes (waiting lines), with limited concurrency. It is told directly about
+ * the jobs that this node schedules, and finds all other jobs by polling.
  */
 
 import type { Logger } from "../contracts/tools.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import { codeOf } from "../util/errors/failure.ts";
+import { getErrorCode } from "../util/errors/failure.ts";
 import { runDetached } from "../util/process/async-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
 
-/** Also the pause after a failed claim, which is repeated until the jobs can be read again. */
+/** How often a pool polls for due jobs. It is also the delay before a failed claim is retried. */
 export const POLL_MS = 1_000;
 
 export interface PoolOptions {
-  /** Number of simultaneous jobs. */
+  /** How many of the pool's jobs run at the same time on one node. */
   concurrency: number;
-  /** Weight by lane. A lane belongs to one pool. */
+  /** The pool's lanes, each with its weight, such as `{ urgent: 3, bulk: 1 }`. A lane can belong to only one pool. */
   lanes: Weights;
-  /** How many of its jobs start in a second, on all nodes together. For several kinds that share one provider. */
+  /**
+   * How many of the pool's jobs may start in a second, on all nodes together. Use it if several job types share one
+   * provider's limit.
+   */
   perSecond?: number | undefined;
   /** @deprecated Use `perSecond`. */
   gate?: Gate;
 }
 
 export interface PoolWork {
-  /** Those of the lanes that may have a job to claim. */
+  /** Returns those of the given lanes that may have a job to claim. */
   findDue(lanes: readonly string[]): Promise<readonly string[]>;
-  /** How many of the pool's jobs may be of this lane. Default: all. */
+  /** Returns how many jobs of this lane may run at the same time. By default, only the pool's own limit applies. */
   limit?(lane: string): number;
-  /** Claims at most `most` jobs. */
-  claim(lane: string, most: number): Promise<JobDoc[]>;
+  /** Claims up to `maxCount` due jobs of the lane. */
+  claim(lane: string, maxCount: number): Promise<JobDoc[]>;
   run(job: JobDoc): Promise<void>;
-  /** Returns a claimed job unchanged. */
+  /** Gives up the claim on a job without running it. */
   release(job: JobDoc): Promise<void>;
   logger: Logger;
 }
@@ -41,18 +45,21 @@ export class JobPool {
   readonly #options: PoolOptions;
   readonly #work: PoolWork;
   readonly #lanes: Lanes;
-  readonly #active = new Set<Promise<void>>();
-  /** By lane: its jobs that run. While turns are given out, those count too. */
-  readonly #taken = new Map<string, number>();
+  readonly #activeRuns = new Set<Promise<void>>();
+  /**
+   * The number of running jobs in each lane. While `#allocateSlots` runs, it also includes the jobs that are about to
+   * be claimed.
+   */
+  readonly #runningByLane = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
   #running = false;
-  #claiming: Promise<void> | undefined;
-  /** Nothing is claimed before this time (`performance.now()`), because the rate limit is exhausted. */
-  #shutUntil = 0;
-  /** Time of the next poll (`performance.now()`). */
+  #currentClaim: Promise<void> | undefined;
+  /** The pool's rate limit is exhausted until this time (from `performance.now()`), so no job is claimed before. */
+  #blockedUntil = 0;
+  /** When the next poll is due, as a time from `performance.now()`. */
   #pollAt = 0;
-  readonly #beforeJobs = new Pause();
-  /** The code of the error with which the last claim has failed. */
+  readonly #slotWait = new Pause();
+  /** The error's code if the last attempt to claim jobs has failed. */
   fault: string | undefined;
 
   constructor(options: PoolOptions, work: PoolWork) {
@@ -67,37 +74,37 @@ export class JobPool {
     this.#claim();
   }
 
-  /** Waits for running jobs and returns those waiting for a slot. */
+  /** Stops claiming jobs, and waits for the running jobs. Jobs that are still waiting for the rate limit are released. */
   async stop(): Promise<void> {
     this.#running = false;
     clearTimeout(this.#timer);
-    this.#beforeJobs.wake();
-    await this.#claiming;
-    await Promise.all(this.#active);
+    this.#slotWait.wake();
+    await this.#currentClaim;
+    await Promise.all(this.#activeRuns);
   }
 
   get gate(): Gate | undefined {
     return this.#options.gate;
   }
 
-  /** It is claiming or running jobs. */
+  /** Whether the pool is claiming or running jobs. */
   get isBusy(): boolean {
-    return this.#claiming !== undefined || this.#active.size > 0;
+    return this.#currentClaim !== undefined || this.#activeRuns.size > 0;
   }
 
-  /** Its rate limit is exhausted. */
+  /** Whether the pool's rate limit is exhausted, so that it claims no jobs at the moment. */
   get isShut(): boolean {
-    return performance.now() < this.#shutUntil;
+    return performance.now() < this.#blockedUntil;
   }
 
-  /** Polls now instead of within `POLL_MS`. */
+  /** Polls for due jobs now, instead of waiting for the next regular poll. */
   wake(): void {
     if (!this.#running) return;
     this.#pollAt = 0;
     this.#claim();
   }
 
-  /** A job in this lane is due. */
+  /** Tells the pool that a job has been scheduled in this lane and is due. */
   add(lane: string): void {
     if (!this.#running) return;
     this.#lanes.add(lane);
@@ -105,12 +112,13 @@ export class JobPool {
   }
 
   /**
-   * Looks for jobs that nobody has announced: timers, retries, and those of nodes that have died. It has its own
-   * deadline, so that a steady flow of announced jobs can't postpone it.
+   * Polls for the jobs that the pool was not told about: timers, retries, and the jobs of crashed nodes. The time of
+   * the poll is fixed, so that a steady flow of new jobs can't postpone it.
    */
   async #pollIfDue(): Promise<void> {
     if (performance.now() < this.#pollAt) return;
-    // All pools poll at the same moment, so that an idle process wakes up once.
+    // Round to a multiple of `POLL_MS`, so that all pools poll at the same moment, and an idle process wakes up only
+    // once.
     this.#pollAt = (Math.floor(performance.now() / POLL_MS) + 1) * POLL_MS;
     const lanes = this.#lanes.names.filter((lane) => !this.#isFull(lane));
     for (const lane of await this.#work.findDue(lanes)) this.#lanes.open(lane);
@@ -118,51 +126,55 @@ export class JobPool {
 
   #isFull(lane: string): boolean {
     return (
-      (this.#taken.get(lane) ?? 0) >=
+      (this.#runningByLane.get(lane) ?? 0) >=
       (this.#work.limit?.(lane) ?? Number.POSITIVE_INFINITY)
     );
   }
 
-  #count(lane: string, change: number): void {
-    this.#taken.set(lane, (this.#taken.get(lane) ?? 0) + change);
+  #addToCount(lane: string, change: number): void {
+    this.#runningByLane.set(lane, (this.#runningByLane.get(lane) ?? 0) + change);
   }
 
   #claim(): void {
-    this.#claiming ??= runDetached(() => this.#claimAll()).then((readable) => {
-      this.#claiming = undefined;
+    this.#currentClaim ??= runDetached(() => this.#claimAll()).then((hasSucceeded) => {
+      this.#currentClaim = undefined;
       if (!this.#running) return;
-      // A job may have been added or finished since the last check.
-      if (readable && this.#mayClaim() && this.#lanes.anyOpen) return this.#claim();
+      // Claim again at once if a job has been added or has finished since the last check.
+      if (hasSucceeded && this.#mayClaim() && this.#lanes.anyOpen) return this.#claim();
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#claim(), this.#pollMs());
+      this.#timer = setTimeout(() => this.#claim(), this.#nextPollDelayMs());
     });
   }
 
   #mayClaim(): boolean {
     return (
       this.#running &&
-      this.#active.size < this.#options.concurrency &&
-      performance.now() >= this.#shutUntil
+      this.#activeRuns.size < this.#options.concurrency &&
+      performance.now() >= this.#blockedUntil
     );
   }
 
-  #pollMs(): number {
-    const shut = this.#shutUntil - performance.now();
-    return shut > 0
-      ? Math.min(shut, 60_000)
+  #nextPollDelayMs(): number {
+    const blockedMs = this.#blockedUntil - performance.now();
+    return blockedMs > 0
+      ? Math.min(blockedMs, 60_000)
       : Math.max(0, Math.ceil(this.#pollAt - performance.now()));
   }
 
-  /** @returns false if MongoDB could not be read; the next poll tries again */
+  /**
+   * Claims and starts jobs until the pool is full, or no due job is left.
+   * @returns false if a query to MongoDB has failed, in which case the next poll tries again
+   */
   async #claimAll(): Promise<boolean> {
     clearTimeout(this.#timer);
     try {
-      // Waiting here also lets the other jobs of the same transaction be announced.
+      // This await also gives the other jobs of the same transaction time to be added, so that they are claimed
+      // together.
       await this.#pollIfDue();
       while (this.#mayClaim()) {
-        const turns = this.#turns();
-        if (turns.size === 0) break;
-        for (const [lane, count] of turns) {
+        const countsByLane = this.#allocateSlots();
+        if (countsByLane.size === 0) break;
+        for (const [lane, count] of countsByLane) {
           const jobs = await this.#work.claim(lane, count);
           if (jobs.length === count) this.#lanes.found(lane);
           else this.#lanes.empty(lane);
@@ -173,25 +185,34 @@ export class JobPool {
       this.fault = undefined;
       return true;
     } catch (error) {
-      this.fault = codeOf(error);
+      this.fault = getErrorCode(error);
       this.#pollAt = performance.now() + POLL_MS;
-      this.#work.logger.warn(`jobs: can't be read (${codeOf(error)}); trying again`);
+      this.#work.logger.warn(
+        `jobs: can't be read (${getErrorCode(error)}); trying again`,
+      );
       return false;
     }
   }
 
-  /** Number of turns per lane, for all free workers. With a rate limit, one job at a time. */
-  #turns(): Map<string, number> {
+  /**
+   * Distributes the pool's free capacity among the lanes, and returns how many jobs to claim from each. A pool with a
+   * rate limit claims only one job at a time.
+   */
+  #allocateSlots(): Map<string, number> {
     const { concurrency, gate } = this.#options;
-    const turns = new Map<string, number>();
-    for (let free = gate ? 1 : concurrency - this.#active.size; free > 0; free--) {
+    const countsByLane = new Map<string, number>();
+    for (
+      let freeSlots = gate ? 1 : concurrency - this.#activeRuns.size;
+      freeSlots > 0;
+      freeSlots--
+    ) {
       const lane = this.#lanes.take();
       if (lane === undefined) break;
-      turns.set(lane, (turns.get(lane) ?? 0) + 1);
-      this.#count(lane, 1);
+      countsByLane.set(lane, (countsByLane.get(lane) ?? 0) + 1);
+      this.#addToCount(lane, 1);
     }
-    for (const [lane, count] of turns) this.#count(lane, -count);
-    return turns;
+    for (const [lane, count] of countsByLane) this.#addToCount(lane, -count);
+    return countsByLane;
   }
 
   async #admit(job: JobDoc, lane: string): Promise<void> {
@@ -202,24 +223,24 @@ export class JobPool {
       throw error;
     });
     if (granted) return this.#launch(job, lane, inMs);
-    this.#shutUntil = performance.now() + inMs;
-    // The poll finds the returned job as soon as the limit permits it.
-    this.#pollAt = this.#shutUntil;
+    this.#blockedUntil = performance.now() + inMs;
+    // Poll again when the rate limit allows the next job, to pick up the job that is released here.
+    this.#pollAt = this.#blockedUntil;
     await this.#work.release(job);
   }
 
   #launch(job: JobDoc, lane: string, inMs: number): void {
-    this.#count(lane, 1);
+    this.#addToCount(lane, 1);
     const work = this.#runAfter(job, inMs).finally(() => {
-      this.#count(lane, -1);
-      this.#active.delete(work);
+      this.#addToCount(lane, -1);
+      this.#activeRuns.delete(work);
       if (this.#running && this.#lanes.anyOpen) this.#claim();
     });
-    this.#active.add(work);
+    this.#activeRuns.add(work);
   }
 
   async #runAfter(job: JobDoc, inMs: number): Promise<void> {
-    if (inMs > 0 && this.#running) await this.#beforeJobs.wait(inMs);
+    if (inMs > 0 && this.#running) await this.#slotWait.wait(inMs);
     const isThrottled =
       inMs > 0 && this.#running && (await this.gate?.isPaused?.().catch(() => true));
     if (!this.#running || isThrottled) await this.#work.release(job).catch(() => {});

@@ -1,4 +1,7 @@
-/** The pools of a service's jobs: those that the program gives lanes, one for each kind with `perSecond`, and one for all other kinds. */
+/**
+ * The pools that run a service's jobs: the pools that the application has declared, one pool for each job type that has
+ * `perSecond`, and a default pool for all other job types.
+ */
 import type { Db } from "mongodb";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
 import { type Gate, RATE_LIMITS, RateGate } from "./gate.ts";
@@ -10,29 +13,33 @@ interface PoolsOptions {
   service: string;
   db: Db;
   work: PoolWork;
-  /** For the jobs without a lane. The lanes of their pools are their kinds. */
+  /** How to claim and run the jobs that have no lane. The pools for those jobs treat each job type as a lane. */
   workByKind: PoolWork;
 }
 
 export class JobPools {
-  /** Those that the program has given `perSecond`. */
+  /** The job types and the lanes that have a rate limit (`perSecond`). */
   readonly limited = { kinds: [] as string[], lanes: [] as string[] };
   readonly #options: PoolsOptions;
   readonly #byLane = new Map<string, JobPool>();
   readonly #byKind = new Map<string, JobPool>();
-  readonly #shared: JobPool;
-  readonly #sharedWeights: Record<string, number> = Object.create(null);
+  readonly #defaultPool: JobPool;
+  readonly #defaultWeights: Record<string, number> = Object.create(null);
 
   constructor(options: PoolsOptions) {
     this.#options = options;
-    this.#shared = new JobPool(
-      { concurrency: Infinity, lanes: this.#sharedWeights },
+    this.#defaultPool = new JobPool(
+      { concurrency: Infinity, lanes: this.#defaultWeights },
       options.workByKind,
     );
   }
 
   get all(): JobPool[] {
-    return [this.#shared, ...this.#byKind.values(), ...new Set(this.#byLane.values())];
+    return [
+      this.#defaultPool,
+      ...this.#byKind.values(),
+      ...new Set(this.#byLane.values()),
+    ];
   }
 
   get lanes(): string[] {
@@ -40,9 +47,9 @@ export class JobPools {
   }
 
   get throttled(): JobPools["limited"] {
-    const list = (pools: Map<string, JobPool>): string[] =>
+    const listPaused = (pools: Map<string, JobPool>): string[] =>
       [...pools].flatMap(([name, { gate }]) => (gate?.wasPaused ? name : []));
-    return { kinds: list(this.#byKind), lanes: list(this.#byLane) };
+    return { kinds: listPaused(this.#byKind), lanes: listPaused(this.#byLane) };
   }
 
   addPool(options: PoolOptions): void {
@@ -55,21 +62,25 @@ export class JobPools {
 
   addKind({ kind, perSecond }: Pick<AnyJobKind<never>, "kind" | "perSecond">): void {
     const gate = this.#createGate(`kind ${kind}`, perSecond);
-    if (!gate) this.#sharedWeights[kind] = 1;
+    if (!gate) this.#defaultWeights[kind] = 1;
     else {
-      const own = { concurrency: Infinity, lanes: { [kind]: 1 }, gate };
-      this.#byKind.set(kind, new JobPool(own, this.#options.workByKind));
+      const poolOptions = { concurrency: Infinity, lanes: { [kind]: 1 }, gate };
+      this.#byKind.set(kind, new JobPool(poolOptions, this.#options.workByKind));
       this.limited.kinds.push(kind);
     }
   }
 
-  /** @returns undefined if this node lacks the lane */
+  /** Returns the pool that runs a job of this lane and type, or undefined if no pool on this node has the lane. */
   find(lane: string, kind = ""): JobPool | undefined {
-    const ofKind = this.#byKind.get(kind) ?? this.#shared;
-    return this.#byLane.get(lane) ?? (lane === DEFAULT_LANE ? ofKind : undefined);
+    const kindPool = this.#byKind.get(kind) ?? this.#defaultPool;
+    return this.#byLane.get(lane) ?? (lane === DEFAULT_LANE ? kindPool : undefined);
   }
 
-  /** @returns what tells its pool that such a job is due @throws TypeError */
+  /**
+   * Returns a function that tells the responsible pool that a job of this lane and type is due, or undefined if this
+   * node has no such pool.
+   * @throws TypeError if the job has a pool's lane although its type has `perSecond`, which the pool would ignore
+   */
   findWaker(lane: string, kind = ""): (() => void) | undefined {
     const hasLane = this.#byLane.has(lane);
     if (hasLane && this.#byKind.has(kind))

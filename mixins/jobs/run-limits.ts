@@ -1,4 +1,4 @@
-/** What holds while a job runs: its lease is renewed, and its time is limited. */
+/** Runs a job's function under a time limit, and renews the job's lease (a lock that expires) while it runs. */
 
 import type { Collection } from "mongodb";
 import type { JobDoc } from "../outbox/job-row.ts";
@@ -7,53 +7,66 @@ import { abortable } from "../util/time/abortable.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { LEASE_MS, releaseJob } from "./job.ts";
 
-const TIMEOUT_MS = 3_600_000;
+const DEFAULT_TIMEOUT_MS = 3_600_000;
 
-/** Another node has taken over the job, or it was rescheduled, so nothing is written. */
+/**
+ * The run has lost its claim, because another node has taken over the job or the job was rescheduled. The run's result
+ * is not stored.
+ */
 export class JobLostError extends Error {}
 
-/** The node stops, and can't wait for the run. */
+/** The node is shutting down, and can't wait any longer for the job to finish. */
 export class JobStoppedError extends Error {
   constructor() {
     super("The node stops. The job runs again.");
   }
 }
 
-/** How long a run gets to notice that, in milliseconds. */
-const NOTICE_MS = 2_000;
+/** How long a run gets to return after its signal was aborted because the node is shutting down. */
+const ABORT_GRACE_MS = 2_000;
 
 interface Limits {
-  /** Its signal is that of the run. */
+  /** Aborting this controller ends the run, and aborts the signal that the job has got. */
   stop: AbortController;
   timeoutMs?: number | undefined;
-  /** Interval of the renewals. Two in a row may fail. */
+  /**
+   * How often the lease is renewed. The default is a quarter of the lease, so the lease survives two failed renewals in
+   * a row.
+   */
   renewMs?: number | undefined;
 }
 
-/** Waits for work of the library, and then begins the time limit anew. @throws the signal's reason, if the run was ended meanwhile */
-export type WithoutLimit = <R>(work: Promise<R>) => Promise<R>;
+/**
+ * Suspends the job's time limit while the library does work of its own, and restarts the limit from zero afterwards.
+ * @throws the signal's reason if the run was aborted in the meantime
+ */
+export type SuspendTimeout = <R>(work: Promise<R>) => Promise<R>;
 
 /**
- * A run whose job is replaced is asked to stop, but keeps its lease until it has returned or its time is up.
- * @param run its signal is aborted when the time is up, the claim is lost, or the job is replaced
- * @throws JobTimeoutError, JobLostError, JobStoppedError, also while `run` hangs
+ * Calls `run` with a time limit, and renews the job's lease until it returns. If the job is rescheduled meanwhile, the
+ * run's signal is aborted. The run still keeps its lease until it returns or times out, so that the new job doesn't
+ * overlap with it.
+ * @param run gets a signal that is aborted when the time is up, the claim is lost, the job is rescheduled, or the node
+ * stops
+ * @throws JobTimeoutError, JobLostError or JobStoppedError, even if `run` never returns
  */
-export async function runLeased<R>(
+export async function runWithLease<R>(
   jobs: Collection<JobDoc>,
   job: JobDoc,
-  { timeoutMs = TIMEOUT_MS, renewMs = LEASE_MS / 4, stop }: Limits,
-  run: (signal: AbortSignal, withoutLimit: WithoutLimit) => Promise<R>,
+  { timeoutMs = DEFAULT_TIMEOUT_MS, renewMs = LEASE_MS / 4, stop }: Limits,
+  run: (signal: AbortSignal, suspendTimeout: SuspendTimeout) => Promise<R>,
 ): Promise<R> {
   const { _id, token } = job;
   const interrupt = new AbortController();
   const signal = AbortSignal.any([stop.signal, interrupt.signal]);
   const renew = async (): Promise<void> => {
     const leasedUntil = { $max: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS] }] };
-    const held = await jobs.findOneAndUpdate(
+    const storedJob = await jobs.findOneAndUpdate(
       { _id, $or: [{ token }, { token: null, replacedToken: token }] },
       [{ $set: { leasedUntil } }],
     );
-    if (held?.token !== token) (held ? interrupt : stop).abort(new JobLostError());
+    if (storedJob?.token !== token)
+      (storedJob ? interrupt : stop).abort(new JobLostError());
   };
   const timeOut = (): void =>
     stop.abort(
@@ -61,27 +74,28 @@ export async function runLeased<R>(
         `The job took more than ${timeoutMs} ms; remedy: raise timeoutMs of its kind.`,
       ),
     );
-  const renewals = setInterval(() => renew().catch(() => {}), renewMs).unref();
-  let limit = setTimeout(timeOut, timeoutMs).unref();
-  const running = run(signal, async (work) => {
-    clearTimeout(limit);
+  const renewalTimer = setInterval(() => renew().catch(() => {}), renewMs).unref();
+  let timeoutTimer = setTimeout(timeOut, timeoutMs).unref();
+  const runPromise = run(signal, async (work) => {
+    clearTimeout(timeoutTimer);
     const result = await work;
     signal.throwIfAborted();
-    limit = setTimeout(timeOut, timeoutMs).unref();
+    timeoutTimer = setTimeout(timeOut, timeoutMs).unref();
     return result;
   });
   try {
-    return await abortable(running, stop.signal);
+    return await abortable(runPromise, stop.signal);
   } catch (error) {
-    // A run that goes on keeps its lease, so that no other node works beside it at once.
+    // On shutdown, release the job only if the run returns in time. Otherwise let the lease expire, so that no other
+    // node starts the job while this run may still be going.
     if (error instanceof JobStoppedError)
-      await withTimeout(NOTICE_MS, Promise.allSettled([running]), Error)
+      await withTimeout(ABORT_GRACE_MS, Promise.allSettled([runPromise]), Error)
         .then(() => releaseJob(jobs, job))
         .catch(() => {});
     else interrupt.signal.throwIfAborted();
     throw error;
   } finally {
-    clearInterval(renewals);
-    clearTimeout(limit);
+    clearInterval(renewalTimer);
+    clearTimeout(timeoutTimer);
   }
 }

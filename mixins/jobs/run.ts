@@ -1,4 +1,4 @@
-/** One run of a claimed job: the work, and then its end, a later retry, or giving up. */
+/** Runs one claimed job. Afterwards it stores the job's result, schedules a retry, or lets the job fail permanently. */
 
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
@@ -11,7 +11,7 @@ import type { Tx } from "../outbox/tx.ts";
 import { continueRequest } from "../telemetry/propagation.ts";
 import { activeSpan } from "../telemetry/span.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
-import { codeOf, isTransient } from "../util/errors/failure.ts";
+import { getErrorCode, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { describeError, RecordedError, toErrorReport } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";
@@ -22,7 +22,6 @@ import { groupBy } from "../util/values/records.ts";
 import { closeEarlierRuns, keepFailedJob } from "./failed-jobs.ts";
 import type { Gate } from "./gate.ts";
 import {
-  ACCIDENTS,
   type AnyJobKind,
   type AwaitedEvent,
   type IsEventPending,
@@ -32,14 +31,15 @@ import {
   releaseJob,
   releaseReplacement,
   type Settle,
+  TOLERATED_LAPSES,
   unavailablePauseMs,
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
 import {
   JobLostError,
   JobStoppedError,
-  runLeased,
-  type WithoutLimit,
+  runWithLease,
+  type SuspendTimeout,
 } from "./run-limits.ts";
 import {
   REPEAT_KEY,
@@ -48,77 +48,97 @@ import {
   type ScheduleDoc,
 } from "./stored-schedules.ts";
 
-/** Jobs that started together usually end within this many milliseconds. */
+/**
+ * How long a finished job waits for others, to store their results in one transaction (`endTogether`). Jobs that
+ * started together usually finish within this time.
+ */
 const END_LINGER_MS = 10;
-/** MongoDB ends a transaction after this many milliseconds. */
+/** The time limit for storing a job's result. It equals MongoDB's own limit for a transaction. */
 const END_TIMEOUT_MS = 60_000;
-/** Earlier failures are not worth a warning. */
-const TELL_FROM = 3;
-/** A job that waits for an event looks again after this many milliseconds. */
-const LOOK_AGAIN_MS = 10_000;
-const CRASHED = { code: "JOB_CRASHED", message: "Its nodes have died during its runs." };
+/** A job's failures are logged only from the third one on, because a few failures are normal. */
+const MIN_FAILURES_TO_LOG = 3;
+/** A job that is waiting for an event (`waitsFor`) is postponed by this time, and then checks again. */
+const EVENT_RECHECK_MS = 10_000;
+const CRASH_REPORT = {
+  code: "JOB_CRASHED",
+  message: "Its nodes have died during its runs.",
+};
 
 export interface RunOptions<O extends string> {
   service: O;
   backbone: Backbone;
   tools: Tools<O>;
-  /** Interval at which the leases of running jobs are renewed, in milliseconds. */
+  /** How often the leases of running jobs are renewed. */
   renewMs?: number;
-  /** Answers the `waitsFor` of a kind. */
+  /** Checks whether the event that a job type's `waitsFor` names is still on its way to the service. */
   isEventPending?: IsEventPending;
 }
 
-/** What a run or `giveUp` has returned, and how the job ends. */
-interface Ending<O extends string> {
+/** The value that a job's `run` or `giveUp` has returned, with what else is needed to end the job. */
+interface RunOutcome<O extends string> {
   job: JobDoc;
   end: unknown;
-  /** Of the copy of the job that they were given, which `end` may use. */
+  /**
+   * The saved state of the job's copy that the application's function got. It is restored before each attempt of the
+   * final transaction, because storing the result may change that copy.
+   */
   checkpoint: Checkpoint;
+  /** Writes the library's own records in the final transaction: the schedule's last run, or the failed job. */
   keep?: ((tx: Tx<O>) => Promise<void>) | undefined;
   isCommitted?: boolean;
 }
 
-/** @throws JobLostError unless these runs still hold all their claims */
+/**
+ * Deletes jobs that have ended, provided that each still has the token of its claim.
+ * @throws JobLostError if one of them was taken over by another node, or was rescheduled or cancelled
+ */
 async function deleteClaimed<O extends string>(
   tx: Tx<O>,
   jobs: readonly JobDoc[],
 ): Promise<void> {
-  const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
-    deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
-  }));
-  const { deletedCount } = await libraryCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
+  const deletions = [...groupBy(jobs, ({ token }) => token)].map(
+    ([token, claimedJobs]) => ({
+      deleteMany: { filter: { _id: { $in: claimedJobs.map(({ _id }) => _id) }, token } },
+    }),
+  );
+  const { deletedCount } = await libraryCollection<JobDoc>(tx, JOBS).bulkWrite(deletions);
   if (deletedCount < jobs.length) throw new JobLostError();
 }
 
-const endsLate = (): Error =>
+const createEndTimeoutError = (): Error =>
   new JobTimeoutError(`The job's transaction took more than ${END_TIMEOUT_MS} ms.`);
 
 export class JobRun<O extends string> {
   readonly #options: RunOptions<O>;
   readonly #kind: AnyJobKind<O>;
-  /** As it was claimed. The program gets copies, which it may change. */
+  /** The job as it was claimed. The application's functions get copies, so that they can't change it. */
   readonly #job: JobDoc;
   readonly #tools: JobTools<O>;
   readonly #gate: Gate | undefined;
   readonly #stop = new AbortController();
-  /** The job is done or given up. */
+  /** Whether the job has succeeded or failed permanently, so that it will not run again. */
   hasEnded = false;
-  /** The job was rescheduled during this run, and the new job may start now. */
+  /** Whether the job was rescheduled during this run. The new job may start as soon as this run is over. */
   wasReplaced = false;
-  /** The stored kind, if the job is a run of a schedule. */
-  readonly #schedule: string | undefined;
+  /** The id of the schedule that has created this job, if any. It equals the job's stored `kind`. */
+  readonly #scheduleId: string | undefined;
 
-  constructor(options: RunOptions<O>, kind: AnyJobKind<O>, stored: JobDoc, gate?: Gate) {
+  constructor(
+    options: RunOptions<O>,
+    kind: AnyJobKind<O>,
+    storedJob: JobDoc,
+    gate?: Gate,
+  ) {
     const { backbone, service, tools } = options;
     this.#options = options;
     this.#kind = kind;
     this.#gate = gate;
-    if (stored._id.startsWith(`${stored.kind}/${REPEAT_KEY}`))
-      this.#schedule = stored.kind;
-    this.#job = { ...stored, kind: kind.kind };
+    if (storedJob._id.startsWith(`${storedJob.kind}/${REPEAT_KEY}`))
+      this.#scheduleId = storedJob.kind;
+    this.#job = { ...storedJob, kind: kind.kind };
     this.#tools = {
       ...tools,
-      call: continueRequest(tools.call, stored.cause, backbone.settings.metaKeys),
+      call: continueRequest(tools.call, storedJob.cause, backbone.settings.metaKeys),
       throttle: async (ms) =>
         gate?.pause
           ? gate.pause(ms)
@@ -126,8 +146,11 @@ export class JobRun<O extends string> {
               "BACKBONE_NO_LIMIT",
               `A job ${kind.kind} calls throttle, which has no effect; remedy: give its kind perSecond.`,
             ),
-      // Events published by a job name the service as actor.
-      store: backbone.store(service, { ...stored.cause, actorId: `system:${service}` }),
+      // The events that a job publishes have the service as their actor, not the user who caused the job.
+      store: backbone.store(service, {
+        ...storedJob.cause,
+        actorId: `system:${service}`,
+      }),
     };
   }
 
@@ -135,80 +158,93 @@ export class JobRun<O extends string> {
     return libraryCollection<JobDoc>(this.#tools.store.db, JOBS);
   }
 
-  /** Aborts the signal of the work. That is no failure, and the job runs again. */
+  /** Aborts the run, because the node is shutting down. This doesn't count as a failure, and the job runs again later. */
   stop(): void {
     this.#stop.abort(new JobStoppedError());
   }
 
-  /** Never rejects. */
+  /** Runs the job and stores its outcome. The promise never rejects, because errors are stored or logged. */
   async run(): Promise<void> {
     const { logger } = this.#tools;
     const job = this.#job;
     const { lapses = 0 } = job;
-    if (lapses > ACCIDENTS)
+    if (lapses > TOLERATED_LAPSES)
       logger.error(
         `job ${job._id}: ${lapses} runs died, or took too long; it has more time now`,
       );
-    let done = false;
+    let isWorkDone = false;
     try {
-      if (this.#schedule && (await this.#endIfObsolete(this.#schedule))) return;
+      if (this.#scheduleId && (await this.#endIfObsolete(this.#scheduleId))) return;
       const { timeoutMs } = this.#kind;
       const limits = { timeoutMs, renewMs: this.#options.renewMs, stop: this.#stop };
-      const ending = await runLeased(
+      const outcome = await runWithLease(
         this.#jobs,
         job,
         limits,
-        async (signal, withoutLimit) => {
+        async (signal, suspendTimeout) => {
           const tools = { ...this.#tools, signal };
-          if (this.#kind.waitsFor && (await this.#mustWait(tools, withoutLimit)))
+          if (this.#kind.waitsFor && (await this.#mustWait(tools, suspendTimeout)))
             return undefined;
-          return this.#ask((own) => this.#kind.run(own, tools));
+          return this.#callApplication((jobCopy) => this.#kind.run(jobCopy, tools));
         },
       );
-      if (!ending) {
-        const dueAt = later(this.#options.backbone.clock(), LOOK_AGAIN_MS);
+      if (!outcome) {
+        const dueAt = later(this.#options.backbone.clock(), EVENT_RECHECK_MS);
         return await releaseJob(this.#jobs, job, dueAt);
       }
-      done = true;
-      await this.#end({ ...ending, keep: async (tx) => this.#recordRun(tx, "done") });
+      isWorkDone = true;
+      await this.#commitOutcome({
+        ...outcome,
+        keep: async (tx) => this.#recordRun(tx, "done"),
+      });
       this.hasEnded = true;
     } catch (error) {
       if (error instanceof JobStoppedError) return;
       if (!(error instanceof JobLostError)) {
         activeSpan()?.failed(error);
-        // MongoDB is unavailable. The lease expires, and the job runs again.
-        await this.#failed(error, done).catch((again: unknown) => {
+        // If the failure can't be recorded, MongoDB is probably down. The job then runs again when its lease expires.
+        await this.#handleFailure(error, isWorkDone).catch((recordError: unknown) => {
           logger.warn(
-            `job ${job._id}: ${describeError(error)}; the failure could not be recorded (${codeOf(again)})`,
+            `job ${job._id}: ${describeError(error)}; the failure could not be recorded (${getErrorCode(recordError)})`,
           );
         });
       }
-      // If this fails, the new job starts when the lease has expired.
+      // If the job was rescheduled during this run, let the new job start. Should that fail, it starts when the lease
+      // expires.
       this.wasReplaced = await releaseReplacement(this.#jobs, job).catch(() => false);
     }
   }
 
-  async #mustWait(tools: JobTools<O>, withoutLimit: WithoutLimit): Promise<boolean> {
-    const { end: event } = await this.#ask((own) => this.#kind.waitsFor?.(own, tools));
+  async #mustWait(tools: JobTools<O>, suspendTimeout: SuspendTimeout): Promise<boolean> {
+    const { end: event } = await this.#callApplication((jobCopy) =>
+      this.#kind.waitsFor?.(jobCopy, tools),
+    );
     const { isEventPending } = this.#options;
     if (!event || !isEventPending) return false;
     const { _id, token, dueAt } = this.#job;
     const search = async (): Promise<boolean> => {
       if (await isEventPending(event as AwaitedEvent, dueAt)) return true;
-      // During the search, another job may have called `throttle`, or the event's handler may have unscheduled this one.
+      // The search may have taken long, so check again that the job may run. Another job may have called `throttle`, or
+      // the event's handler may have cancelled this job.
       if (await this.#gate?.isPaused?.()) return true;
       if (await this.#jobs.findOne({ _id, token })) return false;
       throw new JobLostError();
     };
-    return withoutLimit(search());
+    return suspendTimeout(search());
   }
 
-  /** Ends a job without running it, if the next run of its schedule is due or the schedule was removed. */
+  /**
+   * Ends a schedule's job without running it, and returns true, in two cases. The job has failed before and the
+   * schedule's next run is due (`isOvertaken`), or the schedule was removed.
+   */
   async #endIfObsolete(_id: string): Promise<boolean> {
     const { store, logger } = this.#tools;
     const job = this.#job;
     if (job.isOvertaken) {
-      await this.#giveUp(job.failures ?? 0, new RecordedError(job.lastError ?? CRASHED));
+      await this.#giveUp(
+        job.failures ?? 0,
+        new RecordedError(job.lastError ?? CRASH_REPORT),
+      );
       return true;
     }
     if (this.#kind.repeat || job.isRequested) return false;
@@ -222,33 +258,37 @@ export class JobRun<O extends string> {
   }
 
   #recordRun(tx: Tx<O>, result: "done" | "failed", failures = 0): void {
-    if (!this.#schedule) return;
+    if (!this.#scheduleId) return;
     if (result === "done") closeEarlierRuns(tx, this.#options.service, this.#job);
     const lastRun = { endedAt: tx.now, result };
     libraryCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
-      { _id: this.#schedule },
+      { _id: this.#scheduleId },
       result === "done"
         ? { $set: { lastRun, failures: 0 } }
         : { $set: { lastRun }, $inc: { failures } },
     );
   }
 
-  async #ask(program: (job: never) => unknown): Promise<Ending<O>> {
-    const own = deepCopy(this.#job);
+  async #callApplication(callback: (job: never) => unknown): Promise<RunOutcome<O>> {
+    const jobCopy = deepCopy(this.#job);
     try {
-      const end = await program(own as never);
-      return { job: this.#job, end, checkpoint: new Checkpoint(own) };
+      const end = await callback(jobCopy as never);
+      return { job: this.#job, end, checkpoint: new Checkpoint(jobCopy) };
     } catch (error) {
       return rethrowFromApplication(error);
     }
   }
 
-  /** @param done the work itself was completed, which the next run must know */
-  async #failed(error: unknown, done: boolean): Promise<void> {
+  /**
+   * Records a failed run, and then either schedules a retry or lets the job fail permanently.
+   * @param isWorkDone whether the work succeeded, and only storing its result failed. The attempt then stays counted
+   * even during an outage, so the next run can tell that it is a repetition.
+   */
+  async #handleFailure(error: unknown, isWorkDone: boolean): Promise<void> {
     const job = this.#job;
     const now = this.#options.backbone.clock();
     const failures = (job.failures ?? 0) + 1;
-    // Outages and write conflicts do not count as failures.
+    // An outage or a write conflict doesn't count as a failure (`free`), unless that has gone on for more than a day.
     const retry: Retry | null =
       isTransient(error) && !isUnavailableTooLong(job, now)
         ? { inMs: unavailablePauseMs(job, now), free: true }
@@ -262,7 +302,7 @@ export class JobRun<O extends string> {
     if (retry === null) return this.#giveUp(failures, error);
     const { inMs, free } =
       typeof retry === "number" ? { inMs: retry, free: false } : retry;
-    if (!free && failures >= TELL_FROM)
+    if (!free && failures >= MIN_FAILURES_TO_LOG)
       this.#tools.logger.warn(
         `job ${job._id}: failed ${failures} times (${describeError(error)}), tried again in ${inMs} ms`,
       );
@@ -277,12 +317,15 @@ export class JobRun<O extends string> {
           ...(free && { awaySince: job.awaySince ?? now }),
         },
         ...(!free && !isTransient(error) && { $unset: { awaySince: 1 } }),
-        $inc: { failures: free ? 0 : 1, attempts: free && !done ? -1 : 0 },
+        $inc: { failures: free ? 0 : 1, attempts: free && !isWorkDone ? -1 : 0 },
       },
     );
   }
 
-  /** If `giveUp` fails, the job ends without it, and is kept in any case. */
+  /**
+   * Lets the job fail permanently, and stores the result of its type's `giveUp` function. If `giveUp` fails too, the
+   * job still ends, and is kept for an operator even with `keepFailed: false`.
+   */
   async #giveUp(failures: number, error: unknown): Promise<void> {
     const { logger, store } = this.#tools;
     const job = this.#job;
@@ -291,35 +334,48 @@ export class JobRun<O extends string> {
     logger.warn(
       `job ${job._id}: given up after ${failures} failures (${describeError(error)})`,
     );
-    const keep = async (tx: Tx<O>): Promise<void> => {
+    const recordOutcome = async (tx: Tx<O>): Promise<void> => {
       this.#recordRun(tx, "failed", failures);
       if (this.#kind.keepFailed !== false) await keepFailedJob(tx, failure);
     };
     try {
-      const asking = this.#ask((own) => this.#kind.giveUp(own, error));
-      const ending = await withTimeout(END_TIMEOUT_MS, asking, endsLate);
-      await this.#end({ ...ending, keep });
-    } catch (again) {
-      if (again instanceof JobLostError) return;
-      // The lease expires, and the job gets another run and another end.
-      if (isTransient(again) && (job.lapses ?? 0) < ACCIDENTS) throw again;
-      logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
+      const giveUpCall = this.#callApplication((jobCopy) =>
+        this.#kind.giveUp(jobCopy, error),
+      );
+      const outcome = await withTimeout(
+        END_TIMEOUT_MS,
+        giveUpCall,
+        createEndTimeoutError,
+      );
+      await this.#commitOutcome({ ...outcome, keep: recordOutcome });
+    } catch (giveUpError) {
+      if (giveUpError instanceof JobLostError) return;
+      // After an outage or a conflict, leave the job as it is. Its lease expires, it runs again, and ending it is tried
+      // again.
+      if (isTransient(giveUpError) && (job.lapses ?? 0) < TOLERATED_LAPSES)
+        throw giveUpError;
+      logger.warn(
+        `job ${job._id}: giveUp has failed too (${describeError(giveUpError)})`,
+      );
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
         this.#recordRun(tx, "failed", failures);
-        await keepFailedJob(tx, { ...failure, giveUpError: toErrorReport(again) });
+        await keepFailedJob(tx, { ...failure, giveUpError: toErrorReport(giveUpError) });
       });
     }
   }
 
-  /** Stores the job's result and deletes the job in one transaction. @throws JobLostError */
-  async #end(ending: Ending<O>): Promise<void> {
+  /**
+   * Stores the job's result and deletes the job, in one transaction.
+   * @throws JobLostError if this run has lost its claim on the job
+   */
+  async #commitOutcome(outcome: RunOutcome<O>): Promise<void> {
     const { store } = this.#tools;
     const { kind, endTogether } = this.#kind;
     const endAll = async (
-      members: readonly SharedItem<O, Ending<O>>[],
+      members: readonly SharedItem<O, RunOutcome<O>>[],
     ): Promise<void> => {
-      const [{ tx, item }] = members as [SharedItem<O, Ending<O>>];
+      const [{ tx, item }] = members as [SharedItem<O, RunOutcome<O>>];
       await deleteClaimed(
         tx,
         members.map(({ item }) => item.job),
@@ -330,21 +386,23 @@ export class JobRun<O extends string> {
         tx.afterCommit(() => Object.assign(item, { isCommitted: true }));
       }
       const ends = members.map(({ tx, item }) => ({ tx, end: item.end as never }));
-      // Anything but a function is what the work happened to return, such as the answer of a mail server.
+      // Without `endTogether`, a result that is not a function is ignored. It is just what `run` happened to return,
+      // such as a mail server's response.
       const settle = async (): Promise<void> => {
         if (endTogether) await endTogether(ends);
         else if (typeof item.end === "function") await (item.end as Settle<O>)(tx);
       };
-      await withTimeout(END_TIMEOUT_MS, settle(), endsLate);
+      await withTimeout(END_TIMEOUT_MS, settle(), createEndTimeoutError);
     };
     const group = { group: `end of ${kind}`, lingerMs: END_LINGER_MS };
-    if (endTogether) await store.inSharedTransaction(ending, endAll, group);
-    else await store.inTransaction((tx) => endAll([{ tx, item: ending }]));
-    if (ending.isCommitted) return;
-    // A function that aborts its transaction has ended the job, without an effect.
+    if (endTogether) await store.inSharedTransaction(outcome, endAll, group);
+    else await store.inTransaction((tx) => endAll([{ tx, item: outcome }]));
+    if (outcome.isCommitted) return;
+    // The application's function has aborted the transaction. Its result is then not stored, but the job must still be
+    // deleted.
     await store.inTransaction(async (tx) => {
-      await deleteClaimed(tx, [ending.job]);
-      await ending.keep?.(tx);
+      await deleteClaimed(tx, [outcome.job]);
+      await outcome.keep?.(tx);
     });
   }
 }

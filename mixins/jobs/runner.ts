@@ -1,4 +1,7 @@
-/** Runs a service's jobs so that one kind can't block another, and neither can one pool. */
+/**
+ * Runs all background jobs of a service. Each job type and each pool has its own concurrency, so that a backlog of one
+ * can't block the others.
+ */
 
 import { recordService } from "../installation/databases.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
@@ -16,7 +19,7 @@ import {
   claimJobs,
   ensureJobIndexes,
   findDueJob,
-  firstDueAt,
+  findEarliestDueAt,
   releaseJob,
 } from "./job.ts";
 import { NextDue } from "./next-due.ts";
@@ -24,31 +27,34 @@ import type { PoolOptions, PoolWork } from "./pool.ts";
 import { JobPools } from "./pools.ts";
 import { JobRun, type RunOptions } from "./run.ts";
 import { Schedule } from "./schedule.ts";
-import { noteRemovals } from "./stored-schedules.ts";
-import { jobSpan } from "./trace.ts";
+import { markRemovedSchedules } from "./stored-schedules.ts";
+import { startJobSpan } from "./trace.ts";
 
-const CONCURRENCY = 4;
-/** How long a stop waits before it aborts running jobs, in milliseconds. */
+const DEFAULT_CONCURRENCY = 4;
+/** How long `stop()` waits for running jobs before it aborts them. */
 const DRAIN_MS = 10_000;
 
 export interface JobRunnerOptions<O extends string> extends RunOptions<O> {
-  /** For jobs that name a lane. Of the others, each kind has its own concurrency. */
+  /**
+   * The pools that run the jobs which are scheduled with a lane. Jobs without a lane are limited by their type's
+   * `concurrency`.
+   */
   pools?: readonly PoolOptions[];
-  /** Instead of the usual wait of a stop, in milliseconds. */
+  /** How many milliseconds `stop()` waits for running jobs before it aborts them. Default: 10 seconds. */
   drainMs?: number;
 }
 
 export class JobRunner<O extends string> implements Worker {
   readonly #options: JobRunnerOptions<O>;
-  /** By the name that the program gives them. */
+  /** The job types, by the names that the application has given them. */
   readonly #kinds = new Map<string, AnyJobKind<O>>();
   readonly #pools: JobPools;
   readonly #schedules = new Map<string, Schedule>();
-  /** By stored kind: the jobs that have ended. */
-  readonly #ended = new Map<string, { kind: string; count: number; at: Date }>();
+  /** For each job type (by its stored name), how many jobs have ended on this node, and when the last one did. */
+  readonly #endedByKind = new Map<string, { kind: string; count: number; at: Date }>();
   readonly #runs = new Map<JobRun<O>, JobDoc>();
   readonly #nextDue = new NextDue(() =>
-    firstDueAt(this.#jobs, this.#pools.lanes, this.#wanted().kinds),
+    findEarliestDueAt(this.#jobs, this.#pools.lanes, this.#claimCriteria().kinds),
   );
   #running = false;
   #hasIndexes = false;
@@ -61,11 +67,14 @@ export class JobRunner<O extends string> implements Worker {
     const work: PoolWork = {
       logger: tools.logger,
       findDue: async (lanes) =>
-        (await isReached()) && (await findDueJob(this.#jobs, lanes, this.#wanted()))
+        (await isReached()) &&
+        (await findDueJob(this.#jobs, lanes, this.#claimCriteria()))
           ? lanes
           : [],
-      claim: (lane, most) => claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
-      // After a failure, the job is still there.
+      claim: (lane, maxCount) =>
+        claimJobs(this.#jobs, { lane, ...this.#claimCriteria() }, maxCount),
+      // A job that was paused since its claim is released. After a run, note the job's due time, because the job still
+      // exists if it has failed.
       run: (job) =>
         this.#findPause(this.#findKind(job.kind).kind)
           ? work.release(job).catch(() => {})
@@ -75,10 +84,14 @@ export class JobRunner<O extends string> implements Worker {
     };
     const workByKind: PoolWork = {
       ...work,
-      limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
+      limit: (kind) => this.#kinds.get(kind)?.concurrency ?? DEFAULT_CONCURRENCY,
       findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
-      claim: (kind, most) =>
-        claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
+      claim: (kind, maxCount) =>
+        claimJobs(
+          this.#jobs,
+          { lane: DEFAULT_LANE, ...this.#claimCriteria([kind]) },
+          maxCount,
+        ),
     };
     this.#pools = new JobPools({ service, db: this.#db, work, workByKind });
     for (const pool of pools) this.addPool(pool);
@@ -92,12 +105,12 @@ export class JobRunner<O extends string> implements Worker {
     });
   }
 
-  /** Call it before `start`. */
+  /** Adds a pool. Call it before `start`. */
   addPool(options: PoolOptions): void {
     this.#pools.addPool(options);
   }
 
-  /** Call it before `start`. */
+  /** Adds a job type. Call it before `start`. */
   add(kind: AnyJobKind<O>): this {
     if ((this.#kinds.get(kind.kind)?.run ?? kind.run) !== kind.run)
       warnOnce(
@@ -122,13 +135,18 @@ export class JobRunner<O extends string> implements Worker {
     return this.#options.backbone.database(this.#options.service);
   }
 
-  /** Without those that an operator has paused. */
-  #wanted(kinds: Iterable<string> = this.#kinds.keys()): { kinds: string[]; now: Date } {
-    const stored = this.#toStored([...kinds].filter((kind) => !this.#findPause(kind)));
-    return { kinds: stored, now: this.#options.backbone.clock() };
+  /** Returns the stored names of the job types that may be claimed, with the current time. Paused types are left out. */
+  #claimCriteria(kinds: Iterable<string> = this.#kinds.keys()): {
+    kinds: string[];
+    now: Date;
+  } {
+    const storedKinds = this.#toStoredKinds(
+      [...kinds].filter((kind) => !this.#findPause(kind)),
+    );
+    return { kinds: storedKinds, now: this.#options.backbone.clock() };
   }
 
-  #toStored(kinds: Iterable<string>): string[] {
+  #toStoredKinds(kinds: Iterable<string>): string[] {
     return [...kinds].map((kind) => toStoredKind(this.#db, kind));
   }
 
@@ -147,26 +165,33 @@ export class JobRunner<O extends string> implements Worker {
     for (const pool of this.#pools.all) pool.wake();
   }
 
-  #findKind(stored: string): AnyJobKind<O> {
-    const isIt = ({ kind }: AnyJobKind<O>): boolean =>
-      toStoredKind(this.#db, kind) === stored;
-    return [...this.#kinds.values()].find(isIt) as AnyJobKind<O>;
+  #findKind(storedName: string): AnyJobKind<O> {
+    const matches = ({ kind }: AnyJobKind<O>): boolean =>
+      toStoredKind(this.#db, kind) === storedName;
+    return [...this.#kinds.values()].find(matches) as AnyJobKind<O>;
   }
 
-  /** One read for each, and one more. Grouping would read the whole backlog. */
+  /**
+   * Returns those of the job types that have a due job without a lane. It makes one query for each such type, and at
+   * most one more, because a single grouping query would read the whole backlog.
+   */
   async #findDueKinds(kinds: readonly string[]): Promise<string[]> {
     const job =
       kinds.length > 0 &&
-      (await findDueJob(this.#jobs, [DEFAULT_LANE], this.#wanted(kinds)));
+      (await findDueJob(this.#jobs, [DEFAULT_LANE], this.#claimCriteria(kinds)));
     if (!job) return [];
     const { kind } = this.#findKind(job.kind);
-    return [kind, ...(await this.#findDueKinds(kinds.filter((one) => one !== kind)))];
+    return [
+      kind,
+      ...(await this.#findDueKinds(kinds.filter((otherKind) => otherKind !== kind))),
+    ];
   }
 
   busy(): string | undefined {
     if (!this.#pools.all.some((pool) => pool.isBusy)) return undefined;
     const ids = [...this.#runs.values()].map(({ _id }) => _id);
-    // A paused job that is due keeps the pools looking, and `waiting` is not asked meanwhile.
+    // Also name the pauses. A paused job that is due keeps the pools busy with polling, and `waiting()`, which would
+    // name the pause, is not called while a worker is busy.
     const pauses = [...this.#kinds.keys()].flatMap((kind) => this.#findPause(kind) ?? []);
     return [
       ...pauses.map(describePause),
@@ -176,13 +201,15 @@ export class JobRunner<O extends string> implements Worker {
 
   async waiting(): Promise<string | undefined> {
     for (const schedule of this.#schedules.values()) await schedule.advance();
-    const isOpen = (lane: string, kind?: string): boolean =>
+    const isUnblocked = (lane: string, kind?: string): boolean =>
       !this.#pools.find(lane, kind)?.isShut;
-    const lanes = this.#pools.lanes.filter((lane) => isOpen(lane));
-    const kinds = [...this.#kinds.keys()].filter((kind) => isOpen(DEFAULT_LANE, kind));
+    const lanes = this.#pools.lanes.filter((lane) => isUnblocked(lane));
+    const kinds = [...this.#kinds.keys()].filter((kind) =>
+      isUnblocked(DEFAULT_LANE, kind),
+    );
     const now = this.#options.backbone.clock();
     const job = await findDueJob(this.#jobs, lanes, {
-      kinds: this.#toStored(kinds),
+      kinds: this.#toStoredKinds(kinds),
       now,
     });
     if (!job) return undefined;
@@ -195,33 +222,43 @@ export class JobRunner<O extends string> implements Worker {
     const { lanes, limited, throttled } = this.#pools;
     return {
       database: this.#db.databaseName,
-      kinds: this.#toStored(this.#kinds.keys()),
+      kinds: this.#toStoredKinds(this.#kinds.keys()),
       lanes,
-      ended: [...this.#ended.values()],
-      limited: { ...limited, kinds: this.#toStored(limited.kinds) },
-      throttled: { ...throttled, kinds: this.#toStored(throttled.kinds) },
-      schedules: this.#toStored(this.#schedules.keys()),
+      ended: [...this.#endedByKind.values()],
+      limited: { ...limited, kinds: this.#toStoredKinds(limited.kinds) },
+      throttled: { ...throttled, kinds: this.#toStoredKinds(throttled.kinds) },
+      schedules: this.#toStoredKinds(this.#schedules.keys()),
       fault: this.#pools.all.find(({ fault }) => fault)?.fault,
     };
   }
 
-  /** Call it after `makeIndexes`. */
+  /**
+   * Stores this node's schedules in MongoDB, and marks the stored schedules that this node doesn't have. Call it after
+   * `makeIndexes`.
+   */
   async beginSchedules(): Promise<void> {
     const { backbone, service } = this.#options;
-    const own = this.#toStored(this.#schedules.keys());
-    await noteRemovals(this.#db, backbone.reports, service, own, backbone.clock());
-    if (own.length > 0) await recordService(backbone, service, { hasSchedules: true });
+    const scheduledKinds = this.#toStoredKinds(this.#schedules.keys());
+    await markRemovedSchedules(
+      this.#db,
+      backbone.reports,
+      service,
+      scheduledKinds,
+      backbone.clock(),
+    );
+    if (scheduledKinds.length > 0)
+      await recordService(backbone, service, { hasSchedules: true });
     for (const schedule of this.#schedules.values()) await schedule.begin();
   }
 
-  /** What a pause of each kind stops, for the kinds that say so. */
+  /** Returns the `whilePaused` sentence of each job type that has one, which says what a pause of that type stops. */
   listPauseEffects(): { kind: string; effect: string }[] {
     return [...this.#kinds.values()].flatMap(({ kind, whilePaused: effect }) =>
       effect ? { kind, effect } : [],
     );
   }
 
-  /** `start` does it too, unless it has been done. */
+  /** Creates the indexes and registers the job types, unless that has been done. `start` calls it too. */
   async makeIndexes(): Promise<void> {
     if (this.#hasIndexes) return;
     await ensureJobIndexes(this.#db);
@@ -238,28 +275,29 @@ export class JobRunner<O extends string> implements Worker {
     await this.makeIndexes();
     this.followPauses();
     if (this.#running)
-      for (const one of [...this.#pools.all, ...this.#schedules.values()]) one.start();
+      for (const startable of [...this.#pools.all, ...this.#schedules.values()])
+        startable.start();
     if (this.#schedules.size > 0) await backbone.reports.announce();
   }
 
-  /** Gives running jobs some time, and then aborts them. */
+  /** Stops starting jobs, and waits for the running jobs. Those that are still running after `drainMs` are aborted. */
   async stop(): Promise<void> {
     const { backbone, drainMs = DRAIN_MS } = this.#options;
     this.#running = false;
     backbone.activity.workers.delete(this);
     for (const schedule of this.#schedules.values()) schedule.stop();
-    const late = setTimeout(() => {
+    const abortTimer = setTimeout(() => {
       for (const run of this.#runs.keys()) run.stop();
     }, drainMs);
     await Promise.all(this.#pools.all.map((pool) => pool.stop()));
-    clearTimeout(late);
+    clearTimeout(abortTimer);
     if (this.#schedules.size > 0) await backbone.reports.announce();
   }
 
   #run(job: JobDoc): Promise<void> {
     const { backbone, service } = this.#options;
     const { tracer } = backbone;
-    const span = tracer && jobSpan(tracer, service, job);
+    const span = tracer && startJobSpan(tracer, service, job);
     const { correlationId: requestId, traceparent } = job.cause;
     const context = {
       jobId: job._id,
@@ -275,13 +313,14 @@ export class JobRunner<O extends string> implements Worker {
       );
     backbone.activity.steps++;
     this.#runs.set(run, job);
-    // The pool may have been woken by a call, to which the job does not belong.
+    // Run the job in a clean async context. Otherwise it would inherit the context of whichever call has woken the
+    // pool.
     return runDetached(() => (span ? inSpan(span, work) : work())).finally(() => {
       this.#runs.delete(run);
       if (run.wasReplaced) this.#wake();
       if (!run.hasEnded) return;
-      const count = (this.#ended.get(job.kind)?.count ?? 0) + 1;
-      this.#ended.set(job.kind, { kind: job.kind, count, at: backbone.clock() });
+      const count = (this.#endedByKind.get(job.kind)?.count ?? 0) + 1;
+      this.#endedByKind.set(job.kind, { kind: job.kind, count, at: backbone.clock() });
     });
   }
 }

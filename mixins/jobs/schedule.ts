@@ -1,6 +1,7 @@
 /**
- * `repeat`: a job for each due time of a cron expression. No job is stored ahead. When a time is due, the nodes compete in
- * a transaction over the time of the last run.
+ * Creates the jobs of a schedule (the option `repeat`), one for each time of its cron expression. No job is stored in
+ * advance. When a time is due, every node tries to update the schedule's document in a transaction, and the one that
+ * succeeds creates the job.
  */
 
 import { Cron } from "croner";
@@ -14,24 +15,28 @@ import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { runDetached } from "../util/process/async-context.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
-import { ACCIDENTS, type Repeat } from "./job.ts";
+import { type Repeat, TOLERATED_LAPSES } from "./job.ts";
 import { POLL_MS } from "./pool.ts";
 import {
+  buildRunsFilter,
   REPEAT_KEY,
   SCHEDULES,
   type ScheduleDoc,
-  selectRuns,
 } from "./stored-schedules.ts";
 
-/** @throws SetupError */
+/**
+ * Parses the option `repeat` of a job type.
+ * @throws SetupError if its cron expression or time zone is invalid
+ */
 function parseRepeat(kind: string, repeat: Repeat): Cron {
   try {
-    const { cron, timeZone = "UTC", ...others } = repeat;
+    const { cron, timeZone = "UTC", ...unknownOptions } = repeat;
     if (typeof cron !== "string") throw new Error("cron is missing");
-    for (const name of Object.keys(others)) throw new Error(`${name} is no option`);
-    const times = new Cron(cron, { timezone: timeZone });
-    if (times.getOnce() || !times.nextRun()) throw new Error("it never recurs");
-    return times;
+    for (const name of Object.keys(unknownOptions))
+      throw new Error(`${name} is no option`);
+    const parsedCron = new Cron(cron, { timezone: timeZone });
+    if (parsedCron.getOnce() || !parsedCron.nextRun()) throw new Error("it never recurs");
+    return parsedCron;
   } catch (error) {
     throw new SetupError(
       `The kind of job ${kind} has a wrong repeat (${messageOfError(error)})`,
@@ -41,13 +46,14 @@ function parseRepeat(kind: string, repeat: Repeat): Cron {
 }
 
 /**
- * Schedules a run that an operator asks for. The write to the schedule conflicts with a node that makes a job now.
- * @returns false if another job of the schedule has not ended
+ * Creates an extra job of a schedule, at an operator's request. It also writes to the schedule's document, to cause a
+ * write conflict with a node that is creating a regular job at the same moment.
+ * @returns false, without creating a job, if another job of the schedule has not ended
  */
 export async function requestRun(tx: Tx, job: NewJob): Promise<boolean> {
   const _id = toStoredKind(tx.db, job.kind);
   const jobs = libraryCollection<JobDoc>(tx, JOBS);
-  if (await jobs.findOne(selectRuns(_id))) return false;
+  if (await jobs.findOne(buildRunsFilter(_id))) return false;
   libraryCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
     { _id },
     { $inc: { retried: 1 } },
@@ -57,9 +63,12 @@ export async function requestRun(tx: Tx, job: NewJob): Promise<boolean> {
   return true;
 }
 
-/** Outages and a few crashes of nodes are not the job's fault. */
-const hasFailedByItself = ({ failures = 0, lapses = 0 }: JobDoc): boolean =>
-  failures > 0 || lapses > ACCIDENTS;
+/**
+ * Returns whether a job has failed through its own fault. Outages don't count, and neither do a few expired leases
+ * (`lapses`), which crashed nodes cause.
+ */
+const hasOwnFailures = ({ failures = 0, lapses = 0 }: JobDoc): boolean =>
+  failures > 0 || lapses > TOLERATED_LAPSES;
 
 interface Owner {
   backbone: Backbone;
@@ -72,15 +81,15 @@ export class Schedule {
   readonly #logger: Logger;
   readonly #backbone: Backbone;
   readonly #service: string;
-  readonly #times: Cron;
+  readonly #cron: Cron;
   readonly #wake: () => void;
   readonly #expression: string;
-  /** As far as this node knows. Another one may have made that job already. */
+  /** The next scheduled time, as far as this node knows. Another node may already have created the job for it. */
   #nextAt: Date | null = null;
   #timer: NodeJS.Timeout | undefined;
   readonly #errorLog = new LogThrottle();
 
-  /** @param wake makes the runner look for due jobs */
+  /** @param wake makes the job runner look for due jobs immediately */
   constructor(
     { backbone, service, tools }: Owner,
     kind: string,
@@ -92,26 +101,26 @@ export class Schedule {
     this.#logger = tools.logger;
     this.#backbone = backbone;
     this.#service = service;
-    this.#times = parseRepeat(kind, repeat);
+    this.#cron = parseRepeat(kind, repeat);
     this.#expression = `${repeat.cron} ${repeat.timeZone ?? "UTC"}`;
   }
 
-  get #leftMs(): number {
+  get #msUntilDue(): number {
     return (this.#nextAt?.getTime() ?? Infinity) - this.#backbone.clock().getTime();
   }
 
   start(): void {
     const tick = async (): Promise<void> => {
-      const own = this.#timer;
+      const ownTimer = this.#timer;
       await this.advance().catch((error: unknown) => {
-        // The relay and the consumers report an outage of MongoDB.
+        // An outage of MongoDB is not logged here, because the relay and the consumers already report it.
         if (!isTransient(error) && this.#errorLog.isDue(false))
           this.#logger.warn(
             `jobs: ${this.#kind} is due, and is scheduled later (${messageOfError(error)})`,
           );
       });
-      const inMs = this.#leftMs > 0 ? Math.min(this.#leftMs, POLL_MS) : POLL_MS;
-      if (own === this.#timer) this.#timer = setTimeout(tick, inMs).unref();
+      const inMs = this.#msUntilDue > 0 ? Math.min(this.#msUntilDue, POLL_MS) : POLL_MS;
+      if (ownTimer === this.#timer) this.#timer = setTimeout(tick, inMs).unref();
     };
     this.#timer ??= runDetached(() => setTimeout(tick).unref());
   }
@@ -121,35 +130,48 @@ export class Schedule {
     this.#timer = undefined;
   }
 
-  /** A new or changed schedule begins now, and an unchanged one makes up for what it has missed. */
+  /**
+   * Stores the schedule when the node starts. A new or changed schedule counts its times from now. An unchanged
+   * schedule keeps its position, so that it makes up for the times that it has missed.
+   */
   async begin(): Promise<void> {
     const db = this.#backbone.database(this.#service);
     const [now, expression] = [this.#backbone.clock(), { $literal: this.#expression }];
     const isSame = { $eq: ["$expression", expression] };
     const doneUntil = { $cond: [isSame, "$doneUntil", { $max: ["$doneUntil", now] }] };
     const names = { service: this.#service, kind: { $literal: this.#kind } };
-    const stored = await libraryCollection<ScheduleDoc>(db, SCHEDULES).findOneAndUpdate(
+    const storedSchedule = await libraryCollection<ScheduleDoc>(
+      db,
+      SCHEDULES,
+    ).findOneAndUpdate(
       { _id: toStoredKind(db, this.#kind) },
       [{ $set: { ...names, expression, doneUntil } }, { $unset: "omittedAt" }],
       { upsert: true, returnDocument: "after" },
     );
-    this.#nextAt = this.#times.nextRun(stored?.doneUntil);
+    this.#nextAt = this.#cron.nextRun(storedSchedule?.doneUntil);
   }
 
-  /** Makes one job for all due times that have passed, as soon as the last job has ended. */
+  /**
+   * Creates a job if a scheduled time has passed. One job covers all missed times, and it is created only after the
+   * schedule's previous job has ended.
+   */
   async advance(): Promise<void> {
-    if (this.#leftMs > 0) return;
+    if (this.#msUntilDue > 0) return;
     const cause = { actorId: `system:${this.#service}` };
     const store = this.#backbone.store<string>(this.#service, cause, null);
     this.#nextAt = await store.inTransaction(async (tx) => {
       const schedules = libraryCollection<ScheduleDoc>(tx, SCHEDULES);
       const _id = toStoredKind(tx.db, this.#kind);
-      const stored = await schedules.findOne({ _id });
-      const dueAt = stored ? this.#times.nextRun(stored.doneUntil) : this.#nextAt;
+      const storedSchedule = await schedules.findOne({ _id });
+      const dueAt = storedSchedule
+        ? this.#cron.nextRun(storedSchedule.doneUntil)
+        : this.#nextAt;
       if (!dueAt || dueAt > tx.now) return dueAt;
-      const last = await libraryCollection<JobDoc>(tx, JOBS).findOne(selectRuns(_id));
-      if (last && !this.#reuseOrEnd(tx, last)) return dueAt;
-      if (!last)
+      const previousJob = await libraryCollection<JobDoc>(tx, JOBS).findOne(
+        buildRunsFilter(_id),
+      );
+      if (previousJob && !this.#reuseOrEnd(tx, previousJob)) return dueAt;
+      if (!previousJob)
         await tx.schedule({
           kind: this.#kind,
           key: `${REPEAT_KEY}${dueAt.toISOString()}`,
@@ -167,24 +189,28 @@ export class Schedule {
         },
         { upsert: true },
       );
-      return this.#times.nextRun(tx.now);
+      return this.#cron.nextRun(tx.now);
     });
   }
 
   /**
-   * Decides about a job that is still there at the next due time. If it only waits for its start or for the end of an
-   * outage, it serves that time too. If it has failed by itself, the node that claims it next gives it up.
-   * @returns whether it serves the new due time
+   * Deals with the schedule's previous job if that still exists at the next scheduled time:
+   * - If the job is only waiting for its start or for the end of an outage, it also serves as the job of the new
+   *   time.
+   * - If the job has failed, it is marked as `isOvertaken`, and the next node that claims it lets it fail
+   *   permanently.
+   * - If the job is running, or an operator has requested it, the new time waits for it.
+   * @returns whether the previous job serves as the job of the new time
    */
   #reuseOrEnd(tx: Tx, job: JobDoc): boolean {
-    const isBad = hasFailedByItself(job);
-    if (!isBad && (job.token || job.isRequested)) return false;
-    if (isBad && job.isOvertaken && job.dueAt <= tx.now) return false;
+    const hasFailed = hasOwnFailures(job);
+    if (!hasFailed && (job.token || job.isRequested)) return false;
+    if (hasFailed && job.isOvertaken && job.dueAt <= tx.now) return false;
     libraryCollection<JobDoc>(tx, JOBS).later.updateOne(
       { _id: job._id },
-      { $min: { dueAt: tx.now }, $set: { isOvertaken: isBad } },
+      { $min: { dueAt: tx.now }, $set: { isOvertaken: hasFailed } },
     );
     tx.afterCommit(this.#wake);
-    return !isBad;
+    return !hasFailed;
   }
 }

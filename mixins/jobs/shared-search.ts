@@ -1,49 +1,66 @@
-/** All jobs that were due when a search began use its result, so that a long search is not repeated for each of them. */
+/**
+ * Lets many jobs share one slow search, such as the search for events that the service has not handled yet. All jobs
+ * that were already due when a search began use its result.
+ */
 
-/** A result is kept at least this many milliseconds. */
-const KEPT_MS = 1_000;
-/** After a search, the next one waits this many times as long as it took. So searching takes at most a quarter of the time. */
-const REST = 3;
-/** A search may also have taken long because MongoDB was away. */
-const LONGEST_REST_MS = 10_000;
+/** The minimum time for which the result of a search is reused. */
+const MIN_CACHE_MS = 1_000;
+/**
+ * The pause after a search is this many times as long as the search took. So at most a quarter of the time is spent on
+ * searching.
+ */
+const COOLDOWN_FACTOR = 3;
+/**
+ * The longest pause after a search. It is limited, because a search may have been slow only because MongoDB was
+ * unavailable.
+ */
+const MAX_COOLDOWN_MS = 10_000;
 
 interface Search<R> {
-  /** It is absent while the search waits for its turn. */
+  /** When the search began. It is absent while the search is waiting for the previous search and its pause to end. */
   begunAt?: Date;
   readonly result: Promise<R>;
 }
 
-/** @returns a function that gives the result of a search which has begun after `dueAt` */
+/**
+ * Wraps the search `run`, so that callers share its results.
+ * @returns a function that gives the result of a search which began after `dueAt`, and starts a new search if there is
+ * none
+ */
 export function shareSearch<R>(
   run: () => Promise<R>,
   clock: () => Date,
 ): (dueAt: Date) => Promise<R> {
-  let latest: Search<R> | undefined;
-  let turn: Promise<unknown> = Promise.resolve();
+  let latestSearch: Search<R> | undefined;
+  let cooldownEnd: Promise<unknown> = Promise.resolve();
 
   function enqueue(): Search<R> {
-    let since = 0;
+    let startedAt = 0;
     const search: Search<R> = {
-      result: turn.then(() => {
-        since = performance.now();
+      result: cooldownEnd.then(() => {
+        startedAt = performance.now();
         search.begunAt = clock();
         return run();
       }),
     };
     const forget = (): void => {
-      if (latest === search) latest = undefined;
+      if (latestSearch === search) latestSearch = undefined;
     };
-    const rest = (): Promise<unknown> => {
-      const restMs = Math.min(REST * (performance.now() - since), LONGEST_REST_MS);
-      setTimeout(forget, KEPT_MS + restMs).unref();
-      return new Promise((resolve) => setTimeout(resolve, restMs).unref());
+    const coolDown = (): Promise<unknown> => {
+      const cooldownMs = Math.min(
+        COOLDOWN_FACTOR * (performance.now() - startedAt),
+        MAX_COOLDOWN_MS,
+      );
+      setTimeout(forget, MIN_CACHE_MS + cooldownMs).unref();
+      return new Promise((resolve) => setTimeout(resolve, cooldownMs).unref());
     };
-    turn = search.result.then(rest, forget);
+    cooldownEnd = search.result.then(coolDown, forget);
     return search;
   }
 
   return (dueAt) => {
-    if (!latest || (latest.begunAt && latest.begunAt <= dueAt)) latest = enqueue();
-    return latest.result;
+    if (!latestSearch || (latestSearch.begunAt && latestSearch.begunAt <= dueAt))
+      latestSearch = enqueue();
+    return latestSearch.result;
   };
 }

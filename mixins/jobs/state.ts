@@ -1,27 +1,27 @@
-/** Statistics about a service's jobs by kind, for operators. */
+/** Counts a service's jobs by type and state, for operators. */
 
 import type { Db } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { readKindsOfOtherServices, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";
-import { listLeftovers, type StoredSchedule } from "./stored-schedules.ts";
+import { listObsoleteJobIds, type StoredSchedule } from "./stored-schedules.ts";
 
 export interface JobsOfKind {
   kind: string;
-  /** Timers that are not due yet. */
+  /** The number of jobs that are not due yet. */
   later: number;
-  /** Due, but not started. */
+  /** The number of jobs that are due, but not running. */
   due: number;
   running: number;
-  /** Jobs that have failed at least once, whatever their state. */
+  /** The number of jobs whose earlier run ended with an error. They are also counted in `later`, `due` or `running`. */
   failing: number;
-  /** Jobs that were given up, and wait for an operator. */
+  /** The number of jobs that have failed permanently, and wait for an operator. */
   failed?: number;
-  /** Earliest due time of a job that is not running. */
+  /** The earliest due time of the jobs that are not running. */
   nextAt: Date | null;
   lastError: JobDoc["lastError"];
-  /** Only for a kind with `repeat`. */
+  /** The schedule of the job type, if it has the option `repeat`. */
   schedule?: {
     cron: string;
     timeZone: string;
@@ -41,33 +41,36 @@ const NO_JOBS = {
 };
 
 const IS_RUNNING = { $gt: ["$leasedUntil", "$$NOW"] };
-const counted = (condition: object) => ({ $sum: { $cond: [condition, 1, 0] } });
+const countIf = (condition: object) => ({ $sum: { $cond: [condition, 1, 0] } });
 
-/** @param now the domain's clock; leases use the server's */
-export async function jobsState(
+/**
+ * Returns the numbers of a service's jobs for each job type, with the type's schedule if it has one.
+ * @param now the application's clock, which decides whether jobs are due. Leases use MongoDB's clock instead.
+ */
+export async function loadJobsState(
   db: Db,
   service: string,
   now: Date,
   schedules: readonly StoredSchedule[] = [],
 ): Promise<JobsOfKind[]> {
   const isDue = { $lte: ["$dueAt", now] };
-  const found = await libraryCollection<JobDoc>(db, JOBS)
+  const groups = await libraryCollection<JobDoc>(db, JOBS)
     .aggregate<JobsOfKind & { _id: string }>([
       {
         $match: {
           kind: { $nin: await readKindsOfOtherServices(db, service) },
-          _id: { $nin: listLeftovers(schedules) },
+          _id: { $nin: listObsoleteJobIds(schedules) },
         },
       },
       {
         $group: {
           _id: "$kind",
-          later: counted({ $not: [{ $or: [isDue, IS_RUNNING] }] }),
-          due: counted({ $and: [isDue, { $not: [IS_RUNNING] }] }),
-          running: counted(IS_RUNNING),
-          failing: counted({ $ne: [{ $ifNull: ["$lastError", null] }, null] }),
+          later: countIf({ $not: [{ $or: [isDue, IS_RUNNING] }] }),
+          due: countIf({ $and: [isDue, { $not: [IS_RUNNING] }] }),
+          running: countIf(IS_RUNNING),
+          failing: countIf({ $ne: [{ $ifNull: ["$lastError", null] }, null] }),
           nextAt: { $min: { $cond: [IS_RUNNING, null, "$dueAt"] } },
-          // $max compares documents by their first field, so this finds the latest error.
+          // $max compares documents field by field, and `at` comes first, so this finds the latest error.
           lastError: {
             $max: {
               $cond: [
@@ -87,13 +90,13 @@ export async function jobsState(
     ])
     .toArray();
   const states = new Map<string, JobsOfKind>(
-    found.map(({ _id, ...state }) => [_id, { ...state, kind: _id, failed: 0 }]),
+    groups.map(({ _id, ...state }) => [_id, { ...state, kind: _id, failed: 0 }]),
   );
-  const givenUp = libraryCollection(db, FAILED_JOBS).aggregate<{
+  const failedCounts = libraryCollection(db, FAILED_JOBS).aggregate<{
     _id: string;
     count: number;
   }>([{ $match: { status: "open", service } }, { $sortByCount: "$kind" }]);
-  for await (const { _id, count } of givenUp) {
+  for await (const { _id, count } of failedCounts) {
     const kind = toStoredKind(db, _id);
     states.set(kind, { ...(states.get(kind) ?? { ...NO_JOBS, kind }), failed: count });
   }

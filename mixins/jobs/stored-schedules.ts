@@ -1,4 +1,7 @@
-/** What is stored about the schedules of a service, and which of them a release has removed. */
+/**
+ * The stored state of a service's schedules (job types with `repeat`), and the rules that decide whether a release has
+ * removed a schedule.
+ */
 import { Cron } from "croner";
 import type { Db, Filter } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
@@ -9,60 +12,81 @@ import { later, MINUTE_MS } from "../util/time/clock.ts";
 
 export const SCHEDULES = "backbone.schedules";
 
-/** The keys of a schedule's jobs begin with this, followed by their due time. */
+/** The prefix of the keys of a schedule's jobs. A whole key looks like `repeat@2030-03-01T06:30:00.000Z`. */
 export const REPEAT_KEY = "repeat@";
 
-/** For this long, a rolling release may start nodes with and without a schedule in any order. */
-const RELEASE_MS = 60 * MINUTE_MS;
+/**
+ * How long a rolling deployment is assumed to last at most. During that time, nodes with and without a schedule may
+ * start in any order.
+ */
+const ROLLOUT_WINDOW_MS = 60 * MINUTE_MS;
 
 export interface ScheduleDoc {
-  /** The kind, as it is stored. */
+  /** The name of the schedule's job type, as it is stored in jobs. */
   _id: string;
-  /** The cron expression and the time zone of the node that started last. */
+  /** The cron expression and the time zone, separated by a space. Each node overwrites it when it starts. */
   expression: string;
-  /** Due times up to this one have had their job. */
+  /** All scheduled times up to this time have got their job. */
   doneUntil: Date;
+  /**
+   * How often an operator has requested a run. It is increased only to cause a write conflict with a node that is
+   * creating a job.
+   */
   retried?: number;
-  /** Release 1.4.0 writes neither this field nor the following ones. */
+  /** The service that has the schedule. Release 1.4.0 doesn't write this field, nor any of the fields below. */
   service?: string;
-  /** As the program names it. */
+  /** The name of the job type as the application has declared it. */
   kind?: string;
-  /** When a node started the service's jobs without this schedule. A start with it deletes the field. */
+  /**
+   * When a node of the service started without this schedule, which suggests that a release has removed it. A node that
+   * starts with the schedule deletes this field.
+   */
   omittedAt?: Date;
   lastRun?: { endedAt: Date; result: "done" | "failed" };
-  /** Of all runs that were given up since the last success. */
+  /** The total failures of the schedule's jobs that have failed permanently since its last success. */
   failures?: number;
 }
 
 export interface StoredSchedule extends ScheduleDoc {
   cron: string;
   timeZone: string;
-  /** The first due time that has no job yet. */
+  /** The first scheduled time that has no job yet. */
   nextAt: Date | null;
-  /** Its job that has not ended. */
+  /** The schedule's job that is waiting or running, if any. */
   job: JobDoc | null;
-  /** `orphaned`: no running node has the schedule, and nothing shows that this is intended. */
+  /**
+   * `active`: a running node has the schedule. `removed`: a release has removed it. `orphaned`: no running node has it,
+   * but nothing shows that this is intended.
+   */
   state: "active" | "orphaned" | "removed";
 }
 
-/** @param kind as it is stored */
-export const selectRuns = (kind: string): Filter<JobDoc> => ({
+/**
+ * Returns a filter for the jobs that a schedule has created.
+ * @param kind the name of the job type, as it is stored in jobs
+ */
+export const buildRunsFilter = (kind: string): Filter<JobDoc> => ({
   _id: { $gt: `${kind}/${REPEAT_KEY}`, $lt: `${kind}/${REPEAT_KEY}~` },
 });
 
-/** If a schedule has gone on long after a node omitted it, that node was no new release, but just runs other kinds. */
-const isOmitted = ({ omittedAt, doneUntil }: ScheduleDoc): boolean =>
-  omittedAt !== undefined && doneUntil < later(omittedAt, RELEASE_MS);
+/**
+ * Returns whether a node has started without this schedule, and the schedule stopped running soon afterwards. If it
+ * kept running for over an hour, that node was not a new release, but only runs other job types.
+ */
+const wasOmittedByRelease = ({ omittedAt, doneUntil }: ScheduleDoc): boolean =>
+  omittedAt !== undefined && doneUntil < later(omittedAt, ROLLOUT_WINDOW_MS);
 
-function judge(
+function decideState(
   doc: ScheduleDoc,
   runners: readonly RunnerReport[],
 ): StoredSchedule["state"] {
-  const knowing = runners.filter(({ kinds }) => kinds.includes(doc._id));
-  // A node of 1.4.0 reports `ended` but no schedules, so it may have this one.
-  if (knowing.some((one) => one.schedules?.includes(doc._id) ?? one.ended))
+  const kindRunners = runners.filter(({ kinds }) => kinds.includes(doc._id));
+  // A node of release 1.4.0 reports `ended`, but not its schedules. Assume that such a node has this schedule.
+  if (kindRunners.some((runner) => runner.schedules?.includes(doc._id) ?? runner.ended))
     return "active";
-  return isOmitted(doc) || (doc.omittedAt && knowing.length > 0) ? "removed" : "orphaned";
+  return wasOmittedByRelease(doc) || (doc.omittedAt && kindRunners.length > 0)
+    ? "removed"
+    : "orphaned";
 }
 
 interface Reports {
@@ -76,21 +100,23 @@ export async function readSchedules(
 ): Promise<StoredSchedule[]> {
   const docs = await libraryCollection<ScheduleDoc>(db, SCHEDULES).find(filter).toArray();
   const runners = docs.length > 0 ? await reports.readRunners(db.databaseName) : [];
-  const complete = async (doc: ScheduleDoc): Promise<StoredSchedule> => {
-    const gap = doc.expression.lastIndexOf(" ");
+  const loadDetails = async (doc: ScheduleDoc): Promise<StoredSchedule> => {
+    const separatorIndex = doc.expression.lastIndexOf(" ");
     const [cron, timeZone] = [
-      doc.expression.slice(0, gap),
-      doc.expression.slice(gap + 1),
+      doc.expression.slice(0, separatorIndex),
+      doc.expression.slice(separatorIndex + 1),
     ];
     const nextAt = new Cron(cron, { timezone: timeZone }).nextRun(doc.doneUntil);
-    const job = await libraryCollection<JobDoc>(db, JOBS).findOne(selectRuns(doc._id));
-    return { ...doc, cron, timeZone, nextAt, job, state: judge(doc, runners) };
+    const job = await libraryCollection<JobDoc>(db, JOBS).findOne(
+      buildRunsFilter(doc._id),
+    );
+    return { ...doc, cron, timeZone, nextAt, job, state: decideState(doc, runners) };
   };
-  return Promise.all(docs.map(complete));
+  return Promise.all(docs.map(loadDetails));
 }
 
-/** The ids of the jobs that will not run, because their schedule was removed. */
-export const listLeftovers = (schedules: readonly StoredSchedule[]): string[] =>
+/** Returns the ids of the jobs that will not run, because their schedule was removed. */
+export const listObsoleteJobIds = (schedules: readonly StoredSchedule[]): string[] =>
   schedules.flatMap(({ state, job }) =>
     state === "removed" && job && !job.isRequested ? job._id : [],
   );
@@ -100,31 +126,33 @@ export async function deleteSchedule(
   { _id, doneUntil }: ScheduleDoc,
 ): Promise<void> {
   await libraryCollection<JobDoc>(db, JOBS).deleteMany({
-    ...selectRuns(_id),
+    ...buildRunsFilter(_id),
     isRequested: { $ne: true },
   });
   await libraryCollection<ScheduleDoc>(db, SCHEDULES).deleteOne({ _id, doneUntil });
 }
 
 /**
- * A starting node marks the schedules that it lacks. It also deletes those that were removed a while ago, so that one
- * which returns begins anew, and does not make up for its absence.
- * @param own the stored kinds that have a schedule on this node
+ * Marks the stored schedules that a starting node doesn't have, because its release may have removed them. It also
+ * deletes the schedules that were removed over an hour ago. If such a schedule is added again, it starts afresh, and
+ * doesn't make up for the missed times.
+ * @param scheduledKinds the stored names of the job types that have a schedule on this node
  */
-export async function noteRemovals(
+export async function markRemovedSchedules(
   db: Db,
   reports: Reports,
   service: string,
-  own: readonly string[],
+  scheduledKinds: readonly string[],
   now: Date,
 ): Promise<void> {
   const kinds = (await listKinds(db, service)).map((kind) => toStoredKind(db, kind));
-  const isOld = (time?: Date | null): boolean => later(time ?? now, RELEASE_MS) < now;
-  for (const one of await readSchedules(db, reports, { _id: { $in: kinds } })) {
-    const { _id, state, omittedAt, job, nextAt } = one;
+  const isOld = (time?: Date | null): boolean =>
+    later(time ?? now, ROLLOUT_WINDOW_MS) < now;
+  for (const schedule of await readSchedules(db, reports, { _id: { $in: kinds } })) {
+    const { _id, state, omittedAt, job, nextAt } = schedule;
     if (state === "removed" && isOld(omittedAt) && isOld(job?.dueAt ?? nextAt))
-      await deleteSchedule(db, one);
-    else if (!own.includes(_id) && !isOmitted(one))
+      await deleteSchedule(db, schedule);
+    else if (!scheduledKinds.includes(_id) && !wasOmittedByRelease(schedule))
       await libraryCollection<ScheduleDoc>(db, SCHEDULES).updateOne(
         { _id },
         { $set: { omittedAt: now } },

@@ -2,10 +2,10 @@ import type { JobDoc } from "../outbox/job-row.ts";
 import type { Span, Tracer } from "../telemetry/span.ts";
 
 /**
- * The span of a job. Timers get their own trace with a link to the one that scheduled them, because hours or days may
- * lie between.
+ * Starts the tracing span of a job's run. A job continues the trace that scheduled it. A timer may run days later, so
+ * it gets a new trace with a link to that trace instead.
  */
-export function jobSpan(
+export function startJobSpan(
   tracer: Tracer,
   service: string,
   { kind, attempts, isTimer, cause: { traceparent, correlationId } }: JobDoc,

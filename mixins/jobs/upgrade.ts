@@ -1,4 +1,7 @@
-/** Release 1.2.0 kept the jobs that were given up in `failed_jobs`, where the application may have documents of its own. */
+/**
+ * Migrates the permanently failed jobs that release 1.2.0 stored in the collection `failed_jobs`. The application may
+ * have its own documents in a collection of that name.
+ */
 import type { Db } from "mongodb";
 import { TRANSACTION_OPTIONS } from "../mongo/client.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
@@ -6,26 +9,34 @@ import { libraryCollection } from "../mongo/library-collection.ts";
 import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;
-const PRESENT = { $exists: true };
-const OURS = { service: PRESENT, cause: PRESENT, failures: PRESENT, failedAt: PRESENT };
+const FIELD_EXISTS = { $exists: true };
+const LIBRARY_DOCS_FILTER = {
+  service: FIELD_EXISTS,
+  cause: FIELD_EXISTS,
+  failures: FIELD_EXISTS,
+  failedAt: FIELD_EXISTS,
+};
 
 /**
- * Moves them, and nothing else. The collection and the index that shows 1.2.0's use of it stay, because a node of that release
- * may still run. Idempotent, even if several nodes do it at once.
+ * Moves the failed jobs of release 1.2.0 into the current collection, and leaves all other documents alone. The old
+ * collection stays, because a node of 1.2.0 may still write to it. So does the index by which this function recognises
+ * it. Several nodes can safely run this at the same time.
  */
 export async function moveFailedJobs(db: Db): Promise<void> {
-  const earlier = libraryCollection<FailedJobDoc>(db, "failed_jobs");
-  const indexes = await earlier.indexes().catch((error: { code?: unknown }) => {
+  const oldCollection = libraryCollection<FailedJobDoc>(db, "failed_jobs");
+  const indexes = await oldCollection.indexes().catch((error: { code?: unknown }) => {
     if (error.code === NAMESPACE_NOT_FOUND) return [];
     throw error;
   });
   if (!indexes.some(({ name }) => name === "status_1_service_1__id_1")) return;
   if (indexes.some((index) => index.partialFilterExpression?.closedBy))
-    await dropIndexes(earlier, ["closedAt_1"]);
-  for await (const { _id } of earlier.find(OURS, { projection: { _id: 1 } }))
+    await dropIndexes(oldCollection, ["closedAt_1"]);
+  for await (const { _id } of oldCollection.find(LIBRARY_DOCS_FILTER, {
+    projection: { _id: 1 },
+  }))
     await db.client.withSession((session) =>
       session.withTransaction(async () => {
-        const job = await earlier.findOneAndDelete({ _id }, { session });
+        const job = await oldCollection.findOneAndDelete({ _id }, { session });
         if (job)
           await libraryCollection<FailedJobDoc>(db, FAILED_JOBS).insertOne(job, {
             session,

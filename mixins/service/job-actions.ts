@@ -18,7 +18,7 @@ import {
   RetryJobParams,
 } from "../jobs/action-schemas.ts";
 import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
-import { jobsState } from "../jobs/state.ts";
+import { loadJobsState } from "../jobs/state.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { getField } from "../util/values/get-field.ts";
@@ -48,7 +48,12 @@ export const jobActions: Actions = {
   jobsState: checkedAction(Type.Object({}), async ({ self, service }) => {
     const { database, clock, reports } = getBackbone(self);
     const db = database(service);
-    return jobsState(db, service, clock(), await readSchedules(db, reports, { service }));
+    return loadJobsState(
+      db,
+      service,
+      clock(),
+      await readSchedules(db, reports, { service }),
+    );
   }),
   jobsRunNow,
   "failedJobs.list": checkedAction(ListJobsParams, async ({ self, service, params }) => {

@@ -5,7 +5,7 @@ import type { Backbone } from "../backbone.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { SERVICES } from "../installation/databases.ts";
 import { readIdentity, saveIdentity } from "../installation/identity.ts";
-import { checkJobsName } from "../jobs/job.ts";
+import { checkJobsCollection } from "../jobs/job.ts";
 import { JobRunner } from "../jobs/runner.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
@@ -35,7 +35,7 @@ export async function checkCollections(service: Service): Promise<void> {
   await checkCollectionNames(db);
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.service);
   if (!(getField(service, "jobs") instanceof JobRunner)) return;
-  await checkJobsName(db);
+  await checkJobsCollection(db);
   await refuseSharded(normalizeServiceName(service), UNSHARDED_COLLECTIONS.jobs);
 }
 

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import type { Logger } from "#backbone";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import type { ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { AiAnswerError, AiUnavailableError } from "./errors.ts";
@@ -163,5 +163,5 @@ function logProviderFailure({ ai, logger }: AnswerContext, error: unknown): void
   const isUnavailable =
     error instanceof AiUnavailableError || (isAppError(error) && error.status === 503);
   if (!(isUnavailable || error instanceof AiAnswerError)) throw error;
-  logger.warn(`ai: answering a question without ${ai.provider} (${codeOf(error)})`);
+  logger.warn(`ai: answering a question without ${ai.provider} (${getErrorCode(error)})`);
 }

@@ -1,5 +1,5 @@
 import type { Logger } from "#backbone";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 
 /** Logs a 500 with its request id, but without the message, which may quote the client's data. */
 export function logUnexpected(
@@ -15,6 +15,6 @@ export function logUnexpected(
     .slice(0, 8)
     .join("\n");
   logger.error(
-    `Unexpected ${codeOf(error)} answering ${method}, request ${requestId}.\n${frames}`,
+    `Unexpected ${getErrorCode(error)} answering ${method}, request ${requestId}.\n${frames}`,
   );
 }

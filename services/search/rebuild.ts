@@ -5,7 +5,7 @@
  */
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { backOff, later } from "#backbone/basics";
-import { codeOf, messageOfError } from "#backbone/support";
+import { getErrorCode, messageOfError } from "#backbone/support";
 import { WORD_RULES_VERSION } from "#shared/text/words";
 import { RebuildRunningError } from "./errors.ts";
 import { INDEXED_EVENTS, toChanges } from "./event-changes.ts";
@@ -103,7 +103,7 @@ export const rebuildJob: JobKind<"search", RebuildStep> = {
     failures >= MAX_ATTEMPTS ? null : backOff(failures, 1_000, 60_000),
   keepFailed: false,
   giveUp: ({ data }, error) =>
-    failRebuild(data, `${codeOf(error)}: ${messageOfError(error).slice(0, 300)}`),
+    failRebuild(data, `${getErrorCode(error)}: ${messageOfError(error).slice(0, 300)}`),
 };
 
 const TOO_MANY_CRASHES = `The process ended, or took longer than a minute, ${MAX_ATTEMPTS} times at the same page.`;

@@ -1,6 +1,6 @@
 /** A service without due jobs leaves MongoDB alone, and misses none. */
 import { expect, it } from "@jest/globals";
-import { NextDue, TRUSTED_MS } from "../../mixins/jobs/next-due.ts";
+import { MAX_CACHE_AGE_MS, NextDue } from "../../mixins/jobs/next-due.ts";
 import { deferred } from "../../mixins/util/values/deferred.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
@@ -34,7 +34,10 @@ it("finds the job of another node by reading again", async () => {
   const { poll } = watching(async () => stored[0]);
   await poll(0);
   stored.push(at(1));
-  expect([await poll(TRUSTED_MS - 1), await poll(TRUSTED_MS)]).toEqual([false, true]);
+  expect([await poll(MAX_CACHE_AGE_MS - 1), await poll(MAX_CACHE_AGE_MS)]).toEqual([
+    false,
+    true,
+  ]);
 });
 
 it("knows a job of this node at once, even if a running read misses it", async () => {

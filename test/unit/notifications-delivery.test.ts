@@ -1,7 +1,7 @@
 /** Attempts to deliver a message, and the addresses it goes to. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { MAX_HOLD_MS } from "../../mixins/jobs/gate.ts";
+import { MAX_SLOT_WAIT_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
 import { retryAfterMs } from "../../services/notifications/channels/channel.ts";
 import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
@@ -33,7 +33,7 @@ const userId = newId();
 
 describe("one try at a message", () => {
   it("is over well before its job's lease, with the wait for its turn", async () => {
-    expect(SEND_DEADLINE_MS + MAX_HOLD_MS).toBeLessThan(LEASE_MS * 0.75);
+    expect(SEND_DEADLINE_MS + MAX_SLOT_WAIT_MS).toBeLessThan(LEASE_MS * 0.75);
     await expect(within(5, new Promise(() => {}))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
     );

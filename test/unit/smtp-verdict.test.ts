@@ -1,6 +1,6 @@
 /** Whom a mail server's refusal concerns, and when a login needs TLS. */
 import { describe, expect, it } from "@jest/globals";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import { withLoginProtected } from "../../services/notifications/channels/smtp.ts";
 import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
 
@@ -34,7 +34,7 @@ describe("a mail server's refusal", () => {
     ["EHLO", "550 Access denied"],
     ["STARTTLS", "502 5.5.1 Command not implemented"],
   ])("is an outage at %s: %s", (command, response) =>
-    expect(codeOf(verdict(command, response))).toBe("CHANNEL_AWAY"),
+    expect(getErrorCode(verdict(command, response))).toBe("CHANNEL_AWAY"),
   );
 
   it.each([
@@ -42,12 +42,12 @@ describe("a mail server's refusal", () => {
     "550 <sender@relay.example.com> User unknown",
     "550 Requested action not taken: mailbox unavailable",
   ])("disables the address: %s", (response) =>
-    expect(codeOf(verdict("RCPT TO", response))).toBe("ADDRESS_DEAD"),
+    expect(getErrorCode(verdict("RCPT TO", response))).toBe("ADDRESS_DEAD"),
   );
 
   it.each(["552 5.2.2 Quota exceeded", "550 Mailbox is full"])(
     "concerns this message only: %s",
-    (response) => expect(codeOf(verdict("RCPT TO", response))).toBe("REFUSED"),
+    (response) => expect(getErrorCode(verdict("RCPT TO", response))).toBe("REFUSED"),
   );
 
   it("is logged by its codes and cause, without the address", () =>

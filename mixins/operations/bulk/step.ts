@@ -10,7 +10,7 @@ import type { JobKind, JobTools } from "../../jobs/job.ts";
 import { libraryCollection } from "../../mongo/library-collection.ts";
 import type { Store } from "../../outbox/store.ts";
 import {
-  codeOf,
+  getErrorCode,
   isInfrastructureFailure,
   messageOfError,
 } from "../../util/errors/failure.ts";
@@ -87,7 +87,7 @@ export const createBulkJob = <O extends string>(
     failures >= MAX_FAILURES ? null : backOff(failures, 500, 60_000),
   keepFailed: false,
   giveUp({ data }, error) {
-    const note = `The operation can't continue (${codeOf(error)}: ${messageOfError(error).slice(0, 300)}).`;
+    const note = `The operation can't continue (${getErrorCode(error)}: ${messageOfError(error).slice(0, 300)}).`;
     return (tx) => endOperation(tx, data, "stopped", note);
   },
 });

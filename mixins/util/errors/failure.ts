@@ -130,7 +130,7 @@ export class BookkeepingError extends Error {
   constructor(operation: string, cause: unknown) {
     super(`${operation} failed: ${messageOfError(cause)}`, { cause });
     this.name = "BookkeepingError";
-    this.code = codeOf(cause);
+    this.code = getErrorCode(cause);
   }
 }
 
@@ -243,7 +243,7 @@ export function countsAsAttempt(error: unknown): boolean {
  * Returns a stable identifier of an error for logs, headers and dead letters: its code if that is a string, and
  * otherwise its name.
  */
-export function codeOf(error: unknown): string {
+export function getErrorCode(error: unknown): string {
   const [code, name] = [getField(error, "code"), getField(error, "name")];
   if (typeof code === "string" && code !== "") return code;
   return typeof name === "string" && name !== "" ? name : "UNKNOWN";

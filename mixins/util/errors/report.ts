@@ -1,5 +1,5 @@
 /** Extracts the details that are logged and stored about the error of a handler or a job. */
-import { codeOf, messageOfError } from "./failure.ts";
+import { getErrorCode, messageOfError } from "./failure.ts";
 import { findSourceLocation } from "./source-location.ts";
 
 const MAX_TEXT_LENGTH = 500;
@@ -25,7 +25,7 @@ export class RecordedError extends Error {
 export function toErrorReport(error: unknown): ErrorReport {
   const place = error instanceof RecordedError ? error.place : findSourceLocation(error);
   return {
-    code: codeOf(error).slice(0, MAX_TEXT_LENGTH),
+    code: getErrorCode(error).slice(0, MAX_TEXT_LENGTH),
     message: messageOfError(error).slice(0, MAX_TEXT_LENGTH),
     ...(place && { place }),
   };

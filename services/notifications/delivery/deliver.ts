@@ -1,7 +1,7 @@
 import type { JobKind, JobTools, Retry } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import type { Message } from "../channels/channel.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import {
@@ -94,7 +94,7 @@ export const deliver: JobKind<"notifications", DeliverData, Ending> = {
     retryAfter(failures, error, data.since ?? dueAt, now),
   giveUp: ({ data: { notificationId } }, error) => ({
     ids: [notificationId],
-    outcome: { status: "failed", reason: codeOf(error), unlessReached: true },
+    outcome: { status: "failed", reason: getErrorCode(error), unlessReached: true },
   }),
 };
 

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import type { Message } from "../channels/channel.ts";
 import { addressOf, type PersonDoc } from "../directory/people.ts";
 import { AddressDeadError, ThrottledError } from "../errors.ts";
@@ -53,7 +53,7 @@ export const digest: JobKind<"notifications", DigestData> = {
     async (tx) => {
       const docs = await notifications(tx).find(waiting(data)).toArray();
       const ids = docs.map(({ _id }) => _id);
-      await recordOutcome(ids, { status: "failed", reason: codeOf(error) })(tx);
+      await recordOutcome(ids, { status: "failed", reason: getErrorCode(error) })(tx);
     },
 };
 
@@ -143,7 +143,7 @@ async function attempt(
   } catch (error) {
     if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     if (!(error instanceof AddressDeadError)) throw error;
-    const reason = codeOf(error);
+    const reason = getErrorCode(error);
     return both(
       dropped,
       recordOutcome(ids, { status: "failed", reason }, [

@@ -3,7 +3,7 @@ import type { Db } from "mongodb";
 import type { NewJob, Settle } from "#backbone";
 import { DAY_S, newId } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
-import { codeOf, makeIndexes } from "#backbone/support";
+import { getErrorCode, makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import type { OutsideChannel } from "../channels/schemas.ts";
 import type { NotificationDoc } from "../model.ts";
@@ -58,7 +58,7 @@ export const letterFailed =
       channel: "email",
       what,
       recipientId,
-      cause: codeOf(error),
+      cause: getErrorCode(error),
       failedAt: tx.now,
       job: { kind, key: _id.slice(kind.length + 1), data, ...(lane && { lane }) },
     });

@@ -1,7 +1,7 @@
 /** The job that asks the provider what has become of a message. Until that is known, the notification stays `queued`. */
 import type { JobKind, Settle } from "#backbone";
 import { HOUR_MS, later } from "#backbone/basics";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import type { Progress } from "../channels/channel.ts";
 import type { OutsideChannel } from "../channels/schemas.ts";
 import { AddressDeadError, ChannelUnavailableError } from "../errors.ts";
@@ -31,7 +31,11 @@ const failed = (
   error: unknown,
   dead: readonly DeadAddress[] = [],
 ): Settle<"notifications"> =>
-  recordOutcome([notificationId], { status: "failed", reason: codeOf(error) }, dead);
+  recordOutcome(
+    [notificationId],
+    { status: "failed", reason: getErrorCode(error) },
+    dead,
+  );
 
 export const followDelivery: JobKind<"notifications", FollowData> = {
   kind: FOLLOW,
@@ -79,7 +83,9 @@ function afterFailure(
   now: Date,
 ): Settle<"notifications"> {
   if (error instanceof AddressDeadError)
-    return failed(data, error, [{ userId, channel, address, reason: codeOf(error) }]);
+    return failed(data, error, [
+      { userId, channel, address, reason: getErrorCode(error) },
+    ]);
   const resent = data.resent + 1;
   const retry = retryAfter(resent, error, data.since, now);
   if (retry === null || (isBilled && resent > MAX_BILLED_RESENDS))

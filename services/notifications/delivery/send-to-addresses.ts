@@ -3,7 +3,7 @@
 import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
 import { withTimeout } from "#backbone/basics";
-import { codeOf, messageOfError, traced } from "#backbone/support";
+import { getErrorCode, messageOfError, traced } from "#backbone/support";
 import type { Address, Message, Receipt } from "../channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import { addressOf, type PersonDoc } from "../directory/people.ts";
@@ -66,14 +66,14 @@ export async function sendToAll(
         userId: person._id,
         channel,
         address: address.to,
-        reason: codeOf(error),
+        reason: getErrorCode(error),
       };
       if (error instanceof AddressDeadError)
         result.dead.push({ ...about, ...(subscriptionId && { subscriptionId }) });
-      else if (error instanceof RefusedError) result.refused = codeOf(error);
+      else if (error instanceof RefusedError) result.refused = getErrorCode(error);
       else result.again = error;
       tools.logger.warn(
-        `${channel} of notification ${doc._id}: ${messageOfError(error)} (${codeOf(error)})`,
+        `${channel} of notification ${doc._id}: ${messageOfError(error)} (${getErrorCode(error)})`,
       );
       if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     }

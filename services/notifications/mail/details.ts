@@ -4,7 +4,7 @@
  */
 import type { JobTools } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { codeOf } from "#backbone/support";
+import { getErrorCode } from "#backbone/support";
 import type { NotificationDoc, Subject } from "../model.ts";
 import type { Details } from "../templates/mail/details.ts";
 import type { Template, TemplateVariables } from "../templates/templates.ts";
@@ -45,7 +45,7 @@ export const isSettled = (template: Template, { arrears, invoice }: Details): bo
 /** An e-mail without these details is better than one that waits for another service. */
 const ifAvailable = <T>({ logger }: Tools, answer: Promise<T>): Promise<T | undefined> =>
   answer.catch((error: unknown) => {
-    logger.debug(`An e-mail goes out without its details: ${codeOf(error)}`);
+    logger.debug(`An e-mail goes out without its details: ${getErrorCode(error)}`);
     return undefined;
   });
 

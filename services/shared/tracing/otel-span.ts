@@ -11,7 +11,7 @@ import {
   SpanStatusCode,
   trace,
 } from "@opentelemetry/api";
-import { codeOf, type Span, type SpanStart } from "#backbone/support";
+import { getErrorCode, type Span, type SpanStart } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 
 const KINDS = {
@@ -53,7 +53,7 @@ export function startSpan(
  * error (4xx), only the code is recorded.
  */
 function recordFailure(span: OtelSpan, error: unknown): void {
-  const code = codeOf(error);
+  const code = getErrorCode(error);
   span.setAttribute("error.type", code);
   if (isAppError(error) && error.status < 500) return;
   span.setStatus({ code: SpanStatusCode.ERROR, message: code });
