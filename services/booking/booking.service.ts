@@ -10,7 +10,7 @@ import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
-import { cancelAffectedJob } from "./resources/close.ts";
+import { cancelAffectedJob } from "./resources/cancel-affected.ts";
 import { zoneJob } from "./resources/time-zone.ts";
 import { expireEntryJob, offerJob } from "./waiting/offers.ts";
 

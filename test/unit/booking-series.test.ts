@@ -8,7 +8,7 @@ import {
   renderFeed,
 } from "../../services/booking/feeds/feed.ts";
 import type { Booker, BookingDoc } from "../../services/booking/model.ts";
-import { isAffectedByChange } from "../../services/booking/resources/closing.ts";
+import { isAffectedByChange } from "../../services/booking/resources/affected-bookings.ts";
 import {
   changeBookable,
   type RulesParams,

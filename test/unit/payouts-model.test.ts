@@ -7,8 +7,8 @@ import {
   type EarningDoc,
   type JobEvent,
 } from "../../services/billing/payouts/model.ts";
-import { renderSepaTransferFile } from "../../services/billing/payouts/pain.ts";
 import { type AccountDoc, newRun } from "../../services/billing/payouts/run.ts";
+import { renderSepaTransferFile } from "../../services/billing/payouts/sepa-file.ts";
 import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");

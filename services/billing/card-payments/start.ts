@@ -5,9 +5,9 @@ import { newId } from "#backbone/basics";
 import { endAsUnpaid } from "./decisions.ts";
 import { AmountTooSmallError } from "./errors.ts";
 import { publishFailed, publishInitiated } from "./events.ts";
-import { buildPollJob } from "./look.ts";
 import { findUnmetMinimum } from "./minimum.ts";
 import { type Charge, newPayment, type PaymentDoc, toSubjectKey } from "./model.ts";
+import { buildPollJob } from "./poll-job.ts";
 import { payments } from "./repository.ts";
 
 /**

@@ -4,8 +4,8 @@
  */
 import type { Tx } from "#backbone";
 import { hasFinalStatus } from "./decisions.ts";
-import { buildPollJob } from "./look.ts";
 import type { PaymentDoc } from "./model.ts";
+import { buildPollJob } from "./poll-job.ts";
 import { payments } from "./repository.ts";
 
 export async function withdrawPayment(

@@ -1,16 +1,16 @@
 /** The background job that sends a refund through the payment provider. */
 import { type JobKind, type Settle, untilDone } from "#backbone";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
-import { buildPollJob } from "../card-payments/look.ts";
+import { buildPollJob } from "../card-payments/poll-job.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
-import { syncRefunds } from "./seen-refunds.ts";
 import {
   buildRefundJob,
   recordRefundOutcome,
   SEND_REFUND_JOB_KIND,
   type SendRefundData,
 } from "./settle-refund.ts";
+import { syncRefunds } from "./sync-refunds.ts";
 
 function toFailure(error: unknown): RefundOutcome {
   if (!(error instanceof ProviderRefusedError)) throw error;

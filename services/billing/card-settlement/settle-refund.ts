@@ -2,8 +2,8 @@
 import type { NewJob, Tx } from "#backbone";
 import { later } from "#backbone/basics";
 import { publishRefunded } from "../card-payments/events.ts";
-import { buildJobCause, buildPollJob, PROVIDER_LANE } from "../card-payments/look.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import { buildJobCause, buildPollJob, PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { refundsPending } from "../ledger/accounts.ts";

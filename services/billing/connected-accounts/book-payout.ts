@@ -7,8 +7,8 @@
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
-import { PROVIDER_LANE } from "../card-payments/look.ts";
 import type { ProviderAccount } from "../card-payments/model.ts";
+import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import type { Movement, RemotePayout } from "../card-payments/provider.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
 import { payoutsInTransit } from "../ledger/accounts.ts";

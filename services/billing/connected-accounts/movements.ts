@@ -3,8 +3,8 @@
  * themselves, such as fees.
  */
 import type { Tx } from "#backbone";
-import { buildPollJob } from "../card-payments/look.ts";
 import type { PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
+import { buildPollJob } from "../card-payments/poll-job.ts";
 import type { Movement } from "../card-payments/provider.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";

@@ -4,8 +4,8 @@
  */
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { DAY_MS, earlier, HOUR_MS, later } from "#backbone/basics";
-import { PROVIDER_LANE } from "../card-payments/look.ts";
 import type { ProviderAccount } from "../card-payments/model.ts";
+import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import { payments } from "../card-payments/repository.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
 import { buildPayoutJobs } from "./book-payout.ts";

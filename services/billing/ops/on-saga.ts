@@ -5,8 +5,8 @@
 import type { HandlersOf, Tx } from "#backbone";
 import { scheduleRefundsDue } from "../bookings-and-jobs/refund-due.ts";
 import { hasFinalStatus } from "../card-payments/decisions.ts";
-import { buildPollJob } from "../card-payments/look.ts";
 import { type PaymentSubject, toSubjectKey } from "../card-payments/model.ts";
+import { buildPollJob } from "../card-payments/poll-job.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { resendRefund } from "./refunds.ts";

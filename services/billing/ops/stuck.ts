@@ -5,8 +5,8 @@
 import type { Db, Filter } from "mongodb";
 import { DAY_MS, earlier, MINUTE_MS } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { POLL_JOB_KIND } from "../card-payments/look.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
+import { POLL_JOB_KIND } from "../card-payments/poll-job.ts";
 
 /**
  * An expired or unconfirmed payment counts as stuck only after this time. Cancelling a payment or confirming a booking

@@ -4,7 +4,7 @@
  */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { isUnknownAtProvider, ProviderRefusedError } from "../card-payments/errors.ts";
-import { PROVIDER_LANE } from "../card-payments/look.ts";
+import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
 import { providerTransfers } from "../connected-accounts/repository.ts";

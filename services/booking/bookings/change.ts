@@ -7,7 +7,7 @@ import { publishStatusChange } from "../events.ts";
 import { type BookingDoc, viewBooking } from "../model.ts";
 import { loadNamesByBookingId } from "../names.ts";
 import { loadForChange, saveBooking } from "../repository.ts";
-import { retryOnConflict } from "./book.ts";
+import { retryOnConflict } from "./reserve.ts";
 import { setTimer } from "./timers.ts";
 
 interface Caller extends NameContext {

@@ -4,9 +4,9 @@ import { publishCreated } from "../events.ts";
 import type { Booker, BookingDoc } from "../model.ts";
 import { bookings } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
-import { claimSpan, takeQuota } from "./book.ts";
 import { newBooking } from "./decisions.ts";
 import type { BookedSpan } from "./period.ts";
+import { claimSpan, takeQuota } from "./reserve.ts";
 import { setTimer } from "./timers.ts";
 
 export interface BookingRequest {

@@ -1,8 +1,8 @@
 /** Offers freed time to the people on the waiting list, in the order in which they joined. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
-import { claimSpan, takeQuota } from "../bookings/book.ts";
 import { checkSpan } from "../bookings/period.ts";
+import { claimSpan, takeQuota } from "../bookings/reserve.ts";
 import { publishOffer } from "../events.ts";
 import { claims, resources } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";

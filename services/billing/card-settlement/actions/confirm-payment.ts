@@ -16,8 +16,8 @@ import {
   providerUnavailable,
 } from "../../card-payments/errors.ts";
 import { withFreshKey } from "../../card-payments/fresh-key.ts";
-import { buildPollJob } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
+import { buildPollJob } from "../../card-payments/poll-job.ts";
 import type { PaymentProvider, RemotePayment } from "../../card-payments/provider.ts";
 import { findPayment, payments } from "../../card-payments/repository.ts";
 import { findReceivingAccount } from "../../connected-accounts/accounts.ts";

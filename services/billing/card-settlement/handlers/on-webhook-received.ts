@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { buildPollJob } from "../../card-payments/look.ts";
+import { buildPollJob } from "../../card-payments/poll-job.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { webhooks } from "../../card-payments/webhooks.ts";
-import { pollAccountNow } from "../../connected-accounts/follow-account.ts";
+import { pollAccountNow } from "../../connected-accounts/poll-account.ts";
 import { readBalanceNow } from "../../connected-accounts/read-balance.ts";
 
 export const onWebhookReceived = {

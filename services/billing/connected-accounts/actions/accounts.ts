@@ -10,12 +10,12 @@ import type {
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { ConnectOffError, NotAProviderError } from "../errors.ts";
-import { buildNextAccountPoll } from "../follow-account.ts";
 import {
   applyRemoteAccount,
   type ConnectedAccountDoc,
   viewConnectedAccount,
 } from "../model.ts";
+import { buildNextAccountPoll } from "../poll-account.ts";
 import { connectedAccounts } from "../repository.ts";
 
 type Context = Pick<

@@ -18,8 +18,8 @@ import {
   PaymentEndedError,
   PaymentUnconfirmedError,
 } from "../../card-payments/errors.ts";
-import { buildPollJob } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
+import { buildPollJob } from "../../card-payments/poll-job.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { withdraw } from "../../card-payments/withdraw.ts";
 import { earnings } from "../../payouts/repository.ts";

@@ -10,9 +10,9 @@ import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
-import { renderSepaTransferFile } from "../pain.ts";
 import { runs } from "../repository.ts";
 import { type RunDoc, viewRun } from "../run.ts";
+import { renderSepaTransferFile } from "../sepa-file.ts";
 
 /**
  * Loads a payout run of a building that the actor manages.

@@ -4,10 +4,10 @@ import { requireBilling } from "#shared/installation/optional-services";
 import { viewBooking } from "../../model.ts";
 import { loadBookingNames } from "../../names.ts";
 import { findBookable } from "../../repository.ts";
-import { inClaimTransaction } from "../book.ts";
 import { resolveBooker } from "../booker.ts";
 import { makeBooking } from "../make.ts";
 import { checkSpan, parseSpan } from "../period.ts";
+import { inClaimTransaction } from "../reserve.ts";
 
 export const create = implement("booking.create", async (context) => {
   const { params, actor, store, now } = context;

@@ -10,9 +10,9 @@ import {
   saveBooking,
 } from "../../repository.ts";
 import { offerFreedTime } from "../../waiting/freed.ts";
-import { claimSpan, inClaimTransaction, takeQuota } from "../book.ts";
 import { checkMovable, move as decide } from "../decisions.ts";
 import { checkSpan, parseSpan } from "../period.ts";
+import { claimSpan, inClaimTransaction, takeQuota } from "../reserve.ts";
 import { setTimer } from "../timers.ts";
 
 export const move = implement("booking.move", async (context) => {

@@ -7,7 +7,7 @@ import { publishResource } from "../../events.ts";
 import { prepareView } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreedTime } from "../../waiting/freed.ts";
-import { checkNoneAffected, scheduleCancellations } from "../close.ts";
+import { checkNoneAffected, scheduleCancellations } from "../cancel-affected.ts";
 import { changeBookable } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {

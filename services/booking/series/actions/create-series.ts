@@ -1,10 +1,10 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { inClaimTransaction } from "../../bookings/book.ts";
 import { resolveBooker } from "../../bookings/booker.ts";
 import { type BookingRequest, makeBooking } from "../../bookings/make.ts";
 import { parseTime } from "../../bookings/period.ts";
+import { inClaimTransaction } from "../../bookings/reserve.ts";
 import {
   QuotaReachedError,
   SeriesConflictsError,

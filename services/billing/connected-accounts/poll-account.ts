@@ -5,8 +5,8 @@
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { computeNextPollTime, FIRST_DAY_POLLS } from "../card-payments/decisions.ts";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
-import { PROVIDER_LANE } from "../card-payments/look.ts";
 import type { ProviderAccount } from "../card-payments/model.ts";
+import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import type { RemoteAccount } from "../card-payments/provider.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
 import { applyRemoteAccount } from "./model.ts";

@@ -12,7 +12,7 @@ import { publishStatusChange } from "../events.ts";
 import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { isAffectedByChange, viewAffected } from "./closing.ts";
+import { isAffectedByChange, viewAffected } from "./affected-bookings.ts";
 import type { BookableDoc } from "./resource.ts";
 
 const JOB_KIND = "close";

@@ -13,13 +13,17 @@ import {
 } from "../card-payments/decisions.ts";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { isUnknownAtProvider } from "../card-payments/errors.ts";
-import { buildPollJob, POLL_JOB_KIND, type PollJobData } from "../card-payments/look.ts";
+import {
+  buildPollJob,
+  POLL_JOB_KIND,
+  type PollJobData,
+} from "../card-payments/poll-job.ts";
 import { payments } from "../card-payments/repository.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
 import { watchBalance } from "../connected-accounts/read-balance.ts";
 import { settleDispute } from "./dispute.ts";
-import { syncRefunds } from "./seen-refunds.ts";
 import { postProviderFee, savePaymentChange } from "./settle.ts";
+import { syncRefunds } from "./sync-refunds.ts";
 
 const findPaymentById = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
