@@ -8,7 +8,10 @@ const ErrorReportSchema = Type.Object({
   code: Type.String(),
   message: Type.String(),
   place: Type.Optional(
-    Type.String({ description: "File, line and column in the program" }),
+    Type.String({
+      description:
+        "The file, line and column of the application's code that threw the error",
+    }),
   ),
 });
 
@@ -20,7 +23,7 @@ export const ListJobsParams = Type.Object(
       Type.Integer({
         minimum: 1,
         maximum: 500,
-        description: "Jobs per service, 100 by default",
+        description: "The maximum number of jobs from each service, 100 by default",
       }),
     ),
   },
@@ -41,7 +44,8 @@ export const FailedJobSchema = Type.Object({
   giveUpError: nullable(ErrorReportSchema),
   failedAt: Time,
   isErased: Type.Boolean({
-    description: "Its data were erased with a person's, so it can't be retried",
+    description:
+      "Whether the job's data were erased together with a person's data. Such a job can't be retried",
   }),
   closedAt: nullable(Time),
   closedBy: nullable(Type.String()),
