@@ -5,6 +5,7 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { DeclareIncident } from "../incidents/declare.tsx";
+import { needsSkipStart } from "../tickets/step.tsx";
 import { priorities, statuses, terms } from "../tickets/terms.tsx";
 import { explain, t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -134,7 +135,7 @@ async function setStatus(
     body: {
       ids,
       to,
-      skipStart: true,
+      skipStart: needsSkipStart(tickets, to),
       reason: optional("reason"),
       resolution: optional("resolution"),
       deferUntil: until && new Date(`${until}T08:00`).toISOString(),

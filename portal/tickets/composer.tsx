@@ -1,8 +1,8 @@
 /** The field below a ticket's timeline, in which everybody replies. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { api, type Ticket } from "../api/api.ts";
-import { isPassing } from "../api/problem.ts";
+import { api, type Input, type Ticket } from "../api/api.ts";
+import { type ApiError, isPassing } from "../api/problem.ts";
 import { Advice } from "../danger/advice.tsx";
 import { isTyping, useDangerCheck, useTyped } from "../danger/hooks.ts";
 import { chooseAdvice, isAlarmPromised, readAnswer } from "../danger/question.tsx";
@@ -48,6 +48,20 @@ function checkReply(values: Values, hasPhotos: boolean, asksOutcome: boolean): v
 const readEmergency = async (values: Values): Promise<boolean | undefined> =>
   readAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
 
+/** Sends an emergency with `keepMerged`, and again without it if a node of 1.6.0 rejects that field during an upgrade. */
+function postComment(
+  { id }: Ticket,
+  comment: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
+): Promise<unknown> {
+  const post = (body: typeof comment) =>
+    api.post("/tickets/{id}/comments", { path: { id }, body });
+  if (!comment.isEmergency) return post(comment);
+  return post({ ...comment, keepMerged: true }).catch((error: ApiError) => {
+    if (!error.errors?.some(({ path }) => path === "/keepMerged")) throw error;
+    return post(comment);
+  });
+}
+
 export function Composer({
   ticket,
   isStaff,
@@ -58,11 +72,11 @@ export function Composer({
   const path = { id: ticket.id };
   const draft = `ticket/${ticket.id}/comment`;
   const photos = usePhotos(draft);
-  const { resolve } = useWork(ticket);
   const isReporter = usePerson().me.id === ticket.reporterId && !isStaff;
   // A second attempt must repeat the request of the first, which may have raised or reopened the ticket.
   const [attempted, setAttempted] = useState<Ticket>();
   const known = attempted ?? ticket;
+  const { resolve } = useWork(known);
   const asksOutcome = isReporter && known.status === "resolved";
 
   // A sent comment may turn out to be a danger, whose advice is at the top of the page.
@@ -84,10 +98,7 @@ export function Composer({
     if (asksOutcome && !isFixed)
       return takeStep(ticket, { to: "open", reason: body, isEmergency });
     const visibility = values.has("internal") ? "internal" : "public";
-    return api.post("/tickets/{id}/comments", {
-      path,
-      body: { body, visibility, isEmergency, keepMerged: isEmergency || undefined },
-    });
+    return postComment(ticket, { body, visibility, isEmergency });
   }
 
   async function send(values: Values): Promise<void> {

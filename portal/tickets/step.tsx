@@ -15,6 +15,15 @@ export const MAX_REASON_LENGTH = 1_000;
 export const takeStep = ({ id }: Ticket, body: Step): Promise<Ticket> =>
   api.post("/tickets/{id}/transitions", { path: { id }, body });
 
+/** Returns undefined if `skipStart` is not needed, because a node of 1.6.0 rejects the field during an upgrade. */
+export const needsSkipStart = (
+  tickets: Ticket[],
+  to: Ticket["status"],
+): true | undefined =>
+  (to === "resolved" &&
+    tickets.some(({ status }) => status === "open" || status === "deferred")) ||
+  undefined;
+
 /** The steps with which a member of staff also takes a ticket that has no assignee. */
 export function useWork(ticket: Ticket) {
   const { me } = usePerson();
@@ -35,7 +44,11 @@ export function useWork(ticket: Ticket) {
   return {
     begin: () => takeOver({ to: "in_progress" }),
     resolve: (resolution: string) =>
-      takeOver({ to: "resolved", resolution, skipStart: true }),
+      takeOver({
+        to: "resolved",
+        resolution,
+        skipStart: needsSkipStart([ticket], "resolved"),
+      }),
   };
 }
 
