@@ -4,10 +4,11 @@ import { analytics } from "./contract.ts";
 import { onAny } from "./handlers/on-any.ts";
 import { ensureIndexes } from "./repository.ts";
 import { closeRefundWaits } from "./saga/close-refund-waits.ts";
+import { upgradeTicketTitles } from "./upgrade-ticket-titles.ts";
 
 export default domain(analytics, {
   indexes: (db, { env }) => ensureIndexes(db, env.EVENT_LOG_RETENTION_DAYS),
-  migrations: [closeRefundWaits],
+  migrations: [closeRefundWaits, upgradeTicketTitles],
   actions,
   handlers: {
     "#": onAny,

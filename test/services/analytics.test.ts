@@ -1,8 +1,10 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/analytics/analytics.service.ts";
+import { events } from "../../services/analytics/repository.ts";
 import { closeRefundWaits } from "../../services/analytics/saga/close-refund-waits.ts";
 import { sagas } from "../../services/analytics/saga/saga-state.ts";
+import { upgradeTicketTitles } from "../../services/analytics/upgrade-ticket-titles.ts";
 import { newActor } from "../support/services/actors.ts";
 import { ticketCreated, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -46,3 +48,32 @@ it("the upgrade ends the sagas that are stuck waiting for a refund, and no other
   const { items } = await analytics.as(newActor("admin"))("analytics.listStuckSagas", {});
   expect(items).toMatchObject([{ waitsFor: { for: "the work" } }]);
 });
+
+it.each([
+  ["before the migration", ""],
+  ["after the migration", ""],
+  ["never", "The tap drips"],
+])(
+  "a ticket's title that a node of 1.6.0 has logged is erased only with its reporter's account (deleted: %s)",
+  async (when, expectedTitle) => {
+    const [eventId, reporterId] = [newId(), newId()];
+    const { ticketId, number, buildingId, title } = ticketCreated();
+    const assigned = { assigneeId: newId(), actorId: newId(), version: 2 };
+    await analytics.deliver(
+      "ticket.assigned",
+      { ticketId, number, buildingId, title, reporterId, ...assigned },
+      { eventId },
+    );
+    await events(analytics.db).updateOne({ _id: eventId }, { $set: { personId: null } });
+    const deleteAccount = () =>
+      analytics.deliver("user.deleted", { userId: reporterId, version: 2 });
+    if (when.startsWith("before")) await deleteAccount();
+    await upgradeTicketTitles(analytics.db, { info() {} });
+    if (when.startsWith("after")) await deleteAccount();
+    const { payload } = await events(analytics.db).findOne({ _id: eventId });
+    expect(JSON.parse(payload)).toMatchObject({
+      number,
+      title: expectedTitle,
+    });
+  },
+);
