@@ -127,7 +127,8 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
             (one.as ?? as) === as &&
             one.route.test(route) &&
             one.field.test(field) &&
-            (one.was?.test(String(was)) ?? true),
+            (one.was?.test(String(was)) ?? true) &&
+            (one.is?.test(String(is)) ?? true),
         );
         if (!isAllowed)
           faults.set(`${route} ${field}`, `${as} ${path} ${JSON.stringify({ was, is })}`);

@@ -8,6 +8,8 @@ export interface Changed {
   field: RegExp;
   /** Default: any value. */
   was?: RegExp;
+  /** Today's value. Default: any value. */
+  is?: RegExp;
   reason: string;
 }
 
@@ -64,6 +66,13 @@ export const CHANGED: readonly Changed[] = [
     was: /^Claim your flat with the code from your manager /,
     reason:
       "The text is made when it is read, and told people to claim a flat that they had.",
+  },
+  {
+    route: /^\/(notifications|users\/me\/export)$/,
+    field: /(items|notifications)\[\]\.body$/,
+    was: /^(We have your report and will keep you informed about every step|There is news about your report)\.$/,
+    is: /^(We have your ticket and will keep you informed about every step|There is news about your ticket)\.$/,
+    reason: 'The text is made when it is read, and says "ticket" instead of "report".',
   },
   {
     route: /^\/search$/,
