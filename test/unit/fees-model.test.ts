@@ -338,7 +338,7 @@ describe("a unit that changes", () => {
       30_000, 30_000, 30_000,
     ]);
     expect(owed(shared, "2027-04", removed)).toEqual([45_000, 45_000]);
-    const grown = flat("c", { part: always(1, change(4, "2027-04-20")) });
+    const grown = flat("c", { listedShare: always(1, change(4, "2027-04-20")) });
     expect(owed(shared, "2027-04", grown, issued)).toEqual([30_000, 30_000, 30_000]);
     expect(owed(shared, "2027-05", grown)).toEqual([15_000, 15_000, 60_000]);
   });

@@ -248,7 +248,7 @@ describe("references of bank transfers (ISO 11649)", () => {
               kind: "invoice",
               prefix: word,
               year: 2026,
-              ofProviders: false,
+              isProviderSeries: false,
             },
             count,
           );

@@ -48,27 +48,22 @@ function sumMissing(
   issuedInvoices: readonly FeeInvoice[],
 ): Pick<UnchargedFees[number], "amount" | "withoutPayer"> {
   if (!comparison) return { amount: null };
-  const {
-    missingCharges: missing,
-    open,
-    daysWithoutPayer: openDays,
-    priceDays: priceOf,
-  } = comparison;
+  const { missingCharges, open, daysWithoutPayer, priceDays } = comparison;
   const invoicesByUnit = Map.groupBy(issuedInvoices, ({ unitId }) => unitId);
   const feesWithoutPayer = open
     .flatMap((unit) =>
-      (openDays.get(unit.unitId) ?? [])
+      (daysWithoutPayer.get(unit.unitId) ?? [])
         .flatMap((days) =>
           subtractSpans(
             days,
             invoicesByUnit.get(unit.unitId)?.map(({ period }) => period) ?? [],
           ),
         )
-        .map((days) => ({ unit, amount: priceOf(unit.unitId, days) })),
+        .map((days) => ({ unit, amount: priceDays(unit.unitId, days) })),
     )
     .filter(({ amount }) => amount > 0);
   return {
-    amount: sumAmounts(missing) + sumAmounts(feesWithoutPayer),
+    amount: sumAmounts(missingCharges) + sumAmounts(feesWithoutPayer),
     ...(feesWithoutPayer.length > 0 && {
       withoutPayer: [...new Set(feesWithoutPayer.map(({ unit }) => unit))],
     }),

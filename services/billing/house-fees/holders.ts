@@ -83,9 +83,9 @@ const replacesListedPerson = (joinedUser: Occupant, listedPerson: Occupant): boo
   );
 
 interface Stay {
-  one: Occupant;
+  occupant: Occupant;
   to: string | null;
-  began: string;
+  startDay: string;
 }
 
 /**
@@ -103,11 +103,8 @@ const compareFees = (a: FirstFee, b: FirstFee): number =>
  * first day.
  */
 function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee): Stay[] {
-  const fees = sortedStays.map(({ one: occupant }) => findFirstFee(occupant));
-  const overlapsFee = (
-    { one: occupant, to }: Stay,
-    { from, recordedAt }: FirstFee,
-  ): boolean =>
+  const fees = sortedStays.map(({ occupant }) => findFirstFee(occupant));
+  const overlapsFee = ({ occupant, to }: Stay, { from, recordedAt }: FirstFee): boolean =>
     // A person who was entered after the fee was created, and who had already left by then, is a seller and not a
     // co-owner.
     to === null ||
@@ -116,7 +113,7 @@ function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee)
   return sortedStays.flatMap((stay, index) => {
     // For a person with a last day, cancelled fees count too. So a seller stays first even if all their fees were
     // cancelled because of a wrong last day.
-    const ownFee = findFirstFee(stay.one, stay.to !== null);
+    const ownFee = findFirstFee(stay.occupant, stay.to !== null);
     const chargedStay = sortedStays.find((_, laterIndex) => {
       const fee = fees[laterIndex];
       if (laterIndex <= index || !fee || !overlapsFee(stay, fee)) return false;
@@ -133,7 +130,7 @@ function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee)
       ...(displacedStays.get(chargedStay) ?? []),
       ...group,
     ]);
-    const { from } = chargedStay.one;
+    const { from } = chargedStay.occupant;
     if (from === null) return [];
     return {
       ...stay,
@@ -170,16 +167,15 @@ export function computeHolders(
         (occupants.length > 1 ? timestampToDay(occupant.since, timeZone) : "");
       // If a move-out was recorded late, the last day can be before the day on which the person was added. The last day
       // then serves as the start day.
-      return { one: occupant, to, began: to !== null && to < startDay ? to : startDay };
+      return { occupant, to, startDay: to !== null && to < startDay ? to : startDay };
     })
     .toSorted(
-      (a, b) => a.began.localeCompare(b.began) || a.one.since.localeCompare(b.one.since),
+      (a, b) =>
+        a.startDay.localeCompare(b.startDay) ||
+        a.occupant.since.localeCompare(b.occupant.since),
     );
   const holders: Holder[] = [];
-  for (const { one: occupant, to, began: startDay } of preferCharged(
-    sortedStays,
-    findFirstFee,
-  )) {
+  for (const { occupant, to, startDay } of preferCharged(sortedStays, findFirstFee)) {
     const previousHolder = holders.at(-1);
     // The previous holder has no last day and keeps paying, so this person is not charged.
     if (previousHolder?.to === null) continue;

@@ -23,7 +23,7 @@ export interface PastDebt extends InvoiceAddressee {
    * first charged a later day.
    */
   payer?: PlanDoc["payer"];
-  followedAt?: string | undefined;
+  nextChargeAt?: string | undefined;
 }
 
 /**
@@ -74,11 +74,11 @@ export async function loadPastDebts(
         .filter(({ planId }) => planId === _id)
         .map((run, _, planRuns) => {
           const laterRuns = planRuns.filter(({ period }) => period > run.period);
-          const [followedAt] = laterRuns
+          const [nextChargeAt] = laterRuns
             .map((laterRun) => laterRun.createdAt.toISOString())
             .sort();
           const lastDay = periodToSpan(interval, run.period)?.to;
-          return [run._id, { payer, lastDay, followedAt }] as const;
+          return [run._id, { payer, lastDay, nextChargeAt }] as const;
         }),
     ),
   );
@@ -109,7 +109,7 @@ export async function loadPastDebts(
         ...(status === "void" && { voidAt: updatedAt.toISOString() }),
         ...(run && {
           payer: run.payer,
-          followedAt: days.to === run.lastDay ? run.followedAt : recordedAt,
+          nextChargeAt: days.to === run.lastDay ? run.nextChargeAt : recordedAt,
         }),
       };
     }),

@@ -27,7 +27,7 @@ export interface UnitRecords {
   removedAt: string | undefined;
   timeZone: string;
   /** Whether the building's plans charge owners, tenants or both. */
-  planned: ReadonlySet<Relation>;
+  chargedRelations: ReadonlySet<Relation>;
   /**
    * Returns the holder with the ids of their payer accounts.
    * @param people all people of the unit who have the same relation (owner or tenant) as the holder
@@ -85,7 +85,7 @@ const mayOverlap = (a: Occupant, b: Occupant): boolean =>
 
 /** Returns whether the unit's past debts can change the result of `determinePayers`, and so must be loaded. */
 export function needsPastDebts(unit: UnitRecords): boolean {
-  const { people, enteredHolders = [], removedAt, planned: chargedRelations } = unit;
+  const { people, enteredHolders = [], removedAt, chargedRelations } = unit;
   const hasAccount = ({ accountIds = [] }: Holder): boolean => accountIds.length > 0;
   function isOrderInDoubt(relation: Relation): boolean {
     const occupants = people.filter((occupant) => occupant.relation === relation);
@@ -162,10 +162,10 @@ function listHoldersFromInvoices(
     to: to ?? ALL_TIME.to,
   }));
   return stays.flatMap(({ fee, days }, index) => {
-    const { payerId, accountId, buyer, payer, followedAt = removedAt } = fee;
+    const { payerId, accountId, buyer, payer, nextChargeAt = removedAt } = fee;
     if (findChargedHolders(fee, [...holders, ...joint]).length > 0) return [];
     const isOpenEnded =
-      index === stays.length - 1 && (payer === "owner" || followedAt >= removedAt);
+      index === stays.length - 1 && (payer === "owner" || nextChargeAt >= removedAt);
     const unassignedDays = subtractSpans(
       isOpenEnded ? { ...days, to: ALL_TIME.to } : days,
       assignedDays,
@@ -189,7 +189,7 @@ const isSamePerson = (a: Holder, b: Holder): boolean =>
 /** Returns a warning if a payer whom a manager has entered might not be charged the fees that the manager intends. */
 export function findRelationWarning(
   holder: EnteredHolder,
-  { people, planned: chargedRelations }: Pick<UnitRecords, "people" | "planned">,
+  { people, chargedRelations }: Pick<UnitRecords, "people" | "chargedRelations">,
 ): { code: string; message: string } | undefined {
   const { relation } = holder;
   if (relation && chargedRelations.size > 0 && !chargedRelations.has(relation))
@@ -218,12 +218,7 @@ export function determinePayers(
   records: UnitRecords,
   debts: readonly PastDebt[],
 ): Record<Relation, Payers & Pick<UnitFacts, "owners">> {
-  const {
-    enteredHolders = [],
-    removedAt,
-    planned: chargedRelations,
-    withAccountIds,
-  } = records;
+  const { enteredHolders = [], removedAt, chargedRelations, withAccountIds } = records;
   const until = removedAt ?? ALL_TIME.to;
   const people = records.people.flatMap((occupant) =>
     separateSellers(occupant, (seller, day, time) => {

@@ -87,7 +87,7 @@ export async function loadOccupancy(
         enteredHolders: listEnteredHolders(feeUnitById.get(id))?.map(withNames),
         removedAt: retiredIds.has(id) ? inUse.changes.at(-1)?.at : undefined,
         timeZone,
-        planned: chargedRelations,
+        chargedRelations,
         withAccountIds: (holder, unitPeople) => withAccounts(holder, id, unitPeople),
       };
       return { id, inUse, ...unit, records };

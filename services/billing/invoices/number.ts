@@ -27,17 +27,17 @@ export interface Series {
   /** The prefix has only letters, so that the payment reference that is derived from an invoice number is unambiguous. */
   prefix: string;
   year: number;
-  ofProviders: boolean;
+  isProviderSeries: boolean;
 }
 
 /** Formats an invoice number such as `LIME-CN-2026-3`. Pure. */
 export const formatInvoiceNumber = (
-  { kind, prefix, year, ofProviders }: Series,
+  { kind, prefix, year, isProviderSeries }: Series,
   sequenceNumber: number,
 ): string =>
   [
     prefix,
-    ...(ofProviders ? ["JOB"] : []),
+    ...(isProviderSeries ? ["JOB"] : []),
     ...(kind === "credit_note" ? ["CN"] : []),
     year,
     sequenceNumber,
@@ -56,8 +56,8 @@ export async function allocateNumbers(
   series: Series,
   count: number,
 ): Promise<string[]> {
-  const { buildingId, kind, year, ofProviders } = series;
-  const seriesKey = ofProviders ? `job_${kind}` : kind;
+  const { buildingId, kind, year, isProviderSeries } = series;
+  const seriesKey = isProviderSeries ? `job_${kind}` : kind;
   const advance = async (increment: number): Promise<number> => {
     const counter = await counters(tx).findOneAndUpdate(
       { _id: `${buildingId}/${seriesKey}/${year}` },

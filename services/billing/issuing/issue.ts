@@ -60,8 +60,8 @@ export async function issueAll(
   const { timeZone } = settings.house;
   const { year } = DateTime.fromJSDate(tx.now, { zone: timeZone });
   const { _id: buildingId, prefix } = settings;
-  const ofProviders = drafts[0]?.soldBy !== undefined;
-  const series = { buildingId, kind, prefix, year, ofProviders };
+  const isProviderSeries = drafts[0]?.soldBy !== undefined;
+  const series = { buildingId, kind, prefix, year, isProviderSeries };
   const numbers = await allocateNumbers(tx, series, drafts.length);
   const numberedInvoices = drafts.map((draft, index) =>
     applyPrepayment(issue(draft, numbers[index] ?? "", tx.now, timeZone)),

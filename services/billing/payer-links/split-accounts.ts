@@ -39,10 +39,10 @@ async function findFirstPayer(
   db: Db,
   { _id: accountId, recordIds = [] }: AccountDoc,
   unitId: string,
-  { listUnits: unitsFor }: Occupancy,
+  { listUnits }: Occupancy,
 ) {
   const { day, payer } = await findFirstDebt(db, accountId, unitId);
-  const unit = unitsFor(payer).find((candidate) => candidate.unitId === unitId);
+  const unit = listUnits(payer).find((candidate) => candidate.unitId === unitId);
   if (!unit || !day) return undefined;
   // If the account belongs to a joint owner or tenant with their own contact record, it is another person's account and
   // not a duplicate.

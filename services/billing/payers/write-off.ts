@@ -65,7 +65,7 @@ export async function findLowestDebt(
  * `open` counts them as still unpaid.
  */
 interface WriteOffDebt extends Debt {
-  later: AllocationDoc[];
+  laterAllocations: AllocationDoc[];
 }
 
 /**
@@ -112,7 +112,7 @@ export async function loadDebtsAsOfDay(
       return {
         ...debt,
         open: debt.open + sumAmounts(laterAllocations),
-        later: laterAllocations,
+        laterAllocations,
       };
     })
     .filter((debt) => debt.currency === currency)
@@ -129,9 +129,7 @@ export function coverDebts(
   debts: readonly WriteOffDebt[],
 ): void {
   for (const { target } of debts) book.allocate(itemId, target.id);
-  for (const allocation of debts.flatMap(
-    ({ later: laterAllocations }) => laterAllocations,
-  )) {
+  for (const allocation of debts.flatMap(({ laterAllocations }) => laterAllocations)) {
     if (book.undo(allocation._id, book.items.get(itemId).open) === 0) return;
     book.markForSettlement(allocation.itemId);
     book.allocate(itemId, allocation.target.id);

@@ -47,7 +47,7 @@ describe("numbers that were issued after the backup", () => {
       kind: "invoice",
       prefix: "INV",
       year: new Date().getFullYear(),
-      ofProviders: false,
+      isProviderSeries: false,
     } as const;
     const invoice = (buildingId: string) =>
       writeAs({ client, prefix }, "billing", "test", async (tx) =>

@@ -130,7 +130,7 @@ export const putFeeUnits = implement(
         checkPlausibleTerm(toPath(holderIndex), holder, now);
         const warning = findRelationWarning(holder, {
           people: peopleByUnit.get(unitId) ?? [],
-          planned: chargedRelations,
+          chargedRelations,
         });
         if (warning)
           warnings.push({ path: `${toPath(holderIndex)}/relation`, ...warning });

@@ -144,7 +144,7 @@ export const createWriteOff = implement(
         invoiceDebts
           ? debts
               .filter(isSelected)
-              .map(({ target }) => ({ ...book.getDebt(target.id), later: [] }))
+              .map(({ target }) => ({ ...book.getDebt(target.id), laterAllocations: [] }))
           : debts,
         { ...itemFields, amount },
         await findLowestDebt(tx, book, itemFields),
