@@ -13,7 +13,7 @@ export interface ApiRequest {
   account: string | undefined;
   key: string;
   // biome-ignore lint/suspicious/noExplicitAny: the client may send any JSON
-  sent: any;
+  body: any;
 }
 
 const NOT_FOUND: ApiResponse = [404, { error: "This does not exist." }];
@@ -27,7 +27,7 @@ export function handleApiRequest(
   url: string,
   request: ApiRequest,
 ): ApiResponse {
-  const { method, resource, account, query, sent: body } = request;
+  const { method, resource, account, query, body } = request;
   try {
     if (resource === "payments") return handlePayments(book, url, request);
     if (resource === "accounts") return handleAccounts(book, url, request);
@@ -44,7 +44,7 @@ export function handleApiRequest(
 function handlePayments(
   book: PaymentBook,
   url: string,
-  { method, id, action, account, key, sent: body }: ApiRequest,
+  { method, id, action, account, key, body }: ApiRequest,
 ): ApiResponse {
   /**
    * Converts a payment for a response. The secret token is shown only as part of `payUrl`, and only while the payment
@@ -76,7 +76,7 @@ function handlePayments(
 function handleAccounts(
   { accounts }: PaymentBook,
   url: string,
-  { method, id, action, sent: body }: ApiRequest,
+  { method, id, action, body }: ApiRequest,
 ): ApiResponse {
   if (id === "") return method === "POST" ? [201, accounts.open(body.kind)] : NOT_FOUND;
   const account = accounts.find(id);

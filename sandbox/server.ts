@@ -124,7 +124,7 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
     sendJson(
       res,
       ...(savedResponse ??
-        callApi({ ...request, sent: body === "" ? {} : JSON.parse(body) }, trouble)),
+        callApi({ ...request, body: body === "" ? {} : JSON.parse(body) }, trouble)),
     );
   }
 
@@ -146,7 +146,7 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   }
 
   function routePage(
-    { resource, id, query }: Omit<ApiRequest, "sent">,
+    { resource, id, query }: Omit<ApiRequest, "body">,
     form: URLSearchParams | undefined,
   ): Promise<PageResponse> | PageResponse | undefined {
     if (resource === "pay")
@@ -187,7 +187,7 @@ function parseRequest({
   url = "/",
   method = "GET",
   headers,
-}: IncomingMessage): Omit<ApiRequest, "sent"> {
+}: IncomingMessage): Omit<ApiRequest, "body"> {
   const { pathname, searchParams: query } = new URL(url, "http://sandbox");
   const [, resource = "", id = "", action = ""] = pathname
     .replace(/^\/v1/, "")

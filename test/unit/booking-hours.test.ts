@@ -193,7 +193,7 @@ describe("hours over midnight", () => {
       from: at("2027-03-06"),
       to: at("2027-03-07"),
       now,
-      taken: [],
+      reservations: [],
       isQuotaUsed: () => false,
     };
     const [saturday, ...more] = computeAvailability(bookable(alone), asked);

@@ -160,8 +160,8 @@ it("balance transactions are read in pages, each with what it belongs to", async
       booked(`txn_c${at}`, "charge", 10, { object: "charge", payment_intent: "pi_1" }),
     ),
   );
-  const of = { since: new Date(0) };
-  const first = await stripe.movements({ filter: of });
+  const filter = { since: new Date(0) };
+  const first = await stripe.movements({ filter });
   expect(first.items.slice(0, 5)).toMatchObject([
     {
       kind: "payout",
@@ -174,7 +174,7 @@ it("balance transactions are read in pages, each with what it belongs to", async
     { kind: "other" },
     { kind: "charge", paymentRef: "pi_1" },
   ]);
-  expect(await stripe.movements({ filter: of, after: first.next })).toMatchObject({
+  expect(await stripe.movements({ filter, after: first.next })).toMatchObject({
     items: [{ ref: "txn_c96" }],
     next: undefined,
   });
