@@ -13,7 +13,7 @@ import { parseArgs } from "node:util";
 import { parseAmqpUrls } from "#backbone/support";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../services/contracts.ts";
-import { queueNamesOf, teamsIn } from "../../services/ops/teams/team.ts";
+import { listTeamQueues, teamCollection } from "../../services/ops/teams/team.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
 import { intoEnvironment } from "../installation/load-settings.ts";
@@ -33,7 +33,7 @@ run(async () => {
   intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST"]);
   const mongo = await reachMongo({ mayBeNew: false });
   try {
-    const teams = teamsIn(mongo.client.db(`${mongo.prefix}_ops`));
+    const teams = teamCollection(mongo.client.db(`${mongo.prefix}_ops`));
     const servers = mongo.amqpUrl
       ? parseAmqpUrls(mongo.amqpUrl).map((url) => new URL(url))
       : [];
@@ -46,7 +46,7 @@ run(async () => {
       await teams.updateOne({ _id: name }, { $set: { isActive: false } });
       say(`${name} has no login and no bindings any more`);
       return say(
-        `delete its queues once they are empty: ${queueNamesOf(name).join(", ")}`,
+        `delete its queues once they are empty: ${listTeamQueues(name).join(", ")}`,
       );
     }
     await declare(api, name, plan);
@@ -94,7 +94,7 @@ function readArguments(): { team: Team; remove: boolean; newPassword: boolean } 
 }
 
 function report({ name, consumes, publishes }: Team): void {
-  say(`queues: ${queueNamesOf(name).join(", ")}`);
+  say(`queues: ${listTeamQueues(name).join(", ")}`);
   say(`consumes: ${consumes.join(", ") || "nothing"}`);
   say(`publishes: ${publishes.join(", ") || "nothing"}`);
   for (const key of publishes) {

@@ -4,7 +4,7 @@ import { mainQueueName, readReleases } from "#backbone/operations";
 import { listOmitted } from "#shared/installation/optional-services";
 import { events } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
-import { teamsIn } from "../../services/ops/teams/team.ts";
+import { teamCollection } from "../../services/ops/teams/team.ts";
 import { consumedAmong, findUnreadQueues } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { type Databases, writeAs } from "../installation/transaction.ts";
@@ -113,7 +113,7 @@ async function checkTeamQueues(
   amqpUrl: string,
   { client, prefix }: Databases,
 ): Promise<void> {
-  const teams = await teamsIn(client.db(`${prefix}_ops`)).distinct("_id", {
+  const teams = await teamCollection(client.db(`${prefix}_ops`)).distinct("_id", {
     isActive: true,
   });
   if (teams.length === 0) return;

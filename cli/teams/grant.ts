@@ -1,6 +1,6 @@
 /** Gives a team its queues and its login in RabbitMQ, or takes the login away. Both can be repeated. */
 import { EVENTS_EXCHANGE, mainQueueName } from "#backbone/operations";
-import { directExchangeOf } from "../../services/ops/teams/team.ts";
+import { getDirectExchange } from "../../services/ops/teams/team.ts";
 import { StartError } from "../terminal/say.ts";
 import type { Management } from "./management.ts";
 import type { Plan } from "./plan.ts";
@@ -29,7 +29,7 @@ export async function declare(api: Management, team: string, plan: Plan): Promis
       durable: true,
       arguments: queue.arguments,
     });
-  await api.write("PUT", ["exchanges", vhost, directExchangeOf(team)], {
+  await api.write("PUT", ["exchanges", vhost, getDirectExchange(team)], {
     type: "direct",
     durable: true,
   });
@@ -64,7 +64,7 @@ export async function admit(
 /** RabbitMQ closes the connections of a deleted user. The queues keep what they hold. */
 export async function dismiss(api: Management, team: string): Promise<void> {
   await api.delete(["users", userOf(team, api)]);
-  await api.delete(["exchanges", api.vhost, directExchangeOf(team)]);
+  await api.delete(["exchanges", api.vhost, getDirectExchange(team)]);
   await unbindExcept(api, team, []);
 }
 

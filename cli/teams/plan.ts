@@ -11,9 +11,9 @@ import {
 } from "#backbone/operations";
 import { matches } from "#backbone/support";
 import {
-  directExchangeOf,
+  getDirectExchange,
   HANDLED_KEY,
-  queueNamesOf,
+  listTeamQueues,
   TEAMS_QUEUE,
 } from "../../services/ops/teams/team.ts";
 import { StartError } from "../terminal/say.ts";
@@ -68,7 +68,7 @@ export function planOf(team: Team, registry: Registry): Plan {
   checkKeys(team, registry);
   const { name, consumes, publishes } = team;
   const own = buildQueueSpecs(name);
-  const direct = directExchangeOf(name);
+  const direct = getDirectExchange(name);
   const erasing = registry.events().filter(({ def }) => def.erases !== undefined);
   const fromEvents = (queue: string, key: string): Binding => ({
     exchange: EVENTS_EXCHANGE,
@@ -89,7 +89,7 @@ export function planOf(team: Team, registry: Registry): Plan {
     bindings: [
       ...erasing.map(({ type }) => fromEvents(TEAMS_QUEUE, type)),
       { exchange: direct, queue: TEAMS_QUEUE, key: HANDLED_KEY },
-      ...queueNamesOf(name).map((queue) => ({ exchange: direct, queue, key: queue })),
+      ...listTeamQueues(name).map((queue) => ({ exchange: direct, queue, key: queue })),
       ...consumes.map((pattern) => fromEvents(mainQueueName(name), pattern)),
     ],
     permissions: {

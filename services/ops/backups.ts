@@ -1,30 +1,36 @@
-/** When the latest backup was taken. The command `backup` records it; a metric and `doctor` report its age. */
+/**
+ * Stores when the latest backup was taken. The `backup` command writes this record, and a metric and the `doctor`
+ * command report the backup's age.
+ */
 import type { Db } from "mongodb";
 import type { Backbone } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 
 export interface BackupDoc {
   _id: "latest";
-  /** Before the first backup: the first start, since which one is due. */
+  /**
+   * The time of the latest backup. Before the first backup, it is the time of the installation's first start, so that a
+   * missing backup ages too.
+   */
   at: Date;
-  /** null: there is no backup yet. */
+  /** Where the latest backup was written, or null if there is no backup yet. */
   place: { host: string; folder: string } | null;
-  /** Of the latest attempt, if that has failed. */
+  /** The time and reason of the failure, if the latest attempt to take a backup has failed. */
   failure?: { at: Date; reason: string };
 }
 
-const LATEST = { _id: "latest" } as const;
+const LATEST_FILTER = { _id: "latest" } as const;
 const backups = declareCollection<BackupDoc>("backups");
 
 export const findLatestBackup = (db: Db): Promise<BackupDoc | null> =>
-  backups(db).findOne(LATEST);
+  backups(db).findOne(LATEST_FILTER);
 
 export async function recordBackup(
   db: Db,
   backup: Pick<BackupDoc, "at" | "place">,
 ): Promise<void> {
   await backups(db).updateOne(
-    LATEST,
+    LATEST_FILTER,
     { $set: backup, $unset: { failure: true } },
     { upsert: true },
   );
@@ -34,19 +40,22 @@ export async function recordBackupFailure(
   db: Db,
   failure: Required<BackupDoc>["failure"],
 ): Promise<void> {
-  await backups(db).updateOne(LATEST, { $set: { failure } });
+  await backups(db).updateOne(LATEST_FILTER, { $set: { failure } });
 }
 
-/** A backup holds the failure of the attempt before it, which it has ended itself. */
+/**
+ * Removes the recorded failure after a restore. A backup is taken before its own success is recorded, so it may still
+ * contain the failure of the previous attempt.
+ */
 export async function forgetBackupFailure(db: Db): Promise<void> {
-  await backups(db).updateOne(LATEST, { $unset: { failure: true } });
+  await backups(db).updateOne(LATEST_FILTER, { $unset: { failure: true } });
 }
 
 export async function sampleBackupAge(backbone: Backbone): Promise<void> {
   const { metrics, clock } = backbone;
   const db = backbone.database("ops");
   await backups(db).updateOne(
-    LATEST,
+    LATEST_FILTER,
     { $setOnInsert: { at: clock(), place: null } },
     { upsert: true },
   );

@@ -1,4 +1,7 @@
-/** State of the cluster: recent metrics, nodes, background jobs, and the names behind ids in logs. */
+/**
+ * The operators' actions for the state of the cluster: recent metrics, nodes, background jobs, and the names for ids
+ * that appear in logs.
+ */
 
 import Type from "typebox";
 import {

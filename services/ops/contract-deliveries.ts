@@ -1,4 +1,7 @@
-/** E-mails, text messages, pushes and webhooks that have failed for good. They are jobs, so they have no dead letter. */
+/**
+ * The operators' actions for e-mails, text messages, push messages and webhooks that have failed permanently.
+ * Background jobs send these, so their failures don't appear among the dead letters.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { bulkSchemas } from "#backbone/operations";

@@ -1,4 +1,4 @@
-/** The flow of events through the installation, and pausing it. */
+/** The operators' actions that show the flow of events through the installation, and that pause consumers and jobs. */
 import Type from "typebox";
 import {
   ListPausesParams,

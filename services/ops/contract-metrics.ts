@@ -1,4 +1,4 @@
-/** The metrics of ops. */
+/** The metrics that the `ops` service reports. */
 import type { MetricsOf, MetricTable } from "#backbone/support";
 
 export const metrics = {

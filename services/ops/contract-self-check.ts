@@ -1,4 +1,7 @@
-/** The self-check of a server that `residents start` runs in production. */
+/**
+ * The operators' action that shows the results of the self-check. `residents start` runs that check regularly in
+ * production, for example for a full disk or a failed backup.
+ */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { described, nullable, Time } from "#shared/fields";

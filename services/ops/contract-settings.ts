@@ -1,4 +1,4 @@
-/** The settings that only ops reads. */
+/** The settings that only the `ops` service reads. */
 import type { DomainSettings, SettingValues } from "#shared/settings/env";
 import { integer } from "#shared/settings/setting-readers";
 

@@ -1,4 +1,7 @@
-/** Operators' REST API. The services that own the dead letters provide the answers. */
+/**
+ * The operators' REST API. For most actions, `ops` collects the data from the services that store it, such as their
+ * dead letters.
+ */
 
 import type { TObject, TSchema } from "typebox";
 import Type from "typebox";
@@ -38,12 +41,12 @@ export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
 
 const admin: Access = "admin";
 const observer: Access = "observer";
-const withGaps = <S extends TObject>(schema: S) =>
+const withUnavailable = <S extends TObject>(schema: S) =>
   Type.Object({ ...schema.properties, unavailable: bulk.unavailable });
 
 const Queue = Type.Object({
   name: Type.String(),
-  /** Messages ready for delivery. null: the queue does not exist. */
+  /** The number of messages that are ready for delivery, or null if the queue does not exist. */
   messages: nullable(Type.Integer()),
   consumers: nullable(Type.Integer()),
 });
@@ -55,25 +58,28 @@ const Outbox = Type.Object({
   oldestPendingAt: nullable(Time),
   lastPublishedAt: nullable(Time),
 });
-const items = <S extends TSchema>(schema: S) =>
+const listOf = <S extends TSchema>(schema: S) =>
   Type.Object({ items: Type.Array(schema) });
 const Relays = Type.Object({
-  /** State of the relay that answered. null: none did. */
+  /** The state of the relay that responded, or null if no relay responded. */
   relay: nullable(RelayStatusSchema),
-  ...withGaps(items(Outbox)).properties,
+  ...withUnavailable(listOf(Outbox)).properties,
 });
-const one = "/ops/dead-letters/{id}";
-const holder = Type.String({
+const deadLetterPath = "/ops/dead-letters/{id}";
+const OutboxOwner = Type.String({
   minLength: 1,
   maxLength: 60,
   description: "The service whose outbox contains the event",
 });
-const failedRow = "/ops/outbox/{service}/{id}";
+const failedRowPath = "/ops/outbox/{service}/{id}";
 const get = (path: string): RestDef => ({ method: "GET", path });
 const post = (path: string): RestDef => ({ method: "POST", path });
 
-/** Bulk replays, discards and restores are stored alike, and share the routes to follow them. */
-const start = (path: string): RestDef => ({
+/**
+ * Defines a route that starts a bulk operation. Replays, discards and restores are stored in the same way, so the
+ * progress of all three is read at `/ops/replays/{id}`.
+ */
+const startBulkRoute = (path: string): RestDef => ({
   ...post(path),
   status: 201,
   location: "/ops/replays/{id}",
@@ -88,14 +94,14 @@ const actions = {
     summary: "List dead letters, newest first",
     access: observer,
     params: deadLetterSchemas.list.params,
-    result: withGaps(deadLetterSchemas.list.result),
+    result: withUnavailable(deadLetterSchemas.list.result),
     rest: get("/ops/dead-letters"),
   }),
   groupDeadLetters: action({
     summary: "Group dead letters by cause",
     access: observer,
     params: deadLetterSchemas.groups.params,
-    result: withGaps(deadLetterSchemas.groups.result),
+    result: withUnavailable(deadLetterSchemas.groups.result),
     rest: get("/ops/dead-letters/groups"),
   }),
   showDeadLetter: action({
@@ -103,13 +109,13 @@ const actions = {
       "Show a dead letter with its errors, its audit and the result of contract validation",
     access: observer,
     ...deadLetterSchemas.show,
-    rest: get(one),
+    rest: get(deadLetterPath),
   }),
   editDeadLetter: action({
     summary: "Correct the payload; it must match the contract",
     access: admin,
     ...deadLetterSchemas.edit,
-    rest: { method: "PATCH", path: one },
+    rest: { method: "PATCH", path: deadLetterPath },
   }),
   replayDeadLetter: action({
     summary:
@@ -125,19 +131,19 @@ const actions = {
       deadLetterSchemas.replay.result,
       deadLetterSchemas.dryRun.result,
     ]),
-    rest: post(`${one}/replay`),
+    rest: post(`${deadLetterPath}/replay`),
   }),
   discardDeadLetter: action({
     summary: "Discard a dead letter, with a reason",
     access: admin,
     ...deadLetterSchemas.discard,
-    rest: post(`${one}/discard`),
+    rest: post(`${deadLetterPath}/discard`),
   }),
   restoreDeadLetter: action({
     summary: "Restore a discarded dead letter",
     access: admin,
     ...deadLetterSchemas.restore,
-    rest: post(`${one}/restore`),
+    rest: post(`${deadLetterPath}/restore`),
   }),
   countDeadLetters: action({
     summary:
@@ -153,7 +159,7 @@ const actions = {
     access: admin,
     params: bulk.StartReplayParams,
     result: bulk.StartedReplay,
-    rest: start("/ops/replays"),
+    rest: startBulkRoute("/ops/replays"),
   }),
   replaySelection: action({
     summary:
@@ -168,14 +174,14 @@ const actions = {
     access: admin,
     params: bulk.StartDiscardParams,
     result: bulk.BulkOperation,
-    rest: start("/ops/discards"),
+    rest: startBulkRoute("/ops/discards"),
   }),
   startRestore: action({
     summary: "Restore all discarded dead letters that match a filter, or a list of ids",
     access: admin,
     params: bulk.StartRestoreParams,
     result: bulk.BulkOperation,
-    rest: start("/ops/restores"),
+    rest: startBulkRoute("/ops/restores"),
   }),
   listBulk: action({
     summary: "List bulk replays, discards and restores, newest first",
@@ -225,14 +231,14 @@ const actions = {
     summary: "List operators' actions on dead letters, newest first",
     access: observer,
     params: deadLetterSchemas.audit.params,
-    result: withGaps(deadLetterSchemas.audit.result),
+    result: withUnavailable(deadLetterSchemas.audit.result),
     rest: get("/ops/audit"),
   }),
   queues: action({
     summary: "Show depth and consumers of every queue",
     access: observer,
     params: {},
-    result: items(Queue),
+    result: listOf(Queue),
     rest: get("/ops/queues"),
   }),
   relays: action({
@@ -248,7 +254,7 @@ const actions = {
       "Show what is deleted automatically: retention period, setting, and the amount that expires within a day",
     access: observer,
     params: RetentionParams.properties,
-    result: withGaps(items(RetentionReportSchema)),
+    result: withUnavailable(listOf(RetentionReportSchema)),
     rest: get("/ops/retention"),
   }),
   republish: action({
@@ -267,7 +273,7 @@ const actions = {
       ),
     },
     result: Type.Object({
-      ...withGaps(items(RepublishedSchema)).properties,
+      ...withUnavailable(listOf(RepublishedSchema)).properties,
       to: described(Time, "End of the period: as requested, or the time of the request"),
       remaining: Type.Integer({
         description: "Events not sent yet: repeat the request with this end",
@@ -279,23 +285,23 @@ const actions = {
     summary:
       "List events that can't be published, with the reason, or those that were discarded",
     access: observer,
-    params: { ...listFailedFields, service: Type.Optional(holder) },
-    result: withGaps(items(FailedRowSchema)),
+    params: { ...listFailedFields, service: Type.Optional(OutboxOwner) },
+    result: withUnavailable(listOf(FailedRowSchema)),
     rest: get("/ops/outbox/failed"),
   }),
   retryFailedRow: action({
     summary: "Publish a failed event again, after its cause was fixed",
     access: admin,
-    params: { service: holder, id: Id },
+    params: { service: OutboxOwner, id: Id },
     result: FailedRowSchema,
-    rest: post(`${failedRow}/retry`),
+    rest: post(`${failedRowPath}/retry`),
   }),
   discardFailedRow: action({
     summary: "Discard a failed event, with a reason",
     access: admin,
-    params: { ...discardFields, service: holder },
+    params: { ...discardFields, service: OutboxOwner },
     result: FailedRowSchema,
-    rest: post(`${failedRow}/discard`),
+    rest: post(`${failedRowPath}/discard`),
   }),
   startCheckup: action({
     summary:
@@ -341,7 +347,7 @@ export const ops = defineContract({
     },
   },
   events: {
-    // `residents doctor` follows it to the event log.
+    // A test event. `residents doctor` publishes it, and checks that it arrives in the event log.
     "checkup.started": event({
       checkupId: Id,
       greet: Type.Optional(

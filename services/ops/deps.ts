@@ -9,19 +9,22 @@ import type { Teams } from "./teams/teams.ts";
 declare module "#shared/contract" {
   interface ServiceDeps {
     ops: {
-      /** Calls with the identity of the operation's initiator, who appears in the audit. */
+      /**
+       * Returns a function that calls actions as the operator who started the bulk operation, so that the audit log
+       * names that operator.
+       */
       callFor: (operation: BulkDoc) => Call;
       clock: Clock;
       health: () => Promise<Health>;
       isProduction: boolean;
-      /** Includes nodes that have left recently. */
+      /** Lists the nodes of the cluster, including those that have left it recently. */
       nodes: () => Promise<NodeView[]>;
       teams: Teams;
     };
   }
 }
 
-export const callForStarter =
+export const createInitiatorCall =
   (broker: ServiceBroker) =>
   ({ _id, startedBy }: BulkDoc): Call => {
     const roles = [{ role: "admin", buildingId: null }];

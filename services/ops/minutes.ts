@@ -1,4 +1,4 @@
-/** Converts a stored minute for the console's charts. */
+/** Converts the stored metrics of one minute to the form that the console's charts use. */
 import type { ResultOf } from "#shared/contract";
 import { estimateQuantile, type MinuteDoc } from "#shared/metrics/minute";
 
@@ -13,7 +13,7 @@ export function viewMinute({
   requests,
   failures,
   lagSeconds,
-  took = {},
+  took: durationBuckets = {},
   queued = {},
 }: MinuteDoc): MinuteView {
   const seconds = Math.round((until.getTime() - _id.getTime()) / 1000);
@@ -28,6 +28,6 @@ export function viewMinute({
     deadLetters: deadLettered,
     requestsPerSecond: perSecond(requests),
     failures,
-    p99Seconds: estimateQuantile(0.99, took),
+    p99Seconds: estimateQuantile(0.99, durationBuckets),
   };
 }

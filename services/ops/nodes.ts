@@ -1,14 +1,14 @@
-/** The nodes of the cluster, from the local registry and their own health reports. */
+/** Lists the nodes of the cluster, using Moleculer's local registry and each node's own health report. */
 import type { ServiceBroker } from "moleculer";
 import type { ResultOf } from "#shared/contract";
 
 export type NodeView = ResultOf<"ops.nodes">["items"][number];
 
-/** Time limit for the answer of a node, in milliseconds. */
-const PATIENCE_MS = 2_000;
+/** How long to wait for a node's health report. */
+const HEALTH_TIMEOUT_MS = 2_000;
 
-/** Data from Moleculer's registry. null: unknown. */
-interface Known {
+/** A node as Moleculer's registry describes it. A field is null if its value is unknown. */
+interface RegistryNode {
   id: string;
   available: boolean;
   hostname: string | null;
@@ -16,34 +16,37 @@ interface Known {
   metadata: { version?: string } | null;
   services: { name?: unknown }[];
 }
-/** The answer to `$node.health`. */
-interface Health {
+/** The response of Moleculer's built-in action `$node.health`. */
+interface NodeHealth {
   process: { uptime: number; memory: { rss: number } };
   cpu: { utilization: number | null };
   time: { now: number };
 }
 
-export async function nodesOf(broker: ServiceBroker): Promise<NodeView[]> {
-  const known: Known[] = broker.registry.getNodeList({
+export async function listNodes(broker: ServiceBroker): Promise<NodeView[]> {
+  const registryNodes: RegistryNode[] = broker.registry.getNodeList({
     onlyAvailable: false,
     withServices: true,
   });
   const views = await Promise.all(
-    known.map(async (node) =>
-      viewNode(node, node.available ? await healthOf(broker, node.id) : undefined),
+    registryNodes.map(async (node) =>
+      viewNode(node, node.available ? await fetchHealth(broker, node.id) : undefined),
     ),
   );
   return views.sort((a, b) => a.id.localeCompare(b.id));
 }
 
-const healthOf = (broker: ServiceBroker, nodeID: string): Promise<Health | undefined> =>
+const fetchHealth = (
+  broker: ServiceBroker,
+  nodeID: string,
+): Promise<NodeHealth | undefined> =>
   broker
-    .call<Health, object>("$node.health", {}, { nodeID, timeout: PATIENCE_MS })
+    .call<NodeHealth, object>("$node.health", {}, { nodeID, timeout: HEALTH_TIMEOUT_MS })
     .catch(() => undefined);
 
 function viewNode(
-  { id, available, hostname, client, metadata, services }: Known,
-  health: Health | undefined,
+  { id, available, hostname, client, metadata, services }: RegistryNode,
+  health: NodeHealth | undefined,
 ): NodeView {
   return {
     id,

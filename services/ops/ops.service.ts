@@ -12,10 +12,10 @@ import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
 import * as actions from "./actions/index.ts";
 import { sampleBackupAge } from "./backups.ts";
 import { ops } from "./contract.ts";
-import { callForStarter } from "./deps.ts";
-import { nodesOf } from "./nodes.ts";
-import { lettersIn } from "./owners.ts";
-import { teamLetterActions } from "./teams/archive.ts";
+import { createInitiatorCall } from "./deps.ts";
+import { listNodes } from "./nodes.ts";
+import { createDeadLetterClient } from "./owners.ts";
+import { teamDeadLetterActions } from "./teams/archive.ts";
 import { Teams } from "./teams/teams.ts";
 
 interface OpsService extends Service {
@@ -23,7 +23,7 @@ interface OpsService extends Service {
 }
 
 const bulkStepJob = createBulkJob<"ops">((tools, operation) => ({
-  owners: lettersIn({ ...tools, call: tools.deps.callFor(operation) }),
+  owners: createDeadLetterClient({ ...tools, call: tools.deps.callFor(operation) }),
   clock: tools.deps.clock,
 }));
 
@@ -33,11 +33,11 @@ const service = domain(ops, {
     await ensureMinuteIndexes(db, env.METRICS_HISTORY_DAYS);
   },
   deps: (broker) => ({
-    callFor: callForStarter(broker),
+    callFor: createInitiatorCall(broker),
     clock: broker.backbone.clock,
     health: () => checkHealth(broker),
     isProduction: broker.backbone.env.NODE_ENV === "production",
-    nodes: () => nodesOf(broker),
+    nodes: () => listNodes(broker),
     teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),
   }),
   async prepare(backbone, _logger, { teams }) {
@@ -48,8 +48,11 @@ const service = domain(ops, {
   actions,
 });
 
-/** Internal action that asks the broker, whichever services are running. */
-const askQueueDepths = {
+/**
+ * An internal action that reads the depths of all queues directly from RabbitMQ, so it also covers services that are
+ * down.
+ */
+const queueDepthsAction = {
   handler(this: Service) {
     const { connection, declarations, heldMessages } = this.broker.backbone;
     const names = [...declarations.queues, ...(this as OpsService).deps.teams.queues];
@@ -66,5 +69,9 @@ const stopTeams = asMixin({
 export default {
   ...service,
   mixins: [stopTeams, ...(service.mixins ?? [])],
-  actions: { ...service.actions, ...teamLetterActions, queueDepths: askQueueDepths },
+  actions: {
+    ...service.actions,
+    ...teamDeadLetterActions,
+    queueDepths: queueDepthsAction,
+  },
 } satisfies ServiceSchema;

@@ -1,4 +1,7 @@
-/** Tells the library which services have dead letters or an outbox, and how to reach them. */
+/**
+ * Creates the library's clients for the dead letters, outboxes and jobs of the whole cluster. Each client gets the list
+ * of services to ask, and a function that calls them.
+ */
 import type { Tools } from "#backbone";
 import { hasOutbox, type Registry } from "#backbone/contracts";
 import {
@@ -12,58 +15,63 @@ import {
 import { callInternal } from "#backbone/support";
 import type { DeadLetterResult } from "#shared/operations/dead-letters";
 
-/** The part of an action's context that is needed. */
-export type Asking = Pick<Tools<"ops">, "registry" | "call" | "deps">;
+/** The parts of an action's context that are needed to call the other services. */
+export type ClusterContext = Pick<Tools<"ops">, "registry" | "call" | "deps">;
 
-/** Every service with a queue has an archive, and so has every team. */
-export const ownersIn = ({ registry, deps }: Asking): string[] => [
+/**
+ * Returns the names of all owners of dead letters: the services that consume events, and the other teams whose
+ * applications consume events.
+ */
+export const listDeadLetterOwners = ({ registry, deps }: ClusterContext): string[] => [
   ...registry.contracts
     .filter((contract) => contract.consumes.length > 0)
     .map((contract) => contract.service),
   ...deps.teams.names,
 ];
 
-/** Services with an outbox. */
-export const publishersIn = ({ contracts }: Registry): string[] =>
+/** Returns the names of the services that have an outbox. */
+export const listPublishers = ({ contracts }: Registry): string[] =>
   contracts.filter(hasOutbox).map(({ service }) => service);
 
-export const outboxesIn = ({
+export const createOutboxClient = ({
   registry,
   call,
-}: Pick<Asking, "registry" | "call">): ClusterOutboxes =>
-  new ClusterOutboxes(publishersIn(registry), (service, action, params) =>
+}: Pick<ClusterContext, "registry" | "call">): ClusterOutboxes =>
+  new ClusterOutboxes(listPublishers(registry), (service, action, params) =>
     callInternal(call, `${service}.${action}`, params),
   );
 
-export const jobsIn = ({
+export const createJobClient = ({
   registry,
   call,
-}: Pick<Asking, "registry" | "call">): ClusterJobs =>
-  new ClusterJobs(publishersIn(registry), (service, action, params) =>
+}: Pick<ClusterContext, "registry" | "call">): ClusterJobs =>
+  new ClusterJobs(listPublishers(registry), (service, action, params) =>
     callInternal(call, `${service}.${action}`, params),
   );
 
-export const lettersIn = (
-  asking: Asking,
+export const createDeadLetterClient = (
+  context: ClusterContext,
 ): ClusterLetters<{ [Q in DeadLetterAction]: DeadLetterResult<Q> }> =>
-  new ClusterLetters(ownersIn(asking), (service, question, params) =>
-    asking.registry.contract(service)
-      ? callInternal(asking.call, `${service}.deadLetters.${question}`, params)
-      : callInternal(asking.call, `ops.teamLetters.${question}`, {
+  new ClusterLetters(listDeadLetterOwners(context), (service, action, params) =>
+    context.registry.contract(service)
+      ? callInternal(context.call, `${service}.deadLetters.${action}`, params)
+      : callInternal(context.call, `ops.teamLetters.${action}`, {
           ...params,
           team: service,
         }),
   );
 
-export const ask = <Q extends DeadLetterAction>(
-  asking: Asking,
+export const callOwner = <Q extends DeadLetterAction>(
+  context: ClusterContext,
   service: string,
-  question: Q,
+  action: Q,
   params: DeadLetterParams<Q>,
-): Promise<DeadLetterResult<Q>> => lettersIn(asking).ask(service, question, params);
+): Promise<DeadLetterResult<Q>> =>
+  createDeadLetterClient(context).ask(service, action, params);
 
-export const gather = <T>(
-  asking: Asking,
-  only: string | undefined,
-  askOne: (service: string) => Promise<T>,
-): Promise<Gathered<T>> => lettersIn(asking).gather(only, askOne);
+export const gatherFromOwners = <T>(
+  context: ClusterContext,
+  onlyService: string | undefined,
+  callService: (service: string) => Promise<T>,
+): Promise<Gathered<T>> =>
+  createDeadLetterClient(context).gather(onlyService, callService);

@@ -1,4 +1,7 @@
-/** What the supervisor's self-check has found. It stores the faults here for the portal, and mails them in the same words. */
+/**
+ * Stores the faults that the self-check of `residents start` has found, such as a full disk. The portal and the alert
+ * e-mails both describe these faults with the texts from this file's `describeFault`.
+ */
 import type { Db } from "mongodb";
 import { earlier, MINUTE_MS } from "#backbone/basics";
 import { messages } from "#shared/messages";
@@ -8,47 +11,65 @@ export type FaultCode = keyof ReturnType<typeof messages>["selfCheck/remedies"];
 
 export interface Fault {
   code: FaultCode;
-  /** Tells faults with the same code apart: a folder, a service, a queue. */
+  /** The folder, service or queue that has the fault. It distinguishes faults with the same code. */
   subject: string;
-  /** Gigabytes, hours or a count. */
+  /** The number that the fault's message mentions. Depending on the code, it is gigabytes, hours or a count. */
   amount?: number;
   /** The cause, in English. */
   detail?: string;
 }
 
 export interface SelfCheckDoc {
-  /** `latest` belongs to the leader, which also checks what the machines share. */
+  /**
+   * Each machine stores one result. The id `latest` is used by the leader, the one machine that also checks what all
+   * machines share.
+   */
   _id: "latest" | `machine/${string}`;
-  /** Its NODE_ID, if that is set. */
+  /** The NODE_ID of the machine that ran the check, if that setting is set. */
   machine?: string;
   at: Date;
   faults: (Fault & { since: Date })[];
 }
 
-const LATEST = { _id: "latest" } as const;
-/** A machine that has stored nothing for this long is taken to be off. */
-const SILENT_MS = 3 * MINUTE_MS;
+const LEADER_FILTER = { _id: "latest" } as const;
+/** A machine that has stored no result for this long is assumed to be offline. */
+const OFFLINE_AFTER_MS = 3 * MINUTE_MS;
 const selfChecks = declareCollection<SelfCheckDoc>("self_check");
 
-/** @returns the leader's result, with the faults of the other machines that run */
+/**
+ * Returns the result of the leading machine, with the faults of all other online machines added. Returns null if the
+ * leader has stored no result.
+ */
 export async function findSelfCheck(db: Db): Promise<SelfCheckDoc | null> {
-  const all = await selfChecks(db).find().toArray();
-  const latest = all.find(({ _id }) => _id === LATEST._id);
-  if (!latest) return null;
-  const others = all.filter(
-    ({ machine, at }) => machine !== latest.machine && at > earlier(latest.at, SILENT_MS),
+  const results = await selfChecks(db).find().toArray();
+  const leaderResult = results.find(({ _id }) => _id === LEADER_FILTER._id);
+  if (!leaderResult) return null;
+  const otherResults = results.filter(
+    ({ machine, at }) =>
+      machine !== leaderResult.machine && at > earlier(leaderResult.at, OFFLINE_AFTER_MS),
   );
-  return { ...latest, faults: [latest, ...others].flatMap(({ faults }) => faults) };
+  return {
+    ...leaderResult,
+    faults: [leaderResult, ...otherResults].flatMap(({ faults }) => faults),
+  };
 }
 
-/** Two machines may both take over. After one round, the one that has stored its result last is the leader. */
+/**
+ * Returns true if this machine may lead the self-check: there is no leader, it is the leader already, or the leader is
+ * offline.
+ * Two machines may take over at the same time. The one that stores its result last then remains the only leader.
+ */
 export async function mayLead(
   db: Db,
   machine: string | undefined,
   now: Date,
 ): Promise<boolean> {
-  const latest = await selfChecks(db).findOne(LATEST);
-  return !latest || latest.machine === machine || latest.at < earlier(now, SILENT_MS);
+  const leaderResult = await selfChecks(db).findOne(LEADER_FILTER);
+  return (
+    !leaderResult ||
+    leaderResult.machine === machine ||
+    leaderResult.at < earlier(now, OFFLINE_AFTER_MS)
+  );
 }
 
 export async function recordSelfCheck(
@@ -56,7 +77,7 @@ export async function recordSelfCheck(
   result: Omit<SelfCheckDoc, "_id">,
   isLeader = true,
 ): Promise<void> {
-  const _id = isLeader ? LATEST._id : (`machine/${result.machine ?? ""}` as const);
+  const _id = isLeader ? LEADER_FILTER._id : (`machine/${result.machine ?? ""}` as const);
   await selfChecks(db).replaceOne({ _id }, result, { upsert: true });
 }
 

@@ -1,17 +1,17 @@
-/** What staff find with one field. */
+/** The result of the search box with which staff find flats, payers, invoices, tickets and texts. */
 import Type, { type TProperties } from "typebox";
 import { Id, nullable } from "#shared/fields";
 import { FoundPayersSchema } from "../billing/contract.ts";
 import { FoundHouseholdsSchema } from "../residency/contract.ts";
 import { Hit } from "../search/contract.ts";
 
-const some = <P extends TProperties>(fields: P) =>
+const hitGroup = <P extends TProperties>(fields: P) =>
   Type.Object({ items: Type.Array(Type.Object(fields)), isMore: Type.Boolean() });
 
-export const FoundSchema = Type.Object({
+export const FindResultSchema = Type.Object({
   households: FoundHouseholdsSchema,
   payers: FoundPayersSchema,
-  invoices: some({
+  invoices: hitGroup({
     id: Id,
     buildingId: Id,
     number: nullable(Type.String()),
@@ -20,7 +20,7 @@ export const FoundSchema = Type.Object({
     total: Type.Integer(),
     currency: Type.String(),
   }),
-  tickets: some({
+  tickets: hitGroup({
     id: Id,
     buildingId: Id,
     number: Type.Integer(),
@@ -29,7 +29,7 @@ export const FoundSchema = Type.Object({
     status: Type.String(),
     mergedInto: nullable(Type.Object({ id: Id, number: Type.Integer() })),
   }),
-  texts: some(Hit.properties),
+  texts: hitGroup(Hit.properties),
   exact: Type.Array(Id, {
     description:
       "The flats, payers, invoices and tickets that a whole name or number fits. The other hits only resemble it.",

@@ -11,10 +11,13 @@ import {
   Time,
   TimeZone,
 } from "#shared/fields";
-import { FoundSchema } from "./contract-find.ts";
+import { FindResultSchema } from "./contract-find.ts";
 import { OverviewSchema, StartSchema, UnreadSchema } from "./start/schemas.ts";
 
-/** Broadcast that tells the gateways to read new entries. Delivery is not guaranteed, so they also poll. */
+/**
+ * The name of the broadcast that tells the gateways to read new stream entries. A broadcast can get lost, so the
+ * gateways also poll.
+ */
 export const ENTRIES_ADDED = "stream.entries.added";
 
 export const TopicSchema = oneOf("inbox", "tickets", "bookings", "messages");
@@ -27,10 +30,10 @@ const Position = patterned(
     description: "`id` of the last event received. Only later events are sent.",
   },
 );
-const Thing = Type.Object({ type: Type.String(), id: Id });
+const ObjectRef = Type.Object({ type: Type.String(), id: Id });
 
-/** Events that appear in the stream. */
-export const CHANGES = [
+/** The types of the events that are sent to open apps. */
+export const STREAMED_EVENTS = [
   "notification.sent",
   "ticket.created",
   "ticket.updated",
@@ -48,17 +51,17 @@ export const CHANGES = [
 ] as const;
 
 /**
- * An entry names what has changed, but contains no text. The client reads the object by its id, which checks its
- * permissions.
+ * A change as it is sent to an app. It identifies the changed object, but contains none of its text. The app then reads
+ * the object through the REST API, which checks the user's permissions.
  */
 export const StreamEventSchema = Type.Object({
-  type: oneOf(...CHANGES),
+  type: oneOf(...STREAMED_EVENTS),
   topic: TopicSchema,
-  subject: Type.Object(Thing.properties, {
+  subject: Type.Object(ObjectRef.properties, {
     description: "The changed object; read it again.",
   }),
   parent: nullable(
-    Type.Object(Thing.properties, {
+    Type.Object(ObjectRef.properties, {
       description: "The ticket of a comment, or the conversation of a message.",
     }),
   ),
@@ -72,8 +75,8 @@ export const StreamEventSchema = Type.Object({
 });
 export type Topic = Static<typeof TopicSchema>;
 
-/** An event with its position in the common order of all streams. */
-const Placed = { position: Type.String(), event: StreamEventSchema };
+/** The fields of an event together with its position. All clients' streams share one sequence of positions. */
+const positionedEventFields = { position: Type.String(), event: StreamEventSchema };
 
 export const stream = defineContract({
   service: "stream",
@@ -90,7 +93,7 @@ export const stream = defineContract({
   events: {},
   whilePaused: "Open pages do not update by themselves.",
   consumes: [
-    ...CHANGES,
+    ...STREAMED_EVENTS,
     "resident.verified",
     "resident.unverified",
     "user.role_changed",
@@ -112,7 +115,7 @@ export const stream = defineContract({
         after: Type.Optional(Position),
       },
       result: Type.Object({
-        items: Type.Array(Type.Object(Placed)),
+        items: Type.Array(Type.Object(positionedEventFields)),
         position: Type.String({
           description: "Everything up to this position is included.",
         }),
@@ -159,7 +162,7 @@ export const stream = defineContract({
         "Find flats, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
       access: "staff",
       params: { q: line(200) },
-      result: FoundSchema,
+      result: FindResultSchema,
       rest: { method: "GET", path: "/find" },
     }),
     since: action({
@@ -170,7 +173,7 @@ export const stream = defineContract({
       result: Type.Object({
         items: Type.Array(
           Type.Object({
-            ...Placed,
+            ...positionedEventFields,
             event: nullable(StreamEventSchema),
             audience: Type.Array(Type.String()),
             within: nullable(Id),

@@ -1,25 +1,32 @@
-/** Tells the hits that a caller's words name from those that only begin alike: "Müller" is a person, "Müll" is not. */
+/**
+ * Separates exact search hits from hits that only start with the query. For example, "Müller" is an exact match for Ann
+ * Müller, but "Müll" is not.
+ */
 import { parseCallerWords } from "#shared/text/caller-words";
 import { fold } from "#shared/text/fold";
 import { buildSpellingPatterns } from "#shared/text/spellings";
 
-/** `W2` is the flat `W 2`. */
+/** Splits a text into runs of letters and runs of digits, so that the query `W2` matches the flat `W 2`. */
 const splitWords = (text: string): string[] => fold(text).match(/\p{L}+|\p{N}+/gu) ?? [];
 
-/** The hits whose names have the most of the asked words in full. None, if no name has one. */
-export function findExact<T>(
+/**
+ * Returns the hits whose names contain the largest number of the query's words as whole words. Returns no hits if no
+ * name contains any of those words.
+ */
+export function findExactHits<T>(
   q: string,
   hits: readonly T[],
   listNames: (hit: T) => readonly (string | null)[],
 ): T[] {
-  const asked = parseCallerWords(q)
+  const queryPatterns = parseCallerWords(q)
     .flatMap(splitWords)
     .flatMap(buildSpellingPatterns)
     .map((pattern) => new RegExp(`^${pattern}$`, "i"));
-  const counts = hits.map((hit) => {
+  const matchCounts = hits.map((hit) => {
     const words = splitWords(listNames(hit).join(" "));
-    return asked.filter((pattern) => words.some((word) => pattern.test(word))).length;
+    return queryPatterns.filter((pattern) => words.some((word) => pattern.test(word)))
+      .length;
   });
-  const most = Math.max(1, ...counts);
-  return hits.filter((_, at) => counts[at] === most);
+  const bestCount = Math.max(1, ...matchCounts);
+  return hits.filter((_, index) => matchCounts[index] === bestCount);
 }

@@ -1,4 +1,4 @@
-/** Decides who receives which event. */
+/** Converts events to stream entries, and decides which users receive each entry. */
 import type { Static } from "typebox";
 import type { IncomingEvent } from "#backbone";
 import type { Audience } from "#shared/access/audience";
@@ -7,16 +7,19 @@ import type { StreamEventSchema, Topic } from "./contract.ts";
 
 export type StreamEvent = Static<typeof StreamEventSchema>;
 
-/** An entry for all streams. Each stream sends it to members of the audience. */
+/** A stored change. The gateway sends it to every open stream whose user belongs to the entry's audience. */
 export interface Entry extends Audience {
-  /** null: it is not sent to clients. */
+  /** The event for the clients, or null if the entry only reports a change of permissions. */
   event: StreamEvent | null;
-  /** The streams of this person must check their permissions again. */
+  /**
+   * The id of a user whose permissions may have changed. That user's open streams must then check the permissions
+   * again.
+   */
   changedAccessOf: string | null;
 }
 
-type Reader<K extends EventName> = (payload: PayloadOf<K>) => Told;
-interface Told {
+type ChangeMapper<K extends EventName> = (payload: PayloadOf<K>) => ChangeInfo;
+interface ChangeInfo {
   topic: Topic;
   subject: StreamEvent["subject"];
   parent?: StreamEvent["subject"];
@@ -27,11 +30,14 @@ interface Told {
   isWithinBuilding?: true;
 }
 
-/** The same people as in the REST API: the reporter and the building's staff, including assignees. */
-const ticket = (
+/**
+ * Describes a change of a ticket. It is sent to the reporter and to the building's staff, who can also read the ticket
+ * through the REST API.
+ */
+const describeTicketChange = (
   payload: { ticketId: string; buildingId: string; version: number },
   reporterId: string | null = null,
-): Told => ({
+): ChangeInfo => ({
   topic: "tickets",
   subject: { type: "ticket", id: payload.ticketId },
   buildingId: payload.buildingId,
@@ -39,12 +45,12 @@ const ticket = (
   persons: [reporterId],
   isForStaff: true,
 });
-const booking = (payload: {
+const describeBookingChange = (payload: {
   bookingId: string;
   buildingId: string;
   userId: string | null;
   version: number;
-}): Told => ({
+}): ChangeInfo => ({
   topic: "bookings",
   subject: { type: "booking", id: payload.bookingId },
   buildingId: payload.buildingId,
@@ -53,13 +59,13 @@ const booking = (payload: {
   isForStaff: true,
 });
 
-const READERS = {
-  "ticket.created": (payload) => ticket(payload, payload.reporterId),
-  "ticket.updated": (payload) => ticket(payload, payload.reporterId),
-  "ticket.assigned": (payload) => ticket(payload, payload.reporterId),
-  "ticket.unassigned": (payload) => ticket(payload, payload.reporterId),
-  "ticket.merged": (payload) => ticket(payload, payload.reporterId),
-  "ticket.status_changed": (payload) => ticket(payload, payload.reporterId),
+const CHANGE_MAPPERS = {
+  "ticket.created": (payload) => describeTicketChange(payload, payload.reporterId),
+  "ticket.updated": (payload) => describeTicketChange(payload, payload.reporterId),
+  "ticket.assigned": (payload) => describeTicketChange(payload, payload.reporterId),
+  "ticket.unassigned": (payload) => describeTicketChange(payload, payload.reporterId),
+  "ticket.merged": (payload) => describeTicketChange(payload, payload.reporterId),
+  "ticket.status_changed": (payload) => describeTicketChange(payload, payload.reporterId),
   "ticket_comment.created": ({ commentId, ticketId, buildingId, reporterId }) => ({
     topic: "tickets",
     subject: { type: "ticket_comment", id: commentId },
@@ -68,11 +74,11 @@ const READERS = {
     persons: [reporterId],
     isForStaff: true,
   }),
-  "booking.created": booking,
-  "booking.status_changed": booking,
-  "booking.moved": booking,
-  "booking.cancelled": booking,
-  "booking.checked_in": booking,
+  "booking.created": describeBookingChange,
+  "booking.status_changed": describeBookingChange,
+  "booking.moved": describeBookingChange,
+  "booking.cancelled": describeBookingChange,
+  "booking.checked_in": describeBookingChange,
   "message.sent": ({
     messageId,
     conversationId,
@@ -88,44 +94,50 @@ const READERS = {
     isForStaff: false,
     isWithinBuilding: true,
   }),
-} satisfies { [K in EventName]?: Reader<K> };
+} satisfies { [K in EventName]?: ChangeMapper<K> };
 
-/** Events after which somebody's permissions may have changed. */
-const CHANGES_ACCESS = [
+/** The events after which a user's permissions may have changed. */
+const ACCESS_EVENTS = [
   "user.role_changed",
   "resident.verified",
   "resident.unverified",
   "user.deleted",
 ] as const;
-type ChangesAccess = (typeof CHANGES_ACCESS)[number];
-export type Streamed = keyof typeof READERS | ChangesAccess | "notification.sent";
+type AccessEvent = (typeof ACCESS_EVENTS)[number];
+export type StreamedEventName =
+  | keyof typeof CHANGE_MAPPERS
+  | AccessEvent
+  | "notification.sent";
 
-type Incoming = Pick<IncomingEvent<Streamed>, "eventType" | "payload" | "timestamp">;
-const isAccess = (type: string): type is ChangesAccess =>
-  (CHANGES_ACCESS as readonly string[]).includes(type);
+type StreamedEvent = Pick<
+  IncomingEvent<StreamedEventName>,
+  "eventType" | "payload" | "timestamp"
+>;
+const isAccessEvent = (type: string): type is AccessEvent =>
+  (ACCESS_EVENTS as readonly string[]).includes(type);
 
-/** null: not relevant for streams. */
-export function entryOf({ eventType, payload, timestamp }: Incoming): Entry | null {
-  if (isAccess(eventType)) {
-    const { userId } = payload as PayloadOf<ChangesAccess>;
+/** Converts an event to a stream entry. Returns null if the event is not relevant for streams. */
+export function toEntry({ eventType, payload, timestamp }: StreamedEvent): Entry | null {
+  if (isAccessEvent(eventType)) {
+    const { userId } = payload as PayloadOf<AccessEvent>;
     return { event: null, audience: [], within: null, changedAccessOf: userId };
   }
-  const told =
+  const change =
     eventType === "notification.sent"
-      ? inbox(payload as never)
-      : read(eventType, payload);
-  if (!told) return null;
+      ? describeNotification(payload as never)
+      : describeChange(eventType, payload);
+  if (!change) return null;
   const {
     topic,
     subject,
     parent = null,
     buildingId,
     version = null,
-    persons,
+    persons: userIds,
     isForStaff,
     isWithinBuilding,
-  } = told;
-  const people = persons.flatMap((id) => (id === null ? [] : [`user:${id}`]));
+  } = change;
+  const userKeys = userIds.flatMap((id) => (id === null ? [] : [`user:${id}`]));
   return {
     event: {
       type: eventType,
@@ -136,21 +148,25 @@ export function entryOf({ eventType, payload, timestamp }: Incoming): Entry | nu
       version,
       at: timestamp.toISOString(),
     },
-    audience: [...people, ...(isForStaff ? [`staff:${buildingId}`, "admin"] : [])],
+    audience: [...userKeys, ...(isForStaff ? [`staff:${buildingId}`, "admin"] : [])],
     within: isWithinBuilding ? buildingId : null,
     changedAccessOf: null,
   };
 }
 
-const read = (eventType: keyof typeof READERS, payload: unknown): Told =>
-  (READERS[eventType] as (payload: unknown) => Told)(payload);
+const describeChange = (
+  eventType: keyof typeof CHANGE_MAPPERS,
+  payload: unknown,
+): ChangeInfo => (CHANGE_MAPPERS[eventType] as (payload: unknown) => ChangeInfo)(payload);
 
-/** External messages are not shown in apps. */
-function inbox({
+/**
+ * Describes a new in-app notification. Returns null for other channels, such as e-mail, because apps don't show those.
+ */
+function describeNotification({
   channel,
   notificationId,
   userId,
-}: PayloadOf<"notification.sent">): Told | null {
+}: PayloadOf<"notification.sent">): ChangeInfo | null {
   if (channel !== "in_app") return null;
   const subject = { type: "notification", id: notificationId };
   return {

@@ -1,7 +1,8 @@
 /**
- * The common order of all streams. A counter assigns positions in the transaction that stores the entry. Two such
- * transactions conflict, so they commit in the order of their positions, and a client that has seen a position has seen
- * everything before it. It can therefore resume on any node.
+ * Stores the entries of all clients' streams in one sequence.
+ * An entry gets its position from a counter, in the transaction that stores the entry. Concurrent transactions conflict
+ * on that counter, so they commit in the order of their positions. A client that has seen a position has therefore
+ * missed no earlier entry, and can resume on any node.
  */
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
@@ -12,7 +13,7 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { Entry } from "./model.ts";
 
 export interface EntryDoc extends Entry {
-  /** The position, padded with zeros so that strings sort like numbers. */
+  /** The entry's position, padded with zeros so that the strings sort like numbers. */
   _id: string;
   storedAt: Date;
 }
@@ -21,18 +22,21 @@ interface CounterDoc {
   last: number;
 }
 
-const COUNTER = "entries";
-const DIGITS = 15;
-/** How long a stream can resume, in milliseconds. */
-const KEPT_MS = DAY_MS;
-/** MongoDB's TTL deletes documents in any order. So entries close to their expiry are not used. */
-const MARGIN_S = 3_600;
+const COUNTER_ID = "entries";
+const POSITION_DIGITS = 15;
+/** How long after a disconnect a client can still resume its stream. */
+const RESUME_WINDOW_MS = DAY_MS;
+/**
+ * Entries are stored this much longer than clients can resume. MongoDB's TTL index deletes expired documents in any
+ * order, so the oldest entries may have holes, and must not be used.
+ */
+const TTL_MARGIN_S = 3_600;
 
-export const placeOf = (position: number): string =>
-  String(position).padStart(DIGITS, "0");
+export const formatPosition = (position: number): string =>
+  String(position).padStart(POSITION_DIGITS, "0");
 
-/** More than the number of positions assigned between a backup and its restore. */
-const SKIPPED = 1_000_000_000;
+/** The number of positions that a restore skips. It is more than can be assigned between a backup and its restore. */
+const RESTORE_POSITION_JUMP = 1_000_000_000;
 
 const entries = declareCollection<EntryDoc>("entries");
 const counters = declareCollection<CounterDoc>("counters");
@@ -40,67 +44,71 @@ const counters = declareCollection<CounterDoc>("counters");
 export const ensureIndexes = (db: Db): Promise<void> =>
   makeIndexes(entries(db), [
     { key: { audience: 1, _id: 1 } },
-    { key: { storedAt: 1 }, expireAfterSeconds: KEPT_MS / 1_000 + MARGIN_S },
+    { key: { storedAt: 1 }, expireAfterSeconds: RESUME_WINDOW_MS / 1_000 + TTL_MARGIN_S },
   ]);
 
-/** Stores them in this order. */
+/** Stores the entries, and gives them consecutive positions in the order of the list. */
 export async function addEntries(
   tx: Tx<"stream">,
-  added: readonly Entry[],
+  newEntries: readonly Entry[],
 ): Promise<void> {
   const counter = await counters(tx).findOneAndUpdate(
-    { _id: COUNTER },
-    { $inc: { last: added.length } },
+    { _id: COUNTER_ID },
+    { $inc: { last: newEntries.length } },
     { upsert: true },
   );
-  const first = (counter?.last ?? added.length) - added.length + 1;
-  const docs = added.map((entry, index) => ({
-    _id: placeOf(first + index),
+  const firstPosition = (counter?.last ?? newEntries.length) - newEntries.length + 1;
+  const docs = newEntries.map((entry, index) => ({
+    _id: formatPosition(firstPosition + index),
     ...entry,
     storedAt: tx.now,
   }));
   entries(tx).later.insertMany(docs);
 }
 
-export async function lastPosition(db: Db): Promise<string> {
-  const counter = await counters(db).findOne({ _id: COUNTER });
-  return placeOf(counter?.last ?? 0);
+export async function loadLastPosition(db: Db): Promise<string> {
+  const counter = await counters(db).findOne({ _id: COUNTER_ID });
+  return formatPosition(counter?.last ?? 0);
 }
 
 /**
- * A restored backup would assign positions again that apps have already seen. Skipping some makes every app receive a
- * gap.
+ * Advances the position counter after a restore. Otherwise new entries would get positions that apps have already seen.
+ * Because of the jump, every app is told that its stream has a gap.
  */
 export const skipPositions = async (db: Db): Promise<void> =>
-  void (await counters(db).updateOne({ _id: COUNTER }, { $inc: { last: SKIPPED } }));
+  void (await counters(db).updateOne(
+    { _id: COUNTER_ID },
+    { $inc: { last: RESTORE_POSITION_JUMP } },
+  ));
 
-/** After the first position, up to and including the second. */
-const between = (after: string, upTo: string): Filter<EntryDoc> => ({
+/** Selects the entries after the position `after`, up to and including the position `upTo`. */
+const buildRangeFilter = (after: string, upTo: string): Filter<EntryDoc> => ({
   _id: { $gt: after, $lte: upTo },
 });
 
-export const readAll = (
+export const loadEntries = (
   db: Db,
   after: string,
   upTo: string,
   limit: number,
 ): Promise<EntryDoc[]> =>
   entries(db)
-    .find(between(after, upTo), { sort: { _id: 1 }, limit })
+    .find(buildRangeFilter(after, upTo), { sort: { _id: 1 }, limit })
     .toArray();
 
-export function readHeard(
+export function loadVisibleEntries(
   db: Db,
   { keys, buildings }: AudienceAccess,
   after: string,
   upTo: string,
   limit: number,
 ): Promise<EntryDoc[]> {
-  const within = buildings === "all" ? {} : { within: { $in: [null, ...buildings] } };
+  const buildingFilter =
+    buildings === "all" ? {} : { within: { $in: [null, ...buildings] } };
   const filter: Filter<EntryDoc> = {
-    ...between(after, upTo),
+    ...buildRangeFilter(after, upTo),
     audience: { $in: [...keys] },
-    ...within,
+    ...buildingFilter,
   };
   return entries(db)
     .find(filter, { sort: { _id: 1 }, limit })
@@ -108,25 +116,30 @@ export function readHeard(
 }
 
 /**
- * Whether all entries after a position still exist. The next one must exist and be young enough that no later one has
- * been deleted.
+ * Returns true if all entries after the position still exist. Checking the next entry is enough: if it is younger than
+ * the resume window, no later entry can have expired.
  */
-export async function isKept(
+export async function canResumeAfter(
   db: Db,
   after: string,
-  last: string,
+  lastPosition: string,
   now: Date,
 ): Promise<boolean> {
-  if (after === last) return true;
-  if (after > last) return false;
-  const next = await entries(db).findOne(
-    { _id: placeOf(Number(after) + 1) },
+  if (after === lastPosition) return true;
+  if (after > lastPosition) return false;
+  const nextEntry = await entries(db).findOne(
+    { _id: formatPosition(Number(after) + 1) },
     { projection: { storedAt: 1 } },
   );
-  return next !== null && now.getTime() - next.storedAt.getTime() < KEPT_MS;
+  return (
+    nextEntry !== null && now.getTime() - nextEntry.storedAt.getTime() < RESUME_WINDOW_MS
+  );
 }
 
-/** The entries remain without the person, because a missing one would look like a gap. */
+/**
+ * Removes the user from the audience of all entries. The entries are not deleted, because other clients would take a
+ * missing entry for a gap.
+ */
 export async function forgetPerson(tx: Tx<"stream">, userId: string): Promise<void> {
   const key = `user:${userId}`;
   await entries(tx).updateMany({ audience: key }, { $pull: { audience: key } });

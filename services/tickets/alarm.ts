@@ -1,37 +1,41 @@
 /**
- * The effects of a danger, in the transaction of the text that reports it. Whatever has alerted staff is an open, urgent
- * ticket on their desk, until they lower or end it. The exception is a resolved ticket with duplicates.
+ * Handles a reported danger, in the same transaction that stores the report. The staff are alerted, and the ticket
+ * becomes open and urgent until they lower its priority or end it.
+ * As an exception, a resolved ticket into which duplicates were merged stays resolved.
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
 import type { Danger, DetectedDanger } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
-import { claimAlarm } from "./alarm-limit.ts";
+import { tryUseAlarmQuota } from "./alarm-limit.ts";
 import {
   type Alarm,
+  applyAlarm,
   declareEmergency,
-  findAlarm,
+  findActiveDanger,
+  findAlarmDanger,
   findNewDanger,
-  findStandingDanger,
-  raise,
 } from "./danger.ts";
 import { publishDanger, publishUpdated } from "./events.ts";
 import type { TicketDoc } from "./model.ts";
-import { loadFollowers, saveTicket, tickets } from "./repository.ts";
-import { TO_DO } from "./states.ts";
-import { returnToDesk } from "./steps.ts";
+import { loadActiveDuplicates, saveTicket, tickets } from "./repository.ts";
+import { ACTIVE_STATUSES } from "./states.ts";
+import { reactivateTicket } from "./steps.ts";
 import { findOnDuty } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 
-const SYSTEM = "system:tickets";
+const SYSTEM_ACTOR_ID = "system:tickets";
 
-/** Announces the ticket's latest danger, if it has one. */
+/**
+ * Publishes the event that alerts the staff on duty to the ticket's danger. Does nothing if the ticket has no danger,
+ * or if the reporter's limit on alarms has suppressed the alarm.
+ */
 export async function alertStaff(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   names: Pick<Names, "place">,
 ): Promise<void> {
-  const danger = findAlarm(ticket);
+  const danger = findAlarmDanger(ticket);
   if (danger === undefined) return;
   const place = [ticket.buildingId, ticket.unitId]
     .map((id) => names.place(id))
@@ -40,8 +44,12 @@ export async function alertStaff(
   publishDanger(tx, ticket, { danger, place, onDutyIds: await findOnDuty(tx, ticket) });
 }
 
-/** For dangers that are reported after the ticket was created. @returns the ticket as it is now */
-export async function raiseFor(
+/**
+ * Handles dangers that are found after the ticket was created, for example in a comment. If a danger is new for the
+ * ticket, the ticket becomes urgent and the staff are alerted.
+ * @returns the ticket after any change
+ */
+export async function raiseAlarmIfNew(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   dangers: readonly DetectedDanger[],
@@ -49,47 +57,64 @@ export async function raiseFor(
 ): Promise<TicketDoc> {
   const alarm = findNewDanger(ticket, dangers);
   if (!alarm) return ticket;
-  if (await staysInPlace(tx, ticket, dangers))
-    return saveRaised(tx, ticket, alarm, names);
+  if (await keepsStatusDueToMerge(tx, ticket, dangers))
+    return saveAlarm(tx, ticket, alarm, names);
   const { status, resolution } = ticket;
-  const reopened = !TO_DO.includes(status) && { reopenedFrom: { status, resolution } };
-  return saveRaised(
+  const reopenedFields = !ACTIVE_STATUSES.includes(status) && {
+    reopenedFrom: { status, resolution },
+  };
+  return saveAlarm(
     tx,
-    { ...(await returnToDesk(tx, ticket, SYSTEM)), ...reopened },
+    { ...(await reactivateTicket(tx, ticket, SYSTEM_ACTOR_ID)), ...reopenedFields },
     alarm,
     names,
   );
 }
 
-/** Whether a merge keeps the ticket from returning to the desk. */
-async function staysInPlace(
+/**
+ * Returns true if a new danger must neither reopen nor unmerge the ticket. That is the case for a resolved ticket with
+ * duplicates, and for a duplicate that only repeats its main ticket's danger.
+ */
+async function keepsStatusDueToMerge(
   tx: Tx<"tickets">,
   { _id, status, mergedInto }: TicketDoc,
   dangers: readonly DetectedDanger[],
 ): Promise<boolean> {
-  // Its duplicates would be reopened with it, and their reporters could not rate or close them.
+  // Reopening a resolved main ticket would also reopen its duplicates, whose reporters then couldn't rate or close
+  // them.
   if (!mergedInto)
-    return status === "resolved" && (await loadFollowers(tx, _id)).length > 0;
-  return confirmsDanger(
+    return status === "resolved" && (await loadActiveDuplicates(tx, _id)).length > 0;
+  return repeatsMainDanger(
     tx,
     mergedInto.id,
     dangers.map(({ kind }) => kind),
   );
 }
 
-/** Whether these dangers only repeat the main ticket's open danger. Their reporter must then keep getting the staff's comments on it. */
-async function confirmsDanger(
+/**
+ * Returns true if the main ticket has an active danger, and already has all these kinds of danger. The duplicate then
+ * stays merged, so that its reporter keeps getting the staff's comments.
+ */
+async function repeatsMainDanger(
   tx: Tx<"tickets">,
   mainId: string,
   kinds: readonly Danger[],
 ): Promise<boolean> {
-  const main = await tickets(tx).findOne({ _id: mainId });
-  if (!main || !TO_DO.includes(main.status) || !findStandingDanger(main)) return false;
-  return kinds.length > 0 && kinds.every((kind) => main.dangers?.includes(kind));
+  const mainTicket = await tickets(tx).findOne({ _id: mainId });
+  if (
+    !mainTicket ||
+    !ACTIVE_STATUSES.includes(mainTicket.status) ||
+    !findActiveDanger(mainTicket)
+  )
+    return false;
+  return kinds.length > 0 && kinds.every((kind) => mainTicket.dangers?.includes(kind));
 }
 
-/** For an emergency that somebody declares on an existing ticket. The limit never withholds what the rules would raise. */
-export async function raiseDeclared(
+/**
+ * Handles an emergency that somebody declares on an existing ticket. The person's daily limit can suppress the alarm,
+ * but not if the built-in rules have found a new danger in the text.
+ */
+export async function raiseDeclaredAlarm(
   tx: Tx<"tickets">,
   before: TicketDoc,
   dangers: readonly DetectedDanger[],
@@ -97,31 +122,37 @@ export async function raiseDeclared(
   names: Pick<Names, "place">,
   { keepMerged }: { keepMerged?: boolean | undefined } = {},
 ): Promise<TicketDoc> {
-  // A text that names no danger, such as "Please come now", is about the danger that the ticket already has.
-  const standing = findStandingDanger(before);
+  // A text that names no danger, such as "Please come now", is taken to mean the danger that the ticket already has.
+  const activeDanger = findActiveDanger(before);
   const kinds =
-    dangers.length === 0 && standing ? [standing] : dangers.map(({ kind }) => kind);
+    dangers.length === 0 && activeDanger
+      ? [activeDanger]
+      : dangers.map(({ kind }) => kind);
   const staysMerged =
     keepMerged &&
     before.mergedInto &&
-    (await confirmsDanger(tx, before.mergedInto.id, kinds));
-  const ticket = staysMerged ? before : await returnToDesk(tx, before, actor.userId);
+    (await repeatsMainDanger(tx, before.mergedInto.id, kinds));
+  const ticket = staysMerged ? before : await reactivateTicket(tx, before, actor.userId);
   const alarm =
     findNewDanger(ticket, dangers) ??
-    declareEmergency(ticket, dangers, !(await claimAlarm(tx, actor, ticket.buildingId)));
-  return saveRaised(tx, ticket, alarm, names);
+    declareEmergency(
+      ticket,
+      dangers,
+      !(await tryUseAlarmQuota(tx, actor, ticket.buildingId)),
+    );
+  return saveAlarm(tx, ticket, alarm, names);
 }
 
-async function saveRaised(
+async function saveAlarm(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   alarm: Alarm,
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
-  const raised = raise(ticket, alarm, tx.now);
-  await saveTicket(tx, ticket, raised, { actorId: SYSTEM });
-  await setTimers(tx, raised);
-  publishUpdated(tx, raised, SYSTEM);
-  await alertStaff(tx, raised, names);
-  return raised;
+  const alarmedTicket = applyAlarm(ticket, alarm, tx.now);
+  await saveTicket(tx, ticket, alarmedTicket, { actorId: SYSTEM_ACTOR_ID });
+  await setTimers(tx, alarmedTicket);
+  publishUpdated(tx, alarmedTicket, SYSTEM_ACTOR_ID);
+  await alertStaff(tx, alarmedTicket, names);
+  return alarmedTicket;
 }

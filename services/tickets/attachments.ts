@@ -1,4 +1,4 @@
-/** Attachments of tickets. */
+/** The files that are attached to tickets, such as photos. */
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
 import type { FileMetadata } from "#shared/files/file";
@@ -11,14 +11,14 @@ export const MAX_ATTACHMENTS = 20;
 
 export interface AttachmentDoc extends ResourceDoc, FileMetadata {
   ticketId: string;
-  /** null: a former resident. */
+  /** The user who uploaded the file, or null if that user has deleted their account. */
   uploaderId: string | null;
 }
 
 export const ATTACHMENTS = "attachments";
 export const attachments = declareCollection<AttachmentDoc>(ATTACHMENTS);
-/** Path of the links. */
-export const LINKS = "/ticket-files";
+/** The URL path under which the signed download links for attachments are served. */
+export const FILE_LINK_PATH = "/ticket-files";
 
 export const viewAttachment = viewOf(
   AttachmentSchema,

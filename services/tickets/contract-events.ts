@@ -1,4 +1,4 @@
-/** Events of tickets. */
+/** The schemas of the events that the ticket service publishes. */
 
 import Type from "typebox";
 import { buildRecord, typedKeys } from "#backbone/basics";
@@ -20,18 +20,21 @@ const DangerSchema = oneOf(
 );
 const EmergencySchema = oneOf(...EMERGENCIES);
 
-const head = { ticketId: Id, number: Type.Integer(), buildingId: Id };
+const ticketFields = { ticketId: Id, number: Type.Integer(), buildingId: Id };
 const version = Type.Integer({ description: "Version of the ticket after the change." });
 
-/** What the reporter has written. Both `ticket.created` and `ticket.updated` carry all of it. */
-export const reportedText = {
+/** The text that the reporter has written. `ticket.created` and `ticket.updated` both contain all these fields. */
+export const reportedTextFields = {
   title: Type.String(),
   description: Type.String(),
 };
-/** The ticket remains, without its reporter; copies of its text are erased. */
+/**
+ * Declares the reporter's text as personal data. When the reporter deletes their account, the text is blanked in stored
+ * copies of the event. The ticket itself is kept, without a reporter.
+ */
 const personal = {
   of: "reporterId",
-  blank: buildRecord(typedKeys(reportedText), () => ""),
+  blank: buildRecord(typedKeys(reportedTextFields), () => ""),
 } as const;
 
 const isForCaller = Type.Optional(
@@ -45,9 +48,9 @@ const isDangerDenied = Type.Optional(
   Type.Boolean({ description: "The text's author has said that nobody is in danger." }),
 );
 
-/** Without `dueAt`. Published by earlier versions. */
+/** Version 1 of `ticket.created`, which earlier releases published. It has no `dueAt`. */
 const TicketCreatedV1 = {
-  ...head,
+  ...ticketFields,
   unitId: Id,
   reporterId: Id,
   category: CategorySchema,
@@ -58,7 +61,7 @@ const TicketCreatedV1 = {
 };
 const TicketCreatedV2 = {
   ...TicketCreatedV1,
-  ...reportedText,
+  ...reportedTextFields,
   isForCaller,
   isDangerDenied,
   dueAt: nullable(Time),
@@ -86,16 +89,19 @@ const watcherIds = Type.Optional(
   }),
 );
 
-/** Earlier versions do not send it. */
+/** The reporter's id. It is optional because earlier releases don't send it. */
 const reporterId = Type.Optional(nullable(Id));
 
 const isBulk = Type.Optional(
   Type.Boolean({ description: "The same action has changed other tickets too." }),
 );
 
-/** Lets a notification name the problem. Earlier versions do not send it. */
+/**
+ * The ticket's title, so that a notification can name the problem. It is optional because earlier releases don't send
+ * it.
+ */
 const title = Type.Optional(Type.String());
-const personalTitle = { personal: { of: "reporterId", blank: { title: "" } } } as const;
+const erasableTitle = { personal: { of: "reporterId", blank: { title: "" } } } as const;
 
 const VisitChange = Type.Object(
   {
@@ -107,7 +113,7 @@ const VisitChange = Type.Object(
   { description: "Present if the visit time was set, changed or removed." },
 );
 
-const alarm = {
+const alarmFields = {
   title: Type.String(),
   place: Type.String({ description: "Names of the building and the unit." }),
   onDutyIds: Type.Array(Id, {
@@ -121,7 +127,7 @@ export const events = {
   ...incidentEvents,
   "ticket.escalated": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId,
       assigneeId: nullable(Id),
@@ -129,7 +135,7 @@ export const events = {
       dueAt: Time,
       to: LevelSchema.properties.to,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.created": versionedEvent(
     [olderVersion(TicketCreatedV1, (payload) => ({ ...payload, dueAt: null }))],
@@ -138,13 +144,13 @@ export const events = {
   ),
   "ticket.updated": event(
     {
-      ...head,
+      ...ticketFields,
       unitId: Id,
       reporterId: nullable(Id),
       category: CategorySchema,
       priority: PrioritySchema,
       status: StatusSchema,
-      ...reportedText,
+      ...reportedTextFields,
       isForCaller,
       isDangerDenied,
       visit: Type.Optional(VisitChange),
@@ -154,16 +160,21 @@ export const events = {
     { personal },
   ),
   "ticket.danger_reported": event(
-    { ...head, reporterId: nullable(Id), danger: DangerSchema, ...alarm },
-    personalTitle,
+    { ...ticketFields, reporterId: nullable(Id), danger: DangerSchema, ...alarmFields },
+    erasableTitle,
   ),
   "ticket.emergency_reported": event(
-    { ...head, reporterId: nullable(Id), danger: EmergencySchema, ...alarm },
-    personalTitle,
+    {
+      ...ticketFields,
+      reporterId: nullable(Id),
+      danger: EmergencySchema,
+      ...alarmFields,
+    },
+    erasableTitle,
   ),
   "ticket.assigned": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId,
       assigneeId: Id,
@@ -174,11 +185,11 @@ export const events = {
       actorId: Type.String(),
       version,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.unassigned": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId,
       formerAssigneeId: Id,
@@ -187,11 +198,11 @@ export const events = {
       reason: oneOf("by_staff", "role_ended", "account_deleted"),
       version,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.status_changed": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId: nullable(Id),
       assigneeId: nullable(Id),
@@ -214,11 +225,11 @@ export const events = {
       actorId: Type.String(),
       version,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.merged": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId: nullable(Id),
       mainId: described(Id, "The main ticket, whose status it follows from now on."),
@@ -232,10 +243,10 @@ export const events = {
       actorId: Type.String(),
       version,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.closed": event({
-    ...head,
+    ...ticketFields,
     reporterId: nullable(Id),
     resolution: nullable(Type.String()),
     rating: nullable(Type.Integer()),
@@ -244,7 +255,7 @@ export const events = {
   "ticket_comment.created": event(
     {
       commentId: Id,
-      ...head,
+      ...ticketFields,
       title,
       authorId: Id,
       reporterId: nullable(Id),
@@ -268,11 +279,11 @@ export const events = {
       ),
       watcherIds,
     },
-    personalTitle,
+    erasableTitle,
   ),
   "ticket.sla_breached": event(
     {
-      ...head,
+      ...ticketFields,
       title,
       reporterId,
       assigneeId: Type.Optional(nullable(Id)),
@@ -284,6 +295,6 @@ export const events = {
         }),
       ),
     },
-    personalTitle,
+    erasableTitle,
   ),
 };

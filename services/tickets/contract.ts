@@ -42,7 +42,7 @@ import {
   PrioritySchema,
   Reason,
   SourceSchema,
-  stepParams,
+  statusChangeParams,
   TicketSchema,
   Title,
   VisibilitySchema,
@@ -52,10 +52,10 @@ import { ticketStates } from "./states.ts";
 import { teamActions } from "./teams/contract.ts";
 import { TeamSchema } from "./teams/schemas.ts";
 
-/** Exported for ai, which suggests them. */
+/** These schemas are exported for the `ai` service, which suggests a category and a priority for each ticket. */
 export { CategorySchema, PrioritySchema, TicketSchema };
 
-const Said = nullable(Type.Object({ authorId: Id, text: Type.String() }));
+const AuthoredText = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
 export { ActivitySchema } from "./desk/schemas.ts";
 export { IncidentSchema };
@@ -280,8 +280,8 @@ export const tickets = defineContract({
         solveBy: Time,
         deferUntil: nullable(Time),
         closesAt: nullable(Time),
-        description: Said,
-        comment: Said,
+        description: AuthoredText,
+        comment: AuthoredText,
       }),
     }),
     listPhotos: action({
@@ -326,7 +326,7 @@ export const tickets = defineContract({
       summary:
         "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`",
       access: "user",
-      params: { id: Id, ...stepParams, isEmergency, keepDangerOpen },
+      params: { id: Id, ...statusChangeParams, isEmergency, keepDangerOpen },
       result: TicketSchema,
       rest: command("/tickets/{id}/transitions"),
     }),

@@ -1,43 +1,63 @@
-/** Tickets that staff have given to a marketplace provider follow the status of the job. */
+/**
+ * Staff can give a ticket to a provider from the marketplace. The ticket's status then follows the status of that
+ * provider's job.
+ */
 
 import type { PayloadOf } from "#shared/contract";
 import { fillReason, REASONS } from "#shared/reasons";
-import { findStandingDanger } from "./danger.ts";
-import { dueStep, respond, type Step, type TicketDoc } from "./model.ts";
-import { FINAL, ticketStates } from "./states.ts";
+import { findActiveDanger } from "./danger.ts";
+import {
+  applyAutomaticChange,
+  recordFirstResponse,
+  type StatusChange,
+  type TicketDoc,
+} from "./model.ts";
+import { FINAL_STATUSES, ticketStates } from "./states.ts";
 
-type JobStep = Pick<
+type JobStatusChange = Pick<
   PayloadOf<"job.status_changed">,
   "jobId" | "to" | "providerUserId" | "title" | "reason" | "version" | "actorId"
 >;
 
-/** Returns undefined if the event is outdated. A ticket that has ended only notes the job. */
-export function followJob(
+/**
+ * Returns the ticket after a status change of its marketplace job, or undefined if the event must be ignored, for
+ * example because it is outdated. A closed or cancelled ticket keeps its status, and only its `work` field changes.
+ */
+export function applyJobStatus(
   ticket: TicketDoc,
-  job: JobStep,
+  job: JobStatusChange,
   now: Date,
 ): TicketDoc | undefined {
   const { work = null } = ticket;
-  const isKnown = work?.jobId === job.jobId;
-  const hasEnded = FINAL.includes(ticket.status);
-  if (isKnown ? work.version >= job.version : hasEnded) return undefined;
-  // The ticket has been given to another job.
-  if (work && !isKnown && job.to !== "booked") return undefined;
+  const isSameJob = work?.jobId === job.jobId;
+  const isFinal = FINAL_STATUSES.includes(ticket.status);
+  if (isSameJob ? work.version >= job.version : isFinal) return undefined;
+  // The ticket belongs to a different job. Only a newly booked job may replace that job.
+  if (work && !isSameJob && job.to !== "booked") return undefined;
   const { jobId, providerUserId: contractorId, version, to } = job;
-  const next =
+  const nextWork =
     to === "cancelled"
       ? null
       : { jobId, contractorId, isOpen: to !== "completed", version };
-  const after = { ...(to === "booked" ? respond(ticket, now) : ticket), work: next };
-  // A job that nobody accepts is completed after some days, but only staff end a danger.
-  const isUnchecked = to === "completed" && job.actorId.startsWith("system:");
-  const step = isUnchecked && findStandingDanger(ticket) ? undefined : stepFor(job);
-  if (step && ticketStates.steps[ticket.status].includes(step.to))
-    return dueStep(after, step, now);
+  const after = {
+    ...(to === "booked" ? recordFirstResponse(ticket, now) : ticket),
+    work: nextWork,
+  };
+  // The marketplace completes a job automatically if nobody confirms the work for some days. That must not resolve a
+  // ticket with an active danger, because nobody has checked that the danger is over.
+  const isAutoCompleted = to === "completed" && job.actorId.startsWith("system:");
+  const statusChange =
+    isAutoCompleted && findActiveDanger(ticket) ? undefined : toStatusChange(job);
+  if (statusChange && ticketStates.steps[ticket.status].includes(statusChange.to))
+    return applyAutomaticChange(after, statusChange, now);
   return { ...after, version: ticket.version + 1, updatedAt: now };
 }
 
-function stepFor({ to, title, reason }: JobStep): Step | undefined {
+function toStatusChange({
+  to,
+  title,
+  reason,
+}: JobStatusChange): StatusChange | undefined {
   if (to === "booked") return { to: "in_progress" };
   if (to === "completed") return { to: "resolved", resolution: `Done: ${title}` };
   if (to === "cancelled")

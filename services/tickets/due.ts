@@ -1,32 +1,44 @@
-/** The actions of a ticket's timers, which run on any node. */
+/**
+ * The background jobs that run when a ticket's timer is due: reopening, closing, a missed deadline, and escalation.
+ * They can run on any node.
+ */
 
 import type { Db } from "mongodb";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { fillReason, REASONS } from "#shared/reasons";
 import { publishBreach } from "./events.ts";
 import {
-  ESCALATE,
+  buildEscalationJobs,
+  ESCALATE_JOB_KIND,
   type EscalationTimer,
   escalate,
-  escalationsOf,
 } from "./hours/escalate.ts";
-import { services, usualService } from "./hours/service.ts";
-import { AUTO_CLOSE_DAYS, dueStep, type Step, type TicketDoc } from "./model.ts";
+import { buildDefaultSettings, serviceSettings } from "./hours/service.ts";
+import {
+  AUTO_CLOSE_DAYS,
+  applyAutomaticChange,
+  type StatusChange,
+  type TicketDoc,
+} from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
 import { isRunning } from "./sla.ts";
-import { stepTaken } from "./steps.ts";
-import type { SlaTimer, StepTimer } from "./timers.ts";
+import { handleStatusChange } from "./steps.ts";
+import type { SlaTimer, StatusTimer } from "./timers.ts";
 
-const SYSTEM = "system:tickets";
+const SYSTEM_ACTOR_ID = "system:tickets";
 
-/** All changes happen in the transaction that ends the timer. */
-function timer<D extends { ticketId: string }>(
+/**
+ * Defines the job type for a timer. `onDue` runs in the transaction that completes the job, so its changes happen
+ * exactly once.
+ */
+function defineTimer<D extends { ticketId: string }>(
   kind: string,
-  settle: (tx: Tx<"tickets">, ticket: TicketDoc, data: D) => Promise<void>,
+  onDue: (tx: Tx<"tickets">, ticket: TicketDoc, data: D) => Promise<void>,
 ): JobKind<"tickets", D> {
   return {
     kind,
-    // A contractor may have taken or finished the work.
+    // The timer waits until pending events about the ticket's marketplace job are handled, because a contractor may
+    // already have started or finished the work.
     waitsFor: ({ data }) => ({
       eventType: "job.status_changed",
       where: ({ ticketId }) => ticketId === data.ticketId,
@@ -35,55 +47,60 @@ function timer<D extends { ticketId: string }>(
       async ({ data }): Promise<Settle<"tickets">> =>
       async (tx) => {
         const ticket = await tickets(tx).findOne({ _id: data.ticketId });
-        if (ticket) await settle(tx, ticket, data);
+        if (ticket) await onDue(tx, ticket, data);
       },
     ...untilDone,
   };
 }
 
-const step =
-  (from: TicketDoc["status"], to: Step) =>
-  async (tx: Tx<"tickets">, ticket: TicketDoc, data: StepTimer) => {
-    if (ticket.status !== from || ticket.stepAt.getTime() !== data.stepAt.getTime())
+const createStatusTimerHandler =
+  (expectedStatus: TicketDoc["status"], statusChange: StatusChange) =>
+  async (tx: Tx<"tickets">, ticket: TicketDoc, data: StatusTimer) => {
+    if (
+      ticket.status !== expectedStatus ||
+      ticket.stepAt.getTime() !== data.stepAt.getTime()
+    )
       return;
-    const after = dueStep(ticket, to, tx.now);
-    await saveTicket(tx, ticket, after, { actorId: SYSTEM });
-    await stepTaken(tx, ticket, after, SYSTEM);
+    const after = applyAutomaticChange(ticket, statusChange, tx.now);
+    await saveTicket(tx, ticket, after, { actorId: SYSTEM_ACTOR_ID });
+    await handleStatusChange(tx, ticket, after, SYSTEM_ACTOR_ID);
   };
 
 export const ticketTimers = [
-  timer<StepTimer>(
+  defineTimer<StatusTimer>(
     "reopen",
-    step("deferred", {
+    createStatusTimerHandler("deferred", {
       to: "open",
       reason: REASONS.deferralEnded,
     }),
   ),
-  timer<StepTimer>(
+  defineTimer<StatusTimer>(
     "auto-close",
-    step("resolved", {
+    createStatusTimerHandler("resolved", {
       to: "closed",
       reason: fillReason(REASONS.notReopened, AUTO_CLOSE_DAYS),
     }),
   ),
-  timer<SlaTimer>("sla", async (tx, ticket, { clock, dueAt }) => {
-    const state = ticket.sla[clock];
-    if (!isRunning(state) || state.dueAt.getTime() !== dueAt.getTime()) return;
+  defineTimer<SlaTimer>("sla", async (tx, ticket, { clock, dueAt }) => {
+    const clockState = ticket.sla[clock];
+    if (!isRunning(clockState) || clockState.dueAt.getTime() !== dueAt.getTime()) return;
     const after = {
       ...ticket,
-      sla: { ...ticket.sla, [clock]: { ...state, breachedAt: tx.now } },
+      sla: { ...ticket.sla, [clock]: { ...clockState, breachedAt: tx.now } },
     };
-    await saveTicket(tx, ticket, after, { actorId: SYSTEM });
+    await saveTicket(tx, ticket, after, { actorId: SYSTEM_ACTOR_ID });
     const { escalation } =
-      (await services(tx).findOne({ _id: ticket.buildingId })) ??
-      usualService(ticket.buildingId);
+      (await serviceSettings(tx).findOne({ _id: ticket.buildingId })) ??
+      buildDefaultSettings(ticket.buildingId);
     publishBreach(tx, after, clock, escalation.length > 0);
-    await tx.schedule(...escalationsOf(after, clock, escalation));
+    await tx.schedule(...buildEscalationJobs(after, clock, escalation));
   }),
-  timer<EscalationTimer>(ESCALATE, escalate),
+  defineTimer<EscalationTimer>(ESCALATE_JOB_KIND, escalate),
 ];
 
-/** Adds clocks to older tickets, once. */
+/**
+ * A migration that gives tickets from earlier releases their deadlines (`sla`) and a default calendar of service hours.
+ */
 export async function upgradeTickets(db: Db): Promise<void> {
   const clock = { leftMs: null, metAt: null, breachedAt: null };
   await tickets(db).updateMany({ sla: { $exists: false } }, [

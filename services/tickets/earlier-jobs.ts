@@ -1,28 +1,37 @@
-/** Tickets of release 1.1.0 and before do not say whether their job is open. A migration can't ask the marketplace. */
+/**
+ * Fills in `work.isOpen` for tickets from release 1.1.0 and earlier, which don't store whether their marketplace job is
+ * open. This is a background job, because a migration can't call the marketplace.
+ */
 
 import { type Backbone, type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { tickets } from "./repository.ts";
 
-const KIND = "check-earlier-jobs";
-const PORTION = 100;
-const UNKNOWN = { "work.contractorId": { $gt: "" }, "work.isOpen": { $exists: false } };
-const JOB = { kind: KIND, key: KIND, data: {} };
+const JOB_KIND = "check-earlier-jobs";
+const BATCH_SIZE = 100;
+const UNCHECKED_FILTER = {
+  "work.contractorId": { $gt: "" },
+  "work.isOpen": { $exists: false },
+};
+const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export async function planEarlierJobs(backbone: Backbone): Promise<void> {
+export async function scheduleEarlierJobsCheck(backbone: Backbone): Promise<void> {
   const cause = { correlationId: newId(), actorId: "system:tickets" };
   const store = backbone.store("tickets", cause);
-  if (await tickets(store.db).findOne(UNKNOWN))
-    await store.inTransaction((tx) => tx.schedule(JOB));
+  if (await tickets(store.db).findOne(UNCHECKED_FILTER))
+    await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
 }
 
 export const checkEarlierJobs: JobKind<"tickets", object> = {
-  kind: KIND,
+  kind: JOB_KIND,
   async run(_, { store, call }) {
-    const found = await tickets(store.db).find(UNKNOWN).limit(PORTION).toArray();
-    const answers = new Map<string, boolean>();
-    for (const { _id, work } of found) {
+    const batch = await tickets(store.db)
+      .find(UNCHECKED_FILTER)
+      .limit(BATCH_SIZE)
+      .toArray();
+    const isOpenByTicket = new Map<string, boolean>();
+    for (const { _id, work } of batch) {
       const { isOpen } = await call("marketplace.visitOf", {
         id: work?.jobId ?? "",
       }).catch((error: unknown) =>
@@ -31,15 +40,15 @@ export const checkEarlierJobs: JobKind<"tickets", object> = {
           : Promise.reject(error),
       );
       if (isOpen === undefined) throw new Error("The marketplace is not upgraded yet.");
-      answers.set(_id, isOpen);
+      isOpenByTicket.set(_id, isOpen);
     }
     return async (tx) => {
-      for (const [_id, isOpen] of answers)
+      for (const [_id, isOpen] of isOpenByTicket)
         await tickets(tx).updateOne(
-          { _id, ...UNKNOWN },
+          { _id, ...UNCHECKED_FILTER },
           { $set: { "work.isOpen": isOpen } },
         );
-      if (found.length === PORTION) await tx.schedule({ ...JOB, key: newId() });
+      if (batch.length === BATCH_SIZE) await tx.schedule({ ...CHECK_JOB, key: newId() });
     };
   },
   ...untilDone,

@@ -1,36 +1,49 @@
-/** Publishes events of tickets. */
+/** Publishes the events of tickets. Each function writes its event to the outbox, in the caller's transaction. */
 
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
-import { reportedText } from "./contract-events.ts";
-import { findAlarm } from "./danger.ts";
-import { type CommentDoc, hasOtherVisit, isForCaller, type TicketDoc } from "./model.ts";
+import { reportedTextFields } from "./contract-events.ts";
+import { findAlarmDanger } from "./danger.ts";
+import {
+  type CommentDoc,
+  hasDifferentVisit,
+  isForCaller,
+  type TicketDoc,
+} from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
-const head = (ticket: TicketDoc) => ({
+const buildTicketFields = (ticket: TicketDoc) => ({
   ticketId: ticket._id,
   number: ticket.number,
   buildingId: ticket.buildingId,
   version: ticket.version,
 });
 
-/** The title is left out once the reporter has deleted their account, because nothing would erase this copy later. */
-export const nameProblem = ({ reporterId, title }: TicketDoc) => ({
+/**
+ * Returns the reporter and the title for an event. The title is left out if the reporter has deleted their account,
+ * because nothing would erase this new copy of their text.
+ */
+export const pickReporterAndTitle = ({ reporterId, title }: TicketDoc) => ({
   reporterId,
   ...(reporterId !== null && { title }),
 });
 
-function content(ticket: TicketDoc) {
+function buildContentFields(ticket: TicketDoc) {
   const { unitId, category, priority } = ticket;
-  const text = Object.entries(ticket).filter(([name]) => name in reportedText);
-  const written = Object.fromEntries(text) as Pick<TicketDoc, keyof typeof reportedText>;
+  const textEntries = Object.entries(ticket).filter(
+    ([name]) => name in reportedTextFields,
+  );
+  const textFields = Object.fromEntries(textEntries) as Pick<
+    TicketDoc,
+    keyof typeof reportedTextFields
+  >;
   return {
     unitId,
     category,
     priority,
-    ...written,
+    ...textFields,
     ...(isForCaller(ticket) && { isForCaller: true }),
     ...(ticket.deniedDangers && { isDangerDenied: true }),
   };
@@ -42,13 +55,13 @@ export function publishCreated(
   reporterId: string,
   watcherIds: string[],
 ): void {
-  const danger = findAlarm(ticket);
+  const danger = findAlarmDanger(ticket);
   tx.publish(
     "ticket.created",
     {
-      ...head(ticket),
+      ...buildTicketFields(ticket),
       reporterId,
-      ...content(ticket),
+      ...buildContentFields(ticket),
       dueAt: ticket.sla.solution.dueAt.toISOString(),
       watcherIds,
       teamId: ticket.teamId ?? null,
@@ -64,13 +77,17 @@ export function publishDanger(
   { danger, ...alarm }: { danger: Danger; place: string; onDutyIds: string[] },
 ): void {
   const { reporterId, title } = ticket;
-  const payload = { ...head(ticket), reporterId, title, ...alarm };
+  const payload = { ...buildTicketFields(ticket), reporterId, title, ...alarm };
   if (isEmergency(danger))
     tx.publish("ticket.emergency_reported", { ...payload, danger }, aggregateOf(ticket));
   else tx.publish("ticket.danger_reported", { ...payload, danger }, aggregateOf(ticket));
 }
 
-/** @param before needed only if the visit time may have changed */
+/**
+ * Publishes `ticket.updated`.
+ * @param before the ticket before the change. Pass it if the visit time may have changed, so that the event reports
+ * that.
+ */
 export function publishUpdated(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
@@ -78,7 +95,7 @@ export function publishUpdated(
   before = ticket,
 ): void {
   const { reporterId, status, reporterLeft } = ticket;
-  const change = hasOtherVisit(before, ticket) && {
+  const visitFields = hasDifferentVisit(before, ticket) && {
     visit: {
       from: before.visitAt?.toISOString() ?? null,
       to: ticket.visitAt?.toISOString() ?? null,
@@ -88,7 +105,14 @@ export function publishUpdated(
   };
   tx.publish(
     "ticket.updated",
-    { ...head(ticket), ...content(ticket), reporterId, status, ...change, actorId },
+    {
+      ...buildTicketFields(ticket),
+      ...buildContentFields(ticket),
+      reporterId,
+      status,
+      ...visitFields,
+      actorId,
+    },
     aggregateOf(ticket),
   );
 }
@@ -101,30 +125,36 @@ export function publishAssigned(
   isBulk = false,
 ): void {
   const { version } = ticket;
-  const isDanger = version === 1 && findAlarm(ticket) !== undefined;
-  const marks = { ...(isBulk && { isBulk }), ...(isDanger && { isDanger }) };
+  const isDanger = version === 1 && findAlarmDanger(ticket) !== undefined;
+  const flags = { ...(isBulk && { isBulk }), ...(isDanger && { isDanger }) };
   tx.publish(
     "ticket.assigned",
-    { ...head(ticket), ...nameProblem(ticket), assigneeId, actorId, ...marks },
+    {
+      ...buildTicketFields(ticket),
+      ...pickReporterAndTitle(ticket),
+      assigneeId,
+      actorId,
+      ...flags,
+    },
     aggregateOf(ticket),
   );
 }
 
-export type UnassignedBecause = PayloadOf<"ticket.unassigned">["reason"];
+export type UnassignReason = PayloadOf<"ticket.unassigned">["reason"];
 
 export function publishUnassigned(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   formerAssigneeId: string,
   actorId: string,
-  reason: UnassignedBecause,
+  reason: UnassignReason,
   isBulk = false,
 ): void {
   tx.publish(
     "ticket.unassigned",
     {
-      ...head(ticket),
-      ...nameProblem(ticket),
+      ...buildTicketFields(ticket),
+      ...pickReporterAndTitle(ticket),
       formerAssigneeId,
       actorId,
       reason,
@@ -134,8 +164,8 @@ export function publishUnassigned(
   );
 }
 
-/** The change of status and, if the ticket was closed, its end. */
-export function publishStep(
+/** Publishes `ticket.status_changed`, and also `ticket.closed` if the new status is `closed`. */
+export function publishStatusChange(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
@@ -144,8 +174,8 @@ export function publishStep(
   isBulk = false,
 ): void {
   const { reporterId, assigneeId, reason, resolution, rating } = after;
-  const step = {
-    ...nameProblem(after),
+  const changeFields = {
+    ...pickReporterAndTitle(after),
     assigneeId,
     from: before.status,
     to: after.status,
@@ -159,16 +189,22 @@ export function publishStep(
           : ("merge" as const),
     }),
   };
-  const done = after.status === "resolved" && resolution !== null && { resolution };
+  const resolutionFields = after.status === "resolved" &&
+    resolution !== null && { resolution };
   tx.publish(
     "ticket.status_changed",
-    { ...head(after), ...step, ...done, ...(watcherIds && { watcherIds }) },
+    {
+      ...buildTicketFields(after),
+      ...changeFields,
+      ...resolutionFields,
+      ...(watcherIds && { watcherIds }),
+    },
     aggregateOf(after),
   );
   if (after.status !== "closed") return;
   tx.publish(
     "ticket.closed",
-    { ...head(after), reporterId, resolution, rating },
+    { ...buildTicketFields(after), reporterId, resolution, rating },
     aggregateOf(after),
   );
 }
@@ -179,13 +215,13 @@ export function publishBreach(
   clock: ClockName,
   escalates: boolean,
 ): void {
-  const { version: _, ...about } = head(ticket);
+  const { version: _, ...ticketFields } = buildTicketFields(ticket);
   const dueAt = ticket.sla[clock].dueAt.toISOString();
   tx.publish(
     "ticket.sla_breached",
     {
-      ...about,
-      ...nameProblem(ticket),
+      ...ticketFields,
+      ...pickReporterAndTitle(ticket),
       assigneeId: ticket.assigneeId,
       clock,
       dueAt,
@@ -199,26 +235,27 @@ export function publishMerged(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   main: TicketDoc,
-  more: Pick<
+  extraFields: Pick<
     PayloadOf<"ticket.merged">,
     "actorId" | "formerAssigneeId" | "watcherIds" | "isBulk"
   >,
 ): void {
-  const about = {
-    ...head(ticket),
-    ...nameProblem(ticket),
+  const payload = {
+    ...buildTicketFields(ticket),
+    ...pickReporterAndTitle(ticket),
     mainId: main._id,
     into: main.number,
     assigneeId: main.assigneeId,
-    ...more,
+    ...extraFields,
   };
-  tx.publish("ticket.merged", about, aggregateOf(ticket));
+  tx.publish("ticket.merged", payload, aggregateOf(ticket));
 }
 
-/** Only for public comments, and without their text. */
-const findContractor = ({ work }: TicketDoc): string | null =>
+/** Returns the id of the contractor who works on the ticket, or null if the ticket has no open marketplace job. */
+const findContractorId = ({ work }: TicketDoc): string | null =>
   work?.isOpen ? work.contractorId : null;
 
+/** Publishes `ticket_comment.created`, which does not contain the comment's text. Call it only for public comments. */
 export function publishComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
@@ -229,17 +266,17 @@ export function publishComment(
     main,
   }: { watcherIds?: string[] | undefined; main?: TicketDoc | null | undefined } = {},
 ): void {
-  const { version: _, ...about } = head(ticket);
-  const concerned = {
-    ...nameProblem(ticket),
+  const { version: _, ...ticketFields } = buildTicketFields(ticket);
+  const details = {
+    ...pickReporterAndTitle(ticket),
     assigneeId: ticket.assigneeId,
-    contractorId: findContractor(ticket),
+    contractorId: findContractorId(ticket),
     ...(watcherIds && { watcherIds }),
     ...(main && {
       main: {
         ticketId: main._id,
         number: main.number,
-        contractorId: findContractor(main),
+        contractorId: findContractorId(main),
       },
     }),
     ...(comment.copyOf && { copyOf: comment.copyOf }),
@@ -247,7 +284,7 @@ export function publishComment(
   };
   tx.publish(
     "ticket_comment.created",
-    { commentId: comment._id, ...about, authorId, ...concerned },
+    { commentId: comment._id, ...ticketFields, authorId, ...details },
     { aggregateId: comment._id, aggregateVersion: 1 },
   );
 }

@@ -1,6 +1,6 @@
 /**
- * The history of changes, written with every change and visible to everybody who can see the ticket. The initial state
- * is in the ticket itself.
+ * A ticket's history, which everybody who can see the ticket may read. Each change adds an entry, but the ticket's
+ * creation does not.
  */
 
 import type { Tx } from "#backbone";
@@ -12,10 +12,10 @@ import type { TicketChanges, TicketDoc } from "./model.ts";
 
 export const history = declareCollection<HistoryDoc>("history");
 
-/** Replaces the id of an assignee who has deleted the account. */
-const GONE = "former";
+/** The value that replaces an assignee's id in the history when that user deletes their account. */
+const DELETED_USER = "former";
 
-const EDITABLE = typedKeys({
+const EDITABLE_FIELDS = typedKeys({
   category: true,
   priority: true,
   title: true,
@@ -23,12 +23,12 @@ const EDITABLE = typedKeys({
   unitId: true,
   visitAt: true,
 } satisfies Record<keyof TicketChanges, true>);
-const FIELDS = [
+const TRACKED_FIELDS = [
   ...(["status", "assigneeId", "teamId"] as const),
-  ...EDITABLE,
+  ...EDITABLE_FIELDS,
   ...(["deferUntil", "resolution", "rating"] as const),
 ];
-type Field = (typeof FIELDS)[number] | "mergedInto" | "incident";
+type Field = (typeof TRACKED_FIELDS)[number] | "mergedInto" | "incident";
 
 export interface Change {
   field: Field;
@@ -39,99 +39,110 @@ export interface HistoryDoc {
   _id: string;
   ticketId: string;
   at: Date;
-  /** A person, `system:tickets`, or null for a former resident. */
+  /** Who made the change: a user's id, `system:tickets`, or null if the user has deleted their account. */
   actorId: string | null;
   reason: string | null;
   changes: Change[];
-  /** Previous and new assignees. */
+  /**
+   * The ids of the assignees before and after the change. They are indexed, so that a deleted user's entries can be
+   * found.
+   */
   peopleIds: string[];
 }
 
 /** Who made a change, and why. */
-export interface By {
+export interface ChangeCause {
   actorId: string;
-  /** Default: the reason of the change of status. */
+  /** Why the ticket was changed. If it is omitted for a change of status, the history uses the ticket's own `reason`. */
   reason?: string | undefined;
 }
 
-const told = (value: unknown): string | null =>
+const formatValue = (value: unknown): string | null =>
   value === null || value === undefined
     ? null
     : value instanceof Date
       ? value.toISOString()
       : String(value);
-const numberOf = (ticket: TicketDoc): string | null =>
+const getMainTicketNumber = (ticket: TicketDoc): string | null =>
   ticket.mergedInto ? String(ticket.mergedInto.number) : null;
 
-export function changesOf(before: TicketDoc, after: TicketDoc): Change[] {
-  const all: Change[] = [
-    ...FIELDS.map((field) => ({
+export function listChanges(before: TicketDoc, after: TicketDoc): Change[] {
+  const candidates: Change[] = [
+    ...TRACKED_FIELDS.map((field) => ({
       field,
-      from: told(before[field]),
-      to: told(after[field]),
+      from: formatValue(before[field]),
+      to: formatValue(after[field]),
     })),
-    { field: "mergedInto", from: numberOf(before), to: numberOf(after) },
+    {
+      field: "mergedInto",
+      from: getMainTicketNumber(before),
+      to: getMainTicketNumber(after),
+    },
     {
       field: "incident",
       from: before.incident?.title ?? null,
       to: after.incident?.title ?? null,
     },
   ];
-  return all.filter(({ from, to }) => from !== to);
+  return candidates.filter(({ from, to }) => from !== to);
 }
 
-export const entryOf = (
+export const buildHistoryEntry = (
   before: TicketDoc,
   after: TicketDoc,
-  { actorId, reason }: By,
+  { actorId, reason }: ChangeCause,
   at: Date,
 ): HistoryDoc | undefined => {
-  const changes = changesOf(before, after);
+  const changes = listChanges(before, after);
   if (changes.length === 0 && reason === undefined) return undefined;
-  const ofStep = before.stepAt.getTime() !== after.stepAt.getTime() ? after.reason : null;
+  const statusReason =
+    before.stepAt.getTime() !== after.stepAt.getTime() ? after.reason : null;
   const peopleIds = [before.assigneeId, after.assigneeId].flatMap((id) => id ?? []);
   return {
     _id: newId(),
     ticketId: after._id,
     at,
     actorId,
-    reason: reason ?? ofStep,
+    reason: reason ?? statusReason,
     changes,
     peopleIds,
   };
 };
 
-const isPerson = (field: Field): boolean => field === "assigneeId";
-const isPlace = (field: Field): boolean => field === "teamId" || field === "unitId";
-const idsOf = (
+const isPersonField = (field: Field): boolean => field === "assigneeId";
+const isUnitOrTeamField = (field: Field): boolean =>
+  field === "teamId" || field === "unitId";
+const collectIds = (
   docs: readonly HistoryDoc[],
-  is: (field: Field) => boolean,
+  isWantedField: (field: Field) => boolean,
 ): (string | null)[] =>
   docs.flatMap(({ changes }) =>
-    changes.filter(({ field }) => is(field)).flatMap(({ from, to }) => [from, to]),
+    changes
+      .filter(({ field }) => isWantedField(field))
+      .flatMap(({ from, to }) => [from, to]),
   );
 
 const isSystem = (actorId: string | null): boolean =>
   actorId?.startsWith("system:") ?? false;
 
-/** People and objects whose names are needed. */
-export const namedIn = (docs: readonly HistoryDoc[]) => ({
+/** Returns the ids of the people, units and teams (`own`) whose names are needed to show these history entries. */
+export const collectNameIds = (docs: readonly HistoryDoc[]) => ({
   people: [
     ...docs.map(({ actorId }) => (isSystem(actorId) ? null : actorId)),
-    ...idsOf(docs, isPerson).filter((id) => id !== GONE),
+    ...collectIds(docs, isPersonField).filter((id) => id !== DELETED_USER),
   ],
-  units: idsOf(docs, (field) => field === "unitId"),
-  own: idsOf(docs, (field) => field === "teamId"),
+  units: collectIds(docs, (field) => field === "unitId"),
+  own: collectIds(docs, (field) => field === "teamId"),
 });
 
-export function viewEntry(
+export function viewHistoryEntry(
   { _id, at, actorId, reason, changes }: HistoryDoc,
   names: Names,
 ) {
-  const shown = (field: Field, value: string | null): string | null => {
+  const toDisplayValue = (field: Field, value: string | null): string | null => {
     if (value === null) return null;
-    if (isPerson(field)) return names.person(value === GONE ? null : value);
-    return isPlace(field) ? names.place(value) : value;
+    if (isPersonField(field)) return names.person(value === DELETED_USER ? null : value);
+    return isUnitOrTeamField(field) ? names.place(value) : value;
   };
   return {
     id: _id,
@@ -141,15 +152,16 @@ export function viewEntry(
     reason,
     reasonText: translateReason(reason, names.locale),
     changes: changes.map(({ field, from, to }) => ({
-      field: isPerson(field) || isPlace(field) ? field.slice(0, -2) : field,
-      from: shown(field, from),
-      to: shown(field, to),
+      field:
+        isPersonField(field) || isUnitOrTeamField(field) ? field.slice(0, -2) : field,
+      from: toDisplayValue(field, from),
+      to: toDisplayValue(field, to),
     })),
   };
 }
 
-/** Their changes remain, as those of a former resident. */
-export async function forgetInHistory(
+/** Removes a deleted user's id from all history entries. The entries are kept, and show a "former resident" instead. */
+export async function removeUserFromHistory(
   tx: Pick<Tx, "collection">,
   userId: string,
 ): Promise<void> {
@@ -157,16 +169,21 @@ export async function forgetInHistory(
   for (const { _id, changes, peopleIds } of await history(tx)
     .find({ peopleIds: userId })
     .toArray()) {
-    const blank = (value: string | null): string | null =>
-      value === userId ? GONE : value;
-    const rest = changes.map((change) => ({
+    const anonymise = (value: string | null): string | null =>
+      value === userId ? DELETED_USER : value;
+    const anonymisedChanges = changes.map((change) => ({
       ...change,
-      from: blank(change.from),
-      to: blank(change.to),
+      from: anonymise(change.from),
+      to: anonymise(change.to),
     }));
     await history(tx).updateOne(
       { _id },
-      { $set: { changes: rest, peopleIds: peopleIds.filter((id) => id !== userId) } },
+      {
+        $set: {
+          changes: anonymisedChanges,
+          peopleIds: peopleIds.filter((id) => id !== userId),
+        },
+      },
     );
   }
 }

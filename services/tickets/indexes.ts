@@ -7,7 +7,7 @@ import { deskIndexes } from "./desk/indexes.ts";
 import { history } from "./history.ts";
 import { comments, tickets } from "./repository.ts";
 
-/** Replaced by the desk's indexes. */
+/** Indexes from earlier releases, which are dropped because `deskIndexes` replace them. */
 const OLD_INDEXES = ["buildingId_1_status_1__id_-1"];
 
 export async function ensureIndexes(db: Db): Promise<void> {

@@ -1,4 +1,7 @@
-/** Types, state machine and rules for tickets. */
+/**
+ * The types of tickets and comments, and the rules for changing a ticket. The functions here are pure: they return the
+ * changed ticket.
+ */
 
 import { worksOnJob } from "#shared/access/rights";
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
@@ -21,51 +24,69 @@ import {
 } from "./errors.ts";
 import type { Caller, Category, Source } from "./schemas.ts";
 import {
-  meet,
+  markTargetMet,
   type Priority,
-  pause,
+  pauseClock,
   reprioritise,
-  resume,
+  resumeClock,
   type Sla,
   startSla,
   type Targets,
 } from "./sla.ts";
-import { FINAL, OVER, type TicketStatus, ticketStates } from "./states.ts";
+import {
+  DONE_STATUSES,
+  FINAL_STATUSES,
+  type TicketStatus,
+  ticketStates,
+} from "./states.ts";
 
 export interface TicketDoc extends ResourceDoc {
   number: number;
   buildingId: string;
-  /** Id of a unit or a common area. */
+  /** The id of the unit or common area that has the problem. */
   unitId: string;
-  /** null: a former resident. */
+  /** The user who reported the ticket, or null if that user has deleted their account. */
   reporterId: string | null;
-  /** The dangers that have raised it, the latest first. Absent: none. */
+  /** The kinds of danger that have been found in the ticket's texts, the latest first. It is absent if there are none. */
   dangers?: Danger[];
-  /** The danger that alerts and advice name: `other` if the latest is a guess. Absent: the latest. */
+  /**
+   * The danger that alerts and safety advice name. It is `other` if the kind is uncertain. If it is absent, the first
+   * entry of `dangers` is used.
+   */
   toldDanger?: Danger;
-  /** When the danger that they name was reported. Absent: with the ticket. */
+  /** When the current danger was reported. If it is absent, the danger was reported when the ticket was created. */
   dangerAt?: Date;
-  /** It has its danger from a duplicate, and none of its own. */
+  /** True if the ticket's danger comes only from a duplicate that was merged into it. */
   isDangerInherited?: boolean;
   /**
-   * What it was before the rules reopened it, until its status changes again. The app that sent the text does not expect
-   * that, and may go on to reopen, rate or close it.
+   * The status and resolution that the ticket had before a danger in a new text reopened it automatically. The app that
+   * sent the text may not notice the reopening, so the API still accepts its requests to reopen, rate or close the
+   * ticket. The next change of status clears this field.
    */
   reopenedFrom?: Pick<TicketDoc, "status" | "resolution"> | null;
-  /** Its latest emergency has woken nobody, because the person who declared it had reached their limit. */
+  /**
+   * True if the staff were not alerted to the latest emergency, because the person who declared it had reached their
+   * daily limit.
+   */
   isAlarmWithheld?: boolean;
   /** The ticket was reopened after its danger had ended, and staff have not been alerted again since. */
   isReopenedWithoutAlarm?: boolean;
-  /** Set if its author has said of the present text that nobody is in danger: what the rules found in it. */
+  /**
+   * Set if the author has said that nobody is in danger. It lists the dangers that the built-in rules found in the
+   * current text anyway.
+   */
   deniedDangers?: Danger[] | null;
-  /** When staff last chose its priority. */
+  /** When staff last set the ticket's priority. */
   prioritisedAt?: Date;
-  /** Absent in older tickets, which came from the app. */
+  /**
+   * How the ticket was reported, such as by phone. It is absent in tickets from earlier releases, which all came from
+   * the app.
+   */
   source?: Source;
-  /** The member of staff who created it for somebody else. */
+  /** The member of staff who created the ticket on behalf of a resident. */
   recordedById?: string | null;
   caller?: Caller | null;
-  /** The responsible team. */
+  /** The team that is responsible for the ticket. */
   teamId?: string | null;
   assigneeId: string | null;
   category: Category;
@@ -76,58 +97,78 @@ export interface TicketDoc extends ResourceDoc {
   reason: string | null;
   resolution: string | null;
   deferUntil: Date | null;
-  /** Copied from the building, and updated while the ticket is open. */
+  /**
+   * The building's service hours, by which the deadlines are counted. This copy is updated until the ticket is closed
+   * or cancelled.
+   */
   calendar: Calendar;
-  /** The building's targets. Absent: the defaults. */
+  /**
+   * The service hours that the building allows for the first response and the solution. If it is absent, the defaults
+   * apply.
+   */
   targets?: Targets;
   sla: Sla;
-  /** Time of the last change of status. */
+  /** When the status last changed. */
   stepAt: Date;
-  /** 1 to 5, given by the reporter. */
+  /** The reporter's rating of the work, from 1 to 5. */
   rating: number | null;
   flagged: boolean;
   summary: string | null;
-  /** The text version that each hint refers to. */
+  /**
+   * The revisions of the ticket from which the AI computed `flagged` and `summary`. Results for older revisions are
+   * ignored.
+   */
   hintRevisions?: Partial<Record<"flagged" | "summary", number>>;
-  /** The reporter has moved out of the unit. */
+  /** True if the reporter has moved out of the unit. */
   reporterLeft: boolean;
-  /** The work of a marketplace provider. Absent: there has never been any. */
-  work?: Work | null;
-  /** The main ticket, if this is a duplicate. */
+  /**
+   * The marketplace job in which a provider works on the ticket. It is absent if there never was a job, and null if the
+   * job was cancelled.
+   */
+  work?: ContractorWork | null;
+  /** The main ticket, if this ticket was merged into another as a duplicate. */
   mergedInto?: { id: string; number: number } | null;
   /** The incident that caused the problem. */
   incident?: { id: string; title: string } | null;
-  /** When the staff have said that they will come. */
+  /** The time at which the staff have promised to visit. */
   visitAt?: Date | null;
-  /** The last message on the ticket or its duplicates is a resident's. See `reply-mark.ts`. */
+  /** True if the last message on the ticket or its duplicates is from a resident, so that staff should reply. */
   awaitsReply?: boolean;
 }
 
-export interface Work {
+export interface ContractorWork {
   jobId: string;
-  /** null: they have deleted their account. */
+  /** The user who does the work, or null if that user has deleted their account. */
   contractorId: string | null;
-  /** The job is neither completed nor cancelled. Absent in older tickets until the marketplace has been asked. */
+  /**
+   * True while the job is neither completed nor cancelled. In tickets from earlier releases, it is absent until a
+   * background job has asked the marketplace.
+   */
   isOpen?: boolean;
-  /** Version of the job, to ignore late events. */
+  /** The job's version in the last handled event. Events with the same or a lower version are ignored. */
   version: number;
 }
 
-/** What reporters can do: cancel an open ticket, and reopen or accept a resolved one. */
-const REPORTER: Readonly<Partial<Record<TicketStatus, readonly TicketStatus[]>>> = {
+/** The changes of status that a reporter may make: cancel an open ticket, and close or reopen a resolved ticket. */
+const REPORTER_TRANSITIONS: Readonly<
+  Partial<Record<TicketStatus, readonly TicketStatus[]>>
+> = {
   open: ["cancelled"],
   resolved: ["closed", "open"],
 };
 
-export const legalSteps = (
+export const listAllowedStatuses = (
   ticket: Pick<TicketDoc, "status" | "buildingId">,
   actor: Actor,
 ): readonly TicketStatus[] =>
   isStaffOf(actor, ticket.buildingId)
     ? ticketStates.steps[ticket.status]
-    : (REPORTER[ticket.status] ?? []);
+    : (REPORTER_TRANSITIONS[ticket.status] ?? []);
 
-/** Staff are the reporter of what they record for a caller, but that ticket is the building's. */
+/**
+ * Returns true if a member of staff has recorded the ticket for a caller without an account. That member of staff is
+ * stored as the reporter, but gets no reporter's rights from it.
+ */
 export const isForCaller = (
   ticket: Pick<TicketDoc, "caller" | "recordedById">,
 ): boolean => Boolean(ticket.caller) && !ticket.recordedById;
@@ -140,29 +181,47 @@ export const canSee = (
   (isPerson(actor, ticket.reporterId) && !isForCaller(ticket)) ||
   isStaffOf(actor, ticket.buildingId);
 
-/** The contractor can read, comment and attach files while the job is open. Everything else is for the building's staff. */
+/**
+ * Returns true if the actor may read the ticket, comment on it and attach files. Besides the reporter and the staff,
+ * that is the contractor while the marketplace job is open.
+ */
 export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
   canSee(actor, ticket) || worksOnJob(actor, ticket.buildingId, ticket.work);
 
-/** Whoever works on a ticket reads what its duplicates' reporters have written and sent. A reporter reads nothing of a neighbour's. */
-export const readsDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
+/**
+ * Returns true if the actor may read the texts and files of the ticket's duplicates. Staff and the contractor may, but
+ * a reporter must not see the neighbours' reports.
+ */
+export const canReadDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
   isStaffOf(actor, ticket.buildingId) ||
   worksOnJob(actor, ticket.buildingId, ticket.work);
 
-/** A reporter who has moved out may not learn who comes to the unit, or when. */
-export const seesVisits = (actor: Actor | null | undefined, ticket: TicketDoc): boolean =>
+/** Returns false for a reporter who has moved out, because they must not learn who visits the unit, or when. */
+export const canSeeVisits = (
+  actor: Actor | null | undefined,
+  ticket: TicketDoc,
+): boolean =>
   !ticket.reporterLeft ||
   (!!actor &&
     (!isPerson(actor, ticket.reporterId) || isStaffOf(actor, ticket.buildingId)));
 
-/** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
+/**
+ * The parameters of `tickets.create` that are copied into the ticket. The type is derived from the action, so a new
+ * parameter that `TicketDoc` lacks causes a compile error.
+ */
 export type NewTicket = Pick<
   TicketDoc,
-  Exclude<keyof ParamsOf<"tickets.create">, keyof Origin | "priority" | "isEmergency">
+  Exclude<
+    keyof ParamsOf<"tickets.create">,
+    keyof TicketOrigin | "priority" | "isEmergency"
+  >
 > & { priority?: Priority };
 
-/** Where the ticket comes from, and who is initially responsible. */
-export interface Origin
+/**
+ * The fields of a new ticket that the service determines: its building, its reporter, who is responsible, and its
+ * dangers.
+ */
+export interface TicketOrigin
   extends Pick<TicketDoc, "buildingId" | "calendar">,
     Partial<
       Pick<
@@ -185,11 +244,11 @@ export interface Origin
 export function newTicket(
   id: string,
   number: number,
-  asked: NewTicket,
-  place: Origin,
+  fields: NewTicket,
+  origin: TicketOrigin,
   now: Date,
 ): TicketDoc {
-  const { priority = "normal", title, description } = asked;
+  const { priority = "normal", title, description } = fields;
   return {
     _id: id,
     number,
@@ -198,8 +257,8 @@ export function newTicket(
     caller: null,
     teamId: null,
     assigneeId: null,
-    ...asked,
-    ...place,
+    ...fields,
+    ...origin,
     priority,
     title: title.trim(),
     description: description.trim(),
@@ -207,7 +266,7 @@ export function newTicket(
     reason: null,
     resolution: null,
     deferUntil: null,
-    sla: startSla(priority, place.calendar, now, place.targets),
+    sla: startSla(priority, origin.calendar, now, origin.targets),
     stepAt: now,
     rating: null,
     flagged: false,
@@ -221,139 +280,167 @@ export function newTicket(
   };
 }
 
-const next = (ticket: TicketDoc, changes: Partial<TicketDoc>, now: Date): TicketDoc =>
-  revise(ticket, now, changes);
+const reviseTicket = (
+  ticket: TicketDoc,
+  changes: Partial<TicketDoc>,
+  now: Date,
+): TicketDoc => revise(ticket, now, changes);
 
-export interface Step {
+export interface StatusChange {
   to: TicketStatus;
   reason?: string;
   resolution?: string;
   deferUntil?: Date;
-  /** Lets staff resolve a ticket that is open or deferred. */
+  /** If true, staff can resolve an open or deferred ticket without first setting it to `in_progress`. */
   skipStart?: boolean;
 }
 
-/** The change of status from the request's parameters. */
-export const stepOf = ({
+/** Converts the parameters of a request to a `StatusChange`. */
+export const parseStatusChange = ({
   deferUntil,
-  ...step
-}: Omit<Step, "deferUntil"> & { deferUntil?: string }): Step => ({
-  ...step,
+  ...statusChange
+}: Omit<StatusChange, "deferUntil"> & { deferUntil?: string }): StatusChange => ({
+  ...statusChange,
   ...(deferUntil !== undefined && { deferUntil: new Date(deferUntil) }),
 });
 
-/** @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError */
+/**
+ * Returns the ticket after a change of status that a user has requested.
+ * @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError
+ */
 export function transition(
   ticket: TicketDoc,
-  step: Step,
+  statusChange: StatusChange,
   actor: Actor,
   now: Date,
 ): TicketDoc {
-  const { to, reason } = step;
-  const legal = legalSteps(ticket, actor);
+  const { to, reason } = statusChange;
+  const allowedStatuses = listAllowedStatuses(ticket, actor);
   const isStaff = isStaffOf(actor, ticket.buildingId);
   const skipsStart =
-    step.skipStart && isStaff && to === "resolved" && !OVER.includes(ticket.status);
-  if (!legal.includes(to) && !skipsStart) {
-    const earlier = { ...ticket, ...ticket.reopenedFrom, reopenedFrom: null };
-    if (legalSteps(earlier, actor).includes(to))
-      return transition(earlier, step, actor, now);
-    throw new IllegalTransitionError(ticket.status, to, legal);
+    statusChange.skipStart &&
+    isStaff &&
+    to === "resolved" &&
+    !DONE_STATUSES.includes(ticket.status);
+  if (!allowedStatuses.includes(to) && !skipsStart) {
+    const beforeReopening = { ...ticket, ...ticket.reopenedFrom, reopenedFrom: null };
+    if (listAllowedStatuses(beforeReopening, actor).includes(to))
+      return transition(beforeReopening, statusChange, actor, now);
+    throw new IllegalTransitionError(ticket.status, to, allowedStatuses);
   }
-  checkDetails(ticket, step, now);
-  const answered = isStaff ? respond(ticket, now) : ticket;
-  // A change of its own status makes a duplicate independent.
-  return take(
-    { ...detach(answered), ...(reason && { awaitsReply: !isStaff }) },
-    step,
+  checkDetails(ticket, statusChange, now);
+  const respondedTicket = isStaff ? recordFirstResponse(ticket, now) : ticket;
+  // If somebody changes the status of a duplicate directly, the duplicate becomes a separate ticket again.
+  return applyStatusChange(
+    { ...unmerge(respondedTicket), ...(reason && { awaitsReply: !isStaff }) },
+    statusChange,
     now,
   );
 }
 
-/** @throws StepDetailMissingError, DeferInPastError */
-function checkDetails(ticket: TicketDoc, step: Step, now: Date): void {
-  const { to, reason, resolution, deferUntil } = step;
+/**
+ * Checks that the change has the resolution, reason or date that the new status requires.
+ * @throws StepDetailMissingError, DeferInPastError
+ */
+function checkDetails(ticket: TicketDoc, statusChange: StatusChange, now: Date): void {
+  const { to, reason, resolution, deferUntil } = statusChange;
   if (to === "resolved" && !resolution)
     throw new StepDetailMissingError(to, "resolution");
   if (to === "deferred" && !deferUntil)
     throw new StepDetailMissingError(to, "deferUntil");
   if (deferUntil && deferUntil <= now) throw new DeferInPastError();
-  const returned = ticket.status === "resolved" && to === "open";
-  if ((to === "cancelled" || returned) && !reason)
+  const isReopening = ticket.status === "resolved" && to === "open";
+  if ((to === "cancelled" || isReopening) && !reason)
     throw new StepDetailMissingError(to, "reason");
 }
 
-/** Undoes a merge. The visit is removed, because the ticket would miss later changes of the main ticket's visit. */
-export const detach = (ticket: TicketDoc): TicketDoc => ({
+/**
+ * Turns a duplicate back into a separate ticket. The visit time is removed, because the ticket would miss later changes
+ * to the main ticket's visit.
+ */
+export const unmerge = (ticket: TicketDoc): TicketDoc => ({
   ...ticket,
   mergedInto: null,
   ...(ticket.mergedInto && { visitAt: null }),
 });
 
-/** An automatic change, without a permission check. */
-export const dueStep = (ticket: TicketDoc, step: Step, now: Date): TicketDoc =>
-  take(ticket, step, now);
-
-function take(
+/**
+ * Returns the ticket after a change of status that the system makes, for example for a timer. It does not check
+ * permissions, or whether the transition is allowed.
+ */
+export const applyAutomaticChange = (
   ticket: TicketDoc,
-  { to, reason, resolution, deferUntil }: Step,
+  statusChange: StatusChange,
+  now: Date,
+): TicketDoc => applyStatusChange(ticket, statusChange, now);
+
+function applyStatusChange(
+  ticket: TicketDoc,
+  { to, reason, resolution, deferUntil }: StatusChange,
   now: Date,
 ): TicketDoc {
-  const returned = ticket.status === "resolved" && to === "open";
+  const isReopening = ticket.status === "resolved" && to === "open";
   const changes = {
     status: to,
     reason: reason ?? null,
     resolution:
-      to === "resolved" ? (resolution ?? null) : returned ? null : ticket.resolution,
+      to === "resolved" ? (resolution ?? null) : isReopening ? null : ticket.resolution,
     deferUntil: to === "deferred" ? (deferUntil ?? null) : null,
     stepAt: now,
     ...(ticket.reopenedFrom && { reopenedFrom: null }),
-    ...(OVER.includes(to) && { awaitsReply: false, visitAt: null }),
-    ...(returned &&
+    ...(DONE_STATUSES.includes(to) && { awaitsReply: false, visitAt: null }),
+    ...(isReopening &&
       (ticket.toldDanger ?? ticket.dangers) && {
         dangerAt: now,
         isReopenedWithoutAlarm: true,
       }),
-    sla: ticket.mergedInto ? ticket.sla : clocksAfter(ticket, to, now),
-    ...(FINAL.includes(to) && ticket.caller && { caller: { name: ticket.caller.name } }),
+    sla: ticket.mergedInto ? ticket.sla : updateClocks(ticket, to, now),
+    ...(FINAL_STATUSES.includes(to) &&
+      ticket.caller && { caller: { name: ticket.caller.name } }),
   };
-  return next(ticket, changes, now);
+  return reviseTicket(ticket, changes, now);
 }
 
-/** Clocks stop while the ticket is deferred and after its end. Reopening restarts the solution's clock. */
-function clocksAfter(
+/**
+ * Returns the ticket's deadline clocks after a change of status. The clocks stop while the ticket is deferred, closed
+ * or cancelled. Resolving stops the solution's clock, and reopening resumes it.
+ */
+function updateClocks(
   { sla, calendar, status }: TicketDoc,
   to: TicketStatus,
   now: Date,
 ): Sla {
   const { first_response, solution } = sla;
   if (to === "resolved")
-    return { first_response, solution: meet(solution, calendar, now) };
-  if (to === "deferred" || FINAL.includes(to))
+    return { first_response, solution: markTargetMet(solution, calendar, now) };
+  if (to === "deferred" || FINAL_STATUSES.includes(to))
     return {
-      first_response: pause(first_response, calendar, now),
-      solution: pause(solution, calendar, now),
+      first_response: pauseClock(first_response, calendar, now),
+      solution: pauseClock(solution, calendar, now),
     };
-  const again = status === "resolved";
+  const wasResolved = status === "resolved";
   return {
-    first_response: resume(first_response, calendar, now),
-    solution: resume(solution, calendar, now, again),
+    first_response: resumeClock(first_response, calendar, now),
+    solution: resumeClock(solution, calendar, now, wasResolved),
   };
 }
 
-/** Staff have done something that is visible to the reporter. */
-export const respond = (ticket: TicketDoc, now: Date): TicketDoc => ({
+/** Marks the deadline for the first response as met. Call it when staff do something that the reporter can see. */
+export const recordFirstResponse = (ticket: TicketDoc, now: Date): TicketDoc => ({
   ...ticket,
   sla: {
     ...ticket.sla,
-    first_response: meet(ticket.sla.first_response, ticket.calendar, now),
+    first_response: markTargetMet(ticket.sla.first_response, ticket.calendar, now),
   },
 });
 
-/** Days after which a resolved ticket is closed. */
+/** A resolved ticket is closed automatically after this many days. */
 export const AUTO_CLOSE_DAYS = 7;
 
-/** @throws NotReporterError, NotRateableError, AlreadyRatedError */
+/**
+ * Returns the ticket with the reporter's rating. A ticket can be rated once, after it has been resolved.
+ * @throws NotReporterError, NotRateableError, AlreadyRatedError
+ */
 export function rate(
   ticket: TicketDoc,
   rating: number,
@@ -365,12 +452,14 @@ export function rate(
   if (status !== "resolved" && status !== "closed")
     throw new NotRateableError(ticket.status);
   if (ticket.rating !== null) throw new AlreadyRatedError();
-  return next(ticket, { rating }, now);
+  return reviseTicket(ticket, { rating }, now);
 }
 
 /**
- * @throws TicketFinalError, NotYourStepError for internal comments of others @returns the ticket; a comment by staff
- * counts as the first response
+ * Checks that the actor may write the comment, and returns the ticket after it. The first public comment by staff
+ * counts as the first response.
+ * @throws TicketFinalError if the ticket is closed or cancelled
+ * @throws NotYourStepError if somebody who is not staff writes an internal comment
  */
 export function comment(
   ticket: TicketDoc,
@@ -378,32 +467,41 @@ export function comment(
   actor: Actor,
   now: Date,
 ): TicketDoc {
-  if (FINAL.includes(ticket.status)) throw new TicketFinalError(ticket.status);
-  const staff = isStaffOf(actor, ticket.buildingId);
-  if (visibility === "internal" && !staff)
+  if (FINAL_STATUSES.includes(ticket.status)) throw new TicketFinalError(ticket.status);
+  const isStaff = isStaffOf(actor, ticket.buildingId);
+  if (visibility === "internal" && !isStaff)
     throw new NotYourStepError("write internal comments");
-  const answers = staff && visibility === "public" && !ticket.sla.first_response.metAt;
-  return answers ? next(respond(ticket, now), {}, now) : ticket;
+  const isFirstResponse =
+    isStaff && visibility === "public" && !ticket.sla.first_response.metAt;
+  return isFirstResponse
+    ? reviseTicket(recordFirstResponse(ticket, now), {}, now)
+    : ticket;
 }
 
-/** @throws TicketFinalError */
+/**
+ * Returns the ticket with a new version, for a file that is being attached.
+ * @throws TicketFinalError if the ticket is closed or cancelled
+ */
 export function attach(ticket: TicketDoc, now: Date): TicketDoc {
-  if (FINAL.includes(ticket.status)) throw new TicketFinalError(ticket.status);
-  return next(ticket, {}, now);
+  if (FINAL_STATUSES.includes(ticket.status)) throw new TicketFinalError(ticket.status);
+  return reviseTicket(ticket, {}, now);
 }
 
 export type Visibility = "public" | "internal";
 export interface CommentDoc extends ResourceDoc {
   ticketId: string;
-  /** null: a former resident. */
+  /** The comment's author, or null if the author has deleted their account. */
   authorId: string | null;
   body: string;
   visibility: Visibility;
-  /** On a duplicate: the comment of the main ticket that it repeats. */
+  /** Set if this comment was copied from a main ticket to its duplicate. It is the id of the original comment. */
   copyOf?: string;
-  /** The reason with which its author has tried to withdraw a danger. */
+  /** Set if the comment is the reason with which the reporter tried to withdraw a ticket about a danger. */
   isWithdrawal?: true;
-  /** Set if its author has said that nobody is in danger: what the rules found in it. */
+  /**
+   * Set if the author has said that nobody is in danger. It lists the dangers that the built-in rules found in the
+   * comment anyway.
+   */
   deniedDangers?: Danger[];
 }
 
@@ -411,14 +509,18 @@ export type TicketChanges = Partial<
   Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id" | "isEmergency">>
 >;
 
-/** @throws TicketFinalError, NotYourStepError, TicketResolvedError, VisitInPastError */
+/**
+ * Returns the ticket after an edit. A reporter may change only the title and description, and only while the ticket is
+ * open.
+ * @throws TicketFinalError, NotYourStepError, TicketResolvedError, VisitInPastError
+ */
 export function update(
   ticket: TicketDoc,
   changes: TicketChanges,
   actor: Actor,
   now: Date,
 ): TicketDoc {
-  if (FINAL.includes(ticket.status)) throw new TicketFinalError(ticket.status);
+  if (FINAL_STATUSES.includes(ticket.status)) throw new TicketFinalError(ticket.status);
   if (!isStaffOf(actor, ticket.buildingId)) {
     const { category, priority, unitId } = changes;
     if ([category, priority, unitId].some((change) => change !== undefined))
@@ -427,46 +529,62 @@ export function update(
     if (ticket.status !== "open")
       throw new NotYourStepError("change a ticket that is being worked on");
   }
-  const answered = promiseVisit(ticket, changes, now);
+  const respondedTicket = applyVisitChange(ticket, changes, now);
   const { priority = ticket.priority } = changes;
   const sla = reprioritise(
-    answered.sla,
+    respondedTicket.sla,
     ticket.priority,
     priority,
     ticket.calendar,
     now,
     ticket.targets,
   );
-  return next(
-    answered,
+  return reviseTicket(
+    respondedTicket,
     {
       ...changes,
-      sla: priority === ticket.priority ? answered.sla : sla,
+      sla: priority === ticket.priority ? respondedTicket.sla : sla,
       ...(changes.priority && { prioritisedAt: now }),
     },
     now,
   );
 }
 
-/** A new visit time counts as an answer to the reporter. @throws TicketResolvedError, VisitInPastError */
-function promiseVisit(ticket: TicketDoc, changes: TicketChanges, now: Date): TicketDoc {
-  if (!changes.visitAt || !hasOtherVisit(ticket, changes)) return ticket;
+/**
+ * Checks a new visit time, and counts it as the staff's response to the reporter. Returns the ticket unchanged if no
+ * new time is set.
+ * @throws TicketResolvedError, VisitInPastError
+ */
+function applyVisitChange(
+  ticket: TicketDoc,
+  changes: TicketChanges,
+  now: Date,
+): TicketDoc {
+  if (!changes.visitAt || !hasDifferentVisit(ticket, changes)) return ticket;
   if (ticket.status === "resolved") throw new TicketResolvedError();
   if (changes.visitAt <= now) throw new VisitInPastError();
-  return { ...respond(ticket, now), awaitsReply: false };
+  return { ...recordFirstResponse(ticket, now), awaitsReply: false };
 }
 
-export const hasOtherVisit = (
+export const hasDifferentVisit = (
   a: Pick<TicketDoc, "visitAt">,
   b: Pick<TicketDoc, "visitAt">,
 ): boolean => a.visitAt?.getTime() !== b.visitAt?.getTime();
 
-/** @param assigneeId null: unassigned @throws TicketFinalError */
+/**
+ * Returns the ticket with its new assignee. Assigning somebody counts as the staff's first response.
+ * @param assigneeId the new assignee, or null to unassign the ticket
+ * @throws TicketFinalError if the ticket is closed or cancelled
+ */
 export function assign(
   ticket: TicketDoc,
   assigneeId: string | null,
   now: Date,
 ): TicketDoc {
-  if (FINAL.includes(ticket.status)) throw new TicketFinalError(ticket.status);
-  return next(assigneeId === null ? ticket : respond(ticket, now), { assigneeId }, now);
+  if (FINAL_STATUSES.includes(ticket.status)) throw new TicketFinalError(ticket.status);
+  return reviseTicket(
+    assigneeId === null ? ticket : recordFirstResponse(ticket, now),
+    { assigneeId },
+    now,
+  );
 }

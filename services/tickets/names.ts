@@ -1,27 +1,30 @@
-/** Names of the people and places in tickets. */
+/** Loads the display names of the people and places that tickets refer to. */
 
 import type { Actor } from "#shared/actor";
 import type { NameDoc } from "#shared/directory/name";
 import { loadNames, type NameContext, type Names } from "#shared/directory/names";
 import type { TicketDoc } from "./model.ts";
-import { findVisible } from "./repository.ts";
+import { loadVisibleTicket } from "./repository.ts";
 
-export type Named = Pick<
+export type TicketRefs = Pick<
   TicketDoc,
   "reporterId" | "assigneeId" | "unitId" | "buildingId"
 > &
   Partial<Pick<TicketDoc, "recordedById" | "teamId">>;
 
-/** @param others additional people to name */
-export const namesOfTickets = (
+/**
+ * Loads the names of the people, units, teams and buildings that these tickets refer to.
+ * @param extraUserIds further users whose names are needed
+ */
+export const loadTicketNames = (
   context: NameContext,
-  tickets: readonly Named[],
-  others: readonly (string | null)[] = [],
-  atHand: readonly NameDoc[] = [],
+  tickets: readonly TicketRefs[],
+  extraUserIds: readonly (string | null)[] = [],
+  preloadedNames: readonly NameDoc[] = [],
 ): Promise<Names> =>
   loadNames(context, {
     people: [
-      ...others,
+      ...extraUserIds,
       ...tickets.flatMap(({ reporterId, assigneeId, recordedById = null }) => [
         reporterId,
         assigneeId,
@@ -31,15 +34,19 @@ export const namesOfTickets = (
     units: tickets.map(({ unitId }) => unitId),
     own: tickets.map(({ teamId }) => teamId),
     buildings: tickets.map(({ buildingId }) => buildingId),
-    atHand,
+    atHand: preloadedNames,
   });
 
-/** Loads the names before a command's transaction, in which no other service may be called. @throws NotFoundError */
-export async function namesBefore(
+/**
+ * Loads the names that a ticket refers to. Call it before a transaction starts, because it may call other services,
+ * which is not allowed inside a transaction.
+ * @throws NotFoundError if the ticket does not exist, or the actor may not see it
+ */
+export async function loadNamesByTicketId(
   context: NameContext & { readonly actor: Actor },
   ticketId: string,
-  others: readonly (string | null)[] = [],
+  extraUserIds: readonly (string | null)[] = [],
 ): Promise<Names> {
-  const ticket = await findVisible(context.store.db, ticketId, context.actor);
-  return namesOfTickets(context, [ticket], others);
+  const ticket = await loadVisibleTicket(context.store.db, ticketId, context.actor);
+  return loadTicketNames(context, [ticket], extraUserIds);
 }

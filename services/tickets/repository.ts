@@ -4,16 +4,16 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { overwrite } from "#shared/mongo/save";
-import { deskOf } from "./desk/desk.ts";
-import { type By, entryOf, history } from "./history.ts";
+import { buildDeskFields } from "./desk/desk.ts";
+import { buildHistoryEntry, type ChangeCause, history } from "./history.ts";
 import {
   type CommentDoc,
+  canReadDuplicates,
   canSee,
   canWorkOn,
-  readsDuplicates,
   type TicketDoc,
 } from "./model.ts";
-import { FINAL } from "./states.ts";
+import { FINAL_STATUSES } from "./states.ts";
 
 export const TICKETS = "tickets";
 
@@ -26,112 +26,146 @@ interface CounterDoc {
   value: number;
 }
 
-/** The last number of each building in a transaction, which simultaneous tickets share. */
+/**
+ * The last ticket number that each transaction has allocated, by session and building. Simultaneous requests can share
+ * a transaction, which then has to read the counter only once.
+ */
 const lastNumbers = new WeakMap<object, Map<string, number>>();
 
 /**
- * The building's next ticket number. It is assigned in the ticket's own transaction, so there are no gaps or
- * duplicates.
+ * Returns the building's next ticket number. The counter is incremented in the transaction that inserts the ticket, so
+ * the numbers have no gaps or duplicates.
  */
-export async function nextNumber(tx: Tx<"tickets">, buildingId: string): Promise<number> {
-  const known = lastNumbers.get(tx.session) ?? new Map<string, number>();
-  const last = known.get(buildingId);
-  const count = [{ _id: buildingId }, { $inc: { value: 1 } }, { upsert: true }] as const;
-  if (last !== undefined) counters(tx).later.updateOne(...count);
-  const next =
-    last === undefined
-      ? ((await counters(tx).findOneAndUpdate(...count)) as CounterDoc).value
-      : last + 1;
-  lastNumbers.set(tx.session, known.set(buildingId, next));
-  return next;
+export async function allocateTicketNumber(
+  tx: Tx<"tickets">,
+  buildingId: string,
+): Promise<number> {
+  const numbersByBuilding = lastNumbers.get(tx.session) ?? new Map<string, number>();
+  const lastNumber = numbersByBuilding.get(buildingId);
+  const incrementArgs = [
+    { _id: buildingId },
+    { $inc: { value: 1 } },
+    { upsert: true },
+  ] as const;
+  if (lastNumber !== undefined) counters(tx).later.updateOne(...incrementArgs);
+  const number =
+    lastNumber === undefined
+      ? ((await counters(tx).findOneAndUpdate(...incrementArgs)) as CounterDoc).value
+      : lastNumber + 1;
+  lastNumbers.set(tx.session, numbersByBuilding.set(buildingId, number));
+  return number;
 }
 
-const stored = (ticket: TicketDoc) => ({ ...ticket, desk: deskOf(ticket) });
+const withDeskFields = (ticket: TicketDoc) => ({
+  ...ticket,
+  desk: buildDeskFields(ticket),
+});
 
-async function remember(
+async function recordHistory(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
-  by: By,
+  cause: ChangeCause,
 ): Promise<void> {
-  const entry = entryOf(before, after, by, tx.now);
+  const entry = buildHistoryEntry(before, after, cause, tx.now);
   if (entry) await history(tx).insertOne(entry);
 }
 
 export function insertTicket(tx: Tx<"tickets">, ticket: TicketDoc): void {
-  tickets(tx).later.insertOne(stored(ticket));
+  tickets(tx).later.insertOne(withDeskFields(ticket));
 }
 
-/** Every change must use this function, which also updates the search fields and the history. */
+/**
+ * Saves a changed ticket. Use this function for changes to a ticket, because it also updates the derived `desk` fields
+ * and writes the history entry.
+ */
 export async function saveTicket(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
-  by: By,
+  cause: ChangeCause,
 ): Promise<void> {
-  await overwrite(tx, tickets, stored(after));
-  await remember(tx, before, after, by);
+  await overwrite(tx, tickets, withDeskFields(after));
+  await recordHistory(tx, before, after, cause);
 }
 
-/** @throws NotFoundError, also if the actor may not see the ticket */
-export async function findVisible(db: Db, id: string, actor: Actor): Promise<TicketDoc> {
+/**
+ * Loads a ticket that the actor may read.
+ * @throws NotFoundError if the ticket does not exist, or the actor may not see it
+ */
+export async function loadVisibleTicket(
+  db: Db,
+  id: string,
+  actor: Actor,
+): Promise<TicketDoc> {
   const ticket = await tickets(db).findOne({ _id: id });
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
   return ticket;
 }
 
-/** The duplicates that follow a ticket's status. */
-export const loadFollowers = (tx: Tx<"tickets">, id: string): Promise<TicketDoc[]> =>
+/** Loads the duplicates that follow a ticket's status, which are those that are not closed or cancelled. */
+export const loadActiveDuplicates = (
+  tx: Tx<"tickets">,
+  id: string,
+): Promise<TicketDoc[]> =>
   tickets(tx)
-    .find({ "mergedInto.id": id, status: { $nin: [...FINAL] } })
+    .find({ "mergedInto.id": id, status: { $nin: [...FINAL_STATUSES] } })
     .toArray();
 
-/** A filter for attachments or comments. */
-type OfTickets = { ticketId: string | { $in: string[] } };
+/** A filter that selects the attachments or comments of one or more tickets. */
+type TicketIdFilter = { ticketId: string | { $in: string[] } };
 
-/** The filter for what belongs to a ticket and to its duplicates. */
-export async function filterWithDuplicates(db: Db, id: string): Promise<OfTickets> {
+/** Returns the filter for the comments or attachments of a ticket and of all its duplicates. */
+export async function filterWithDuplicates(db: Db, id: string): Promise<TicketIdFilter> {
   const duplicateIds = await tickets(db).distinct("_id", { "mergedInto.id": id });
   return { ticketId: { $in: [id, ...duplicateIds] } };
 }
 
-/** The filter for what the actor reads of a ticket that they can see. */
+/**
+ * Returns the filter for the ticket's comments or attachments. It includes those of the duplicates if the actor may
+ * read them. The caller must have checked that the actor can see the ticket.
+ */
 export const filterReadable = async (
   db: Db,
   ticket: TicketDoc,
   actor: Actor,
-): Promise<OfTickets> =>
-  readsDuplicates(actor, ticket)
+): Promise<TicketIdFilter> =>
+  canReadDuplicates(actor, ticket)
     ? filterWithDuplicates(db, ticket._id)
     : { ticketId: ticket._id };
 
-/** @throws NotFoundError */
+/**
+ * Returns the filter for the ticket's attachments that the actor may read.
+ * @throws NotFoundError if the ticket does not exist, or the actor may not see it
+ */
 export const filterAttachments = async (
   db: Db,
   id: string,
   actor: Actor,
-): Promise<OfTickets> => filterReadable(db, await findVisible(db, id, actor), actor);
+): Promise<TicketIdFilter> =>
+  filterReadable(db, await loadVisibleTicket(db, id, actor), actor);
 
 export interface ChangeRequest {
   id: string;
   actor: Actor;
-  /** From `If-Match`. */
+  /** The ticket version that the client expects, from its `If-Match` header. */
   ifMatch: number | undefined;
   reason?: string | undefined;
 }
 
 /**
- * Reads the ticket, lets `change` decide, and writes it. @returns before and after @throws NotFoundError,
- * VersionMismatchError
+ * Reads a ticket, applies `change` to it, and saves the result.
+ * @returns the ticket before and after the change
+ * @throws NotFoundError, VersionMismatchError
  */
 export async function changeTicket(
   tx: Tx<"tickets">,
   { id, actor, ifMatch, reason }: ChangeRequest,
   change: (ticket: TicketDoc) => TicketDoc,
-  allowed: (actor: Actor, ticket: TicketDoc) => boolean = canSee,
+  isAllowed: (actor: Actor, ticket: TicketDoc) => boolean = canSee,
 ): Promise<{ before: TicketDoc; after: TicketDoc }> {
   const before = await tickets(tx).findOne({ _id: id });
-  if (!before || !allowed(actor, before)) throw new NotFoundError("The ticket");
+  if (!before || !isAllowed(actor, before)) throw new NotFoundError("The ticket");
   checkVersion(before, ifMatch);
   const after = change(before);
   await saveTicket(tx, before, after, { actorId: actor.userId, reason });

@@ -1,4 +1,4 @@
-/** Schemas that tickets uses in parameters and results. */
+/** The schemas that the ticket service uses in the parameters and results of its actions. */
 import Type, { type Static } from "typebox";
 import { DANGERS } from "#shared/danger/kinds";
 import {
@@ -255,7 +255,7 @@ export const VisitSchema = Type.Object({
   endsAt: Time,
 });
 
-const Value = nullable(Type.String({ description: "Names instead of ids." }));
+const ChangedValue = nullable(Type.String({ description: "Names instead of ids." }));
 export const HistorySchema = Type.Object({
   id: Id,
   at: Time,
@@ -263,11 +263,13 @@ export const HistorySchema = Type.Object({
   actorName: Type.String({ description: "`System` if no person made the change." }),
   reason: nullable(Type.String()),
   reasonText: ReasonText,
-  changes: Type.Array(Type.Object({ field: Type.String(), from: Value, to: Value })),
+  changes: Type.Array(
+    Type.Object({ field: Type.String(), from: ChangedValue, to: ChangedValue }),
+  ),
 });
 
-/** Parameters of a change of status. */
-export const stepParams = {
+/** The parameters of a request that changes a ticket's status. */
+export const statusChangeParams = {
   to: StatusSchema,
   reason: Type.Optional(Reason),
   resolution: Type.Optional(Reason),

@@ -1,4 +1,4 @@
-/** Finds the place of a ticket, and whether the reporter lives there. */
+/** Finds the building that a ticket's unit or common area belongs to, and whether the reporter lives there. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
@@ -9,12 +9,19 @@ export interface Site {
   buildingId: string;
   timeZone: string;
   businessHours: BusinessHours;
-  /** The reporter is a verified resident of the unit or, for a common area, of the building. */
+  /**
+   * True if the reporter is a verified resident of the unit. For a common area, living anywhere in the building is
+   * enough.
+   */
   isResident: boolean;
 }
 
-/** @param unitId of a unit or a common area @throws NotFoundError */
-export async function siteOf(
+/**
+ * Loads the building and business hours for a unit or common area, and checks whether the reporter lives there.
+ * @param unitId the id of a unit or of a common area
+ * @throws NotFoundError if neither exists
+ */
+export async function loadSite(
   db: Db,
   call: Call,
   unitId: string,
@@ -22,7 +29,7 @@ export async function siteOf(
 ): Promise<Site> {
   const unit = await call("residency.membership", { userId: reporterId, unitId });
   const { buildingId, timeZone, businessHours, verified } = unit;
-  if (!buildingId) return siteOfArea(db, call, unitId, reporterId);
+  if (!buildingId) return loadAreaSite(db, call, unitId, reporterId);
   return {
     buildingId,
     timeZone: timeZone ?? "UTC",
@@ -31,7 +38,7 @@ export async function siteOf(
   };
 }
 
-async function siteOfArea(
+async function loadAreaSite(
   db: Db,
   call: Call,
   areaId: string,

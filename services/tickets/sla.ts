@@ -1,6 +1,6 @@
 /**
- * Service-level clocks for the first response and the solution. They run during service hours, and stop while the
- * ticket is deferred.
+ * Each ticket has two service-level (SLA) clocks, which count down to the deadlines for the first response and for the
+ * solution. They run only during service hours, and stop while the ticket is deferred.
  */
 
 import { HOUR_MS } from "#backbone/basics";
@@ -12,19 +12,22 @@ export type ClockName = (typeof CLOCKS)[number];
 
 export interface SlaClock {
   dueAt: Date;
-  /** Remaining service time in milliseconds while the clock is stopped. null: it is running. */
+  /** The service time that remains, in milliseconds, while the clock is stopped. It is null while the clock runs. */
   leftMs: number | null;
-  /** When the target was met, in time or late. */
+  /** When the response or solution happened, whether in time or late. It is null until then. */
   metAt: Date | null;
-  /** Set when the event was published, so that this happens once. */
+  /** When the missed deadline was reported by an event. It ensures that the event is published only once. */
   breachedAt: Date | null;
 }
 export type Sla = Record<ClockName, SlaClock>;
 
-/** Service hours. A day with the default business hours has ten. */
+/**
+ * The service hours allowed for each priority and clock. With the default business hours, a working day has ten service
+ * hours.
+ */
 export type Targets = Readonly<Record<Priority, Readonly<Record<ClockName, number>>>>;
-/** Default targets. */
-export const TARGET_H: Targets = {
+/** The targets for buildings that have not set their own, in service hours. */
+export const DEFAULT_TARGET_HOURS: Targets = {
   urgent: { first_response: 1, solution: 4 },
   high: { first_response: 4, solution: 10 },
   normal: { first_response: 10, solution: 30 },
@@ -35,34 +38,44 @@ export function startSla(
   priority: Priority,
   calendar: Calendar,
   now: Date,
-  targets = TARGET_H,
+  targets = DEFAULT_TARGET_HOURS,
 ): Sla {
-  const clock = (name: ClockName): SlaClock => ({
+  const startClock = (name: ClockName): SlaClock => ({
     dueAt: addOpenTime(now, targets[priority][name] * HOUR_MS, calendar),
     leftMs: null,
     metAt: null,
     breachedAt: null,
   });
-  return { first_response: clock("first_response"), solution: clock("solution") };
+  return {
+    first_response: startClock("first_response"),
+    solution: startClock("solution"),
+  };
 }
 
-/** Stops the clock because the target is met, and keeps the remaining time in case the ticket is reopened. */
-export const meet = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
-  clock.metAt ? clock : { ...pause(clock, calendar, now), metAt: now };
+/** Stops the clock because its target is met. The remaining time is kept, in case the ticket is reopened. */
+export const markTargetMet = (
+  clock: SlaClock,
+  calendar: Calendar,
+  now: Date,
+): SlaClock =>
+  clock.metAt ? clock : { ...pauseClock(clock, calendar, now), metAt: now };
 
-export const pause = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
+export const pauseClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
   clock.leftMs !== null
     ? clock
     : { ...clock, leftMs: openTimeBetween(now, clock.dueAt, calendar) };
 
-/** Restarts the clock with its remaining time. A met target stays met, unless `again`. */
-export function resume(
+/**
+ * Restarts a stopped clock with its remaining time. A clock whose target was met stays stopped, unless `reopensTarget`
+ * is true.
+ */
+export function resumeClock(
   clock: SlaClock,
   calendar: Calendar,
   now: Date,
-  again = false,
+  reopensTarget = false,
 ): SlaClock {
-  if (clock.leftMs === null || (clock.metAt && !again)) return clock;
+  if (clock.leftMs === null || (clock.metAt && !reopensTarget)) return clock;
   return {
     ...clock,
     dueAt: addOpenTime(now, clock.leftMs, calendar),
@@ -71,62 +84,76 @@ export function resume(
   };
 }
 
-/** Adds or removes the difference between the targets of two priorities. */
+/**
+ * Moves the deadlines by the difference between the targets of the old and the new priority. For example, by default a
+ * change from `normal` (30 hours) to `high` (10 hours) leaves 20 service hours less for the solution.
+ */
 export function reprioritise(
   sla: Sla,
   from: Priority,
   to: Priority,
   calendar: Calendar,
   now: Date,
-  targets = TARGET_H,
+  targets = DEFAULT_TARGET_HOURS,
 ): Sla {
-  const shifted = (name: ClockName): SlaClock => {
+  const shiftClock = (name: ClockName): SlaClock => {
     const clock = sla[name];
     if (clock.metAt) return clock;
-    const late = openTimeBetween(clock.dueAt, now, calendar);
-    const left = clock.leftMs ?? openTimeBetween(now, clock.dueAt, calendar) - late;
-    const next = Math.max(0, left + (targets[to][name] - targets[from][name]) * HOUR_MS);
+    const overdueMs = openTimeBetween(clock.dueAt, now, calendar);
+    const remainingMs =
+      clock.leftMs ?? openTimeBetween(now, clock.dueAt, calendar) - overdueMs;
+    const newRemainingMs = Math.max(
+      0,
+      remainingMs + (targets[to][name] - targets[from][name]) * HOUR_MS,
+    );
     return clock.leftMs === null
-      ? { ...clock, dueAt: addOpenTime(now, next, calendar) }
-      : { ...clock, leftMs: next };
+      ? { ...clock, dueAt: addOpenTime(now, newRemainingMs, calendar) }
+      : { ...clock, leftMs: newRemainingMs };
   };
-  return { first_response: shifted("first_response"), solution: shifted("solution") };
+  return {
+    first_response: shiftClock("first_response"),
+    solution: shiftClock("solution"),
+  };
 }
 
 export const isRunning = ({ leftMs, metAt, breachedAt }: SlaClock): boolean =>
   leftMs === null && !metAt && !breachedAt;
 
-export interface Service {
+export interface ServiceLevel {
   calendar: Calendar;
   targets: Targets;
 }
 
 /**
- * Applies changed hours or targets. The service time that has passed still counts, and the rest follows the new hours.
- * Met and missed targets do not change.
+ * Returns the clocks after the building's service hours or targets have changed. The service time that has passed still
+ * counts, and the remaining time is counted in the new hours. Clocks whose target is already met or missed don't
+ * change.
  */
 export function recalculate(
   sla: Sla,
   priority: Priority,
-  before: Service,
-  after: Service,
+  before: ServiceLevel,
+  after: ServiceLevel,
   now: Date,
 ): Sla {
-  const moved = (name: ClockName): SlaClock => {
+  const recalculateClock = (name: ClockName): SlaClock => {
     const clock = sla[name];
-    const isOver =
+    const isMetOrMissed =
       clock.metAt !== null ||
       clock.breachedAt !== null ||
       (clock.leftMs === null && clock.dueAt <= now);
-    if (isOver) return clock;
-    const more =
+    if (isMetOrMissed) return clock;
+    const extraMs =
       (after.targets[priority][name] - before.targets[priority][name]) * HOUR_MS;
-    const left = Math.max(
+    const remainingMs = Math.max(
       0,
-      (clock.leftMs ?? openTimeBetween(now, clock.dueAt, before.calendar)) + more,
+      (clock.leftMs ?? openTimeBetween(now, clock.dueAt, before.calendar)) + extraMs,
     );
-    if (clock.leftMs !== null) return { ...clock, leftMs: left };
-    return { ...clock, dueAt: addOpenTime(now, left, after.calendar) };
+    if (clock.leftMs !== null) return { ...clock, leftMs: remainingMs };
+    return { ...clock, dueAt: addOpenTime(now, remainingMs, after.calendar) };
   };
-  return { first_response: moved("first_response"), solution: moved("solution") };
+  return {
+    first_response: recalculateClock("first_response"),
+    solution: recalculateClock("solution"),
+  };
 }

@@ -1,4 +1,4 @@
-/** All possible changes of status. The model decides who may make them. */
+/** The statuses of a ticket, and the possible changes between them. Who may make a change is checked separately. */
 import { type StateOf, stateMachine } from "#shared/states";
 
 export const ticketStates = stateMachine(["open"], {
@@ -11,8 +11,8 @@ export const ticketStates = stateMachine(["open"], {
 });
 
 export type TicketStatus = StateOf<typeof ticketStates>;
-/** The work in hand, which the desk shows. */
-export const TO_DO: readonly TicketStatus[] = ["open", "in_progress"];
-export const FINAL: readonly TicketStatus[] = ["closed", "cancelled"];
-/** The statuses in which no work is left. */
-export const OVER: readonly TicketStatus[] = ["resolved", ...FINAL];
+/** The statuses in which a ticket needs the staff's attention now. */
+export const ACTIVE_STATUSES: readonly TicketStatus[] = ["open", "in_progress"];
+export const FINAL_STATUSES: readonly TicketStatus[] = ["closed", "cancelled"];
+/** The statuses in which no work on the ticket is left. */
+export const DONE_STATUSES: readonly TicketStatus[] = ["resolved", ...FINAL_STATUSES];

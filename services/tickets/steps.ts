@@ -1,66 +1,78 @@
-/** The effects of a change of status in the same transaction: events, timers, and the same change for all duplicates. */
+/**
+ * The effects of a ticket's change of status, in the same transaction: it publishes events, sets timers, and gives the
+ * duplicates the same status.
+ */
 import type { Tx } from "#backbone";
-import { publishStep, publishUpdated } from "./events.ts";
-import { detach, dueStep, type TicketDoc } from "./model.ts";
-import { loadFollowers, saveTicket } from "./repository.ts";
-import { FINAL } from "./states.ts";
+import { publishStatusChange, publishUpdated } from "./events.ts";
+import { applyAutomaticChange, type TicketDoc, unmerge } from "./model.ts";
+import { loadActiveDuplicates, saveTicket } from "./repository.ts";
+import { FINAL_STATUSES } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 
-const SYSTEM = "system:tickets";
+const SYSTEM_ACTOR_ID = "system:tickets";
 
 interface Options {
   isBulk?: boolean;
-  /** The reporters of the duplicates may not read the reason, and a withdrawal does not end their reports. */
+  /**
+   * True if the reporter made the change. The reason is then not copied to the duplicates, whose reporters must not
+   * read it. If the reporter withdraws the ticket, the duplicates become separate tickets instead of being cancelled.
+   */
   isByReporter?: boolean;
 }
 
-/** @param after the ticket as saved */
-export async function stepTaken(
+/**
+ * Publishes the events for a change of status, sets the ticket's timers, and updates its duplicates.
+ * @param after the ticket after the change, which must already be saved
+ */
+export async function handleStatusChange(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
   actorId: string,
   { isBulk = false, isByReporter = false }: Options = {},
 ): Promise<void> {
-  // Somebody reopens a ticket that the rules have just reopened.
+  // The status stays the same if somebody reopens a ticket that a reported danger has already reopened automatically.
   if (after.status === before.status) return publishUpdated(tx, after, actorId);
-  // A reopened ticket needs somebody's attention.
+  // A reopened ticket needs attention, so the team is notified if the assignee is away or there is none.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;
-  publishStep(tx, before, after, actorId, watcherIds, isBulk);
+  publishStatusChange(tx, before, after, actorId, watcherIds, isBulk);
   await setTimers(tx, after);
   const isWithdrawal =
-    isByReporter && before.status !== "resolved" && FINAL.includes(after.status);
-  for (const follower of await loadFollowers(tx, after._id)) {
+    isByReporter && before.status !== "resolved" && FINAL_STATUSES.includes(after.status);
+  for (const duplicate of await loadActiveDuplicates(tx, after._id)) {
     if (isWithdrawal) {
-      const detached = await returnToDesk(tx, follower, SYSTEM);
-      await setTimers(tx, detached);
-      publishUpdated(tx, detached, SYSTEM);
+      const unmergedTicket = await reactivateTicket(tx, duplicate, SYSTEM_ACTOR_ID);
+      await setTimers(tx, unmergedTicket);
+      publishUpdated(tx, unmergedTicket, SYSTEM_ACTOR_ID);
       continue;
     }
     const { status: to, reason, resolution, deferUntil } = after;
-    const step = {
+    const statusChange = {
       to,
       ...(reason && !isByReporter && { reason }),
       ...(resolution && { resolution }),
       ...(deferUntil && { deferUntil }),
     };
-    const moved = dueStep(follower, step, tx.now);
-    await saveTicket(tx, follower, moved, { actorId });
-    publishStep(tx, follower, moved, actorId, undefined, isBulk);
+    const updatedDuplicate = applyAutomaticChange(duplicate, statusChange, tx.now);
+    await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
+    publishStatusChange(tx, duplicate, updatedDuplicate, actorId, undefined, isBulk);
   }
 }
 
-/** Detaches a duplicate, and reopens a deferred or resolved ticket. */
-export async function returnToDesk(
+/**
+ * Puts a ticket back into the staff's list of current work. A duplicate becomes a separate ticket, and a deferred or
+ * resolved ticket is reopened.
+ */
+export async function reactivateTicket(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   actorId: string,
 ): Promise<TicketDoc> {
   const to = ticket.status === "in_progress" ? ticket.status : "open";
   if (to === ticket.status && !ticket.mergedInto) return ticket;
-  const returned = dueStep(detach(ticket), { to }, tx.now);
-  await saveTicket(tx, ticket, returned, { actorId });
-  if (to !== ticket.status) await stepTaken(tx, ticket, returned, actorId);
-  return returned;
+  const activeTicket = applyAutomaticChange(unmerge(ticket), { to }, tx.now);
+  await saveTicket(tx, ticket, activeTicket, { actorId });
+  if (to !== ticket.status) await handleStatusChange(tx, ticket, activeTicket, actorId);
+  return activeTicket;
 }

@@ -8,7 +8,7 @@ import { tickets } from "./contract.ts";
 import { upgradeDesk } from "./desk/indexes.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
 import { ticketTimers, upgradeTickets } from "./due.ts";
-import { checkEarlierJobs, planEarlierJobs } from "./earlier-jobs.ts";
+import { checkEarlierJobs, scheduleEarlierJobsCheck } from "./earlier-jobs.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -41,7 +41,7 @@ export default domain(tickets, {
       ATTACHMENTS,
       backbone.clock(),
     );
-    await planEarlierJobs(backbone);
+    await scheduleEarlierJobsCheck(backbone);
   },
   jobs: [...ticketTimers, recalculateTickets, checkEarlierJobs],
   actions,

@@ -1,13 +1,15 @@
-/** Timers of a ticket, stored as jobs. `due.ts` contains their actions. */
+/**
+ * Schedules a ticket's timers as background jobs: the end of a deferral, the automatic closing, and the two deadlines.
+ */
 
 import type { NewJob, Tx } from "#backbone";
 import { DAY_MS, later } from "#backbone/basics";
 import { AUTO_CLOSE_DAYS, type TicketDoc } from "./model.ts";
 import { CLOCKS, type ClockName, isRunning } from "./sla.ts";
 
-export interface StepTimer {
+export interface StatusTimer {
   ticketId: string;
-  /** Time of the status change that set the timer. After another change it has no effect. */
+  /** The time of the status change that set the timer. If the status has changed again since, the timer does nothing. */
   stepAt: Date;
 }
 export interface SlaTimer {
@@ -16,18 +18,24 @@ export interface SlaTimer {
   dueAt: Date;
 }
 
-/** All timers of a ticket in its current state. Duplicates have none. Setting the same timer again has no effect. */
-function timersOf(ticket: TicketDoc): NewJob<StepTimer | SlaTimer>[] {
+/**
+ * Returns the timers that the ticket needs in its current state. A duplicate needs none. Each timer has a unique key,
+ * so scheduling it again has no effect.
+ */
+function buildTimers(ticket: TicketDoc): NewJob<StatusTimer | SlaTimer>[] {
   if (ticket.mergedInto) return [];
   const { _id: ticketId, status, stepAt, deferUntil, sla } = ticket;
-  const step = { key: `${ticketId}/${stepAt.getTime()}`, data: { ticketId, stepAt } };
-  const timers: NewJob<StepTimer | SlaTimer>[] = [];
+  const statusTimerFields = {
+    key: `${ticketId}/${stepAt.getTime()}`,
+    data: { ticketId, stepAt },
+  };
+  const timers: NewJob<StatusTimer | SlaTimer>[] = [];
   if (status === "deferred" && deferUntil)
-    timers.push({ kind: "reopen", ...step, dueAt: deferUntil });
+    timers.push({ kind: "reopen", ...statusTimerFields, dueAt: deferUntil });
   if (status === "resolved")
     timers.push({
       kind: "auto-close",
-      ...step,
+      ...statusTimerFields,
       dueAt: later(stepAt, AUTO_CLOSE_DAYS * DAY_MS),
     });
   for (const clock of CLOCKS) {
@@ -40,8 +48,11 @@ function timersOf(ticket: TicketDoc): NewJob<StepTimer | SlaTimer>[] {
 }
 
 export const setTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =>
-  tx.schedule(...timersOf(ticket));
+  tx.schedule(...buildTimers(ticket));
 
-/** For a ticket that this transaction has created. */
+/**
+ * Sets the timers of a ticket that this transaction has created. `hasNewKey` tells the scheduler that these timers
+ * can't exist yet.
+ */
 export const setFirstTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =>
-  tx.schedule(...timersOf(ticket).map((job): NewJob => ({ ...job, hasNewKey: true })));
+  tx.schedule(...buildTimers(ticket).map((job): NewJob => ({ ...job, hasNewKey: true })));

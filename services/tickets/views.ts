@@ -1,61 +1,68 @@
-/** Converts tickets and comments to results. */
+/** Converts stored tickets and comments to the form in which the API returns them. */
 
 import Type from "typebox";
 import type { Names } from "#shared/directory/names";
 import { translateReason } from "#shared/reasons";
 import { viewOf } from "#shared/view";
-import { viewDanger, viewDenial } from "./danger.ts";
-import { type CommentDoc, seesVisits, type TicketDoc } from "./model.ts";
+import { viewDanger, viewDeniedDanger } from "./danger.ts";
+import { type CommentDoc, canSeeVisits, type TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
-import { OVER } from "./states.ts";
+import { DONE_STATUSES } from "./states.ts";
 
-/** The mark `awaitsReply` is added only by lists, because it changes without a new version, and so without a new ETag. */
-const UnmarkedSchema = Type.Omit(TicketSchema, ["awaitsReply"]);
+/**
+ * Only lists add `awaitsReply` to a ticket. The flag changes without a new version, so a single ticket's ETag would not
+ * reflect it.
+ */
+const TicketWithoutReplyFlag = Type.Omit(TicketSchema, ["awaitsReply"]);
 
-export const viewTicket = viewOf(UnmarkedSchema, (ticket: TicketDoc, names: Names) => ({
-  buildingName: names.place(ticket.buildingId),
-  unitName: names.place(ticket.unitId),
-  reporterName: names.person(ticket.reporterId),
-  source: ticket.source ?? "app",
-  reasonText: translateReason(ticket.reason, names.locale),
-  recordedById: ticket.recordedById ?? null,
-  recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
-  caller: ticket.caller ?? null,
-  teamId: ticket.teamId ?? null,
-  teamName: ticket.teamId ? names.place(ticket.teamId) : null,
-  assigneeName: ticket.assigneeId && names.person(ticket.assigneeId),
-  dueAt: ticket.sla.solution.dueAt.toISOString(),
-  sla: CLOCKS.map((clock) => {
-    const { dueAt, leftMs, metAt, breachedAt } = ticket.sla[clock];
-    return {
-      clock,
-      dueAt: dueAt.toISOString(),
-      paused: leftMs !== null && !metAt,
-      metAt: metAt?.toISOString() ?? null,
-      breachedAt: breachedAt?.toISOString() ?? null,
-    };
+export const viewTicket = viewOf(
+  TicketWithoutReplyFlag,
+  (ticket: TicketDoc, names: Names) => ({
+    buildingName: names.place(ticket.buildingId),
+    unitName: names.place(ticket.unitId),
+    reporterName: names.person(ticket.reporterId),
+    source: ticket.source ?? "app",
+    reasonText: translateReason(ticket.reason, names.locale),
+    recordedById: ticket.recordedById ?? null,
+    recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
+    caller: ticket.caller ?? null,
+    teamId: ticket.teamId ?? null,
+    teamName: ticket.teamId ? names.place(ticket.teamId) : null,
+    assigneeName: ticket.assigneeId && names.person(ticket.assigneeId),
+    dueAt: ticket.sla.solution.dueAt.toISOString(),
+    sla: CLOCKS.map((clock) => {
+      const { dueAt, leftMs, metAt, breachedAt } = ticket.sla[clock];
+      return {
+        clock,
+        dueAt: dueAt.toISOString(),
+        paused: leftMs !== null && !metAt,
+        metAt: metAt?.toISOString() ?? null,
+        breachedAt: breachedAt?.toISOString() ?? null,
+      };
+    }),
+    // A finished ticket shows no visit, even if one is stored. A node of an earlier release may have ended the ticket
+    // without removing the visit.
+    visitAt:
+      canSeeVisits(names.reader, ticket) && !DONE_STATUSES.includes(ticket.status)
+        ? (ticket.visitAt?.toISOString() ?? null)
+        : null,
+    jobId: ticket.work?.jobId ?? null,
+    mergedInto: ticket.mergedInto ?? null,
+    incident: ticket.incident ?? null,
+    danger: viewDanger(ticket, names.locale),
+    ...viewDeniedDanger(ticket, names.locale),
   }),
-  // A node of an earlier release may have ended the ticket without removing its visit.
-  visitAt:
-    seesVisits(names.reader, ticket) && !OVER.includes(ticket.status)
-      ? (ticket.visitAt?.toISOString() ?? null)
-      : null,
-  jobId: ticket.work?.jobId ?? null,
-  mergedInto: ticket.mergedInto ?? null,
-  incident: ticket.incident ?? null,
-  danger: viewDanger(ticket, names.locale),
-  ...viewDenial(ticket, names.locale),
-}));
+);
 
 export const viewDuplicate = viewOf(DuplicateSchema, (doc: TicketDoc, names: Names) => ({
   unitName: names.place(doc.unitId),
   reporterName: names.person(doc.reporterId),
   caller: doc.caller ?? null,
-  ...viewDenial(doc, names.locale),
+  ...viewDeniedDanger(doc, names.locale),
 }));
 
 export const viewComment = viewOf(CommentSchema, (doc: CommentDoc, names: Names) => ({
   authorName: names.person(doc.authorId),
-  ...viewDenial(doc, names.locale),
+  ...viewDeniedDanger(doc, names.locale),
 }));

@@ -1,22 +1,30 @@
-/** The time at which the staff come for a ticket. The reporters of its duplicates wait for the same visit. */
+/**
+ * Keeps the time of the staff's visit the same on a main ticket and its duplicates, because all reporters wait for the
+ * same visit.
+ */
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
 import { publishUpdated } from "./events.ts";
-import { hasOtherVisit, type TicketDoc } from "./model.ts";
-import { loadFollowers, saveTicket } from "./repository.ts";
+import { hasDifferentVisit, type TicketDoc } from "./model.ts";
+import { loadActiveDuplicates, saveTicket } from "./repository.ts";
 
-/** Gives a changed visit time to the ticket's duplicates. @param after the ticket as saved */
-export async function shareVisit(
+/**
+ * Copies the main ticket's visit time to its duplicates, if that time has changed.
+ * @param after the main ticket after the change, which must already be saved
+ */
+export async function copyVisitToDuplicates(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
   actorId: string,
 ): Promise<void> {
-  if (!hasOtherVisit(before, after)) return;
-  for (const follower of await loadFollowers(tx, after._id)) {
-    if (!hasOtherVisit(follower, after)) continue;
-    const changed = revise(follower, tx.now, { visitAt: after.visitAt ?? null });
-    await saveTicket(tx, follower, changed, { actorId });
-    publishUpdated(tx, changed, actorId, follower);
+  if (!hasDifferentVisit(before, after)) return;
+  for (const duplicate of await loadActiveDuplicates(tx, after._id)) {
+    if (!hasDifferentVisit(duplicate, after)) continue;
+    const updatedDuplicate = revise(duplicate, tx.now, {
+      visitAt: after.visitAt ?? null,
+    });
+    await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
+    publishUpdated(tx, updatedDuplicate, actorId, duplicate);
   }
 }

@@ -1,7 +1,10 @@
 import type { Call } from "#backbone";
 
-/** Whether tickets of the building can be assigned to the person. Existing assignments remain while this is true. */
-export async function worksFor(
+/**
+ * Returns true if the user has the role `staff` or `manager` in the building. Only such users can be assigned tickets,
+ * and keep their assignments.
+ */
+export async function isAssignable(
   call: Call,
   userId: string,
   buildingId: string,

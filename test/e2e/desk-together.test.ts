@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { MOST_FOLLOWERS } from "../../services/tickets/merging/merge.ts";
+import { MAX_DUPLICATES } from "../../services/tickets/merging/merge.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -273,7 +273,7 @@ describe("tickets together", () => {
       world,
       ["tickets", "tickets"],
       { "mergedInto.id": id },
-      MOST_FOLLOWERS - 1,
+      MAX_DUPLICATES - 1,
       (index) => ({ number: 1_000 + index }),
     );
     await rest.ok(200, mergeOne());

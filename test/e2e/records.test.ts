@@ -5,7 +5,7 @@ import { MINUTE_MS } from "#backbone/basics";
 import { line, workTime } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { markBuildingOrders } from "../../services/marketplace/mark-building-orders.ts";
-import { planEarlierJobs } from "../../services/tickets/earlier-jobs.ts";
+import { scheduleEarlierJobsCheck } from "../../services/tickets/earlier-jobs.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -360,7 +360,7 @@ describe("a building's order", () => {
       .collection("tickets")
       .updateMany({}, { $unset: { "work.isOpen": 1 } });
     for (const _ of [1, 2]) await markBuildingOrders(db("marketplace"), broker.logger);
-    await planEarlierJobs(broker.backbone);
+    await scheduleEarlierJobsCheck(broker.backbone);
     await rest.settled();
 
     const sides = [open, done, `/quotes/${asked.id}`, own].map(

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { findExact } from "../../services/stream/exact-hits.ts";
+import { findExactHits } from "../../services/stream/exact-hits.ts";
 
 const FLATS = ["WE 1 Anna Müller", "WE 12 Annabell Müller-Weiß", "W 2 Udo Müllerschön"];
 
@@ -14,5 +14,5 @@ it.each([
   ["Ahornweg", []],
   ["(.*", []],
 ])("takes %s to name the flats %j", (q, named) => {
-  expect(findExact(q, FLATS, (flat) => [flat])).toEqual(named.map((at) => FLATS[at]));
+  expect(findExactHits(q, FLATS, (flat) => [flat])).toEqual(named.map((at) => FLATS[at]));
 });

@@ -5,7 +5,7 @@ import { getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { Actor } from "#shared/actor";
 import { waitFor } from "../../proof/world/waits.ts";
 import { StreamHub } from "../../services/gateway/streams/hub.ts";
-import { entryOf, type Streamed } from "../../services/stream/model.ts";
+import { type StreamedEventName, toEntry } from "../../services/stream/model.ts";
 import { FakeLine } from "../support/fake-line.ts";
 
 const person = (userId: string, more: Partial<Actor> = {}): Actor => ({
@@ -19,8 +19,8 @@ const staffOf = (buildingId: string): Partial<Actor> => ({
   roles: [{ role: "staff", buildingId }],
 });
 const at = new Date("2026-01-31T09:30:00Z");
-const entry = (eventType: Streamed, payload: object) => {
-  const made = entryOf({ eventType, payload, timestamp: at } as never);
+const entry = (eventType: StreamedEventName, payload: object) => {
+  const made = toEntry({ eventType, payload, timestamp: at } as never);
   if (!made) throw new Error(`${eventType} makes no entry.`);
   return made;
 };
@@ -204,7 +204,7 @@ describe("an entry of the stream", () => {
   it("of a message that leaves the house is none", () => {
     const sent = { notificationId: "n", userId: "u", channel: "email" };
     expect(
-      entryOf({ eventType: "notification.sent", payload: sent, timestamp: at } as never),
+      toEntry({ eventType: "notification.sent", payload: sent, timestamp: at } as never),
     ).toBeNull();
   });
 });

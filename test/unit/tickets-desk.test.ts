@@ -2,14 +2,21 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { type Calendar, DEFAULT_HOURS, openTimeBetween } from "#shared/business-time";
-import { sumUp } from "../../services/tickets/desk/totals.ts";
-import { escalationsOf } from "../../services/tickets/hours/escalate.ts";
-import { underService } from "../../services/tickets/hours/recalculate.ts";
-import { specialDays, usualService } from "../../services/tickets/hours/service.ts";
-import { follow } from "../../services/tickets/merging/merge.ts";
+import { summariseGroups } from "../../services/tickets/desk/totals.ts";
+import { buildEscalationJobs } from "../../services/tickets/hours/escalate.ts";
+import { applyServiceLevel } from "../../services/tickets/hours/recalculate.ts";
+import {
+  buildDefaultSettings,
+  listSpecialDays,
+} from "../../services/tickets/hours/service.ts";
+import { markAsDuplicate } from "../../services/tickets/merging/merge.ts";
 import { newTicket, type TicketDoc } from "../../services/tickets/model.ts";
-import { TARGET_H } from "../../services/tickets/sla.ts";
-import { dutyOf, standInsOf, type TeamDoc } from "../../services/tickets/teams/team.ts";
+import { DEFAULT_TARGET_HOURS } from "../../services/tickets/sla.ts";
+import {
+  chooseAssignment,
+  listStandIns,
+  type TeamDoc,
+} from "../../services/tickets/teams/team.ts";
 
 const NOW = new Date("2026-03-02T10:00:00Z");
 const calendar: Calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };
@@ -54,7 +61,7 @@ describe("a team", () => {
         const there = ["a", "b", "c"].filter((one) => !away.includes(one));
         const got = Array.from(
           { length: 6 * 3 },
-          (_, given) => dutyOf(team(given, away), NOW).assigneeId,
+          (_, given) => chooseAssignment(team(given, away), NOW).assigneeId,
         );
         for (const one of there)
           expect(got.filter((id) => id === one)).toHaveLength(got.length / there.length);
@@ -64,7 +71,7 @@ describe("a team", () => {
   });
 
   it("that does not assign tells everybody who is there", () => {
-    expect(dutyOf(team(5, ["b"], false), NOW)).toEqual({
+    expect(chooseAssignment(team(5, ["b"], false), NOW)).toEqual({
       teamId: "team",
       assigneeId: null,
       watcherIds: ["a", "c"],
@@ -77,7 +84,7 @@ describe("a team", () => {
     ["who is there", "a", undefined],
     ["somebody else", "d", undefined],
   ])("hears what is new about a ticket of %s: %j -> %j", (_, assigneeId, told) =>
-    expect(standInsOf(team(0, ["b"]).members, assigneeId, NOW)).toEqual(told),
+    expect(listStandIns(team(0, ["b"]).members, assigneeId, NOW)).toEqual(told),
   );
 });
 
@@ -89,9 +96,9 @@ describe("clocks under another service", () => {
       fc.property(fc.integer({ min: 0, max: 4 * 3_600_000 }), (passed) => {
         const now = new Date(NOW.getTime() + passed);
         const before = ticket();
-        const after = underService(
+        const after = applyServiceLevel(
           before,
-          { calendar: longer, targets: TARGET_H },
+          { calendar: longer, targets: DEFAULT_TARGET_HOURS },
           now,
         ) as TicketDoc;
         const left = openTimeBetween(now, before.sla.solution.dueAt, calendar);
@@ -102,12 +109,14 @@ describe("clocks under another service", () => {
   });
 
   it("that is the same changes nothing, and what has run out stays as it was", () => {
-    const same = ticket({ targets: TARGET_H });
-    expect(underService(same, { calendar, targets: TARGET_H }, NOW)).toBeUndefined();
+    const same = ticket({ targets: DEFAULT_TARGET_HOURS });
+    expect(
+      applyServiceLevel(same, { calendar, targets: DEFAULT_TARGET_HOURS }, NOW),
+    ).toBeUndefined();
     const later = new Date("2026-05-02T10:00:00Z");
-    const late = underService(
+    const late = applyServiceLevel(
       ticket(),
-      { calendar: longer, targets: TARGET_H },
+      { calendar: longer, targets: DEFAULT_TARGET_HOURS },
       later,
     ) as TicketDoc;
     expect(late).toMatchObject({ sla: ticket().sla, version: 1 });
@@ -118,18 +127,20 @@ it("an escalation that falls on the end of a day is told the next morning", () =
   const one = ticket();
   const dueAt = new Date("2026-03-06T17:00:00Z");
   const due = { ...one, sla: { ...one.sla, solution: { ...one.sla.solution, dueAt } } };
-  const [first] = escalationsOf(due, "solution", [{ afterHours: 0, to: "manager" }]);
+  const [first] = buildEscalationJobs(due, "solution", [
+    { afterHours: 0, to: "manager" },
+  ]);
   expect(first?.dueAt?.toISOString()).toBe("2026-03-09T07:00:00.001Z");
 });
 
 it("the closed days of the next year are known in December, too", async () => {
   const leapDay = { date: "2024-02-29", yearly: true, hours: [] };
   const settings = {
-    ...usualService("house"),
+    ...buildDefaultSettings("house"),
     holidays: { country: "DE" },
     days: [leapDay],
   };
-  const days = await specialDays(settings, new Date("2026-12-23T12:00:00Z"));
+  const days = await listSpecialDays(settings, new Date("2026-12-23T12:00:00Z"));
   const dates = days.map(({ date }) => date);
   expect(dates).toEqual(
     expect.arrayContaining(["2027-01-01", "2027-12-25", "2028-01-01"]),
@@ -144,7 +155,7 @@ it("a duplicate has the state of the ticket that it follows, and its clocks stan
     status: "in_progress",
     assigneeId: "carl",
   });
-  const duplicate = follow(ticket(), main, NOW);
+  const duplicate = markAsDuplicate(ticket(), main, NOW);
   expect(duplicate).toMatchObject({
     status: "in_progress",
     assigneeId: "carl",
@@ -162,7 +173,7 @@ it("totals of several groups add up", () => {
     breached: false,
     unassigned: true,
   };
-  const sum = sumUp([
+  const sum = summariseGroups([
     { _id: group, count: 2 },
     { _id: { ...group, status: "deferred", overdue: false }, count: 3 },
   ]);

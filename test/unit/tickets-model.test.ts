@@ -7,10 +7,10 @@ import {
   assign,
   canSee,
   comment,
-  legalSteps,
+  listAllowedStatuses,
   newTicket,
   rate,
-  type Step,
+  type StatusChange,
   transition,
   update,
 } from "../../services/tickets/model.ts";
@@ -75,7 +75,7 @@ describe("a ticket", () => {
   it("its reporter may cancel it while it is open, and accept or return what was resolved; others nothing", () => {
     const legal = (actor: Actor) =>
       Object.fromEntries(
-        all.map((status) => [status, legalSteps(ticket({ status }), actor)]),
+        all.map((status) => [status, listAllowedStatuses(ticket({ status }), actor)]),
       );
     const nothing = Object.fromEntries(all.map((status) => [status, []]));
     expect(legal(reporter)).toEqual({
@@ -96,7 +96,9 @@ describe("a ticket", () => {
     ["resolved", "open", "reason"],
   ] as const)("%s -> %s is refused without its %s", (from, to, field) => {
     const { [field]: _, ...step } = full(to);
-    expect(() => transition(ticket({ status: from }), step as Step, staff, now)).toThrow(
+    expect(() =>
+      transition(ticket({ status: from }), step as StatusChange, staff, now),
+    ).toThrow(
       expect.objectContaining({
         data: { errors: [{ path: `/${field}`, message: "is required" }] },
       }),
@@ -134,7 +136,7 @@ describe("a ticket", () => {
           let one = ticket();
           let done = 1;
           for (const [to, actor] of steps) {
-            const legal = legalSteps(one, actor).includes(to);
+            const legal = listAllowedStatuses(one, actor).includes(to);
             if (!legal) expect(() => transition(one, full(to), actor, now)).toThrow();
             else {
               one = transition(one, full(to), actor, now);
@@ -143,7 +145,7 @@ describe("a ticket", () => {
           }
           expect(one.version).toBe(done);
           if (one.status === "closed" || one.status === "cancelled")
-            expect(legalSteps(one, staff)).toEqual([]);
+            expect(listAllowedStatuses(one, staff)).toEqual([]);
         },
       ),
     );

@@ -3,9 +3,9 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
+  applyAutomaticChange,
   assign,
-  dueStep,
-  legalSteps,
+  listAllowedStatuses,
   type TicketDoc,
   transition,
 } from "../../services/tickets/model.ts";
@@ -48,7 +48,7 @@ describe("the clocks of the service level", () => {
       at("02T12:00"),
     );
     expect(deferred.sla.solution.leftMs).toBe(28 * 3_600_000);
-    const open = dueStep(deferred, { to: "open" }, at("10T07:00"));
+    const open = applyAutomaticChange(deferred, { to: "open" }, at("10T07:00"));
     // From Tuesday 08:00: ten, ten, eight hours.
     expect(due(open)).toBe("12T15:00");
   });
@@ -79,7 +79,7 @@ describe("the clocks of the service level", () => {
             time += hours * 3_600_000;
             const moment = new Date(time);
             const step = { ...full(to), deferUntil: new Date(time + 1) };
-            if (legalSteps(one, staff).includes(to))
+            if (listAllowedStatuses(one, staff).includes(to))
               one = transition(one, step, staff, moment);
             const runs = one.status === "open" || one.status === "in_progress";
             expect([one.status, one.sla.solution.leftMs === null]).toEqual([

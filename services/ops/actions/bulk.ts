@@ -1,9 +1,12 @@
-/** The library's bulk operations, which also reach the letters of other teams here. */
+/**
+ * Offers the library's bulk operations on dead letters as actions. They cover the product's services, and also the
+ * applications of other teams.
+ */
 import { type BulkCommand, bulk } from "#backbone/operations";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { lettersIn } from "../owners.ts";
+import { createDeadLetterClient } from "../owners.ts";
 
-const offer =
+const toActionHandler =
   <P, R>({ run }: BulkCommand<P, R>) =>
   (
     context: Omit<ActionContext<"ops.startReplay">, "params"> & { params: P },
@@ -15,23 +18,32 @@ const offer =
       now,
       ifMatch,
       actorId: actor.userId,
-      owners: lettersIn(context),
+      owners: createDeadLetterClient(context),
     });
   };
 
 export const countDeadLetters = implement(
   "ops.countDeadLetters",
-  offer(bulk.countDeadLetters),
+  toActionHandler(bulk.countDeadLetters),
 );
-export const startReplay = implement("ops.startReplay", offer(bulk.startReplay));
-export const startDiscard = implement("ops.startDiscard", offer(bulk.startDiscard));
-export const startRestore = implement("ops.startRestore", offer(bulk.startRestore));
-export const listBulk = implement("ops.listBulk", offer(bulk.listBulk));
-export const showBulk = implement("ops.showBulk", offer(bulk.showBulk));
+export const startReplay = implement(
+  "ops.startReplay",
+  toActionHandler(bulk.startReplay),
+);
+export const startDiscard = implement(
+  "ops.startDiscard",
+  toActionHandler(bulk.startDiscard),
+);
+export const startRestore = implement(
+  "ops.startRestore",
+  toActionHandler(bulk.startRestore),
+);
+export const listBulk = implement("ops.listBulk", toActionHandler(bulk.listBulk));
+export const showBulk = implement("ops.showBulk", toActionHandler(bulk.showBulk));
 export const listBulkLetters = implement(
   "ops.listBulkLetters",
-  offer(bulk.listBulkLetters),
+  toActionHandler(bulk.listBulkLetters),
 );
-export const pauseBulk = implement("ops.pauseBulk", offer(bulk.pauseBulk));
-export const resumeBulk = implement("ops.resumeBulk", offer(bulk.resumeBulk));
-export const stopBulk = implement("ops.stopBulk", offer(bulk.stopBulk));
+export const pauseBulk = implement("ops.pauseBulk", toActionHandler(bulk.pauseBulk));
+export const resumeBulk = implement("ops.resumeBulk", toActionHandler(bulk.resumeBulk));
+export const stopBulk = implement("ops.stopBulk", toActionHandler(bulk.stopBulk));

@@ -1,38 +1,39 @@
 import { implement } from "#shared/domain/implement";
-import { lettersIn } from "../owners.ts";
+import { createDeadLetterClient } from "../owners.ts";
 
-export const listDeadLetters = implement("ops.listDeadLetters", ({ params, ...asking }) =>
-  lettersIn(asking).list(params),
+export const listDeadLetters = implement(
+  "ops.listDeadLetters",
+  ({ params, ...context }) => createDeadLetterClient(context).list(params),
 );
 
 export const groupDeadLetters = implement(
   "ops.groupDeadLetters",
-  ({ params, ...asking }) => lettersIn(asking).groups(params),
+  ({ params, ...context }) => createDeadLetterClient(context).groups(params),
 );
 
-export const audit = implement("ops.audit", ({ params, ...asking }) =>
-  lettersIn(asking).audit(params),
+export const audit = implement("ops.audit", ({ params, ...context }) =>
+  createDeadLetterClient(context).audit(params),
 );
 
 export const replayDeadLetter = implement(
   "ops.replayDeadLetter",
-  ({ params, ...asking }) => lettersIn(asking).replay(params),
+  ({ params, ...context }) => createDeadLetterClient(context).replay(params),
 );
 
-export const showDeadLetter = implement("ops.showDeadLetter", ({ params, ...asking }) =>
-  lettersIn(asking).askOwner("show", params),
+export const showDeadLetter = implement("ops.showDeadLetter", ({ params, ...context }) =>
+  createDeadLetterClient(context).askOwner("show", params),
 );
 
-export const editDeadLetter = implement("ops.editDeadLetter", ({ params, ...asking }) =>
-  lettersIn(asking).askOwner("edit", params),
+export const editDeadLetter = implement("ops.editDeadLetter", ({ params, ...context }) =>
+  createDeadLetterClient(context).askOwner("edit", params),
 );
 
 export const discardDeadLetter = implement(
   "ops.discardDeadLetter",
-  ({ params, ...asking }) => lettersIn(asking).askOwner("discard", params),
+  ({ params, ...context }) => createDeadLetterClient(context).askOwner("discard", params),
 );
 
 export const restoreDeadLetter = implement(
   "ops.restoreDeadLetter",
-  ({ params, ...asking }) => lettersIn(asking).askOwner("restore", params),
+  ({ params, ...context }) => createDeadLetterClient(context).askOwner("restore", params),
 );

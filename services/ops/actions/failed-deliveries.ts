@@ -6,22 +6,22 @@ import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 const SENDERS = ["notifications", "integrations"] as const;
 type Sender = (typeof SENDERS)[number];
 
-const senderOf = (channel: FailedDelivery["channel"]): Sender =>
+const getSender = (channel: FailedDelivery["channel"]): Sender =>
   channel === "webhook" ? "integrations" : "notifications";
 
 export const listFailedDeliveries = implement(
   "ops.listFailedDeliveries",
   async ({ params: { channel, cursor, limit = DEFAULT_LIMIT }, call }) => {
-    const question = {
+    const query = {
       ...(channel !== undefined && { channel }),
       ...(cursor !== undefined && { before: decodeCursor(cursor) }),
       limit: limit + 1,
     };
-    const { answers, unavailable } = await gatherFrom(
-      channel === undefined ? [...SENDERS] : [senderOf(channel)],
-      (sender) => call(`${sender as Sender}.listFailed`, question),
+    const { answers: responses, unavailable } = await gatherFrom(
+      channel === undefined ? [...SENDERS] : [getSender(channel)],
+      (sender) => call(`${sender as Sender}.listFailed`, query),
     );
-    const rows = answers
+    const rows = responses
       .flatMap(({ items }) => items.map((item) => ({ _id: item.id, item })))
       .sort((a, b) => (a._id < b._id ? 1 : -1));
     return { ...toPage(rows, limit, ({ item }) => item), unavailable };
@@ -31,8 +31,8 @@ export const listFailedDeliveries = implement(
 export const retryFailedDelivery = implement(
   "ops.retryFailedDelivery",
   async ({ params, actor, call, logger }) => {
-    const retried = await call(`${senderOf(params.channel)}.retryFailed`, params);
+    const delivery = await call(`${getSender(params.channel)}.retryFailed`, params);
     logger.info(`${actor.userId} sends the ${params.channel} ${params.id} again.`);
-    return retried;
+    return delivery;
   },
 );

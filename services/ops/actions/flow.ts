@@ -1,4 +1,7 @@
-/** The relay keeps the installation's record, and answers these. */
+/**
+ * These actions only forward to the relay, because the relay keeps the record of the installation's services and
+ * pauses.
+ */
 import { callInternal } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 

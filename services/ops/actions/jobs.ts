@@ -1,21 +1,21 @@
 import { implement } from "#shared/domain/implement";
-import { jobsIn } from "../owners.ts";
+import { createJobClient } from "../owners.ts";
 
-export const jobs = implement("ops.jobs", (asking) => jobsIn(asking).states());
+export const jobs = implement("ops.jobs", (context) => createJobClient(context).states());
 
-export const runSchedule = implement("ops.runSchedule", ({ params, ...asking }) =>
-  jobsIn(asking).runNow(params),
+export const runSchedule = implement("ops.runSchedule", ({ params, ...context }) =>
+  createJobClient(context).runNow(params),
 );
 
-export const listFailedJobs = implement("ops.listFailedJobs", ({ params, ...asking }) =>
-  jobsIn(asking).listFailed(params),
+export const listFailedJobs = implement("ops.listFailedJobs", ({ params, ...context }) =>
+  createJobClient(context).listFailed(params),
 );
 
-export const retryFailedJob = implement("ops.retryFailedJob", ({ params, ...asking }) =>
-  jobsIn(asking).retryFailed(params),
+export const retryFailedJob = implement("ops.retryFailedJob", ({ params, ...context }) =>
+  createJobClient(context).retryFailed(params),
 );
 
 export const discardFailedJob = implement(
   "ops.discardFailedJob",
-  ({ params, ...asking }) => jobsIn(asking).discardFailed(params),
+  ({ params, ...context }) => createJobClient(context).discardFailed(params),
 );

@@ -3,16 +3,16 @@ import { implement } from "#shared/domain/implement";
 import { minuteMetrics } from "#shared/metrics/minute-keeper";
 import { viewMinute } from "../minutes.ts";
 
-const HOUR = 60;
+const DEFAULT_MINUTES = 60;
 
 export const metrics = implement(
   "ops.metrics",
-  async ({ params: { minutes = HOUR }, store, now }) => {
+  async ({ params: { minutes = DEFAULT_MINUTES }, store, now }) => {
     const from = earlier(now, minutes * 60_000);
-    const found = await minuteMetrics(store.db)
+    const minuteDocs = await minuteMetrics(store.db)
       .find({ _id: { $gte: from } })
       .sort({ _id: 1 })
       .toArray();
-    return { items: found.map(viewMinute) };
+    return { items: minuteDocs.map(viewMinute) };
   },
 );

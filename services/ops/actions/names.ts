@@ -1,14 +1,17 @@
 import { implement } from "#shared/domain/implement";
 
-/** Names are optional: if their owner is unavailable, the id remains. */
+/**
+ * Returns the names of the people and buildings with these ids. If a service is unavailable, its names are left out, so
+ * the caller keeps showing the ids.
+ */
 export const names = implement("ops.names", async ({ params: { ids }, call }) => {
   const [people, buildings] = await Promise.all([
     call("iam.displayNames", { userIds: ids }).catch(() => ({ names: [] })),
     call("residency.placeNames", { buildingIds: ids }).catch(() => ({ names: [] })),
   ]);
-  const named = (found: typeof people.names, kind: "person" | "building") =>
-    found.flatMap(({ id, name }) => (name === null ? [] : [{ id, kind, name }]));
+  const toItems = (entries: typeof people.names, kind: "person" | "building") =>
+    entries.flatMap(({ id, name }) => (name === null ? [] : [{ id, kind, name }]));
   return {
-    items: [...named(people.names, "person"), ...named(buildings.names, "building")],
+    items: [...toItems(people.names, "person"), ...toItems(buildings.names, "building")],
   };
 });

@@ -1,24 +1,24 @@
 import type { ResultOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
-import { outboxesIn } from "../owners.ts";
+import { createOutboxClient } from "../owners.ts";
 
-export const relays = implement("ops.relays", (asking) =>
-  outboxesIn(asking).states<ResultOf<"relay.status">>(),
+export const relays = implement("ops.relays", (context) =>
+  createOutboxClient(context).states<ResultOf<"relay.status">>(),
 );
 
-export const republish = implement("ops.republish", ({ params, now, ...asking }) =>
-  outboxesIn(asking).republish(params, now),
+export const republish = implement("ops.republish", ({ params, now, ...context }) =>
+  createOutboxClient(context).republish(params, now),
 );
 
-export const listFailedRows = implement("ops.listFailedRows", ({ params, ...asking }) =>
-  outboxesIn(asking).listFailed(params),
+export const listFailedRows = implement("ops.listFailedRows", ({ params, ...context }) =>
+  createOutboxClient(context).listFailed(params),
 );
 
-export const retryFailedRow = implement("ops.retryFailedRow", ({ params, ...asking }) =>
-  outboxesIn(asking).retryFailed(params),
+export const retryFailedRow = implement("ops.retryFailedRow", ({ params, ...context }) =>
+  createOutboxClient(context).retryFailed(params),
 );
 
 export const discardFailedRow = implement(
   "ops.discardFailedRow",
-  ({ params, ...asking }) => outboxesIn(asking).discardFailed(params),
+  ({ params, ...context }) => createOutboxClient(context).discardFailed(params),
 );

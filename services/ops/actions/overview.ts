@@ -2,7 +2,7 @@ import type { Call } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { OVERVIEW_PARTS, type OverviewPart } from "../contract-cluster.ts";
 
-const READ: Record<OverviewPart, (call: Call) => Promise<unknown>> = {
+const PART_LOADERS: Record<OverviewPart, (call: Call) => Promise<unknown>> = {
   metrics: (call) => call("ops.metrics", {}),
   flow: (call) => call("ops.flow", {}),
   queues: (call) => call("ops.queues", {}),
@@ -12,12 +12,15 @@ const READ: Record<OverviewPart, (call: Call) => Promise<unknown>> = {
   billing: (call) => call("billing.billingState", {}),
 };
 
-/** One sample. The gateway asks for each part separately, and makes the stream of them. */
+/**
+ * Returns the current values of the requested parts of the console's overview. The gateway calls this action
+ * repeatedly, for each part separately, and streams the values to the browser.
+ */
 export const overview = implement(
   "ops.overview",
   async ({ params: { parts = OVERVIEW_PARTS }, call }) => ({
     items: await Promise.all(
-      parts.map(async (part) => ({ part, value: await READ[part](call) })),
+      parts.map(async (part) => ({ part, value: await PART_LOADERS[part](call) })),
     ),
   }),
 );

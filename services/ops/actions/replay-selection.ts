@@ -3,44 +3,52 @@ import { checkSelection, gatherFrom, groupIdsIntoShares } from "#backbone/operat
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import type { DeadLetterResult } from "#shared/operations/dead-letters";
-import { type Asking, ask, gather, ownersIn } from "../owners.ts";
+import {
+  type ClusterContext,
+  callOwner,
+  gatherFromOwners,
+  listDeadLetterOwners,
+} from "../owners.ts";
 
-interface Chosen {
+interface Selection {
   ids: string[];
   remaining: number;
 }
-type Refused = Pick<DeadLetterResult<"show">, "id" | "code" | "message">;
+type ReplayRefusal = Pick<DeadLetterResult<"show">, "id" | "code" | "message">;
 
-/** For scripts that need the outcome in the answer. Larger selections belong in a bulk operation. */
+/**
+ * Replays the selected dead letters, and returns the outcome in the response, which is convenient for scripts. Use a
+ * bulk operation for larger selections.
+ */
 export const replaySelection = implement(
   "ops.replaySelection",
-  async ({ params, now, ...asking }) => {
+  async ({ params, now, ...context }) => {
     const { filter, ids, limit = 100, ...options } = params;
     checkSelection({ ...(filter && { filter }), ...(ids && { ids }) }, now);
-    const named = new Map(
-      groupIdsIntoShares(ids ?? [], ownersIn(asking)).map((share) => [
+    const idsByService = new Map(
+      groupIdsIntoShares(ids ?? [], listDeadLetterOwners(context)).map((share) => [
         share.service,
         share.ids,
       ]),
     );
-    const replayAt = async (service: string) => {
-      const chosen: Chosen = filter
-        ? await oldest(asking, service, filter, limit)
-        : { ids: named.get(service) ?? [], remaining: 0 };
+    const replayInService = async (service: string) => {
+      const selection: Selection = filter
+        ? await selectOldest(context, service, filter, limit)
+        : { ids: idsByService.get(service) ?? [], remaining: 0 };
       return {
-        ...chosen,
-        refused: await replayEach(asking, service, chosen.ids, options),
+        ...selection,
+        refused: await replayEach(context, service, selection.ids, options),
       };
     };
-    const { answers, unavailable } = filter
-      ? await gather(asking, filter.consumer, replayAt)
-      : await gatherFrom([...named.keys()], replayAt);
-    const selected = answers.flatMap((answer) => answer.ids).length;
-    const refused = answers.flatMap((answer) => answer.refused);
-    const remaining = answers.reduce((sum, answer) => sum + answer.remaining, 0);
+    const { answers: results, unavailable } = filter
+      ? await gatherFromOwners(context, filter.consumer, replayInService)
+      : await gatherFrom([...idsByService.keys()], replayInService);
+    const selectedCount = results.flatMap((result) => result.ids).length;
+    const refused = results.flatMap((result) => result.refused);
+    const remaining = results.reduce((sum, result) => sum + result.remaining, 0);
     return {
-      selected,
-      replayed: selected - refused.length,
+      selected: selectedCount,
+      replayed: selectedCount - refused.length,
       refused,
       remaining,
       unavailable,
@@ -48,36 +56,42 @@ export const replaySelection = implement(
   },
 );
 
-async function oldest(
-  asking: Asking,
+async function selectOldest(
+  context: ClusterContext,
   service: string,
-  asked: DeadLetterParams<"select">["filter"],
+  requestedFilter: DeadLetterParams<"select">["filter"],
   limit: number,
-): Promise<Chosen> {
-  const filter = { ...asked, status: asked.status ?? "open" };
-  const { letters } = await ask(asking, service, "select", { filter, limit });
-  const { count } = await ask(asking, service, "count", { filter });
+): Promise<Selection> {
+  const filter = { ...requestedFilter, status: requestedFilter.status ?? "open" };
+  const { letters: deadLetters } = await callOwner(context, service, "select", {
+    filter,
+    limit,
+  });
+  const { count } = await callOwner(context, service, "count", { filter });
   return {
-    ids: letters.map(({ id }) => id),
-    remaining: Math.max(0, count - letters.length),
+    ids: deadLetters.map(({ id }) => id),
+    remaining: Math.max(0, count - deadLetters.length),
   };
 }
 
-/** One after the other, so that they arrive in the order of their deaths. A refusal does not stop the others. */
+/**
+ * Replays the dead letters one at a time, so that they arrive in the order of `ids`. If one replay is rejected, the
+ * rest are still replayed.
+ */
 async function replayEach(
-  asking: Asking,
+  context: ClusterContext,
   service: string,
   ids: readonly string[],
   options: Omit<DeadLetterParams<"replay">, "id">,
-): Promise<Refused[]> {
-  const refused: Refused[] = [];
+): Promise<ReplayRefusal[]> {
+  const refusals: ReplayRefusal[] = [];
   for (const id of ids) {
     try {
-      await ask(asking, service, "replay", { id, ...options });
+      await callOwner(context, service, "replay", { id, ...options });
     } catch (error) {
       if (!isAppError(error) || error.status >= 500) throw error;
-      refused.push({ id, code: error.code, message: error.message });
+      refusals.push({ id, code: error.code, message: error.message });
     }
   }
-  return refused;
+  return refusals;
 }

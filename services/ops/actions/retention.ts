@@ -7,11 +7,13 @@ import type { RetentionReport } from "#shared/operations/retention";
 export const retention = implement(
   "ops.retention",
   async ({ params, registry, call }) => {
-    const keeping = registry.contracts.filter((one) => one.processing ?? hasOutbox(one));
-    const { answers, unavailable } = await gatherFrom(
-      keeping.map(({ service }) => service),
+    const storingContracts = registry.contracts.filter(
+      (contract) => contract.processing ?? hasOutbox(contract),
+    );
+    const { answers: responses, unavailable } = await gatherFrom(
+      storingContracts.map(({ service }) => service),
       (service) => callInternal<RetentionReport[]>(call, `${service}.retained`, params),
     );
-    return { items: answers.flat(), unavailable };
+    return { items: responses.flat(), unavailable };
   },
 );

@@ -6,7 +6,8 @@ export const selfCheck = implement(
   "ops.selfCheck",
   async ({ params: { locale }, store, now }) => {
     const latest = await findSelfCheck(store.db);
-    // An old one has come with a backup, into an installation without a supervisor.
+    // A result that is older than a day is ignored. It comes from a backup that was restored into an installation which
+    // runs no self-check.
     if (!latest || latest.at < earlier(now, DAY_MS))
       return { checkedAt: null, items: [] };
     return {

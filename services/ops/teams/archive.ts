@@ -1,4 +1,7 @@
-/** A team has no database here, so `ops` keeps the dead letters of all teams in its own. */
+/**
+ * Other teams' applications can consume the product's events, but have no database in this installation. So `ops`
+ * stores the dead letters of all teams in its own database.
+ */
 import type { ActionSchema } from "moleculer";
 import Type from "typebox";
 import type { Backbone } from "#backbone";
@@ -8,36 +11,52 @@ import { type DeadLetterAction, DeadLetterOperations } from "#backbone/operation
 import { type Actions, checkedAction, requireOperator } from "#backbone/support";
 import { deadLetterSchemas } from "#shared/operations/dead-letters";
 
-/** The backbone with which the archiver and the operations work for a team. */
-export const forTeams = (backbone: Backbone): Backbone => ({
+/**
+ * Returns a variant of the backbone (the event library's runtime) for working on a team's dead letters. It stores
+ * everything in the database of `ops`, and accepts unknown event types.
+ */
+export const createTeamBackbone = (backbone: Backbone): Backbone => ({
   ...backbone,
-  registry: withForeignEvents(backbone.registry),
+  registry: allowUnknownEvents(backbone.registry),
   database: () => backbone.database("ops"),
   store: (_team, cause) => backbone.store("ops" as never, cause),
 });
 
-const WITHOUT_CONTRACTS = createRegistry(undefined);
+const PERMISSIVE_REGISTRY = createRegistry(undefined);
 
-/** Teams also send events to each other. Only they know these contracts, so every such payload passes. */
-const withForeignEvents = (registry: Registry): Registry => ({
+/**
+ * Returns a registry that accepts any payload for an unknown event type. Teams also send events to each other, and the
+ * product does not know the schemas of those events.
+ */
+const allowUnknownEvents = (registry: Registry): Registry => ({
   ...registry,
-  event: (type) => registry.event(type) ?? WITHOUT_CONTRACTS.event(type),
+  event: (type) => registry.event(type) ?? PERMISSIVE_REGISTRY.event(type),
 });
 
-const answerTo = (name: DeadLetterAction): ActionSchema =>
+const createTeamAction = (name: DeadLetterAction): ActionSchema =>
   checkedAction(
     Type.Object({ ...deadLetterSchemas[name].params, team: Type.String() }, closed),
     ({ self, params: { team, ...params }, ctx }) => {
-      const operations = new DeadLetterOperations(forTeams(self.broker.backbone), team, {
-        actorId: requireOperator(ctx, "Steps on dead letters require an actor."),
-        correlationId: ctx.meta.correlationId ?? ctx.requestID ?? ctx.id,
-        expectedVersion: ctx.meta.ifMatch,
-      });
+      const operations = new DeadLetterOperations(
+        createTeamBackbone(self.broker.backbone),
+        team,
+        {
+          actorId: requireOperator(ctx, "Steps on dead letters require an actor."),
+          correlationId: ctx.meta.correlationId ?? ctx.requestID ?? ctx.id,
+          expectedVersion: ctx.meta.ifMatch,
+        },
+      );
       return operations[name](params as never);
     },
   );
 
-/** `ops.teamLetters.<verb>` do for a team what `{service}.deadLetters.<verb>` do for a service. */
-export const teamLetterActions: Actions = Object.fromEntries(
-  typedKeys(deadLetterSchemas).map((name) => [`teamLetters.${name}`, answerTo(name)]),
+/**
+ * The actions `ops.teamLetters.<verb>`. They work on the dead letters of another team's application, as
+ * `{service}.deadLetters.<verb>` do for a service.
+ */
+export const teamDeadLetterActions: Actions = Object.fromEntries(
+  typedKeys(deadLetterSchemas).map((name) => [
+    `teamLetters.${name}`,
+    createTeamAction(name),
+  ]),
 );

@@ -1,4 +1,7 @@
-/** Reads `teams.q`: resolves the dead letters whose replay a team has handled, and erases deleted people from the archive. */
+/**
+ * Consumes the queue `teams.q`, which keeps the dead letters of other teams' applications up to date. A message there
+ * either reports that a team has handled a replayed dead letter, or that a user was deleted, whose data is then erased.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
 import type { Backbone, Logger } from "#backbone";
@@ -20,35 +23,39 @@ import { erasePerson, messageOfError } from "#backbone/support";
 import { TEAMS_QUEUE } from "./team.ts";
 
 const PREFETCH = 20;
-/** Pause before a failed message returns to its queue, in milliseconds. After 1,000 deliveries, it goes to `parked.dlq`. */
-const AGAIN_MS = 5_000;
+/**
+ * How long to wait before a failed message is returned to its queue. After 1,000 deliveries, RabbitMQ moves the message
+ * to `parked.dlq`.
+ */
+const RETRY_DELAY_MS = 5_000;
 
-export function followNews(backbone: Backbone, logger: Logger): Subscription {
-  const take = async (delivery: Delivery): Promise<void> => {
+export function consumeTeamsQueue(backbone: Backbone, logger: Logger): Subscription {
+  const handleDelivery = async (delivery: Delivery): Promise<void> => {
     const { message } = delivery;
     try {
-      if (message.fields.exchange === EVENTS_EXCHANGE) await erase(backbone, message);
-      else await noteHandled(backbone, message);
+      if (message.fields.exchange === EVENTS_EXCHANGE)
+        await eraseDeletedUser(backbone, message);
+      else await recordHandledReplay(backbone, message);
       subscription.ack(delivery);
     } catch (error) {
       logger.warn(`${TEAMS_QUEUE}: ${messageOfError(error)}; trying again.`);
-      await delay(AGAIN_MS, undefined, { ref: false });
+      await delay(RETRY_DELAY_MS, undefined, { ref: false });
       subscription.reject(delivery);
     }
   };
   const subscription = new Subscription({
     connection: backbone.consuming,
-    // Only `npm run team` declares this queue.
+    // A missing queue is not declared again here, because only the command `npm run team` creates it.
     repair: async () => {},
     queue: TEAMS_QUEUE,
     logger,
-    onDelivery: (delivery) => void take(delivery),
+    onDelivery: (delivery) => void handleDelivery(delivery),
   });
   subscription.resume(PREFETCH);
   return subscription;
 }
 
-async function erase(
+async function eraseDeletedUser(
   { registry, store }: Backbone,
   { content, fields }: ConsumeMessage,
 ): Promise<void> {
@@ -62,24 +69,28 @@ async function erase(
   );
 }
 
-/** Writes the inbox entry by which the archive recognises a handled letter. */
-async function noteHandled(
+/**
+ * Records that a team has handled a replayed dead letter. It writes an inbox entry for the event, because the archive
+ * treats a dead letter as handled once such an entry exists.
+ */
+async function recordHandledReplay(
   { database, clock }: Backbone,
   { content, fields }: ConsumeMessage,
 ): Promise<void> {
-  // Only the team itself can write to its exchange.
+  // The exchange's name starts with the team's name. That name can be trusted, because only the team can publish to its
+  // exchange.
   const [consumer = ""] = fields.exchange.split(".");
   const { eventId } = parseEnvelopeFields(content);
   if (eventId === undefined) return;
   const db = database("ops");
-  const letter = await db
+  const deadLetter = await db
     .collection<DeadLetter>(DEAD_LETTERS)
     .findOne(
       { consumer, $or: [{ eventId }, { replayedAs: eventId }] },
       { projection: { eventType: 1, episode: 1 } },
     );
-  if (!letter) return;
-  const { eventType, episode } = letter;
+  if (!deadLetter) return;
+  const { eventType, episode } = deadLetter;
   const entry = { consumer, eventId, eventType, episode, at: clock(), attempt: 1 };
   await db
     .collection<InboxEntry>(INBOX)

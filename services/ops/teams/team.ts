@@ -1,22 +1,26 @@
 import { buildQueueSpecs } from "#backbone/operations";
 import { declareCollection } from "#shared/mongo/collection";
 
+/** Another team whose application consumes the product's events from RabbitMQ. */
 export interface TeamDoc {
-  /** The name of its service, and so the first word of its queues. */
+  /** The name of the team's service. The names of the team's queues start with it. */
   _id: string;
-  /** false: its login was removed. Its dead letters stay in the archive. */
+  /** False if the team's RabbitMQ user has been removed. The team's dead letters then stay in the archive. */
   isActive: boolean;
 }
 
-export const teamsIn = declareCollection<TeamDoc>("teams");
+export const teamCollection = declareCollection<TeamDoc>("teams");
 
-/** Takes what the archive of the teams must learn: which replays they have handled, and which accounts were deleted. */
+/** The queue through which `ops` learns that a team has handled a replayed dead letter, or that a user was deleted. */
 export const TEAMS_QUEUE = "teams.q";
-/** Routing key with which a team reports that it has handled a replay. */
+/** The routing key with which a team reports that it has handled a replayed dead letter. */
 export const HANDLED_KEY = "handled";
 
-/** Leads to the team's own queues. It replaces the default exchange, which leads to everybody's. */
-export const directExchangeOf = (team: string): string => `${team}.direct`;
+/**
+ * Returns the name of the exchange that routes only to the team's own queues. The team uses it instead of RabbitMQ's
+ * default exchange, which can reach every queue.
+ */
+export const getDirectExchange = (team: string): string => `${team}.direct`;
 
-export const queueNamesOf = (team: string): string[] =>
+export const listTeamQueues = (team: string): string[] =>
   buildQueueSpecs(team).map(({ name }) => name);

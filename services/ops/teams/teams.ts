@@ -1,4 +1,7 @@
-/** Follows the list of teams, and runs for each what a service runs for itself: its archiver and its metrics. */
+/**
+ * Polls the list of other teams whose applications consume the product's events. For each active team, it archives the
+ * dead letters and reports queue metrics, which the product's services do for themselves.
+ */
 
 import type { Backbone, Logger } from "#backbone";
 import {
@@ -8,21 +11,21 @@ import {
   type Subscription,
 } from "#backbone/operations";
 import { messageOfError } from "#backbone/support";
-import { forTeams } from "./archive.ts";
-import { followNews } from "./news.ts";
-import { queueNamesOf, TEAMS_QUEUE, type TeamDoc, teamsIn } from "./team.ts";
+import { createTeamBackbone } from "./archive.ts";
+import { consumeTeamsQueue } from "./news.ts";
+import { listTeamQueues, TEAMS_QUEUE, type TeamDoc, teamCollection } from "./team.ts";
 
-/** A new team is noticed within this time, in milliseconds. */
-const LOOK_MS = 5_000;
+/** How often the list of teams is read again, so that a new team is noticed. */
+const REFRESH_INTERVAL_MS = 5_000;
 
 export class Teams {
   readonly #backbone: Backbone;
   readonly #logger: Logger;
   readonly #archivers = new Map<string, DeadLetterArchiver>();
-  #known: TeamDoc[] = [];
-  #news: Subscription | undefined;
+  #teams: TeamDoc[] = [];
+  #subscription: Subscription | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #endSample: (() => void) | undefined;
+  #stopSampling: (() => void) | undefined;
   #isRunning = false;
 
   constructor(backbone: Backbone, logger: Logger) {
@@ -30,62 +33,67 @@ export class Teams {
     this.#logger = logger;
   }
 
-  /** Includes removed teams, whose dead letters stay. */
+  /** The names of all teams. Removed teams are included, because their dead letters stay in the archive. */
   get names(): string[] {
-    return this.#known.map(({ _id }) => _id);
+    return this.#teams.map(({ _id }) => _id);
   }
 
   get queues(): string[] {
-    const own = [...this.#archivers.keys()].flatMap(queueNamesOf);
-    return this.#news ? [...own, TEAMS_QUEUE] : own;
+    const teamQueues = [...this.#archivers.keys()].flatMap(listTeamQueues);
+    return this.#subscription ? [...teamQueues, TEAMS_QUEUE] : teamQueues;
   }
 
   async start(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
-    this.#endSample = this.#backbone.metrics.sample(() => this.#sample());
-    await this.#look();
+    this.#stopSampling = this.#backbone.metrics.sample(() => this.#sampleMetrics());
+    await this.#refresh();
   }
 
   async stop(): Promise<void> {
     this.#isRunning = false;
     clearTimeout(this.#timer);
-    this.#endSample?.();
-    const news = this.#news;
-    this.#news = undefined;
-    await Promise.all([news?.close(), this.#archiveFor([])]);
+    this.#stopSampling?.();
+    const subscription = this.#subscription;
+    this.#subscription = undefined;
+    await Promise.all([subscription?.close(), this.#syncArchivers([])]);
   }
 
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     const { database, registry } = this.#backbone;
     try {
-      const found = await teamsIn(database("ops")).find().sort({ _id: 1 }).toArray();
+      const storedTeams = await teamCollection(database("ops"))
+        .find()
+        .sort({ _id: 1 })
+        .toArray();
       if (!this.#isRunning) return;
-      // A later version may bring a service of the same name, which then owns the queues.
-      this.#known = found.filter(({ _id }) => !registry.contract(_id));
-      if (found.length > 0) this.#news ??= followNews(this.#backbone, this.#logger);
-      await this.#archiveFor(
-        this.#known.filter(({ isActive }) => isActive).map(({ _id }) => _id),
+      // A later release may add a service with the same name as a team. That service then owns the queues, so the team
+      // is ignored.
+      this.#teams = storedTeams.filter(({ _id }) => !registry.contract(_id));
+      if (storedTeams.length > 0)
+        this.#subscription ??= consumeTeamsQueue(this.#backbone, this.#logger);
+      await this.#syncArchivers(
+        this.#teams.filter(({ isActive }) => isActive).map(({ _id }) => _id),
       );
     } catch (error) {
       if (this.#isRunning)
         this.#logger.warn(`The teams could not be read (${messageOfError(error)}).`);
     }
     if (this.#isRunning)
-      this.#timer = setTimeout(() => void this.#look(), LOOK_MS).unref();
+      this.#timer = setTimeout(() => void this.#refresh(), REFRESH_INTERVAL_MS).unref();
   }
 
-  async #archiveFor(teams: readonly string[]): Promise<void> {
+  async #syncArchivers(teams: readonly string[]): Promise<void> {
     const changes: Promise<void>[] = [];
     for (const [team, archiver] of this.#archivers) {
       if (teams.includes(team)) continue;
       this.#archivers.delete(team);
-      for (const queue of queueNamesOf(team))
+      for (const queue of listTeamQueues(team))
         this.#backbone.metrics.set("queue.messages", 0, { queue });
       changes.push(archiver.stop());
     }
     for (const service of teams.filter((team) => !this.#archivers.has(team))) {
-      const backbone = forTeams(this.#backbone);
+      const backbone = createTeamBackbone(this.#backbone);
       const archiver = new DeadLetterArchiver({
         service,
         backbone,
@@ -97,13 +105,13 @@ export class Teams {
     await Promise.all(changes);
   }
 
-  async #sample(): Promise<void> {
-    if (this.#known.length === 0) return;
+  async #sampleMetrics(): Promise<void> {
+    if (this.#teams.length === 0) return;
     const { connection, database, metrics, heldMessages } = this.#backbone;
-    const letters = database("ops").collection(DEAD_LETTERS);
+    const deadLetters = database("ops").collection(DEAD_LETTERS);
     for (const consumer of this.names) {
-      const open = await letters.countDocuments({ status: "open", consumer });
-      metrics.set("deadletters.open", open, { consumer });
+      const openCount = await deadLetters.countDocuments({ status: "open", consumer });
+      metrics.set("deadletters.open", openCount, { consumer });
     }
     const depths = await queueDepths(connection, this.queues, heldMessages);
     for (const { name, messages } of depths)

@@ -1,14 +1,23 @@
 import { implement } from "#shared/domain/implement";
-import { lastPosition, placeOf, readHeard } from "../repository.ts";
+import { formatPosition, loadLastPosition, loadVisibleEntries } from "../repository.ts";
 
-/** The latest entries for the person. They only refer to objects that other services export completely. */
-const MOST = 1_000;
+/**
+ * The export contains at most this many of the person's entries, oldest first. A limit is acceptable because entries
+ * only refer to objects that other services export in full.
+ */
+const MAX_EXPORTED_ENTRIES = 1_000;
 
 export const exportPerson = implement(
   "stream.exportPerson",
   async ({ params: { userId }, store: { db } }) => {
-    const hearing = { keys: [`user:${userId}`], buildings: "all" } as const;
-    const found = await readHeard(db, hearing, placeOf(0), await lastPosition(db), MOST);
-    return { events: found.flatMap(({ event }) => event ?? []) };
+    const visibility = { keys: [`user:${userId}`], buildings: "all" } as const;
+    const entries = await loadVisibleEntries(
+      db,
+      visibility,
+      formatPosition(0),
+      await loadLastPosition(db),
+      MAX_EXPORTED_ENTRIES,
+    );
+    return { events: entries.flatMap(({ event }) => event ?? []) };
   },
 );

@@ -3,79 +3,96 @@ import { implement } from "#shared/domain/implement";
 import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
 import { nameKey } from "#shared/text/name-key";
 import { parsePhoneDigits } from "#shared/text/spellings";
-import { findExact } from "../exact-hits.ts";
+import { findExactHits } from "../exact-hits.ts";
 
 const limit = 5;
-const TEXTS = 10;
-/** No name or number is longer. */
-const MAX_NAME = 80;
-const NOTHING = { items: [], isMore: false };
+const MAX_TEXT_HITS = 10;
+/** A longer query can't be a name or a number, so only the full-text search runs for it. */
+const MAX_NAME_LENGTH = 80;
+const EMPTY_GROUP = { items: [], isMore: false };
 
 const toGroup = <T>(page: { items: T[]; nextCursor: string | null } | null) =>
-  page ? { items: page.items, isMore: page.nextCursor !== null } : NOTHING;
+  page ? { items: page.items, isMore: page.nextCursor !== null } : EMPTY_GROUP;
 
-/** Newer invoices whose numbers begin alike must not hide the one with exactly this number. */
-async function findInvoices({ one }: TolerantReader, q: string) {
-  const exact = await one("billing.listInvoices", { number: q, limit });
+/**
+ * Finds the invoices with exactly the number `q`, or else the invoices that match `q` in part. The exact search comes
+ * first, so that newer invoices with a similar number can't push the exact hit off the page.
+ */
+async function findInvoices({ one: tryCall }: TolerantReader, q: string) {
+  const exactPage = await tryCall("billing.listInvoices", { number: q, limit });
   return toGroup(
-    exact?.items.length ? exact : await one("billing.listInvoices", { q, limit }),
+    exactPage?.items.length
+      ? exactPage
+      : await tryCall("billing.listInvoices", { q, limit }),
   );
 }
 
-/** The same holds for tickets, each of whose buildings counts from 1. */
-async function findTickets({ one }: TolerantReader, text: string) {
+/**
+ * Finds tickets by their text. If the query is a number, the tickets with exactly that number come first. There can be
+ * several, because each building numbers its tickets from 1.
+ */
+async function findTickets({ one: tryCall }: TolerantReader, text: string) {
   const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
-  const [alike, numbered] = await Promise.all([
-    one("tickets.list", { text, limit }).then(toGroup),
-    number ? one("tickets.findByNumber", { number, limit }).then(toGroup) : NOTHING,
+  const [textHits, numberHits] = await Promise.all([
+    tryCall("tickets.list", { text, limit }).then(toGroup),
+    number
+      ? tryCall("tickets.findByNumber", { number, limit }).then(toGroup)
+      : EMPTY_GROUP,
   ]);
-  const others = alike.items.filter(
-    ({ id }) => !numbered.items.some((ticket) => ticket.id === id),
+  const otherHits = textHits.items.filter(
+    ({ id }) => !numberHits.items.some((ticket) => ticket.id === id),
   );
   return {
-    items: [...numbered.items, ...others],
-    isMore: alike.isMore,
-    exact: numbered.items,
+    items: [...numberHits.items, ...otherHits],
+    isMore: textHits.isMore,
+    exact: numberHits.items,
   };
 }
 
-/** Each part is asked in the caller's name, so it holds only what its own route would show. */
+/**
+ * Searches households, payers, invoices, tickets and texts at once. Each service is called as the requesting user, so
+ * the result contains only what that user may see.
+ */
 export const findAnything = implement(
   "stream.findAnything",
   async ({ params: { q }, actor, call }) => {
     const reader = createTolerantReader(call);
-    const { one } = reader;
-    const managed = buildingsOf(actor, "manage");
-    const isName = q.length <= MAX_NAME;
-    const asksManager = isName && (managed === "all" || managed.length > 0);
-    // "No. 12" and "#12" mean the ticket 12.
+    const { one: tryCall } = reader;
+    const managedBuildings = buildingsOf(actor, "manage");
+    const mayBeName = q.length <= MAX_NAME_LENGTH;
+    const searchesManagerData =
+      mayBeName && (managedBuildings === "all" || managedBuildings.length > 0);
+    // Remove a prefix before a number, so that "No. 12" and "#12" find ticket 12.
     const text = q.replace(/^(?:#|№|N[or]\.?) ?(?=\d+$)/i, "");
-    const [households, payers, invoices, tickets, texts] = await Promise.all([
-      asksManager ? one("residency.findHouseholds", { q }) : null,
-      asksManager ? one("billing.findPayers", { q }) : null,
-      asksManager && /\d/.test(q) ? findInvoices(reader, q) : NOTHING,
-      isName ? findTickets(reader, text) : { ...NOTHING, exact: [] },
-      one("search.query", { q, limit: TEXTS }),
+    const [households, payers, invoices, tickets, textPage] = await Promise.all([
+      searchesManagerData ? tryCall("residency.findHouseholds", { q }) : null,
+      searchesManagerData ? tryCall("billing.findPayers", { q }) : null,
+      searchesManagerData && /\d/.test(q) ? findInvoices(reader, q) : EMPTY_GROUP,
+      mayBeName ? findTickets(reader, text) : { ...EMPTY_GROUP, exact: [] },
+      tryCall("search.query", { q, limit: MAX_TEXT_HITS }),
     ]);
     const flats = households?.items ?? [];
-    const namedFlats = parsePhoneDigits(q)
+    const exactFlats = parsePhoneDigits(q)
       ? flats
-      : findExact(q, flats, ({ unitName, people }) => [
+      : findExactHits(q, flats, ({ unitName, people }) => [
           unitName,
           ...people.map(({ name, email }) => (q.includes("@") ? email : name)),
         ]);
-    const named = [
-      ...findExact(q, payers?.items ?? [], ({ name }) => [name]),
+    const otherExactHits = [
+      ...findExactHits(q, payers?.items ?? [], ({ name }) => [name]),
       ...invoices.items.filter(({ number }) => nameKey(number ?? "") === nameKey(q)),
       ...tickets.exact,
     ];
     return {
-      exact: [...namedFlats.map(({ unitId }) => unitId), ...named.map(({ id }) => id)],
-      households: households ?? NOTHING,
-      payers: payers ?? NOTHING,
+      exact: [
+        ...exactFlats.map(({ unitId }) => unitId),
+        ...otherExactHits.map(({ id }) => id),
+      ],
+      households: households ?? EMPTY_GROUP,
+      payers: payers ?? EMPTY_GROUP,
       invoices,
       tickets: { items: tickets.items, isMore: tickets.isMore },
-      texts: toGroup(texts),
+      texts: toGroup(textPage),
       incomplete: reader.hasMissed(),
     };
   },

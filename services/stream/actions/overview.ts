@@ -5,23 +5,27 @@ import { isManagerOf } from "#shared/actor";
 import { startOfDayAfter } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
-import { BUILDINGS_AT_ONCE } from "../start/work.ts";
+import { BUILDING_CONCURRENCY } from "../start/work.ts";
 
-const WEEKS = 8;
+const ACTIVITY_WEEKS = 8;
 
-async function loadActivity({ one }: TolerantReader, buildingId: string, now: DateTime) {
-  const first = startOfDayAfter(now.startOf("week"), -7 * (WEEKS - 1));
-  const mondays = Array.from({ length: WEEKS + 1 }, (_, at) =>
-    startOfDayAfter(first, 7 * at),
+async function loadActivity(
+  { one: tryCall }: TolerantReader,
+  buildingId: string,
+  now: DateTime,
+) {
+  const firstMonday = startOfDayAfter(now.startOf("week"), -7 * (ACTIVITY_WEEKS - 1));
+  const mondays = Array.from({ length: ACTIVITY_WEEKS + 1 }, (_, week) =>
+    startOfDayAfter(firstMonday, 7 * week),
   );
   const bounds = mondays.map((monday) => monday.toJSDate().toISOString());
-  const [tickets, late, usage] = await Promise.all([
-    one("tickets.getActivity", { buildingId, bounds }),
-    one("tickets.list", { buildingId, overdue: true, sort: "due", limit: 5 }),
-    one("booking.getUsage", {
+  const [tickets, overduePage, usage] = await Promise.all([
+    tryCall("tickets.getActivity", { buildingId, bounds }),
+    tryCall("tickets.list", { buildingId, overdue: true, sort: "due", limit: 5 }),
+    tryCall("booking.getUsage", {
       buildingId,
       from: bounds[0] ?? "",
-      to: bounds[WEEKS] ?? "",
+      to: bounds[ACTIVITY_WEEKS] ?? "",
     }),
   ]);
   return {
@@ -31,7 +35,7 @@ async function loadActivity({ one }: TolerantReader, buildingId: string, now: Da
     })),
     tickets,
     overdue:
-      late?.items.map(({ id, title, unitName, dueAt }) => ({
+      overduePage?.items.map(({ id, title, unitName, dueAt }) => ({
         id,
         title,
         unitName,
@@ -47,21 +51,24 @@ export const overview = implement(
     if (!buildingIds.every((id) => isManagerOf(actor, id)))
       throw new NotFoundError("The building");
     const reader = createTolerantReader(call);
-    const { one } = reader;
-    const items = await pLimit(BUILDINGS_AT_ONCE).map(buildingIds, async (buildingId) => {
-      const [money, totals, activity] = await Promise.all([
-        one("billing.getOverview", { buildingId }),
-        one("tickets.totals", { buildingId, status: ["open", "in_progress"] }),
-        zone && loadActivity(reader, buildingId, DateTime.fromJSDate(now, { zone })),
-      ]);
-      const tickets = totals && {
-        open: totals.total,
-        overdue: totals.overdue,
-        unassigned: totals.unassigned,
-        urgent: totals.byPriority.urgent ?? 0,
-      };
-      return { buildingId, money, tickets, ...(activity && { activity }) };
-    });
+    const { one: tryCall } = reader;
+    const items = await pLimit(BUILDING_CONCURRENCY).map(
+      buildingIds,
+      async (buildingId) => {
+        const [money, totals, activity] = await Promise.all([
+          tryCall("billing.getOverview", { buildingId }),
+          tryCall("tickets.totals", { buildingId, status: ["open", "in_progress"] }),
+          zone && loadActivity(reader, buildingId, DateTime.fromJSDate(now, { zone })),
+        ]);
+        const tickets = totals && {
+          open: totals.total,
+          overdue: totals.overdue,
+          unassigned: totals.unassigned,
+          urgent: totals.byPriority.urgent ?? 0,
+        };
+        return { buildingId, money, tickets, ...(activity && { activity }) };
+      },
+    );
     return { items };
   },
 );

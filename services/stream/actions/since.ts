@@ -1,20 +1,24 @@
 import { implement } from "#shared/domain/implement";
-import { lastPosition, readAll } from "../repository.ts";
+import { loadEntries, loadLastPosition } from "../repository.ts";
 
-const PAGE = 500;
+const PAGE_SIZE = 500;
 
 export const since = implement(
   "stream.since",
   async ({ params: { after }, store: { db } }) => {
-    const last = await lastPosition(db);
-    if (after === undefined || after >= last)
-      return { items: [], position: last, isMore: false };
-    const found = await readAll(db, after, last, PAGE);
-    const items = found.map(({ _id: position, storedAt: _, ...entry }) => ({
+    const lastPosition = await loadLastPosition(db);
+    if (after === undefined || after >= lastPosition)
+      return { items: [], position: lastPosition, isMore: false };
+    const entries = await loadEntries(db, after, lastPosition, PAGE_SIZE);
+    const items = entries.map(({ _id: position, storedAt: _, ...entry }) => ({
       position,
       ...entry,
     }));
-    const isMore = found.length === PAGE;
-    return { items, position: isMore ? (found.at(-1)?._id ?? last) : last, isMore };
+    const isMore = entries.length === PAGE_SIZE;
+    return {
+      items,
+      position: isMore ? (entries.at(-1)?._id ?? lastPosition) : lastPosition,
+      isMore,
+    };
   },
 );

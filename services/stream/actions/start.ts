@@ -1,8 +1,14 @@
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader } from "#shared/domain/reader";
-import { awaitingOf } from "../start/awaiting.ts";
-import { claimsOf, loadIncidents, offersOf, postsOf, ticketsOf } from "../start/news.ts";
-import { listDangers, workOf } from "../start/work.ts";
+import { loadAwaiting } from "../start/awaiting.ts";
+import {
+  loadClaims,
+  loadIncidents,
+  loadOwnTickets,
+  loadPosts,
+  loadUnitOffers,
+} from "../start/news.ts";
+import { countWork, listDangers } from "../start/work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {
   const reader = createTolerantReader(call);
@@ -16,28 +22,30 @@ export const start = implement("stream.start", async ({ actor, call }) => {
     claims,
     dangers,
     work,
-    next,
+    nextBookingResult,
   ] = await Promise.all([
     reader.one("stream.unread", {}),
-    postsOf(reader),
-    ticketsOf(reader),
+    loadPosts(reader),
+    loadOwnTickets(reader),
     loadIncidents(reader, actor),
-    awaitingOf(reader, actor.userId),
-    offersOf(reader),
-    claimsOf(reader),
+    loadAwaiting(reader, actor.userId),
+    loadUnitOffers(reader),
+    loadClaims(reader),
     listDangers(reader, actor),
-    workOf(reader, actor),
+    countWork(reader, actor),
     reader.one("booking.getNext", { userId: actor.userId }),
   ]);
   const incomplete = reader.hasMissed();
-  const booked = next?.booking && { nextBooking: next.booking };
+  const bookingFields = nextBookingResult?.booking && {
+    nextBooking: nextBookingResult.booking,
+  };
   return {
     unread,
     posts,
     tickets,
     ...(incidents.length > 0 && { incidents }),
     awaiting,
-    ...booked,
+    ...bookingFields,
     offers,
     claims,
     dangers,

@@ -1,37 +1,40 @@
 import type { BatchHandler, HandlersOf } from "#backbone";
 import { buildRecord } from "#backbone/basics";
 import { buildSecondErasureJob } from "#backbone/support";
-import { CHANGES } from "../contract.ts";
-import { entryOf, type Streamed } from "../model.ts";
+import { STREAMED_EVENTS } from "../contract.ts";
+import { type StreamedEventName, toEntry } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";
 
-/** A single handler, so that events that arrive together get their positions in one step. */
-const add: BatchHandler<Streamed, "stream"> = {
+/**
+ * Stores a stream entry for each event. All event types share this batch handler, so that events which arrive together
+ * get their positions with one update of the counter.
+ */
+const addToStream: BatchHandler<StreamedEventName, "stream"> = {
   lingerMs: 100,
   interactive: true,
   pure: true,
-  async handleAll(arrivals, { deps }) {
-    const added = arrivals.flatMap(({ event }) => entryOf(event) ?? []);
-    if (added.length === 0) return;
-    const [{ tx }] = arrivals;
-    await addEntries(tx, added);
+  async handleAll(deliveries, { deps }) {
+    const newEntries = deliveries.flatMap(({ event }) => toEntry(event) ?? []);
+    if (newEntries.length === 0) return;
+    const [{ tx }] = deliveries;
+    await addEntries(tx, newEntries);
     tx.afterCommit(deps.tellGateways);
   },
 };
 
 export const onChange = {
-  ...buildRecord(CHANGES, () => add),
-  "notification.sent": { ...add, when: ({ channel }) => channel === "in_app" },
-  "resident.verified": add,
-  "resident.unverified": add,
-  "user.role_changed": add,
+  ...buildRecord(STREAMED_EVENTS, () => addToStream),
+  "notification.sent": { ...addToStream, when: ({ channel }) => channel === "in_app" },
+  "resident.verified": addToStream,
+  "resident.unverified": addToStream,
+  "user.role_changed": addToStream,
   "user.deleted": async (event, tx, { deps }) => {
     const { userId } = event.payload;
     await forgetPerson(tx, userId);
     await tx.schedule(buildSecondErasureJob(userId, tx.now));
     await addEntries(
       tx,
-      [entryOf(event)].flatMap((entry) => entry ?? []),
+      [toEntry(event)].flatMap((entry) => entry ?? []),
     );
     tx.afterCommit(deps.tellGateways);
   },

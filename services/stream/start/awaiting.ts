@@ -1,43 +1,53 @@
-/** What the caller has to pay, answer or accept as a resident or customer. */
+/** Loads what the caller has to pay, answer or accept as a resident or customer, for the app's start page. */
 import type { TolerantReader } from "#shared/domain/reader";
 import type { Awaiting } from "./schemas.ts";
 
-type Part = (reader: TolerantReader, userId: string) => Promise<Awaiting[]>;
+type AwaitingLoader = (reader: TolerantReader, userId: string) => Promise<Awaiting[]>;
 
-/** Staff and providers also get the entries of others, which are dropped here. */
-const MIXED = { limit: 100 };
+/**
+ * A large page for lists that are filtered afterwards. For staff and providers, these lists also contain other people's
+ * items.
+ */
+const LARGE_PAGE = { limit: 100 };
 
-const invoices: Part = async ({ list }, payerId) => {
-  const unpaid = await list("billing.listInvoices", {
+const loadUnpaidInvoices: AwaitingLoader = async ({ list }, payerId) => {
+  const unpaidInvoices = await list("billing.listInvoices", {
     status: ["issued", "partly_paid", "overdue"],
     kind: "invoice",
     payerId,
     limit: 10,
   });
-  return unpaid.map(({ id, status, number, lines, period, dueAt, rest, currency }) => ({
-    type: "invoice",
-    id,
-    status,
-    title: lines[0]?.text ?? number ?? "",
-    ...(period && { period }),
-    until: dueAt,
-    toPay: { amount: rest, currency },
-  }));
+  return unpaidInvoices.map(
+    ({ id, status, number, lines, period, dueAt, rest: outstanding, currency }) => ({
+      type: "invoice",
+      id,
+      status,
+      title: lines[0]?.text ?? number ?? "",
+      ...(period && { period }),
+      until: dueAt,
+      toPay: { amount: outstanding, currency },
+    }),
+  );
 };
 
-/** Billing knows of a payment before the booking or job does, by minutes if their service is paused. */
+/**
+ * Asks billing whether the booking or quote has been paid. Billing knows that first, and the booking or job may still
+ * look unpaid for minutes if its service is paused.
+ */
 async function checkPaid(
   { list }: TolerantReader,
   subjectId: string,
 ): Promise<{ isPaid?: true }> {
-  const [newest] = await list("billing.listPayments", { subjectId, limit: 1 });
-  const isPaid = newest?.status === "succeeded" && newest.refundedAmount < newest.amount;
+  const [newestPayment] = await list("billing.listPayments", { subjectId, limit: 1 });
+  const isPaid =
+    newestPayment?.status === "succeeded" &&
+    newestPayment.refundedAmount < newestPayment.amount;
   return isPaid ? { isPaid } : {};
 }
 
-const bookings: Part = async (reader, userId) =>
+const loadUnpaidBookings: AwaitingLoader = async (reader, userId) =>
   Promise.all(
-    (await reader.list("booking.list", { status: "pending_payment", ...MIXED }))
+    (await reader.list("booking.list", { status: "pending_payment", ...LARGE_PAGE }))
       .filter((booking) => booking.userId === userId)
       .map(async ({ id, status, resourceName, holdExpiresAt, amount, currency }) => ({
         type: "booking",
@@ -50,7 +60,7 @@ const bookings: Part = async (reader, userId) =>
       })),
   );
 
-const freedSlots: Part = async ({ list }) =>
+const loadOfferedSlots: AwaitingLoader = async ({ list }) =>
   (await list("booking.listWaiting", {}))
     .filter(({ status }) => status === "offered")
     .map(({ id, status, resourceName, offeredUntil }) => ({
@@ -62,8 +72,8 @@ const freedSlots: Part = async ({ list }) =>
       toPay: null,
     }));
 
-const quotes: Part = async ({ list }) =>
-  (await list("marketplace.listQuotes", { status: "offered", ...MIXED }))
+const loadOfferedQuotes: AwaitingLoader = async ({ list }) =>
+  (await list("marketplace.listQuotes", { status: "offered", ...LARGE_PAGE }))
     .filter(({ side }) => side === "customer")
     .map(({ id, status, title, expiresAt }) => ({
       type: "quote",
@@ -74,12 +84,12 @@ const quotes: Part = async ({ list }) =>
       toPay: null,
     }));
 
-const jobsIn =
-  (status: "payment_pending" | "delivered"): Part =>
+const createJobLoader =
+  (status: "payment_pending" | "delivered"): AwaitingLoader =>
   async (reader, userId) =>
     Promise.all(
-      (await reader.list("marketplace.listJobs", { status, ...MIXED }))
-        // Only whoever has accepted an offer can pay it.
+      (await reader.list("marketplace.listJobs", { status, ...LARGE_PAGE }))
+        // An unpaid job is listed only for the user who accepted the offer, because nobody else can pay for it.
         .filter((job) =>
           status === "delivered" ? job.side === "customer" : job.customerId === userId,
         )
@@ -98,15 +108,15 @@ const jobsIn =
         })),
     );
 
-/** What lapses within minutes comes first. */
-const PARTS = [
-  freedSlots,
-  bookings,
-  jobsIn("payment_pending"),
-  quotes,
-  jobsIn("delivered"),
-  invoices,
+/** The loaders in the order in which their items are shown. Items that expire within minutes come first. */
+const LOADERS = [
+  loadOfferedSlots,
+  loadUnpaidBookings,
+  createJobLoader("payment_pending"),
+  loadOfferedQuotes,
+  createJobLoader("delivered"),
+  loadUnpaidInvoices,
 ];
 
-export const awaitingOf: Part = async (reader, userId) =>
-  (await Promise.all(PARTS.map((part) => part(reader, userId)))).flat();
+export const loadAwaiting: AwaitingLoader = async (reader, userId) =>
+  (await Promise.all(LOADERS.map((load) => load(reader, userId)))).flat();

@@ -1,13 +1,19 @@
-/** What is new in the caller's buildings, and the homes that they are about to get. */
+/**
+ * Loads the news for the app's start page: posts, the caller's tickets, incidents, and the units that the caller can
+ * claim or has claimed.
+ */
 import type { Actor } from "#shared/actor";
 import type { TolerantReader } from "#shared/domain/reader";
 import type { Start } from "./schemas.ts";
 
-const SHOWN = 5;
+const MAX_ITEMS = 5;
 
-export async function postsOf({ list }: TolerantReader): Promise<Start["posts"]> {
-  // More than are shown, because removed posts stay in the feed as placeholders.
-  const feed = await list("community.listPosts", { limit: 2 * SHOWN, covers: "tiny" });
+export async function loadPosts({ list }: TolerantReader): Promise<Start["posts"]> {
+  // Twice as many posts are loaded as are shown, because the feed also contains placeholders for removed posts.
+  const feed = await list("community.listPosts", {
+    limit: 2 * MAX_ITEMS,
+    covers: "tiny",
+  });
   return feed
     .flatMap(
       ({ id, kind, title, authorName, pinned, publishedAt, status, coverUrl = null }) =>
@@ -15,19 +21,24 @@ export async function postsOf({ list }: TolerantReader): Promise<Start["posts"]>
           ? { id, kind, title, authorName, pinned, publishedAt, coverUrl }
           : [],
     )
-    .slice(0, SHOWN);
+    .slice(0, MAX_ITEMS);
 }
 
-export async function ticketsOf({ list }: TolerantReader): Promise<Start["tickets"]> {
-  const own = await list("tickets.list", {
+export async function loadOwnTickets({
+  list,
+}: TolerantReader): Promise<Start["tickets"]> {
+  const ownTickets = await list("tickets.list", {
     own: true,
     status: ["open", "in_progress", "deferred", "resolved"],
-    limit: 4 * SHOWN,
+    limit: 4 * MAX_ITEMS,
     covers: "tiny",
   });
-  // An older ticket is added if a visit is set, so that the reporter does not miss the visit.
-  const shown = own.filter(({ visitAt }, index) => index < SHOWN || visitAt);
-  return shown.map(
+  // Show the newest tickets, and also older tickets that have a visit time, so that the reporter does not miss the
+  // visit.
+  const shownTickets = ownTickets.filter(
+    ({ visitAt }, index) => index < MAX_ITEMS || visitAt,
+  );
+  return shownTickets.map(
     ({
       id,
       number,
@@ -56,7 +67,7 @@ export async function loadIncidents({ list }: TolerantReader, { memberships }: A
   const buildingIds = [...new Set(memberships.map(({ buildingId }) => buildingId))];
   const pages = await Promise.all(
     buildingIds.map((id) =>
-      list("tickets.listIncidents", { id, status: "open", limit: SHOWN }),
+      list("tickets.listIncidents", { id, status: "open", limit: MAX_ITEMS }),
     ),
   );
   return pages.flat().map(({ id, buildingId, title, text, expectedEndAt }) => ({
@@ -68,7 +79,7 @@ export async function loadIncidents({ list }: TolerantReader, { memberships }: A
   }));
 }
 
-export async function offersOf({ list }: TolerantReader): Promise<Start["offers"]> {
+export async function loadUnitOffers({ list }: TolerantReader): Promise<Start["offers"]> {
   const offers = await list("residency.listOffers", {});
   return offers.map(({ unitId, unitName, buildingName }) => ({
     unitId,
@@ -77,7 +88,7 @@ export async function offersOf({ list }: TolerantReader): Promise<Start["offers"
   }));
 }
 
-export async function claimsOf({ list }: TolerantReader): Promise<Start["claims"]> {
+export async function loadClaims({ list }: TolerantReader): Promise<Start["claims"]> {
   const residencies = await list("residency.listResidencies", {});
   return residencies.flatMap(({ id, unitName, buildingName, from, status }) =>
     status === "pending" || status === "upcoming"

@@ -1,4 +1,7 @@
-/** The summary for the first view of an app. Each entry has its details at the route of its subject. */
+/**
+ * The schemas of the summaries that an app shows first. They contain only a few fields of each object, and the app
+ * reads the rest from the object's own route.
+ */
 
 import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -95,7 +98,7 @@ export const OverviewSchema = Type.Object({
   ),
 });
 
-const home = { buildingName: Type.String(), unitName: Type.String() };
+const unitNameFields = { buildingName: Type.String(), unitName: Type.String() };
 
 export const StartSchema = Type.Object({
   unread: nullable(UnreadSchema),
@@ -142,13 +145,13 @@ export const StartSchema = Type.Object({
       "The caller's running or next one. Unpaid ones are in `awaiting`.",
     ),
   ),
-  offers: Type.Array(Type.Object({ unitId: Id, ...home }), {
+  offers: Type.Array(Type.Object({ unitId: Id, ...unitNameFields }), {
     description: "Units that the caller can claim.",
   }),
   claims: Type.Array(
     Type.Object({
       id: Id,
-      ...home,
+      ...unitNameFields,
       from: nullable(Type.String({ format: "date" })),
       status: oneOf("pending", "upcoming"),
     }),

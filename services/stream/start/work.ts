@@ -1,4 +1,4 @@
-/** How much waits for staff, managers and providers. */
+/** Counts the work that waits for staff, managers and providers, for the app's start page. */
 import {
   type Actor,
   isAdmin,
@@ -9,19 +9,22 @@ import {
 import type { TolerantReader } from "#shared/domain/reader";
 import type { Start, Work } from "./schemas.ts";
 
-/** One page of each list is counted. */
+/** The page size. Only the first page of each list is counted, and `isMore` is set if that page is full. */
 const limit = 100;
-/** A manager of many buildings must not use up the connections of other services. */
-export const BUILDINGS_AT_ONCE = 5;
+/**
+ * The number of buildings that are queried at once. It keeps a manager of many buildings from using up the connections
+ * of other services.
+ */
+export const BUILDING_CONCURRENCY = 5;
 
-export async function workOf(reader: TolerantReader, actor: Actor): Promise<Work[]> {
-  const staffed = [...new Set(staffBuildingsOf(actor))];
-  const managed = staffed.filter((id) => isManagerOf(actor, id));
+export async function countWork(reader: TolerantReader, actor: Actor): Promise<Work[]> {
+  const staffBuildingIds = [...new Set(staffBuildingsOf(actor))];
+  const managedBuildingIds = staffBuildingIds.filter((id) => isManagerOf(actor, id));
   const isProvider = actor.roles.some(({ role }) => role === "provider");
   const parts = await Promise.all([
-    staffed.length > 0 || isAdmin(actor) ? ofDesk(reader) : [],
-    managed.length > 0 ? ofManager(reader, managed) : [],
-    isProvider ? ofProvider(reader) : [],
+    staffBuildingIds.length > 0 || isAdmin(actor) ? countTicketWork(reader) : [],
+    managedBuildingIds.length > 0 ? countManagerWork(reader, managedBuildingIds) : [],
+    isProvider ? countProviderWork(reader) : [],
   ]);
   return parts.flat().filter(({ count }) => count > 0);
 }
@@ -31,9 +34,13 @@ export async function listDangers(
   actor: Actor,
 ): Promise<Start["dangers"]> {
   if (staffBuildingsOf(actor).length === 0 && !isAdmin(actor)) return [];
-  // The index of this order begins with the urgent tickets.
-  const open = await list("tickets.list", { danger: true, sort: "-priority", limit });
-  return open
+  // Sorting by priority is fast here, because dangers are urgent, and that sort order reads the urgent tickets first.
+  const dangerTickets = await list("tickets.list", {
+    danger: true,
+    sort: "-priority",
+    limit,
+  });
+  return dangerTickets
     .filter(({ buildingId }) => isStaffOf(actor, buildingId))
     .map(({ id, title, buildingId, buildingName, unitName, danger }) => ({
       id,
@@ -45,23 +52,26 @@ export async function listDangers(
     }));
 }
 
-async function ofDesk({ one }: TolerantReader): Promise<Work[]> {
-  const totals = await one("tickets.totals", { status: ["open", "in_progress"] });
+async function countTicketWork({ one: tryCall }: TolerantReader): Promise<Work[]> {
+  const totals = await tryCall("tickets.totals", { status: ["open", "in_progress"] });
   if (!totals) return [];
-  const all = { buildingId: null, isMore: false };
+  const commonFields = { buildingId: null, isMore: false };
   return [
-    { kind: "urgent_tickets", count: totals.byPriority.urgent ?? 0, ...all },
-    { kind: "overdue_tickets", count: totals.overdue, ...all },
-    { kind: "unassigned_tickets", count: totals.unassigned, ...all },
+    { kind: "urgent_tickets", count: totals.byPriority.urgent ?? 0, ...commonFields },
+    { kind: "overdue_tickets", count: totals.overdue, ...commonFields },
+    { kind: "unassigned_tickets", count: totals.unassigned, ...commonFields },
   ];
 }
 
-async function ofManager({ list }: TolerantReader, managed: string[]): Promise<Work[]> {
+async function countManagerWork(
+  { list }: TolerantReader,
+  managedBuildingIds: string[],
+): Promise<Work[]> {
   const [cases, bookings] = await Promise.all([
     list("community.listCases", { status: "pending", limit }),
     list("booking.list", { status: "pending_approval", limit }),
   ]);
-  async function ofBuilding(buildingId: string): Promise<Work[]> {
+  async function countBuildingWork(buildingId: string): Promise<Work[]> {
     const [claims, transfers] = await Promise.all([
       list("residency.listResidencies", { buildingId, status: "pending", limit }),
       list("billing.listTransfers", {
@@ -71,39 +81,46 @@ async function ofManager({ list }: TolerantReader, managed: string[]): Promise<W
         limit,
       }),
     ]);
-    const among = (kind: Work["kind"], page: { buildingId: string }[]): Work => ({
+    const countInBuilding = (
+      kind: Work["kind"],
+      page: { buildingId: string }[],
+    ): Work => ({
       kind,
       buildingId,
-      count: page.filter((one) => one.buildingId === buildingId).length,
+      count: page.filter((item) => item.buildingId === buildingId).length,
       isMore: page.length === limit,
     });
     return [
-      among("claims", claims),
-      among("moderation_cases", cases),
-      among("bookings", bookings),
-      among("transfers", transfers),
+      countInBuilding("claims", claims),
+      countInBuilding("moderation_cases", cases),
+      countInBuilding("bookings", bookings),
+      countInBuilding("transfers", transfers),
     ];
   }
   const work: Work[] = [];
-  for (let at = 0; at < managed.length; at += BUILDINGS_AT_ONCE) {
-    const some = managed.slice(at, at + BUILDINGS_AT_ONCE);
-    work.push(...(await Promise.all(some.map(ofBuilding))).flat());
+  for (
+    let offset = 0;
+    offset < managedBuildingIds.length;
+    offset += BUILDING_CONCURRENCY
+  ) {
+    const batch = managedBuildingIds.slice(offset, offset + BUILDING_CONCURRENCY);
+    work.push(...(await Promise.all(batch.map(countBuildingWork))).flat());
   }
   return work;
 }
 
-async function ofProvider({ list }: TolerantReader): Promise<Work[]> {
+async function countProviderWork({ list }: TolerantReader): Promise<Work[]> {
   const quotes = (["requested", "countered"] as const).map((status) =>
     list("marketplace.listQuotes", { status, limit }),
   );
   const jobs = (["booked", "in_progress", "changes_requested"] as const).map((status) =>
     list("marketplace.listJobs", { status, limit }),
   );
-  async function received(
+  async function countAsProvider(
     kind: Work["kind"],
-    asked: Promise<{ side: string | null }[]>[],
+    pendingPages: Promise<{ side: string | null }[]>[],
   ): Promise<Work> {
-    const pages = await Promise.all(asked);
+    const pages = await Promise.all(pendingPages);
     return {
       kind,
       buildingId: null,
@@ -111,5 +128,8 @@ async function ofProvider({ list }: TolerantReader): Promise<Work[]> {
       isMore: pages.some((page) => page.length === limit),
     };
   }
-  return Promise.all([received("requests", quotes), received("jobs", jobs)]);
+  return Promise.all([
+    countAsProvider("requests", quotes),
+    countAsProvider("jobs", jobs),
+  ]);
 }

@@ -4,27 +4,27 @@ import { implement } from "#shared/domain/implement";
 import { AssigneeNotStaffError } from "../errors.ts";
 import { publishAssigned, publishUnassigned } from "../events.ts";
 import { assign as decide, type TicketDoc } from "../model.ts";
-import { namesOfTickets } from "../names.ts";
+import { loadTicketNames } from "../names.ts";
 import { changeTicket } from "../repository.ts";
 import { setTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
-import { worksFor } from "../works-for.ts";
+import { isAssignable } from "../works-for.ts";
 
-/** Assigns a ticket to a member of staff, or with `null` to nobody. */
+/** Assigns a ticket to a member of staff, or unassigns it if `assigneeId` is null. */
 export const assign = implement("tickets.assign", async (context) => {
   const { params, actor, ifMatch, reads, call, store } = context;
   const { id, assigneeId, reason } = params;
   const ticket = await reads.byId<TicketDoc>(id);
   if (!ticket || !isStaffOf(actor, ticket.buildingId))
     throw new NotFoundError("The ticket");
-  if (assigneeId !== null && !(await worksFor(call, assigneeId, ticket.buildingId)))
+  if (assigneeId !== null && !(await isAssignable(call, assigneeId, ticket.buildingId)))
     throw new AssigneeNotStaffError();
-  const names = await namesOfTickets(context, [ticket], [assigneeId]);
+  const names = await loadTicketNames(context, [ticket], [assigneeId]);
   return store.inTransaction(async (tx) => {
     const { before, after } = await changeTicket(
       tx,
       { id, actor, ifMatch, reason },
-      (found) => decide(found, assigneeId, tx.now),
+      (current) => decide(current, assigneeId, tx.now),
     );
     if (assigneeId !== null) publishAssigned(tx, after, assigneeId, actor.userId);
     else if (before.assigneeId !== null)

@@ -5,8 +5,11 @@ import { createIdLoader } from "#shared/mongo/by-id";
 import { AUTO_CLOSE_DAYS } from "../model.ts";
 import { comments, filterWithDuplicates, tickets } from "../repository.ts";
 
-/** Texts of people who have deleted their account are not handed out again. */
-const saidBy = (authorId: string | null | undefined, text = "") =>
+/**
+ * Returns a text with its author. Returns null if the author has deleted their account, so that the text is not copied
+ * into new e-mails.
+ */
+const toAuthoredText = (authorId: string | null | undefined, text = "") =>
   authorId ? { authorId, text } : null;
 
 export const brief = implement("tickets.brief", async (context) => {
@@ -32,7 +35,7 @@ export const brief = implement("tickets.brief", async (context) => {
     solveBy: ticket.sla.solution.dueAt.toISOString(),
     deferUntil: ticket.deferUntil?.toISOString() ?? null,
     closesAt: closesAt?.toISOString() ?? null,
-    description: saidBy(ticket.reporterId, ticket.description),
-    comment: saidBy(comment?.authorId, comment?.body),
+    description: toAuthoredText(ticket.reporterId, ticket.description),
+    comment: toAuthoredText(comment?.authorId, comment?.body),
   };
 });

@@ -4,6 +4,6 @@ import { implement } from "#shared/domain/implement";
 import { viewAdvice } from "../danger.ts";
 
 export const checkDanger = implement("tickets.checkDanger", async ({ params, actor }) => {
-  const [found] = recogniseDangers(params.text);
-  return { danger: found ? viewAdvice(toReportedDanger(found), actor.locale) : null };
+  const [finding] = recogniseDangers(params.text);
+  return { danger: finding ? viewAdvice(toReportedDanger(finding), actor.locale) : null };
 });

@@ -9,36 +9,36 @@ import { canAddWithinLimit } from "#shared/mongo/limits";
 import {
   type AttachmentDoc,
   attachments,
-  LINKS,
+  FILE_LINK_PATH,
   MAX_ATTACHMENTS,
   viewAttachment,
 } from "../attachments.ts";
 import { TooManyAttachmentsError } from "../errors.ts";
 import { attach, canWorkOn } from "../model.ts";
-import { isPhotoReply, markReply } from "../reply-mark.ts";
-import { changeTicket, findVisible } from "../repository.ts";
+import { isPhotoReply, updateAwaitsReply } from "../reply-mark.ts";
+import { changeTicket, loadVisibleTicket } from "../repository.ts";
 
 /**
- * Stores the file first, because GridFS does not support transactions. The attachment, which makes it visible, is
- * written in one.
+ * Attaches a file to a ticket. The file is stored first, because GridFS does not support transactions. A transaction
+ * then writes the attachment document, which makes the file visible.
  */
 export const createAttachment = implement("tickets.createAttachment", async (context) => {
   const { params, actor, ifMatch, store, now, upload } = context;
   const { id: ticketId, sha256 } = params;
   if (!upload || !sha256) throw new MalformedUploadError();
-  await findVisible(store.db, ticketId, actor);
+  await loadVisibleTicket(store.db, ticketId, actor);
   const names = await loadNames(context, { people: [actor.userId] });
-  const links = createFileLinker(LINKS, await loadFileSecret(store.db), now);
+  const links = createFileLinker(FILE_LINK_PATH, await loadFileSecret(store.db), now);
   const _id = newId();
   try {
     const file = await storeFile(store.db, _id, params.name, await readAll(upload));
-    const stamp = { version: 1, createdAt: now, updatedAt: now };
+    const versionFields = { version: 1, createdAt: now, updatedAt: now };
     const doc: AttachmentDoc = {
       _id,
       ticketId,
       uploaderId: actor.userId,
       ...file,
-      ...stamp,
+      ...versionFields,
     };
     const insert = async (tx: Tx<"tickets">) => {
       const { after } = await changeTicket(
@@ -52,7 +52,7 @@ export const createAttachment = implement("tickets.createAttachment", async (con
         throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
       await attachments(tx).insertOne(doc);
       if (after.mergedInto || isPhotoReply(after, tx.now))
-        await markReply(tx, after, actor);
+        await updateAwaitsReply(tx, after, actor);
       return viewAttachment(doc, names, links);
     };
     return await store.inTransaction(insert, { group: ticketId });

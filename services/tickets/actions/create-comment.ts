@@ -2,8 +2,8 @@ import { newId } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
-import { raiseDeclared, raiseFor } from "../alarm.ts";
-import { dangersOf } from "../danger.ts";
+import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
+import { detectDangers } from "../danger.ts";
 import { announceComment, copyToDuplicates } from "../merging/comments.ts";
 import {
   type CommentDoc,
@@ -11,16 +11,16 @@ import {
   comment as decide,
   type TicketDoc,
 } from "../model.ts";
-import { namesBefore } from "../names.ts";
-import { markReply } from "../reply-mark.ts";
+import { loadNamesByTicketId } from "../names.ts";
+import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
   const { id, body, visibility = "public", isEmergency, keepMerged } = params;
-  const dangers = dangersOf({ title: "", description: body });
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
+  const dangers = detectDangers({ title: "", description: body });
+  const versionFields = { version: 1, createdAt: now, updatedAt: now };
   const doc: CommentDoc = {
     _id: newId(),
     ticketId: id,
@@ -28,28 +28,33 @@ export const createComment = implement("tickets.createComment", async (context) 
     body: body.trim(),
     visibility,
     ...(isEmergency === false && { deniedDangers: dangers.map(toReportedDanger) }),
-    ...stamp,
+    ...versionFields,
   };
-  const names = await namesBefore(context, id, [actor.userId]);
+  const names = await loadNamesByTicketId(context, id, [actor.userId]);
   return store.inTransaction(async (tx) => {
-    const answer = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
-    const { after } = await changeTicket(tx, { id, actor, ifMatch }, answer, canWorkOn);
+    const applyComment = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
+    const { after } = await changeTicket(
+      tx,
+      { id, actor, ifMatch },
+      applyComment,
+      canWorkOn,
+    );
     await comments(tx).insertOne(doc);
-    const isAnswer = isStaffOf(actor, after.buildingId);
+    const isByStaff = isStaffOf(actor, after.buildingId);
     if (visibility === "public") {
       await announceComment(tx, after, doc, actor);
-      if (isAnswer || actor.userId !== after.reporterId)
+      if (isByStaff || actor.userId !== after.reporterId)
         await copyToDuplicates(tx, doc, actor.userId);
     }
-    const current = isEmergency
-      ? await raiseDeclared(tx, after, dangers, actor, names, { keepMerged })
-      : await raiseFor(
+    const currentTicket = isEmergency
+      ? await raiseDeclaredAlarm(tx, after, dangers, actor, names, { keepMerged })
+      : await raiseAlarmIfNew(
           tx,
           after,
-          isAnswer || isEmergency === false ? [] : dangers,
+          isByStaff || isEmergency === false ? [] : dangers,
           names,
         );
-    if (visibility === "public") await markReply(tx, current, actor);
+    if (visibility === "public") await updateAwaitsReply(tx, currentTicket, actor);
     return viewComment(doc, names);
   });
 });

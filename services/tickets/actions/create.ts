@@ -6,106 +6,118 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { buildNamesQuery } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
-import { claimAlarm } from "../alarm-limit.ts";
-import { dangersOf, noteDangers } from "../danger.ts";
+import { tryUseAlarmQuota } from "../alarm-limit.ts";
+import { buildDangerFields, detectDangers } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../events.ts";
 import {
-  calendarOf,
-  SERVICES,
-  type ServiceDoc,
-  targetsOf,
-  usualService,
+  buildCalendar,
+  buildDefaultSettings,
+  getTargets,
+  SERVICE_SETTINGS,
+  type ServiceSettingsDoc,
 } from "../hours/service.ts";
-import { newTicket, type Origin } from "../model.ts";
-import { namesOfTickets } from "../names.ts";
-import { insertTicket, nextNumber } from "../repository.ts";
+import { newTicket, type TicketOrigin } from "../model.ts";
+import { loadTicketNames } from "../names.ts";
+import { allocateTicketNumber, insertTicket } from "../repository.ts";
 import type { Caller, Source } from "../schemas.ts";
-import { type Site, siteOf } from "../site.ts";
-import { NO_DUTY, TEAMS, type TeamDoc, takeDuty } from "../teams/team.ts";
+import { loadSite, type Site } from "../site.ts";
+import { assignToTeam, NO_ASSIGNMENT, TEAMS, type TeamDoc } from "../teams/team.ts";
 import { setFirstTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
 
-const SYSTEM = "system:tickets";
+const SYSTEM_ACTOR_ID = "system:tickets";
 
 export const create = implement("tickets.create", async (context) => {
   const { params, actor, call, store, now } = context;
-  const { reporterId = actor.userId, caller, source, isEmergency, ...asked } = params;
-  const site = await siteOf(store.db, call, params.unitId, reporterId);
+  const { reporterId = actor.userId, caller, source, isEmergency, ...fields } = params;
+  const site = await loadSite(store.db, call, params.unitId, reporterId);
   checkReporter(site, actor, { reporterId, caller, source });
   const { buildingId } = site;
   const recordedById = reporterId === actor.userId ? null : actor.userId;
-  const { services, teams, named } = await readTogether(store, {
-    services: matching<ServiceDoc>(SERVICES, { _id: buildingId }),
+  const {
+    services,
+    teams,
+    named: nameDocs,
+  } = await readTogether(store, {
+    services: matching<ServiceSettingsDoc>(SERVICE_SETTINGS, { _id: buildingId }),
     teams: matching<TeamDoc>(TEAMS, { buildingId, categories: params.category }),
     named: buildNamesQuery([buildingId, params.unitId, reporterId, actor.userId]),
   });
-  const [service = usualService(buildingId)] = services;
+  const [settings = buildDefaultSettings(buildingId)] = services;
   const [team] = teams;
-  const about = {
+  const ticketRefs = {
     buildingId,
     unitId: params.unitId,
     reporterId,
     recordedById,
     assigneeId: null,
   };
-  const members = team?.members.map(({ userId }) => userId);
-  const names = await namesOfTickets(
+  const memberIds = team?.members.map(({ userId }) => userId);
+  const names = await loadTicketNames(
     context,
-    [{ ...about, teamId: team?._id ?? null }],
-    members,
-    named,
+    [{ ...ticketRefs, teamId: team?._id ?? null }],
+    memberIds,
+    nameDocs,
   );
-  const dangers = dangersOf(asked);
+  const dangers = detectDangers(fields);
   const isDanger = isEmergency ?? dangers.length > 0;
-  const report = isDanger ? { ...asked, priority: "urgent" as const } : asked;
-  const origin: Origin = {
+  const report = isDanger ? { ...fields, priority: "urgent" as const } : fields;
+  const origin: TicketOrigin = {
     buildingId,
     reporterId,
     recordedById,
-    calendar: await calendarOf(service, site, now),
-    targets: targetsOf(service),
+    calendar: await buildCalendar(settings, site, now),
+    targets: getTargets(settings),
     caller: caller ?? null,
     ...(isEmergency === false
       ? { deniedDangers: dangers.map(toReportedDanger) }
-      : noteDangers(dangers)),
+      : buildDangerFields(dangers)),
     source: source ?? (caller || recordedById ? "phone" : "app"),
   };
   const insert = async (tx: Tx<"tickets">) => {
-    const number = await nextNumber(tx, buildingId);
-    const { watcherIds, ...duty } = team ? await takeDuty(tx, team._id) : NO_DUTY;
-    const ticket = newTicket(newId(), number, report, { ...origin, ...duty }, now);
+    const number = await allocateTicketNumber(tx, buildingId);
+    const { watcherIds, ...assignment } = team
+      ? await assignToTeam(tx, team._id)
+      : NO_ASSIGNMENT;
+    const ticket = newTicket(newId(), number, report, { ...origin, ...assignment }, now);
     if (isEmergency && dangers.length === 0) {
       ticket.toldDanger = "other";
-      ticket.isAlarmWithheld = !(await claimAlarm(tx, actor, buildingId));
+      ticket.isAlarmWithheld = !(await tryUseAlarmQuota(tx, actor, buildingId));
     }
     insertTicket(tx, ticket);
     publishCreated(tx, ticket, reporterId, watcherIds);
-    if (duty.assigneeId !== null) publishAssigned(tx, ticket, duty.assigneeId, SYSTEM);
+    if (assignment.assigneeId !== null)
+      publishAssigned(tx, ticket, assignment.assigneeId, SYSTEM_ACTOR_ID);
     await alertStaff(tx, ticket, names);
     await setFirstTimers(tx, ticket);
     return viewTicket(ticket, names);
   };
-  // All tickets of a building write to the same counter.
+  // The transactions are grouped by building, because all new tickets of a building increment the same counter and
+  // would conflict.
   return store.inTransaction(insert, { group: buildingId });
 });
 
-interface Reported {
+interface ReporterParams {
   reporterId: string;
   caller: Caller | undefined;
   source: Source | undefined;
 }
 
-/** @throws NotFoundError, NotYourStepError, ReporterNotResidentError */
+/**
+ * Checks that the actor may report this ticket. Residents may report only for themselves, and only where they live.
+ * Staff may also report for a resident or a caller.
+ * @throws NotFoundError, NotYourStepError, ReporterNotResidentError
+ */
 function checkReporter(
   { buildingId, isResident }: Site,
   actor: Actor,
-  { reporterId, caller, source }: Reported,
+  { reporterId, caller, source }: ReporterParams,
 ): void {
-  const isOwn = reporterId === actor.userId;
+  const isOwnReport = reporterId === actor.userId;
   if (!isStaffOf(actor, buildingId)) {
-    if (isKey(actor) || (isOwn && !isResident)) throw new NotFoundError("The unit");
-    if (!isOwn || caller || source)
+    if (isKey(actor) || (isOwnReport && !isResident)) throw new NotFoundError("The unit");
+    if (!isOwnReport || caller || source)
       throw new NotYourStepError("report a problem for somebody else");
-  } else if (!isOwn && !isResident) throw new ReporterNotResidentError();
+  } else if (!isOwnReport && !isResident) throw new ReporterNotResidentError();
 }

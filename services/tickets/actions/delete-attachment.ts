@@ -3,18 +3,21 @@ import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { deleteFileContent } from "#shared/files/file";
 import { attachments } from "../attachments.ts";
-import { findVisible } from "../repository.ts";
+import { loadVisibleTicket } from "../repository.ts";
 
-/** Deletes the attachment first. If the process then dies, the next start deletes the file. */
+/**
+ * Deletes the attachment document first, and then its file. If the process dies in between, the service deletes the
+ * orphaned file at its next start.
+ */
 export const deleteAttachment = implement(
   "tickets.deleteAttachment",
   async ({ params, actor, store }) => {
     const { id: ticketId, attachmentId: _id } = params;
-    const { buildingId } = await findVisible(store.db, ticketId, actor);
+    const { buildingId } = await loadVisibleTicket(store.db, ticketId, actor);
     await store.inTransaction(async (tx) => {
-      const found = await attachments(tx).findOne({ _id, ticketId });
-      if (!found) throw new NotFoundError("The attachment");
-      if (found.uploaderId !== actor.userId && !isStaffOf(actor, buildingId))
+      const attachment = await attachments(tx).findOne({ _id, ticketId });
+      if (!attachment) throw new NotFoundError("The attachment");
+      if (attachment.uploaderId !== actor.userId && !isStaffOf(actor, buildingId))
         throw new ForbiddenError(
           "Only the person who uploaded it and the building's staff can delete an attachment.",
         );

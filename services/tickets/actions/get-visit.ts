@@ -1,19 +1,19 @@
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader } from "#shared/domain/reader";
-import { seesVisits } from "../model.ts";
-import { findVisible, tickets } from "../repository.ts";
+import { canSeeVisits } from "../model.ts";
+import { loadVisibleTicket, tickets } from "../repository.ts";
 
 export const getVisit = implement("tickets.getVisit", async (context) => {
   const { params, actor, call, store } = context;
-  const ticket = await findVisible(store.db, params.id, actor);
-  if (!seesVisits(actor, ticket)) return { visit: null };
-  // The reporter of a duplicate waits for the same visit.
-  const main = ticket.mergedInto
+  const ticket = await loadVisibleTicket(store.db, params.id, actor);
+  if (!canSeeVisits(actor, ticket)) return { visit: null };
+  // For a duplicate, use the main ticket's visit, because the work is done on the main ticket.
+  const mainTicket = ticket.mergedInto
     ? await tickets(store.db).findOne({ _id: ticket.mergedInto.id })
     : ticket;
-  if (!main?.work) return { visit: null };
+  if (!mainTicket?.work) return { visit: null };
   const job = await createTolerantReader(call).one("marketplace.visitOf", {
-    id: main.work.jobId,
+    id: mainTicket.work.jobId,
   });
   if (!job) return { visit: null, incomplete: true };
   const { isOff, ...visit } = job;

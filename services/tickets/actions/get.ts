@@ -1,8 +1,8 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { loadDuplicates } from "../merging/load-duplicates.ts";
-import { canWorkOn, readsDuplicates, type TicketDoc } from "../model.ts";
-import { namesOfTickets } from "../names.ts";
+import { canReadDuplicates, canWorkOn, type TicketDoc } from "../model.ts";
+import { loadTicketNames } from "../names.ts";
 import { viewTicket } from "../views.ts";
 
 export const get = implement("tickets.get", async (context) => {
@@ -10,8 +10,8 @@ export const get = implement("tickets.get", async (context) => {
   const ticket = await reads.byId<TicketDoc>(params.id);
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
   const [names, listDuplicates] = await Promise.all([
-    namesOfTickets(context, [ticket]),
-    readsDuplicates(actor, ticket) ? loadDuplicates(context, [ticket._id]) : undefined,
+    loadTicketNames(context, [ticket]),
+    canReadDuplicates(actor, ticket) ? loadDuplicates(context, [ticket._id]) : undefined,
   ]);
   const duplicates = listDuplicates?.(ticket._id) ?? [];
   const view = {

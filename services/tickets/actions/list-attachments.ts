@@ -3,7 +3,7 @@ import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { findPage } from "#shared/mongo/find-page";
-import { attachments, LINKS, viewAttachment } from "../attachments.ts";
+import { attachments, FILE_LINK_PATH, viewAttachment } from "../attachments.ts";
 import { filterAttachments } from "../repository.ts";
 
 export const listAttachments = implement("tickets.listAttachments", async (context) => {
@@ -13,6 +13,6 @@ export const listAttachments = implement("tickets.listAttachments", async (conte
   const names = await loadNames(context, {
     people: page.items.map(({ uploaderId }) => uploaderId),
   });
-  const links = createFileLinker(LINKS, await loadFileSecret(store.db), now);
+  const links = createFileLinker(FILE_LINK_PATH, await loadFileSecret(store.db), now);
   return mapPage(page, (attachment) => viewAttachment(attachment, names, links));
 });

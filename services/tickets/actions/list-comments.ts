@@ -3,22 +3,23 @@ import { isStaffOf } from "#shared/actor";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { comments, filterReadable, findVisible } from "../repository.ts";
+import { comments, filterReadable, loadVisibleTicket } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
-/** The query itself excludes internal comments. */
+/** Lists a ticket's comments. For callers who are not staff, the database query itself excludes internal comments. */
 export const listComments = implement("tickets.listComments", async (context) => {
   const { params, actor, store } = context;
   const { id } = params;
-  const ticket = await findVisible(store.db, id, actor);
-  const seen = isStaffOf(actor, ticket.buildingId)
+  const ticket = await loadVisibleTicket(store.db, id, actor);
+  const visibilityFilter = isStaffOf(actor, ticket.buildingId)
     ? {}
     : { visibility: "public" as const };
-  // A duplicate's copies would repeat the ticket's own comments.
+  // Staff also get the comments of the ticket's duplicates. Comments that were copied to the duplicates are left out,
+  // because they would repeat the ticket's own.
   const $or = [{ ticketId: id }, { copyOf: { $exists: false } }];
   const page = await findPage(
     comments(store.db),
-    { ...(await filterReadable(store.db, ticket, actor)), ...seen, $or },
+    { ...(await filterReadable(store.db, ticket, actor)), ...visibilityFilter, $or },
     params,
     identity,
   );

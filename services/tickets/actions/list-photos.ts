@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
-import { attachments, LINKS } from "../attachments.ts";
+import { attachments, FILE_LINK_PATH } from "../attachments.ts";
 import { filterWithDuplicates } from "../repository.ts";
 
 export const listPhotos = implement(
@@ -10,7 +10,7 @@ export const listPhotos = implement(
       .find(await filterWithDuplicates(db, params.id))
       .sort({ _id: 1 })
       .toArray();
-    const links = createFileLinker(LINKS, await loadFileSecret(db), now);
+    const links = createFileLinker(FILE_LINK_PATH, await loadFileSecret(db), now);
     return {
       items: files
         .filter(({ type }) => type.startsWith("image/"))

@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { rate as decide } from "../model.ts";
-import { namesBefore } from "../names.ts";
+import { loadNamesByTicketId } from "../names.ts";
 import { changeTicket } from "../repository.ts";
 import { viewTicket } from "../views.ts";
 
 export const rate = implement("tickets.rate", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, rating } = params;
-  const names = await namesBefore(context, id);
+  const names = await loadNamesByTicketId(context, id);
   return store.inTransaction(async (tx) => {
     const { after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
       decide(ticket, rating, actor, tx.now),

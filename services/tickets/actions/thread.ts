@@ -2,7 +2,10 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { comments, tickets } from "../repository.ts";
 
-/** Only the latest comments, which tell how the matter stands. */
+/**
+ * The maximum number of comments in a thread. The latest are returned, because they describe the current state of the
+ * problem.
+ */
 const MAX_COMMENTS = 200;
 
 export const thread = implement(
@@ -10,7 +13,7 @@ export const thread = implement(
   async ({ params: { id }, store: { db } }) => {
     const ticket = await tickets(db).findOne({ _id: id });
     if (!ticket) throw new NotFoundError("The ticket");
-    const said = await comments(db)
+    const latestComments = await comments(db)
       .find({ ticketId: id, visibility: "public" })
       .sort({ _id: -1 })
       .limit(MAX_COMMENTS)
@@ -28,7 +31,7 @@ export const thread = implement(
       authorId,
       title,
       text,
-      comments: said.toReversed().map(({ _id, authorId, body }) => ({
+      comments: latestComments.toReversed().map(({ _id, authorId, body }) => ({
         id: _id,
         authorId,
         text: body,

@@ -2,51 +2,57 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { raiseDeclared, raiseFor } from "../alarm.ts";
-import { dangersOf, hasOwnDanger } from "../danger.ts";
+import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
+import { detectDangers, hasOwnDanger } from "../danger.ts";
 import { announceComment } from "../merging/comments.ts";
 import {
   type CommentDoc,
   transition as decide,
-  stepOf,
+  parseStatusChange,
   type TicketDoc,
 } from "../model.ts";
-import { namesBefore } from "../names.ts";
-import { markReply } from "../reply-mark.ts";
+import { loadNamesByTicketId } from "../names.ts";
+import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
-import { stepTaken } from "../steps.ts";
+import { handleStatusChange } from "../steps.ts";
 import { viewTicket } from "../views.ts";
 
 export const transition = implement("tickets.transition", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, isEmergency, keepDangerOpen, ...asked } = params;
-  const step = stepOf(asked);
-  const reason = step.to === "open" && step.reason;
-  const dangers = reason ? dangersOf({ title: "", description: reason }) : [];
-  const names = await namesBefore(context, id);
+  const { id, isEmergency, keepDangerOpen, ...fields } = params;
+  const statusChange = parseStatusChange(fields);
+  const reason = statusChange.to === "open" && statusChange.reason;
+  const dangers = reason ? detectDangers({ title: "", description: reason }) : [];
+  const names = await loadNamesByTicketId(context, id);
   return store.inTransaction(async (tx) => {
     const change = (ticket: TicketDoc): TicketDoc => {
-      const next = decide(ticket, step, actor, tx.now);
+      const next = decide(ticket, statusChange, actor, tx.now);
       const isWithdrawal =
-        step.to === "cancelled" && !isStaffOf(actor, ticket.buildingId);
+        statusChange.to === "cancelled" && !isStaffOf(actor, ticket.buildingId);
       return keepDangerOpen && isWithdrawal && hasOwnDanger(ticket) ? ticket : next;
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     if (after === before) {
-      await passOnWithdrawal(tx, after, step.reason ?? "", actor);
+      await saveWithdrawalAsComment(tx, after, statusChange.reason ?? "", actor);
       return viewTicket(after, names);
     }
     const isStaff = isStaffOf(actor, after.buildingId);
-    await stepTaken(tx, before, after, actor.userId, { isByReporter: !isStaff });
-    if (isEmergency && step.to === "open")
-      return viewTicket(await raiseDeclared(tx, after, dangers, actor, names), names);
+    await handleStatusChange(tx, before, after, actor.userId, { isByReporter: !isStaff });
+    if (isEmergency && statusChange.to === "open")
+      return viewTicket(
+        await raiseDeclaredAlarm(tx, after, dangers, actor, names),
+        names,
+      );
     if (isStaff || isEmergency === false) return viewTicket(after, names);
-    return viewTicket(await raiseFor(tx, after, dangers, names), names);
+    return viewTicket(await raiseAlarmIfNew(tx, after, dangers, names), names);
   });
 });
 
-/** The ticket stays open. Staff read the reason as a comment, and decide whether the danger is over. */
-async function passOnWithdrawal(
+/**
+ * Stores the reason as a comment when a reporter tries to withdraw a ticket about a danger. The ticket stays open, so
+ * that staff can read the reason and decide whether the danger is over.
+ */
+async function saveWithdrawalAsComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   reason: string,
@@ -65,5 +71,5 @@ async function passOnWithdrawal(
   };
   await comments(tx).insertOne(comment);
   await announceComment(tx, ticket, comment, actor);
-  await markReply(tx, ticket, actor);
+  await updateAwaitsReply(tx, ticket, actor);
 }

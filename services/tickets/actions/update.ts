@@ -3,16 +3,21 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { toReportedDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { raiseDeclared, raiseFor } from "../alarm.ts";
-import { dangersOf } from "../danger.ts";
+import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
+import { detectDangers } from "../danger.ts";
 import { publishUpdated } from "../events.ts";
 import { update as decide, type TicketChanges, type TicketDoc } from "../model.ts";
-import { namesOfTickets } from "../names.ts";
-import { changeTicket, findVisible, loadFollowers, saveTicket } from "../repository.ts";
-import { siteOf } from "../site.ts";
+import { loadTicketNames } from "../names.ts";
+import {
+  changeTicket,
+  loadActiveDuplicates,
+  loadVisibleTicket,
+  saveTicket,
+} from "../repository.ts";
+import { loadSite } from "../site.ts";
 import { setTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
-import { shareVisit } from "../visit.ts";
+import { copyVisitToDuplicates } from "../visit.ts";
 
 export const update = implement("tickets.update", async (context) => {
   const { params, actor, ifMatch, store } = context;
@@ -23,65 +28,91 @@ export const update = implement("tickets.update", async (context) => {
       visitAt: visitAt === null ? null : new Date(visitAt),
     }),
   };
-  const names = await namesAfter(context, id, changes.unitId);
+  const names = await loadNamesForUpdate(context, id, changes.unitId);
   return store.inTransaction(async (tx) => {
     const change = (ticket: TicketDoc): TicketDoc => {
       const next = decide(ticket, changes, actor, tx.now);
       if (isEmergency === false)
-        return { ...next, deniedDangers: dangersOf(next).map(toReportedDanger) };
-      // A "no" holds only for the text that it was given for, but staff who correct a word must wake nobody.
-      const isSame =
+        return { ...next, deniedDangers: detectDangers(next).map(toReportedDanger) };
+      // The author's "nobody is in danger" (`deniedDangers`) ends when the text changes. It is kept if staff edit the
+      // text, so that correcting a typo does not cause an alarm.
+      const isSameText =
         next.title === ticket.title && next.description === ticket.description;
-      const holds = !isEmergency && (isSame || isStaffOf(actor, ticket.buildingId));
-      return holds ? next : { ...next, deniedDangers: null };
+      const keepsDenial =
+        !isEmergency && (isSameText || isStaffOf(actor, ticket.buildingId));
+      return keepsDenial ? next : { ...next, deniedDangers: null };
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     await setTimers(tx, after);
     publishUpdated(tx, after, actor.userId, before);
-    await shareVisit(tx, before, after, actor.userId);
+    await copyVisitToDuplicates(tx, before, after, actor.userId);
     if (before.priority === "urgent" && after.priority !== "urgent")
-      await lowerDuplicates(tx, after, actor);
+      await lowerDuplicatePriorities(tx, after, actor);
     if (isEmergency) {
-      const raised = await raiseDeclared(tx, after, dangersOf(after), actor, names);
-      return viewTicket(raised, names);
+      const alarmedTicket = await raiseDeclaredAlarm(
+        tx,
+        after,
+        detectDangers(after),
+        actor,
+        names,
+      );
+      return viewTicket(alarmedTicket, names);
     }
-    // Staff who choose a priority have read the text.
+    // A new text is checked for dangers, unless the same request sets a priority: staff have then judged the text
+    // themselves.
     const isNewText = (changes.title ?? changes.description) !== undefined;
-    // Staff who edit a resolved ticket describe what is over.
-    const isOver = after.status === "resolved" && isStaffOf(actor, after.buildingId);
-    if (!isNewText || isOver || changes.priority !== undefined || isEmergency === false)
+    // An edit by staff on a resolved ticket causes no alarm either, because it describes a problem that is over.
+    const isStaffEditOfResolved =
+      after.status === "resolved" && isStaffOf(actor, after.buildingId);
+    if (
+      !isNewText ||
+      isStaffEditOfResolved ||
+      changes.priority !== undefined ||
+      isEmergency === false
+    )
       return viewTicket(after, names);
-    const hasLapsed = before.deniedDangers && !after.deniedDangers;
-    const known = hasLapsed ? [] : dangersOf(before).map(({ kind }) => kind);
-    const added = dangersOf(after).filter(({ kind }) => !known.includes(kind));
-    return viewTicket(await raiseFor(tx, after, added, names), names);
+    const hasDenialEnded = before.deniedDangers && !after.deniedDangers;
+    const knownKinds = hasDenialEnded
+      ? []
+      : detectDangers(before).map(({ kind }) => kind);
+    const newDangers = detectDangers(after).filter(
+      ({ kind }) => !knownKinds.includes(kind),
+    );
+    return viewTicket(await raiseAlarmIfNew(tx, after, newDangers, names), names);
   });
 });
 
-/** Staff who lower a ticket have judged the dangers that were merged into it too. */
-async function lowerDuplicates(
+/**
+ * Gives the ticket's urgent duplicates its new, lower priority. By lowering the main ticket, staff have also judged the
+ * dangers that the duplicates report.
+ */
+async function lowerDuplicatePriorities(
   tx: Tx<"tickets">,
   { _id, priority }: TicketDoc,
   actor: Actor,
 ): Promise<void> {
-  for (const duplicate of await loadFollowers(tx, _id)) {
+  for (const duplicate of await loadActiveDuplicates(tx, _id)) {
     if (duplicate.priority !== "urgent") continue;
-    const lowered = decide(duplicate, { priority }, actor, tx.now);
-    await saveTicket(tx, duplicate, lowered, { actorId: actor.userId });
-    publishUpdated(tx, lowered, actor.userId);
+    const updatedDuplicate = decide(duplicate, { priority }, actor, tx.now);
+    await saveTicket(tx, duplicate, updatedDuplicate, { actorId: actor.userId });
+    publishUpdated(tx, updatedDuplicate, actor.userId);
   }
 }
 
-/** @param unitId the new place @throws NotFoundError, also for a place in another building */
-async function namesAfter(
+/**
+ * Loads the names of the people and places that the updated ticket will refer to.
+ * @param unitId the ticket's new unit or common area, if it changes
+ * @throws NotFoundError if the ticket or the unit is not found, or the unit is in another building
+ */
+async function loadNamesForUpdate(
   context: ActionContext<"tickets.update">,
   id: string,
   unitId: string | undefined,
 ) {
   const { actor, call, store } = context;
-  const ticket = await findVisible(store.db, id, actor);
-  if (unitId === undefined) return namesOfTickets(context, [ticket]);
-  const { buildingId } = await siteOf(store.db, call, unitId, actor.userId);
+  const ticket = await loadVisibleTicket(store.db, id, actor);
+  if (unitId === undefined) return loadTicketNames(context, [ticket]);
+  const { buildingId } = await loadSite(store.db, call, unitId, actor.userId);
   if (buildingId !== ticket.buildingId) throw new NotFoundError("The unit");
-  return namesOfTickets(context, [{ ...ticket, unitId }]);
+  return loadTicketNames(context, [{ ...ticket, unitId }]);
 }

@@ -1,11 +1,14 @@
 import { implement } from "#shared/domain/implement";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
-import { FINAL } from "../states.ts";
-import { standInsOf, teams } from "../teams/team.ts";
+import { FINAL_STATUSES } from "../states.ts";
+import { listStandIns, teams } from "../teams/team.ts";
 
-/** Who comes to a flat is no business of somebody who has moved out. */
-const view = (
+/**
+ * Describes who waits for the work on a ticket. A reporter who has moved out is left out, because they must not learn
+ * who visits the flat.
+ */
+const viewWaitingTicket = (
   { _id, number, title, reporterId, reporterLeft }: TicketDoc,
   caretakerIds: string[],
 ) => ({
@@ -19,18 +22,21 @@ const view = (
 export const waitingFor = implement(
   "tickets.waitingFor",
   async ({ params: { id }, store: { db }, now }) => {
-    const open = { status: { $nin: [...FINAL] } };
-    const ticket = await tickets(db).findOne({ _id: id, ...open });
+    const notFinal = { status: { $nin: [...FINAL_STATUSES] } };
+    const ticket = await tickets(db).findOne({ _id: id, ...notFinal });
     if (!ticket) return { tickets: [] };
     const { teamId, assigneeId } = ticket;
     const team = teamId ? await teams(db).findOne({ _id: teamId }) : null;
-    const standIns = standInsOf(team?.members ?? [], assigneeId, now) ?? [];
-    const caretakerIds = assigneeId === null ? standIns : [assigneeId, ...standIns];
+    const standInIds = listStandIns(team?.members ?? [], assigneeId, now) ?? [];
+    const caretakerIds = assigneeId === null ? standInIds : [assigneeId, ...standInIds];
     const duplicates = await tickets(db)
-      .find({ "mergedInto.id": id, ...open })
+      .find({ "mergedInto.id": id, ...notFinal })
       .toArray();
     return {
-      tickets: [view(ticket, caretakerIds), ...duplicates.map((one) => view(one, []))],
+      tickets: [
+        viewWaitingTicket(ticket, caretakerIds),
+        ...duplicates.map((duplicate) => viewWaitingTicket(duplicate, [])),
+      ],
     };
   },
 );

@@ -11,7 +11,7 @@ import { AreaSchema } from "./schemas.ts";
 export interface AreaDoc extends ResourceDoc {
   buildingId: string;
   name: string;
-  /** Used for comparing names; unique in the building. */
+  /** A normalised form of the name, for comparing names regardless of case and spacing. It is unique in the building. */
   nameKey: string;
   retired: boolean;
 }
@@ -23,7 +23,10 @@ export const ensureAreaIndexes = (db: Db): Promise<string[]> =>
     { key: { buildingId: 1, _id: -1 } },
   ]);
 
-/** Inserts or replaces an area. @throws AreaNameTakenError */
+/**
+ * Inserts or updates a common area.
+ * @throws AreaNameTakenError if the building has another area with this name
+ */
 export async function saveArea(tx: Tx<"tickets">, area: AreaDoc): Promise<void> {
   const { _id, ...fields } = area;
   try {

@@ -1,4 +1,7 @@
-/** Common areas of a building can have tickets although they belong to no unit. */
+/**
+ * The actions for a building's common areas, such as the lift. They let people report tickets for places that belong to
+ * no unit.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";

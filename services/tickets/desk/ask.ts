@@ -1,31 +1,38 @@
-/** Parses a request to the ticket desk. */
+/** Converts the parameters of a request for tickets to the parts of a database query. */
 import type { Actor } from "#shared/actor";
-import { filterOf, type ListFilter } from "./filter.ts";
-import { UNFINISHED } from "./indexes.ts";
-import { ownScopesOf, type Scope, scopesOf } from "./scope.ts";
-import { saying } from "./words.ts";
+import { buildConditions, type ListFilter } from "./filter.ts";
+import { UNFINISHED_STATUSES } from "./indexes.ts";
+import { buildOwnScopes, buildScopes, type Scope } from "./scope.ts";
+import { parseSearchWords } from "./words.ts";
 
-/** A question about a building's work in hand leaves its past unread. Only unfinished tickets can be overdue or dangerous. */
-function narrowed(
+/**
+ * Narrows the scope to a smaller index if the filters allow that, so that years of closed tickets are not read. For
+ * example, only unfinished tickets can be overdue or have an active danger.
+ */
+function narrowScope(
   scope: Scope,
   { status, overdue, danger, awaitsReply }: ListFilter,
 ): Scope {
   if (awaitsReply) return { ...scope, isAwaiting: true };
-  const isInHand = overdue || danger || status?.every((one) => UNFINISHED.includes(one));
-  if (scope.by !== "building" || !isInHand) return scope;
-  const filter = { ...scope.filter, status: { $in: [...UNFINISHED] } };
+  const needsOnlyUnfinished =
+    overdue || danger || status?.every((value) => UNFINISHED_STATUSES.includes(value));
+  if (scope.by !== "building" || !needsOnlyUnfinished) return scope;
+  const filter = { ...scope.filter, status: { $in: [...UNFINISHED_STATUSES] } };
   return { ...scope, filter, isUnfinished: true };
 }
 
-/** @throws NotFoundError unless it is one of the caller's buildings */
-export const questionOf = (
+/**
+ * Returns the parts of a ticket query: the scopes that the actor may see, the filter conditions, and the search words.
+ * @throws NotFoundError if `buildingId` is not one of the actor's buildings. With `own`, the building is not checked.
+ */
+export const buildDeskQuery = (
   actor: Actor,
-  asked: ListFilter & { buildingId?: string; own?: boolean },
+  params: ListFilter & { buildingId?: string; own?: boolean },
   now: Date,
 ) => ({
-  scopes: (asked.own ? ownScopesOf : scopesOf)(actor, asked.buildingId).map((scope) =>
-    narrowed(scope, asked),
+  scopes: (params.own ? buildOwnScopes : buildScopes)(actor, params.buildingId).map(
+    (scope) => narrowScope(scope, params),
   ),
-  filter: filterOf(asked, now),
-  words: asked.text === undefined ? [] : saying(asked.text),
+  filter: buildConditions(params, now),
+  words: params.text === undefined ? [] : parseSearchWords(params.text),
 });

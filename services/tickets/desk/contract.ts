@@ -1,4 +1,4 @@
-/** Lists, totals and exports for the ticket desk. */
+/** The actions of the ticket desk, where staff list, count, export, merge and bulk-edit tickets. */
 
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
@@ -6,7 +6,7 @@ import { action } from "#shared/contract";
 import { byId, command, creation, Id, nullable, Time } from "#shared/fields";
 import { coverParams } from "#shared/files/file-links";
 import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
-import { DuplicateSchema, Reason, stepParams, TicketSchema } from "../schemas.ts";
+import { DuplicateSchema, Reason, statusChangeParams, TicketSchema } from "../schemas.ts";
 import {
   ActivitySchema,
   filterParams,
@@ -19,7 +19,7 @@ import {
 } from "./schemas.ts";
 
 const ids = Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true });
-const changes = Type.Partial(Type.Object(viewParams)).properties;
+const optionalViewParams = Type.Partial(Type.Object(viewParams)).properties;
 const listParams = { buildingId: Type.Optional(Id), ...filterParams };
 
 export const deskActions = {
@@ -121,7 +121,7 @@ export const deskActions = {
     summary:
       "Change the status of up to 100 tickets. Those that can't be changed are returned with a reason",
     access: "staff",
-    params: { ids, ...stepParams },
+    params: { ids, ...statusChangeParams },
     result: OutcomeSchema,
     rest: command("/tickets/transitions"),
   }),
@@ -155,7 +155,7 @@ export const deskActions = {
   createView: action({
     summary: "Save filters under a name, for the caller or for all staff of a building",
     access: "staff",
-    params: { ...changes, name: viewParams.name },
+    params: { ...optionalViewParams, name: viewParams.name },
     result: ViewSchema,
     rest: creation("/ticket-views", "/ticket-views"),
   }),
@@ -169,7 +169,7 @@ export const deskActions = {
   updateView: action({
     summary: "Change one of the caller's views",
     access: "staff",
-    params: { id: Id, ...changes },
+    params: { id: Id, ...optionalViewParams },
     result: ViewSchema,
     rest: { method: "PATCH", path: "/ticket-views/{id}" },
   }),

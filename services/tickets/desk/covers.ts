@@ -1,36 +1,39 @@
 import type { NameContext } from "#shared/directory/names";
 import { type CoverSize, createCoverLinker, PICTURE_FILTER } from "#shared/files/covers";
-import { attachments, LINKS } from "../attachments.ts";
+import { attachments, FILE_LINK_PATH } from "../attachments.ts";
 
-interface Listed {
+interface ListedTicket {
   id: string;
   duplicates?: readonly { id: string }[];
 }
 
-const listIds = ({ id, duplicates = [] }: Listed): string[] => [
+const listIds = ({ id, duplicates = [] }: ListedTicket): string[] => [
   id,
-  ...duplicates.map((one) => one.id),
+  ...duplicates.map((duplicate) => duplicate.id),
 ];
 
-/** Adds each ticket's first photo, or else one of the duplicates that it is listed with. One query serves all. */
-export async function addCovers<T extends Listed>(
+/**
+ * Adds a `coverUrl` to each ticket. The cover is the ticket's first photo, or else the first photo of one of its listed
+ * duplicates. One query loads the photos of all tickets.
+ */
+export async function addCovers<T extends ListedTicket>(
   context: NameContext & { now: Date },
-  listed: readonly T[],
+  listedTickets: readonly T[],
   size: CoverSize,
 ): Promise<(T & { coverUrl: string | null })[]> {
-  const [link, photos] = await Promise.all([
-    createCoverLinker(context, LINKS, size),
+  const [buildLink, photos] = await Promise.all([
+    createCoverLinker(context, FILE_LINK_PATH, size),
     attachments(context.store.db)
       .find(
-        { ticketId: { $in: listed.flatMap(listIds) }, ...PICTURE_FILTER },
+        { ticketId: { $in: listedTickets.flatMap(listIds) }, ...PICTURE_FILTER },
         { sort: { _id: -1 }, projection: { ticketId: 1 } },
       )
       .toArray(),
   ]);
-  // The oldest photo overwrites the newer ones.
-  const firsts = new Map(photos.map(({ ticketId, _id }) => [ticketId, _id]));
-  return listed.map((ticket) => ({
+  // The photos are sorted newest first, so the map ends up with each ticket's oldest photo.
+  const firstPhotoIds = new Map(photos.map(({ ticketId, _id }) => [ticketId, _id]));
+  return listedTickets.map((ticket) => ({
     ...ticket,
-    coverUrl: link(listIds(ticket).flatMap((id) => firsts.get(id) ?? [])[0]),
+    coverUrl: buildLink(listIds(ticket).flatMap((id) => firstPhotoIds.get(id) ?? [])[0]),
   }));
 }

@@ -1,37 +1,41 @@
 /**
- * The fields by which the desk finds and sorts tickets, derived whenever a ticket is written. They are never null,
- * because MongoDB can't answer queries for nullable fields from an index alone.
+ * The derived fields by which ticket lists are filtered and sorted. They are stored in each ticket's `desk` field
+ * whenever the ticket is written.
+ * They are never null, because MongoDB can't answer a query for null from an index alone.
  */
 import { extractWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
-import { FINAL } from "../states.ts";
+import { FINAL_STATUSES } from "../states.ts";
 
 export const PRIORITIES = ["low", "normal", "high", "urgent"] as const;
-/** Value for unassigned tickets. */
-export const NOBODY = "";
+/** The value that is stored instead of null if a ticket has no assignee or no team. */
+export const UNASSIGNED = "";
 
-export interface Desk {
-  /** Rank of the priority; 0 is low. */
+export interface DeskFields {
+  /** The priority as a number, from 0 (low) to 3 (urgent). */
   rank: number;
-  /** When the solution is due. */
+  /** The deadline for the solution. */
   dueAt: Date;
-  /** The solution's clock is running, so the ticket is overdue after `dueAt`. */
+  /** True while the deadline for the solution is counting down. Only then is the ticket overdue after `dueAt`. */
   runs: boolean;
-  /** A response or solution was late. */
+  /** True if the deadline for the first response or for the solution was missed. */
   breached: boolean;
-  /** `NOBODY` if unassigned. */
+  /** The assignee's id, or an empty string if the ticket is unassigned. */
   assignee: string;
   team: string;
-  /** It is a duplicate that follows another ticket. */
+  /** True if the ticket is a duplicate that was merged into another ticket. */
   merged: boolean;
-  /** Words of the title, description and number. */
+  /** The ticket's number and the words of its title and description, for the text filter. */
   words: string[];
 }
 
-/** The remaining words of a long text can be found with the search service. */
-const MOST_WORDS = 200;
+/**
+ * The maximum number of words that are indexed for one ticket. The search service can find the remaining words of a
+ * long text.
+ */
+const MAX_INDEXED_WORDS = 200;
 
-export function deskOf(ticket: TicketDoc): Desk {
+export function buildDeskFields(ticket: TicketDoc): DeskFields {
   const { first_response, solution } = ticket.sla;
   return {
     rank: PRIORITIES.indexOf(ticket.priority),
@@ -39,14 +43,14 @@ export function deskOf(ticket: TicketDoc): Desk {
     runs:
       solution.leftMs === null &&
       solution.metAt === null &&
-      !FINAL.includes(ticket.status),
+      !FINAL_STATUSES.includes(ticket.status),
     breached: first_response.breachedAt !== null || solution.breachedAt !== null,
-    assignee: ticket.assigneeId ?? NOBODY,
-    team: ticket.teamId ?? NOBODY,
+    assignee: ticket.assigneeId ?? UNASSIGNED,
+    team: ticket.teamId ?? UNASSIGNED,
     merged: Boolean(ticket.mergedInto),
     words: [
       String(ticket.number),
       ...extractWords(`${ticket.title}\n${ticket.description}`),
-    ].slice(0, MOST_WORDS),
+    ].slice(0, MAX_INDEXED_WORDS),
   };
 }

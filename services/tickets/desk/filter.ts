@@ -1,23 +1,30 @@
-/** Converts the filters of a request, except the text, to a MongoDB filter. */
+/** Converts the filters of a request to MongoDB conditions. The text filter is handled separately. */
 import type { Filter } from "mongodb";
 import type { TicketDoc } from "../model.ts";
-import { TO_DO } from "../states.ts";
-import { NOBODY, PRIORITIES } from "./desk.ts";
+import { ACTIVE_STATUSES } from "../states.ts";
+import { PRIORITIES, UNASSIGNED } from "./desk.ts";
 import type { DeskFilter } from "./schemas.ts";
 
-const equal = (field: string, value: unknown): Filter<TicketDoc>[] =>
+const matchValue = (field: string, value: unknown): Filter<TicketDoc>[] =>
   value === undefined ? [] : [{ [field]: value }];
-const among = (
+const matchAny = (
   field: string,
   values: readonly unknown[] | undefined,
 ): Filter<TicketDoc>[] =>
   values === undefined ? [] : [{ [field]: { $in: [...values] } }];
-const within = (field: string, from?: string, to?: string): Filter<TicketDoc>[] => [
+const matchTimeRange = (
+  field: string,
+  from?: string,
+  to?: string,
+): Filter<TicketDoc>[] => [
   ...(from === undefined ? [] : [{ [field]: { $gte: new Date(from) } }]),
   ...(to === undefined ? [] : [{ [field]: { $lt: new Date(to) } }]),
 ];
 
-/** When a ticket was resolved or cancelled, or else null. Closing a resolved one does not move that time. */
+/**
+ * An aggregation expression for the time at which a ticket was resolved or cancelled, or null if it was neither.
+ * Closing a resolved ticket does not change that time.
+ */
 export const ENDED_AT = {
   $cond: [
     { $in: ["$status", ["resolved", "closed", "cancelled"]] },
@@ -26,49 +33,52 @@ export const ENDED_AT = {
   ],
 };
 
-function ended({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
+function matchEndTime({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
   if (endedFrom === undefined && endedTo === undefined) return [];
   const from = { $expr: { $gte: [ENDED_AT, new Date(endedFrom ?? 0)] } };
   return endedTo ? [from, { $expr: { $lt: [ENDED_AT, new Date(endedTo)] } }] : [from];
 }
 
-/** Tickets of earlier releases have only `dangers`. */
+/**
+ * Matches the tickets that are open or in progress, are urgent, and report a danger. Both danger fields are checked,
+ * because tickets from earlier releases have `dangers` but no `toldDanger`.
+ */
 const OPEN_DANGER: Filter<TicketDoc> = {
-  status: { $in: TO_DO },
+  status: { $in: ACTIVE_STATUSES },
   "desk.rank": PRIORITIES.indexOf("urgent"),
   $or: [{ toldDanger: { $exists: true } }, { "dangers.0": { $exists: true } }],
 };
 
 export type ListFilter = DeskFilter & { danger?: boolean };
 
-export function filterOf(asked: ListFilter, now: Date): Filter<TicketDoc>[] {
-  const person = asked.assigneeId === "none" ? NOBODY : asked.assigneeId;
+export function buildConditions(params: ListFilter, now: Date): Filter<TicketDoc>[] {
+  const assignee = params.assigneeId === "none" ? UNASSIGNED : params.assigneeId;
   return [
-    ...among("status", asked.status),
-    ...among(
+    ...matchAny("status", params.status),
+    ...matchAny(
       "desk.rank",
-      asked.priority?.map((priority) => PRIORITIES.indexOf(priority)),
+      params.priority?.map((priority) => PRIORITIES.indexOf(priority)),
     ),
-    ...among("category", asked.category),
-    ...equal("unitId", asked.unitId),
-    ...equal("desk.assignee", person),
-    ...equal("desk.team", asked.teamId === "none" ? NOBODY : asked.teamId),
-    ...equal("desk.breached", asked.breached),
-    ...(asked.awaitsReply === false
+    ...matchAny("category", params.category),
+    ...matchValue("unitId", params.unitId),
+    ...matchValue("desk.assignee", assignee),
+    ...matchValue("desk.team", params.teamId === "none" ? UNASSIGNED : params.teamId),
+    ...matchValue("desk.breached", params.breached),
+    ...(params.awaitsReply === false
       ? [{ awaitsReply: { $ne: true } }]
-      : equal("awaitsReply", asked.awaitsReply)),
-    ...overdue(asked.overdue, now),
-    ...(asked.danger === true ? [OPEN_DANGER] : []),
-    ...(asked.danger === false ? [{ $nor: [OPEN_DANGER] }] : []),
-    ...within("createdAt", asked.createdFrom, asked.createdTo),
-    ...ended(asked),
-    ...within("desk.dueAt", asked.dueFrom, asked.dueTo),
+      : matchValue("awaitsReply", params.awaitsReply)),
+    ...matchOverdue(params.overdue, now),
+    ...(params.danger === true ? [OPEN_DANGER] : []),
+    ...(params.danger === false ? [{ $nor: [OPEN_DANGER] }] : []),
+    ...matchTimeRange("createdAt", params.createdFrom, params.createdTo),
+    ...matchEndTime(params),
+    ...matchTimeRange("desk.dueAt", params.dueFrom, params.dueTo),
   ];
 }
 
-function overdue(asked: boolean | undefined, now: Date): Filter<TicketDoc>[] {
-  if (asked === undefined) return [];
-  return asked
+function matchOverdue(isOverdue: boolean | undefined, now: Date): Filter<TicketDoc>[] {
+  if (isOverdue === undefined) return [];
+  return isOverdue
     ? [{ "desk.runs": true, "desk.dueAt": { $lt: now } }]
     : [{ $or: [{ "desk.runs": false }, { "desk.dueAt": { $gte: now } }] }];
 }

@@ -1,22 +1,25 @@
-/** One index per sort order, for a single building and for all. Each contains every field that can be filtered. */
+/**
+ * The indexes for ticket lists. Each sort order has one index for a single building and one for all buildings. These
+ * indexes also contain the common filter fields, so MongoDB can filter without reading the tickets.
+ */
 import type { Db, IndexDescription } from "mongodb";
 import type { Logger } from "#backbone";
 import { typedKeys } from "#backbone/basics";
 import { upgradeDocuments } from "#backbone/support";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
-import { deskOf } from "./desk.ts";
+import { buildDeskFields } from "./desk.ts";
 
-/** Sort orders with their fields. Ids sort by time of creation. */
-export const ORDERS = {
+/** The field by which each sort order sorts. `created` uses `_id`, because ids sort by their time of creation. */
+export const SORT_FIELDS = {
   created: "_id",
   due: "desk.dueAt",
   updated: "updatedAt",
   priority: "desk.rank",
 } as const;
-export type Order = keyof typeof ORDERS;
+export type SortOrder = keyof typeof SORT_FIELDS;
 
-const FILTERED = [
+const FILTER_FIELDS = [
   "status",
   "desk.rank",
   "category",
@@ -30,46 +33,63 @@ const FILTERED = [
   "createdAt",
 ];
 
-/** The id makes the order unambiguous. */
-const keyOf = (order: Order, isOfBuilding: boolean): Record<string, 1> =>
+/**
+ * Builds the key of the index for a sort order. `_id` follows the sort field, so that tickets with equal values have a
+ * fixed order.
+ */
+const buildIndexKey = (order: SortOrder, isPerBuilding: boolean): Record<string, 1> =>
   Object.fromEntries(
-    [...(isOfBuilding ? ["buildingId"] : []), ORDERS[order], "_id", ...FILTERED].map(
-      (one) => [one, 1],
-    ),
+    [
+      ...(isPerBuilding ? ["buildingId"] : []),
+      SORT_FIELDS[order],
+      "_id",
+      ...FILTER_FIELDS,
+    ].map((field) => [field, 1]),
   );
 
-export const deskIndex = (order: Order, isOfBuilding: boolean): string =>
-  `desk_${order}${isOfBuilding ? "_in_building" : ""}`;
-/** Over the years, nearly all tickets are closed or cancelled. The others have smaller indexes of their own. */
-export const UNFINISHED: readonly TicketDoc["status"][] = [
+export const getDeskIndexName = (order: SortOrder, isPerBuilding: boolean): string =>
+  `desk_${order}${isPerBuilding ? "_in_building" : ""}`;
+/**
+ * The statuses of tickets that are not closed or cancelled. After some years these tickets are a small minority, so
+ * they have their own, smaller indexes.
+ */
+export const UNFINISHED_STATUSES: readonly TicketDoc["status"][] = [
   "open",
   "in_progress",
   "deferred",
   "resolved",
 ];
-export const unfinishedIndex = (order: Order): string => `desk_${order}_unfinished`;
-/** Few tickets await a reply, so one small index per order serves all buildings. */
-export const awaitingIndex = (order: Order): string => `desk_${order}_awaiting`;
+export const getUnfinishedIndexName = (order: SortOrder): string =>
+  `desk_${order}_unfinished`;
+/**
+ * Returns the name of the partial index for tickets that await a reply. There are few such tickets, so one index for
+ * each sort order serves all buildings.
+ */
+export const getAwaitingIndexName = (order: SortOrder): string =>
+  `desk_${order}_awaiting`;
 export const WORDS_INDEX = "desk_words";
-/** A person has few tickets, so these are sorted after reading. */
+/**
+ * The index for a reporter's tickets. It serves all sort orders, because one person's few tickets can be sorted in
+ * memory.
+ */
 export const REPORTER_INDEX = "reporterId_1__id_-1";
 export const CONTRACTOR_INDEX = "contractor";
 
 export const deskIndexes: IndexDescription[] = [
-  ...typedKeys(ORDERS).flatMap((order) =>
-    [true, false].map((isOfBuilding) => ({
-      key: keyOf(order, isOfBuilding),
-      name: deskIndex(order, isOfBuilding),
+  ...typedKeys(SORT_FIELDS).flatMap((order) =>
+    [true, false].map((isPerBuilding) => ({
+      key: buildIndexKey(order, isPerBuilding),
+      name: getDeskIndexName(order, isPerBuilding),
     })),
   ),
-  ...typedKeys(ORDERS).map((order) => ({
-    key: keyOf(order, true),
-    name: unfinishedIndex(order),
-    partialFilterExpression: { status: { $in: UNFINISHED } },
+  ...typedKeys(SORT_FIELDS).map((order) => ({
+    key: buildIndexKey(order, true),
+    name: getUnfinishedIndexName(order),
+    partialFilterExpression: { status: { $in: UNFINISHED_STATUSES } },
   })),
-  ...typedKeys(ORDERS).map((order) => ({
-    key: { awaitsReply: 1, ...keyOf(order, false), buildingId: 1 },
-    name: awaitingIndex(order),
+  ...typedKeys(SORT_FIELDS).map((order) => ({
+    key: { awaitsReply: 1, ...buildIndexKey(order, false), buildingId: 1 },
+    name: getAwaitingIndexName(order),
     partialFilterExpression: { awaitsReply: true },
   })),
   { key: { "desk.words": 1, buildingId: 1 }, name: WORDS_INDEX },
@@ -77,17 +97,20 @@ export const deskIndexes: IndexDescription[] = [
   { key: { "work.contractorId": 1, _id: -1 }, name: CONTRACTOR_INDEX },
 ];
 
-/** Adds the fields to tickets of earlier versions. A ticket that changes in the meantime gets them with that change. */
+/**
+ * A migration that adds the `desk` fields to tickets from earlier releases. It skips a ticket that is saved in the
+ * meantime, because every save writes those fields.
+ */
 export function upgradeDesk(db: Db, logger: Pick<Logger, "info">): Promise<void> {
-  const hint = deskIndex("priority", false);
+  const hint = getDeskIndexName("priority", false);
   return upgradeDocuments(
     tickets(db).find({ "desk.rank": { $exists: false } }, { hint }),
-    (old) =>
+    (batch) =>
       tickets(db).bulkWrite(
-        old.map((ticket) => ({
+        batch.map((ticket) => ({
           updateOne: {
             filter: { _id: ticket._id, desk: { $exists: false } },
-            update: { $set: { desk: deskOf(ticket) } },
+            update: { $set: { desk: buildDeskFields(ticket) } },
           },
         })),
         { ordered: false },

@@ -1,4 +1,7 @@
-/** Reads a page of tickets in any order from the index, starting after the previous page. */
+/**
+ * Reads one page of tickets in any sort order. A cursor says where the previous page ended, so the read starts at that
+ * place in the index.
+ */
 
 import type { Db, Filter } from "mongodb";
 import { CHUNK_SIZE, InvalidInputError, UUID } from "#backbone/basics";
@@ -7,38 +10,38 @@ import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { PRIORITIES } from "./desk.ts";
 import {
-  awaitingIndex,
   CONTRACTOR_INDEX,
-  deskIndex,
-  ORDERS,
-  type Order,
+  getAwaitingIndexName,
+  getDeskIndexName,
+  getUnfinishedIndexName,
   REPORTER_INDEX,
-  unfinishedIndex,
+  SORT_FIELDS,
+  type SortOrder,
   WORDS_INDEX,
 } from "./indexes.ts";
 import type { Sort } from "./schemas.ts";
 import type { Scope } from "./scope.ts";
-import { type saying, wayTo } from "./words.ts";
+import { type parseSearchWords, planWordSearch } from "./words.ts";
 
-export interface Direction {
-  order: Order;
-  /** 1: ascending. */
+export interface SortSpec {
+  order: SortOrder;
+  /** 1 for an ascending order, and -1 for a descending order. */
   way: 1 | -1;
 }
-const directionOf = (sort: Sort): Direction =>
+const parseSort = (sort: Sort): SortSpec =>
   sort.startsWith("-")
-    ? { order: sort.slice(1) as Order, way: -1 }
-    : { order: sort as Order, way: 1 };
+    ? { order: sort.slice(1) as SortOrder, way: -1 }
+    : { order: sort as SortOrder, way: 1 };
 
-/** Position of a ticket in the order. */
-interface Place {
+/** A ticket's position in a sort order: the value of the sort field, and the ticket's id to break ties. */
+interface SortPosition {
   value: number;
   id: string;
 }
-const placeOf = (
+const getSortPosition = (
   { _id: id, sla, updatedAt, priority }: TicketDoc,
-  order: Order,
-): Place => {
+  order: SortOrder,
+): SortPosition => {
   const values = {
     created: 0,
     due: sla.solution.dueAt.getTime(),
@@ -47,23 +50,32 @@ const placeOf = (
   };
   return { value: values[order], id };
 };
-const isBefore = (a: Place, b: Place): boolean =>
+const isBefore = (a: SortPosition, b: SortPosition): boolean =>
   a.value < b.value || (a.value === b.value && a.id < b.id);
 
-const CURSOR = new RegExp(`^(created|due|updated|priority) (\\d{1,15}) (${UUID})$`);
+const CURSOR_PATTERN = new RegExp(
+  `^(created|due|updated|priority) (\\d{1,15}) (${UUID})$`,
+);
 
-/** `order value id`. Including the order prevents using a cursor with another one. */
-export const cursorOf = (ticket: TicketDoc, order: Order): string => {
-  const { value, id } = placeOf(ticket, order);
+/**
+ * Builds the cursor that points to the ticket: the text `order value id` in base64url. It includes the sort order, so
+ * that it can't be used with a different order.
+ */
+export const cursorOf = (ticket: TicketDoc, order: SortOrder): string => {
+  const { value, id } = getSortPosition(ticket, order);
   return Buffer.from(`${order} ${value} ${id}`).toString("base64url");
 };
 
-/** @throws InvalidInputError unless `cursorOf` has created it for this order */
-function readCursor(cursor: string, order: Order): Place {
+/**
+ * Returns the position that a cursor points to.
+ * @throws InvalidInputError if the cursor is malformed, or was created for a different sort order
+ */
+function parseCursor(cursor: string, order: SortOrder): SortPosition {
   const text = Buffer.from(cursor, "base64url").toString();
-  const [, of, value, id] = CURSOR.exec(text) ?? [];
-  const isOurs = of === order && Buffer.from(text).toString("base64url") === cursor;
-  if (isOurs && value !== undefined && id !== undefined)
+  const [, cursorOrder, value, id] = CURSOR_PATTERN.exec(text) ?? [];
+  const isValid =
+    cursorOrder === order && Buffer.from(text).toString("base64url") === cursor;
+  if (isValid && value !== undefined && id !== undefined)
     return { value: Number(value), id };
   throw new InvalidInputError(
     "The cursor does not belong to this list. Use nextCursor of the previous page with the same sort.",
@@ -74,112 +86,129 @@ function readCursor(cursor: string, order: Order): Place {
 }
 
 /**
- * Reads the tickets after a position in two parts that each start there in the index: the same value, then all others.
+ * Returns the filters for the tickets after a position. The first finds the remaining tickets with the same sort value,
+ * and the second finds all later values. As separate queries, both can seek directly to their start in the index.
  */
-function parts({ order, way }: Direction, place: Place | undefined): Filter<TicketDoc>[] {
-  if (!place) return [{}];
-  const after = way === 1 ? "$gt" : "$lt";
-  const behind = { _id: { [after]: place.id } };
-  if (order === "created") return [behind] as Filter<TicketDoc>[];
-  const at = order === "priority" ? place.value : new Date(place.value);
+function buildFiltersAfter(
+  { order, way: sign }: SortSpec,
+  position: SortPosition | undefined,
+): Filter<TicketDoc>[] {
+  if (!position) return [{}];
+  const operator = sign === 1 ? "$gt" : "$lt";
+  const idFilter = { _id: { [operator]: position.id } };
+  if (order === "created") return [idFilter] as Filter<TicketDoc>[];
+  const sortValue = order === "priority" ? position.value : new Date(position.value);
   return [
-    { [ORDERS[order]]: at, ...behind },
-    { [ORDERS[order]]: { [after]: at } },
+    { [SORT_FIELDS[order]]: sortValue, ...idFilter },
+    { [SORT_FIELDS[order]]: { [operator]: sortValue } },
   ] as Filter<TicketDoc>[];
 }
 
-/** Names the index, so that MongoDB need not compare plans, and never chooses one that reads complete tickets. */
-export function hintOf(scope: Scope, order: Order, byWords: boolean): { hint: string } {
+/**
+ * Chooses the index for a query. With this hint, MongoDB need not compare query plans, and can't pick a plan that reads
+ * whole tickets to filter them.
+ */
+export function hintOf(
+  scope: Scope,
+  order: SortOrder,
+  usesWordIndex: boolean,
+): { hint: string } {
   if (scope.by === "reporter") return { hint: REPORTER_INDEX };
   if (scope.by === "contractor") return { hint: CONTRACTOR_INDEX };
-  if (byWords) return { hint: WORDS_INDEX };
-  if (scope.isAwaiting) return { hint: awaitingIndex(order) };
-  if (scope.isUnfinished) return { hint: unfinishedIndex(order) };
-  return { hint: deskIndex(order, scope.by === "building") };
+  if (usesWordIndex) return { hint: WORDS_INDEX };
+  if (scope.isAwaiting) return { hint: getAwaitingIndexName(order) };
+  if (scope.isUnfinished) return { hint: getUnfinishedIndexName(order) };
+  return { hint: getDeskIndexName(order, scope.by === "building") };
 }
 
-const LOWEST = {
+const MIN_SORT_VALUES = {
   created: "",
   due: new Date(0),
   updated: new Date(0),
   priority: 0,
 } as const;
 /**
- * MongoDB uses an index for the filters only if its first field is part of the query. For all tickets, this adds a
- * condition that is always true.
+ * Combines the scope and the filters into one MongoDB filter. For the scope of all tickets, it adds an always-true
+ * condition on the sort field. MongoDB filters within an index only if the query uses the index's first field.
  */
 export const whereOf = (
   scope: Scope,
   filter: readonly Filter<TicketDoc>[],
-  order: Order,
+  order: SortOrder,
 ): Filter<TicketDoc> => {
-  const begin =
+  const lowerBound =
     scope.by === "all"
-      ? [{ [ORDERS[order]]: { $gte: LOWEST[order] } } as Filter<TicketDoc>]
+      ? [{ [SORT_FIELDS[order]]: { $gte: MIN_SORT_VALUES[order] } } as Filter<TicketDoc>]
       : [];
-  return { $and: [scope.filter, ...begin, ...filter] };
+  return { $and: [scope.filter, ...lowerBound, ...filter] };
 };
 
 export interface DeskPageParams extends PageRequest {
   scopes: readonly Scope[];
   filter: readonly Filter<TicketDoc>[];
-  words: ReturnType<typeof saying>;
+  words: ReturnType<typeof parseSearchWords>;
   sort: Sort;
 }
 
 export async function pageOfTickets(
   db: Db,
-  asked: DeskPageParams,
+  query: DeskPageParams,
 ): Promise<Page<TicketDoc>> {
-  const direction = directionOf(asked.sort);
-  const limit = asked.limit ?? DEFAULT_LIMIT;
-  const place =
-    asked.cursor === undefined ? undefined : readCursor(asked.cursor, direction.order);
-  const following = parts(direction, place);
-  const found = await Promise.all(
-    asked.scopes.map((scope) => read(db, asked, scope, following, limit + 1)),
+  const sortSpec = parseSort(query.sort);
+  const limit = query.limit ?? DEFAULT_LIMIT;
+  const position =
+    query.cursor === undefined ? undefined : parseCursor(query.cursor, sortSpec.order);
+  const positionFilters = buildFiltersAfter(sortSpec, position);
+  const rowsByScope = await Promise.all(
+    query.scopes.map((scope) => readScope(db, query, scope, positionFilters, limit + 1)),
   );
   const rows =
-    found.length === 1 ? (found[0] ?? []) : found.flat().sort(inOrder(direction));
+    rowsByScope.length === 1
+      ? (rowsByScope[0] ?? [])
+      : rowsByScope.flat().sort(createComparator(sortSpec));
   const items = rows.slice(0, limit);
   const last = items.at(-1);
   return {
     items,
-    nextCursor: rows.length > limit && last ? cursorOf(last, direction.order) : null,
+    nextCursor: rows.length > limit && last ? cursorOf(last, sortSpec.order) : null,
   };
 }
 
-async function read(
+async function readScope(
   db: Db,
   { filter, words, sort }: DeskPageParams,
   scope: Scope,
-  following: readonly Filter<TicketDoc>[],
-  most: number,
+  positionFilters: readonly Filter<TicketDoc>[],
+  limit: number,
 ): Promise<TicketDoc[]> {
-  const { order, way } = directionOf(sort);
-  const said = await wayTo(db, scope, words);
+  const { order, way: sign } = parseSort(sort);
+  const wordSearch = await planWordSearch(db, scope, words);
   const options = {
-    ...hintOf(scope, order, said.byWords),
-    sort: { [ORDERS[order]]: way, _id: way },
+    ...hintOf(scope, order, wordSearch.byWords),
+    sort: { [SORT_FIELDS[order]]: sign, _id: sign },
     projection: { desk: 0 },
   };
   const rows: TicketDoc[] = [];
-  for (const part of following) {
-    if (rows.length === most) break;
-    const where = whereOf(scope, [...filter, ...said.filter, part], order);
+  for (const positionFilter of positionFilters) {
+    if (rows.length === limit) break;
+    const where = whereOf(
+      scope,
+      [...filter, ...wordSearch.filter, positionFilter],
+      order,
+    );
     rows.push(
       ...(await tickets(db)
-        .find(where, { ...options, limit: most - rows.length, batchSize: CHUNK_SIZE })
+        .find(where, { ...options, limit: limit - rows.length, batchSize: CHUNK_SIZE })
         .toArray()),
     );
   }
   return rows;
 }
 
-const inOrder =
-  ({ order, way }: Direction) =>
+const createComparator =
+  ({ order, way: sign }: SortSpec) =>
   (a: TicketDoc, b: TicketDoc): number =>
-    isBefore(placeOf(a, order), placeOf(b, order)) ? -way : way;
+    isBefore(getSortPosition(a, order), getSortPosition(b, order)) ? -sign : sign;
 
-/** Tickets in an export. */
+/** The maximum number of tickets in a CSV export. */
 export const MAX_ROWS = 10_000;

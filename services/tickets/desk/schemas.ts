@@ -1,4 +1,4 @@
-/** Parameters and results of the ticket desk. */
+/** The schemas for the parameters and results of the ticket desk, which is the staff's list of tickets. */
 import Type, { type Static } from "typebox";
 import { RefusalSchema } from "#shared/domain/refusal";
 import {
@@ -16,22 +16,25 @@ import { CategorySchema, PrioritySchema, StatusSchema } from "../schemas.ts";
 const UUID = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
 const idOrNone = (description: string) =>
   patterned(`^(none|${UUID})$`, "must be an id, or none", {
-    // In upper case it is the same.
+    // With this format, an id in upper case is treated like the same id in lower case.
     format: "reference",
     description,
     examples: ["none"],
   });
-const several = <
+const arrayOf = <
   S extends typeof StatusSchema | typeof PrioritySchema | typeof CategorySchema,
 >(
   schema: S,
 ) => Type.Array(schema, { minItems: 1, maxItems: 10, uniqueItems: true });
 
-/** Filters shared by lists, totals, exports and saved views. In a query, several values are separated by commas. */
+/**
+ * The filters that lists, totals, exports and saved views share. In a query string, several values are separated by
+ * commas.
+ */
 export const filterParams = {
-  status: Type.Optional(several(StatusSchema)),
-  priority: Type.Optional(several(PrioritySchema)),
-  category: Type.Optional(several(CategorySchema)),
+  status: Type.Optional(arrayOf(StatusSchema)),
+  priority: Type.Optional(arrayOf(PrioritySchema)),
+  category: Type.Optional(arrayOf(CategorySchema)),
   unitId: Type.Optional(described(Id, "Id of a unit or a common area.")),
   assigneeId: Type.Optional(idOrNone("The assignee. `none`: unassigned tickets.")),
   teamId: Type.Optional(
@@ -106,7 +109,7 @@ export const ActivitySchema = Type.Object({
   ),
 });
 
-/** Parameters of a saved view. */
+/** The parameters of a saved view, which is a named set of filters with a sort order. */
 export const viewParams = {
   name: line(80),
   buildingId: nullable(described(Id, "null: all buildings for which the caller works.")),

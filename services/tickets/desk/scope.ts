@@ -1,4 +1,7 @@
-/** The tickets a caller may see, as filters for the first fields of an index. */
+/**
+ * Determines which tickets a caller may see. The result is a list of scopes, and each scope is a filter that one index
+ * can serve.
+ */
 
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
@@ -15,58 +18,75 @@ import { NOT_FOR_CALLER, type TicketDoc } from "../model.ts";
 
 export interface Scope {
   filter: Filter<TicketDoc>;
-  /** First field of the index: buildings, all tickets, the reporter, or the contractor. */
+  /**
+   * Says what the filter selects by, and so which index to use: buildings, nothing (`all`), the reporter, or the
+   * contractor.
+   */
   by: "building" | "all" | "reporter" | "contractor";
-  /** The filter admits only unfinished tickets. */
+  /** Set if the filter excludes closed and cancelled tickets, so that a smaller index can be used. */
   isUnfinished?: true;
-  /** The request admits only tickets that await a reply. */
+  /** Set if the request asks only for tickets that await a reply, so that a smaller index can be used. */
   isAwaiting?: true;
 }
 
-/** Duplicates are visible to their reporters only; the desk shows the main ticket. */
-const ON_DESK = { "desk.merged": false };
+/**
+ * Leaves out merged duplicates. Staff see only the main ticket in their lists, while a reporter still sees their own
+ * duplicate.
+ */
+const NOT_MERGED = { "desk.merged": false };
 
-/** The scopes do not overlap. @throws NotFoundError unless it is one of the caller's buildings */
-export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] {
+/**
+ * Returns the scopes of the tickets that the actor may see as staff, as a reporter or as a contractor. No ticket is in
+ * two scopes.
+ * @throws NotFoundError if `buildingId` is given, and the actor is neither staff nor a resident there
+ */
+export function buildScopes(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = actor.userId;
-  const own = { reporterId, ...NOT_FOR_CALLER };
+  const ownFilter = { reporterId, ...NOT_FOR_CALLER };
   if (buildingId !== undefined) {
     if (isStaffOf(actor, buildingId))
-      return [{ filter: { buildingId, ...ON_DESK }, by: "building" }];
+      return [{ filter: { buildingId, ...NOT_MERGED }, by: "building" }];
     if (isResidentOf(actor, buildingId))
-      return [{ filter: { buildingId, ...own }, by: "reporter" }];
+      return [{ filter: { buildingId, ...ownFilter }, by: "reporter" }];
     throw new NotFoundError("The building");
   }
-  if (isAdmin(actor)) return [{ filter: ON_DESK, by: "all" }];
-  const buildings = [...new Set(staffBuildingsOf(actor))];
-  const desk: Scope = {
-    filter: { buildingId: { $in: buildings }, ...ON_DESK },
+  if (isAdmin(actor)) return [{ filter: NOT_MERGED, by: "all" }];
+  const staffBuildingIds = [...new Set(staffBuildingsOf(actor))];
+  const staffScope: Scope = {
+    filter: { buildingId: { $in: staffBuildingIds }, ...NOT_MERGED },
     by: "building",
   };
-  if (isKey(actor)) return [desk];
-  const visited = listBuildings(actor, "visit").filter((id) => !buildings.includes(id));
-  const jobs: Scope = {
+  if (isKey(actor)) return [staffScope];
+  const otherBuildingIds = listBuildings(actor, "visit").filter(
+    (id) => !staffBuildingIds.includes(id),
+  );
+  const contractorScope: Scope = {
     filter: {
       "work.contractorId": actor.userId,
       "work.isOpen": true,
       reporterId: { $ne: reporterId },
-      buildingId: { $in: visited },
+      buildingId: { $in: otherBuildingIds },
     },
     by: "contractor",
   };
-  const work = visited.length === 0 ? [] : [jobs];
-  if (buildings.length === 0) return [{ filter: own, by: "reporter" }, ...work];
+  const contractorScopes = otherBuildingIds.length === 0 ? [] : [contractorScope];
+  if (staffBuildingIds.length === 0)
+    return [{ filter: ownFilter, by: "reporter" }, ...contractorScopes];
   return [
-    desk,
-    { filter: { ...own, buildingId: { $nin: buildings } }, by: "reporter" },
-    ...work,
+    staffScope,
+    { filter: { ...ownFilter, buildingId: { $nin: staffBuildingIds } }, by: "reporter" },
+    ...contractorScopes,
   ];
 }
 
-/** What the caller has reported. An API key is no person, so it has nothing. */
-export function ownScopesOf(actor: Actor, buildingId: string | undefined): Scope[] {
+/**
+ * Returns the scope of the tickets that the actor has reported. For an API key it matches nothing, because a key is not
+ * a person.
+ */
+export function buildOwnScopes(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = isKey(actor) ? { $in: [] } : actor.userId;
-  // Staff are the reporter of what they record for a caller.
+  // Tickets with a `caller` are left out. A member of staff who records a phone call is stored as the reporter, but it
+  // is not their problem.
   const filter = { reporterId, caller: null, ...(buildingId && { buildingId }) };
   return [{ filter, by: "reporter" }];
 }

@@ -1,11 +1,14 @@
-/** Counts tickets by status, priority and category, using only the index. */
+/**
+ * Counts tickets by status, priority and category. The grouped fields are all in the index, so the tickets usually need
+ * not be read.
+ */
 import type { Db, Filter } from "mongodb";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
-import { NOBODY, PRIORITIES } from "./desk.ts";
+import { PRIORITIES, UNASSIGNED } from "./desk.ts";
 import { hintOf, whereOf } from "./page.ts";
 import type { Scope } from "./scope.ts";
-import { type saying, wayTo } from "./words.ts";
+import { type parseSearchWords, planWordSearch } from "./words.ts";
 
 interface Group {
   _id: {
@@ -19,13 +22,13 @@ interface Group {
   count: number;
 }
 
-export interface Counted {
+export interface CountQuery {
   scopes: readonly Scope[];
   filter: readonly Filter<TicketDoc>[];
-  words: ReturnType<typeof saying>;
+  words: ReturnType<typeof parseSearchWords>;
 }
 
-const pipeline = (scope: Scope, filter: Counted["filter"], now: Date) => [
+const buildPipeline = (scope: Scope, filter: CountQuery["filter"], now: Date) => [
   { $match: whereOf(scope, filter, "created") },
   {
     $group: {
@@ -35,53 +38,63 @@ const pipeline = (scope: Scope, filter: Counted["filter"], now: Date) => [
         category: "$category",
         overdue: { $and: ["$desk.runs", { $lt: ["$desk.dueAt", now] }] },
         breached: "$desk.breached",
-        unassigned: { $eq: ["$desk.assignee", NOBODY] },
+        unassigned: { $eq: ["$desk.assignee", UNASSIGNED] },
       },
       count: { $sum: 1 },
     },
   },
 ];
 
-export async function totalsOf(db: Db, { scopes, filter, words }: Counted, now: Date) {
-  const found = await Promise.all(
+export async function computeTotals(
+  db: Db,
+  { scopes, filter, words }: CountQuery,
+  now: Date,
+) {
+  const groupsByScope = await Promise.all(
     scopes.map(async (scope) => {
-      const said = await wayTo(db, scope, words);
-      const counted = pipeline(scope, [...filter, ...said.filter], now);
+      const wordSearch = await planWordSearch(db, scope, words);
+      const pipeline = buildPipeline(scope, [...filter, ...wordSearch.filter], now);
       return tickets(db)
-        .aggregate<Group>(counted, hintOf(scope, "created", said.byWords))
+        .aggregate<Group>(pipeline, hintOf(scope, "created", wordSearch.byWords))
         .toArray();
     }),
   );
-  return sumUp(found.flat());
+  return summariseGroups(groupsByScope.flat());
 }
 
-export async function countOf(db: Db, asked: Counted): Promise<number> {
+export async function countTickets(db: Db, query: CountQuery): Promise<number> {
   const counts = await Promise.all(
-    asked.scopes.map(async (scope) => {
-      const said = await wayTo(db, scope, asked.words);
-      const filter = whereOf(scope, [...asked.filter, ...said.filter], "created");
-      return tickets(db).countDocuments(filter, hintOf(scope, "created", said.byWords));
+    query.scopes.map(async (scope) => {
+      const wordSearch = await planWordSearch(db, scope, query.words);
+      const filter = whereOf(scope, [...query.filter, ...wordSearch.filter], "created");
+      return tickets(db).countDocuments(
+        filter,
+        hintOf(scope, "created", wordSearch.byWords),
+      );
     }),
   );
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-export function sumUp(groups: readonly Group[]) {
-  const sum = (some: readonly Group[]): number =>
-    some.reduce((all, { count }) => all + count, 0);
-  const by = (nameOf: (group: Group) => string): Record<string, number> => {
-    const names = [...new Set(groups.map(nameOf))];
+export function summariseGroups(groups: readonly Group[]) {
+  const sumCounts = (selectedGroups: readonly Group[]): number =>
+    selectedGroups.reduce((total, { count }) => total + count, 0);
+  const countBy = (getName: (group: Group) => string): Record<string, number> => {
+    const names = [...new Set(groups.map(getName))];
     return Object.fromEntries(
-      names.map((name) => [name, sum(groups.filter((one) => nameOf(one) === name))]),
+      names.map((name) => [
+        name,
+        sumCounts(groups.filter((group) => getName(group) === name)),
+      ]),
     );
   };
   return {
-    total: sum(groups),
-    overdue: sum(groups.filter(({ _id }) => _id.overdue)),
-    breached: sum(groups.filter(({ _id }) => _id.breached)),
-    unassigned: sum(groups.filter(({ _id }) => _id.unassigned)),
-    byStatus: by(({ _id }) => _id.status),
-    byPriority: by(({ _id }) => PRIORITIES[_id.rank] ?? ""),
-    byCategory: by(({ _id }) => _id.category),
+    total: sumCounts(groups),
+    overdue: sumCounts(groups.filter(({ _id }) => _id.overdue)),
+    breached: sumCounts(groups.filter(({ _id }) => _id.breached)),
+    unassigned: sumCounts(groups.filter(({ _id }) => _id.unassigned)),
+    byStatus: countBy(({ _id }) => _id.status),
+    byPriority: countBy(({ _id }) => PRIORITIES[_id.rank] ?? ""),
+    byCategory: countBy(({ _id }) => _id.category),
   };
 }

@@ -1,18 +1,20 @@
-/** Saved filters, private or shared with the staff of a building. */
+/**
+ * Saved views of the ticket list. A view is a named set of filters, which is private or shared with a building's staff.
+ */
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf, staffBuildingsOf } from "#shared/actor";
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
-import { questionOf } from "./ask.ts";
+import { buildDeskQuery } from "./ask.ts";
 import type { DeskFilter, Sort } from "./schemas.ts";
-import { countOf } from "./totals.ts";
+import { countTickets } from "./totals.ts";
 
 export interface ViewDoc extends ResourceDoc {
-  /** null: the owner has left, but the building's staff still use it. */
+  /** The user who created the view. It is null for a shared view whose owner has deleted their account. */
   ownerId: string | null;
   name: string;
-  /** null: all buildings in which the reader works. */
+  /** The building whose tickets the view shows, or null for all buildings in which the reading user works. */
   buildingId: string | null;
   filter: DeskFilter;
   sort: Sort;
@@ -26,25 +28,35 @@ export const ensureViewIndexes = (db: Db): Promise<string[]> =>
     { key: { buildingId: 1, shared: 1, _id: -1 } },
   ]);
 
-/** The caller's own views, and shared ones in their buildings. */
-export const seenBy = (actor: Actor): Filter<ViewDoc> => ({
+/**
+ * Returns the filter for the views that the actor can see: their own views, and the shared views of the buildings in
+ * which they work.
+ */
+export const buildVisibleViewsFilter = (actor: Actor): Filter<ViewDoc> => ({
   $or: [
     { ownerId: actor.userId },
     { buildingId: { $in: staffBuildingsOf(actor) }, shared: true },
   ],
 });
-export const maySee = (actor: Actor, view: ViewDoc): boolean =>
+export const canSeeView = (actor: Actor, view: ViewDoc): boolean =>
   view.ownerId === actor.userId ||
   (view.shared && view.buildingId !== null && isStaffOf(actor, view.buildingId));
 
-/** Includes the number of tickets, which is 0 if the owner no longer works in the building. */
-export async function showView(db: Db, view: ViewDoc, actor: Actor, now: Date) {
+/**
+ * Converts a saved view to its API result, including the number of matching tickets. That number is 0 if the actor is
+ * not on the staff of the view's building.
+ */
+export async function presentView(db: Db, view: ViewDoc, actor: Actor, now: Date) {
   const { buildingId, filter } = view;
-  const isTheirs = buildingId === null || isStaffOf(actor, buildingId);
-  const total = isTheirs
-    ? await countOf(
+  const hasAccess = buildingId === null || isStaffOf(actor, buildingId);
+  const total = hasAccess
+    ? await countTickets(
         db,
-        questionOf(actor, { ...filter, ...(buildingId !== null && { buildingId }) }, now),
+        buildDeskQuery(
+          actor,
+          { ...filter, ...(buildingId !== null && { buildingId }) },
+          now,
+        ),
       )
     : 0;
   const { name, sort, shared, ownerId } = view;
@@ -60,8 +72,8 @@ export async function showView(db: Db, view: ViewDoc, actor: Actor, now: Date) {
   };
 }
 
-/** Shared views remain without an owner. */
-export async function leaveViews(
+/** Deletes the private views of a deleted user. The user's shared views are kept without an owner. */
+export async function removeUserFromViews(
   tx: Pick<Tx, "collection">,
   userId: string,
 ): Promise<void> {

@@ -1,4 +1,7 @@
-/** Searches tickets by words efficiently: by the rarest word, or in sort order if all words are common. */
+/**
+ * Plans the search for words in tickets. If one of the words is rare, the word index finds its tickets. If all words
+ * are common, the tickets are scanned in sort order until the page is full.
+ */
 import type { Db, Filter } from "mongodb";
 import { parseQueryWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
@@ -6,50 +9,59 @@ import { tickets } from "../repository.ts";
 import { WORDS_INDEX } from "./indexes.ts";
 import type { Scope } from "./scope.ts";
 
-/** Each must match the beginning of a word in the ticket. */
-type Beginnings = readonly RegExp[];
+/** The patterns for one search word and its variants. A ticket matches if one of its words begins with any of them. */
+type PrefixPatterns = readonly RegExp[];
 
-const beginning = (word: string): RegExp =>
+const toPrefixPattern = (word: string): RegExp =>
   new RegExp(`^${word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}`);
-export const saying = (text: string): Beginnings[] =>
-  parseQueryWords(text).map(({ word, also }) => [word, ...also].map(beginning));
+export const parseSearchWords = (text: string): PrefixPatterns[] =>
+  parseQueryWords(text).map(({ word, also: variants }) =>
+    [word, ...variants].map(toPrefixPattern),
+  );
 
-const has = (beginnings: Beginnings): Filter<TicketDoc> => ({
-  "desk.words": { $in: [...beginnings] },
+const matchWithIndex = (patterns: PrefixPatterns): Filter<TicketDoc> => ({
+  "desk.words": { $in: [...patterns] },
 });
-/** The double negation prevents MongoDB from using an index for this condition. */
-const isSaid = (beginnings: Beginnings): Filter<TicketDoc> => ({
-  $nor: [{ "desk.words": { $nin: [...beginnings] } }],
+/**
+ * Matches the tickets that contain the word. The double negation prevents MongoDB from using the word index for this
+ * condition.
+ */
+const matchWithoutIndex = (patterns: PrefixPatterns): Filter<TicketDoc> => ({
+  $nor: [{ "desk.words": { $nin: [...patterns] } }],
 });
 
 /**
- * Up to this number of tickets can be sorted quickly. For more common words, a few tickets are enough to fill a page.
+ * A word counts as common if at least this many tickets contain it. Fewer tickets can be sorted quickly in memory. For
+ * a common word, a short scan in sort order is enough to fill a page.
  */
-const COMMON = 500;
+const COMMON_WORD_THRESHOLD = 500;
 
-export interface Way {
+export interface WordSearchPlan {
   filter: Filter<TicketDoc>[];
-  /** Use the word index and sort the result. */
+  /** True if the query should use the word index, and sort the result in memory. */
   byWords: boolean;
 }
 
-export async function wayTo(
+export async function planWordSearch(
   db: Db,
   scope: Scope,
-  words: readonly Beginnings[],
-): Promise<Way> {
-  const isDesk = scope.by === "building" || scope.by === "all";
-  if (!isDesk || words.length === 0) return { filter: words.map(isSaid), byWords: false };
-  const options = { hint: WORDS_INDEX, limit: COMMON };
+  words: readonly PrefixPatterns[],
+): Promise<WordSearchPlan> {
+  const isStaffScope = scope.by === "building" || scope.by === "all";
+  if (!isStaffScope || words.length === 0)
+    return { filter: words.map(matchWithoutIndex), byWords: false };
+  const options = { hint: WORDS_INDEX, limit: COMMON_WORD_THRESHOLD };
   const counts = await Promise.all(
     words.map((word) =>
-      tickets(db).countDocuments({ $and: [has(word), scope.filter] }, options),
+      tickets(db).countDocuments({ $and: [matchWithIndex(word), scope.filter] }, options),
     ),
   );
-  const fewest = Math.min(...counts);
-  const rarest = fewest < COMMON ? counts.indexOf(fewest) : -1;
+  const minCount = Math.min(...counts);
+  const rarestIndex = minCount < COMMON_WORD_THRESHOLD ? counts.indexOf(minCount) : -1;
   return {
-    filter: words.map((word, index) => (index === rarest ? has(word) : isSaid(word))),
-    byWords: rarest >= 0,
+    filter: words.map((word, index) =>
+      index === rarestIndex ? matchWithIndex(word) : matchWithoutIndex(word),
+    ),
+    byWords: rarestIndex >= 0,
   };
 }

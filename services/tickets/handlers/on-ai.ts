@@ -1,5 +1,6 @@
 /**
- * Stores AI hints for staff, without changing the ticket's status or version. Results for outdated texts are ignored.
+ * Stores the AI's moderation flag and summary on a ticket, without changing its status or version. A result is ignored
+ * if the ticket already has one for a newer revision of its text.
  */
 import type { HandlersOf, Tx } from "#backbone";
 import { LONG_LINGER } from "#shared/flow/lingering";
@@ -12,31 +13,34 @@ interface Hint<H extends "flagged" | "summary"> {
   value: TicketDoc[H];
 }
 
-async function keep<H extends "flagged" | "summary">(
+async function storeHints<H extends "flagged" | "summary">(
   tx: Tx<"tickets">,
   name: H,
   hints: Hint<H>[],
 ): Promise<void> {
-  const known = `hintRevisions.${name}`;
+  const revisionField = `hintRevisions.${name}`;
   const { later } = tickets(tx);
   for (const { subject, revision, value } of hints) {
     if (subject.type !== "ticket") continue;
-    const isNewer: object = {
-      $or: [{ [known]: { $exists: false } }, { [known]: { $lte: revision } }],
+    const notOutdatedFilter: object = {
+      $or: [
+        { [revisionField]: { $exists: false } },
+        { [revisionField]: { $lte: revision } },
+      ],
     };
-    const $set: object = { [name]: value, [known]: revision };
-    later.updateOne({ _id: subject.id, ...isNewer }, { $set });
+    const $set: object = { [name]: value, [revisionField]: revision };
+    later.updateOne({ _id: subject.id, ...notOutdatedFilter }, { $set });
   }
 }
 
 export const onAi = {
   "ai.moderation_result": {
     ...LONG_LINGER,
-    handleAll: (arrivals) =>
-      keep(
-        arrivals[0].tx,
+    handleAll: (deliveries) =>
+      storeHints(
+        deliveries[0].tx,
         "flagged",
-        arrivals.map(({ event: { payload } }) => ({
+        deliveries.map(({ event: { payload } }) => ({
           ...payload,
           value: payload.flagged,
         })),
@@ -45,11 +49,11 @@ export const onAi = {
 
   "ai.summary_ready": {
     ...LONG_LINGER,
-    handleAll: (arrivals) =>
-      keep(
-        arrivals[0].tx,
+    handleAll: (deliveries) =>
+      storeHints(
+        deliveries[0].tx,
         "summary",
-        arrivals.map(({ event: { payload } }) => ({
+        deliveries.map(({ event: { payload } }) => ({
           ...payload,
           value: payload.summary,
         })),

@@ -1,13 +1,16 @@
 import type { HandlersOf } from "#backbone";
 import { createNameHandlers } from "#shared/directory/follow";
-import { recalculation } from "../hours/recalculate.ts";
+import { buildRecalculationJob } from "../hours/recalculate.ts";
 
-const names = createNameHandlers<"tickets">();
+const nameHandlers = createNameHandlers<"tickets">();
 
 export const onBuildingUpdated = {
-  /** Updates the name and the business hours, which the event does not contain. */
+  /**
+   * Stores the building's new name, and schedules a job that recalculates its tickets' deadlines. That job loads the
+   * business hours, because the event does not contain them.
+   */
   "building.updated": async (event, tx, tools) => {
-    await names["building.updated"].handle(event, tx, tools);
-    await tx.reschedule(recalculation(event.payload.buildingId));
+    await nameHandlers["building.updated"].handle(event, tx, tools);
+    await tx.reschedule(buildRecalculationJob(event.payload.buildingId));
   },
 } satisfies HandlersOf<"tickets">;

@@ -1,10 +1,13 @@
 import type { HandlersOf } from "#backbone";
-import { releaseTickets } from "../release.ts";
-import { leaveTeams } from "../teams/team.ts";
-import { worksFor } from "../works-for.ts";
+import { unassignTickets } from "../release.ts";
+import { removeFromTeams } from "../teams/team.ts";
+import { isAssignable } from "../works-for.ts";
 
 export const onRoleChanged = {
-  /** The person may still have another role in the building, or have the same one again. */
+  /**
+   * When somebody loses a staff or manager role, removes them from the building's teams and unassigns their tickets. It
+   * checks their current roles first, because they may have another role, or have got the same role back.
+   */
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
       const { userId, role, buildingId, change, actorId } = payload;
@@ -14,9 +17,14 @@ export const onRoleChanged = {
         (role !== "staff" && role !== "manager")
       )
         return;
-      if (await worksFor(call, userId, buildingId)) return;
-      await leaveTeams(tx, userId, buildingId);
-      await releaseTickets(tx, userId, { buildingId }, { actorId, reason: "role_ended" });
+      if (await isAssignable(call, userId, buildingId)) return;
+      await removeFromTeams(tx, userId, buildingId);
+      await unassignTickets(
+        tx,
+        userId,
+        { buildingId },
+        { actorId, reason: "role_ended" },
+      );
     },
     batch: false,
   },

@@ -2,18 +2,21 @@ import type { HandlersOf } from "#backbone";
 import { forgetName } from "#shared/directory/follow";
 import { alarms } from "../alarm-limit.ts";
 import { attachments } from "../attachments.ts";
-import { NOBODY } from "../desk/desk.ts";
-import { leaveViews } from "../desk/views.ts";
-import { forgetInHistory } from "../history.ts";
-import { releaseTickets } from "../release.ts";
+import { UNASSIGNED } from "../desk/desk.ts";
+import { removeUserFromViews } from "../desk/views.ts";
+import { removeUserFromHistory } from "../history.ts";
+import { unassignTickets } from "../release.ts";
 import { comments, tickets } from "../repository.ts";
-import { leaveTeams } from "../teams/team.ts";
+import { removeFromTeams } from "../teams/team.ts";
 
 export const onUserDeleted = {
-  /** Tickets remain under "former resident". */
+  /**
+   * Removes all references to a deleted user. Their tickets and comments are kept, and show a "former resident" as the
+   * author.
+   */
   "user.deleted": async ({ payload }, tx) => {
     await forgetName(tx, payload.userId);
-    await releaseTickets(
+    await unassignTickets(
       tx,
       payload.userId,
       {},
@@ -27,26 +30,27 @@ export const onUserDeleted = {
       { authorId: payload.userId },
       { $set: { authorId: null } },
     );
-    const uploaded = { uploaderId: payload.userId };
-    await attachments(tx).updateMany(uploaded, { $set: { uploaderId: null } });
-    const theirs = { "work.contractorId": payload.userId };
-    await tickets(tx).updateMany(theirs, {
+    const uploaderFilter = { uploaderId: payload.userId };
+    await attachments(tx).updateMany(uploaderFilter, { $set: { uploaderId: null } });
+    const contractorFilter = { "work.contractorId": payload.userId };
+    await tickets(tx).updateMany(contractorFilter, {
       $set: { "work.contractorId": null },
       $inc: { version: 1 },
     });
-    // The name is also removed from closed tickets.
-    const nobody = { assigneeId: null, "desk.assignee": NOBODY };
+    // Also remove the user as the assignee of closed and cancelled tickets. The user's other tickets are already
+    // unassigned.
+    const unassignedFields = { assigneeId: null, "desk.assignee": UNASSIGNED };
     await tickets(tx).updateMany(
       { assigneeId: payload.userId },
-      { $set: nobody, $inc: { version: 1 } },
+      { $set: unassignedFields, $inc: { version: 1 } },
     );
     await tickets(tx).updateMany(
       { recordedById: payload.userId },
       { $set: { recordedById: null }, $inc: { version: 1 } },
     );
     await alarms(tx).deleteOne({ _id: payload.userId });
-    await leaveViews(tx, payload.userId);
-    await leaveTeams(tx, payload.userId);
-    await forgetInHistory(tx, payload.userId);
+    await removeUserFromViews(tx, payload.userId);
+    await removeFromTeams(tx, payload.userId);
+    await removeUserFromHistory(tx, payload.userId);
   },
 } satisfies HandlersOf<"tickets">;

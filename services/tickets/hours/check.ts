@@ -1,27 +1,31 @@
-/** Validates settings beyond their schema. */
+/** Checks the rules for a building's service hours that the schema can't express. */
 import type { OpenSpan } from "#shared/business-time";
 import { HolidaysUnknownError, HoursWrongError } from "../errors.ts";
-import { knowsHolidays } from "./holidays.ts";
+import { findUnknownRegionField } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";
 
-/** Each period ends after it begins, and none overlaps the previous one. */
+/** Returns true if each period ends after it begins, and does not begin before the previous period has ended. */
 const isInOrder = (spans: readonly OpenSpan[]): boolean =>
   spans.every(
     ({ from, to }, index) =>
       from < to && (index === 0 || (spans[index - 1] as OpenSpan).to <= from),
   );
 
-/** @throws HoursWrongError, HolidaysUnknownError */
+/**
+ * Checks that the opening periods of each day are in order, and that public holidays are available for the country and
+ * region.
+ * @throws HoursWrongError, HolidaysUnknownError
+ */
 export async function checkSettings({
   week,
   holidays,
   days,
 }: Partial<ServiceSettings>): Promise<void> {
   for (const weekday of [1, 2, 3, 4, 5, 6, 7])
-    if (week && !isInOrder(week.filter((one) => one.days.includes(weekday))))
+    if (week && !isInOrder(week.filter((period) => period.days.includes(weekday))))
       throw new HoursWrongError("/week");
-  const wrong = (days ?? []).findIndex(({ hours }) => !isInOrder(hours));
-  if (wrong !== -1) throw new HoursWrongError(`/days/${wrong}/hours`);
-  const unknown = holidays && (await knowsHolidays(holidays));
-  if (unknown) throw new HolidaysUnknownError(unknown);
+  const invalidDayIndex = (days ?? []).findIndex(({ hours }) => !isInOrder(hours));
+  if (invalidDayIndex !== -1) throw new HoursWrongError(`/days/${invalidDayIndex}/hours`);
+  const unknownField = holidays && (await findUnknownRegionField(holidays));
+  if (unknownField) throw new HolidaysUnknownError(unknownField);
 }

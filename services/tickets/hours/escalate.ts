@@ -1,50 +1,58 @@
-/** Notifies people about overdue tickets in several levels, during service hours, until the ticket is done. */
+/**
+ * Escalates overdue tickets. Each of a building's escalation levels notifies a group of people some service hours after
+ * the deadline, if the ticket is still overdue then.
+ */
 
 import type { NewJob, Tx } from "#backbone";
 import { HOUR_MS } from "#backbone/basics";
 import { addOpenTime } from "#shared/business-time";
-import { nameProblem } from "../events.ts";
+import { pickReporterAndTitle } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
 import type { ClockName } from "../sla.ts";
-import { FINAL } from "../states.ts";
+import { FINAL_STATUSES } from "../states.ts";
 import type { ServiceSettings } from "./schemas.ts";
 
-export type Level = ServiceSettings["escalation"][number];
-export const ESCALATE = "escalate";
+export type EscalationLevel = ServiceSettings["escalation"][number];
+export const ESCALATE_JOB_KIND = "escalate";
 
 export interface EscalationTimer {
   ticketId: string;
   clock: ClockName;
-  /** The clock's due time when it expired, because the clock may restart. */
+  /**
+   * The deadline that was missed. If the ticket has a different deadline when the timer fires, the timer does nothing.
+   */
   dueAt: Date;
-  to: Level["to"];
+  to: EscalationLevel["to"];
 }
 
-/** Adds a millisecond, so that a level that is reached at closing time is announced at the next opening. */
-export const escalationsOf = (
+/**
+ * Builds one timer job for each escalation level. One millisecond is added to the delay, so that a level which is
+ * reached exactly at closing time fires at the next opening.
+ */
+export const buildEscalationJobs = (
   { _id: ticketId, sla, calendar }: TicketDoc,
   clock: ClockName,
-  levels: readonly Level[],
+  levels: readonly EscalationLevel[],
 ): NewJob<EscalationTimer>[] => {
   const { dueAt } = sla[clock];
   return levels.map(({ afterHours, to }, level) => ({
-    kind: ESCALATE,
+    kind: ESCALATE_JOB_KIND,
     key: `${ticketId}/${clock}/${dueAt.getTime()}/${level}`,
     data: { ticketId, clock, dueAt, to },
     dueAt: addOpenTime(dueAt, afterHours * HOUR_MS + 1, calendar),
   }));
 };
 
-function isStillLate(
+function isStillOverdue(
   ticket: TicketDoc,
   { clock, dueAt }: Pick<EscalationTimer, "clock" | "dueAt">,
 ): boolean {
-  const { metAt, leftMs, dueAt: now } = ticket.sla[clock];
+  const { metAt, leftMs, dueAt: currentDueAt } = ticket.sla[clock];
   return (
     metAt === null &&
     leftMs === null &&
-    now.getTime() === dueAt.getTime() &&
-    !FINAL.includes(ticket.status)
+    currentDueAt.getTime() === dueAt.getTime() &&
+    !FINAL_STATUSES.includes(ticket.status)
   );
 }
 
@@ -53,20 +61,20 @@ export async function escalate(
   ticket: TicketDoc,
   timer: EscalationTimer,
 ): Promise<void> {
-  if (!isStillLate(ticket, timer)) return;
+  if (!isStillOverdue(ticket, timer)) return;
   const { _id: ticketId, number, buildingId, assigneeId, version } = ticket;
   const { clock, dueAt, to } = timer;
-  const about = {
+  const payload = {
     ticketId,
     number,
     buildingId,
-    ...nameProblem(ticket),
+    ...pickReporterAndTitle(ticket),
     assigneeId,
     clock,
     dueAt: dueAt.toISOString(),
     to,
   };
-  tx.publish("ticket.escalated", about, {
+  tx.publish("ticket.escalated", payload, {
     aggregateId: ticketId,
     aggregateVersion: version,
   });

@@ -1,24 +1,38 @@
-/** Public holidays by country and region. */
+/** Provides the public holidays of a country and region. They are computed in a worker thread, and cached. */
 import { inWorker } from "#shared/workers/pool";
-import type { Holiday, holidaysIn, Place, unknownPart } from "./holiday-calendars.ts";
+import type {
+  Holiday,
+  HolidayRegion,
+  holidaysIn,
+  unknownPart,
+} from "./holiday-calendars.ts";
 
-const CALENDARS = new URL("./holiday-calendars.ts", import.meta.url);
-const calculate = inWorker<typeof holidaysIn>(CALENDARS, "holidaysIn");
+const WORKER_URL = new URL("./holiday-calendars.ts", import.meta.url);
+const computeHolidays = inWorker<typeof holidaysIn>(WORKER_URL, "holidaysIn");
 
-/** Whether a calendar exists for the country and region. */
-export const knowsHolidays = inWorker<typeof unknownPart>(CALENDARS, "unknownPart");
+/**
+ * Resolves with "country" or "region" if no holiday calendar exists for that value, or with undefined if both are
+ * known.
+ */
+export const findUnknownRegionField = inWorker<typeof unknownPart>(
+  WORKER_URL,
+  "unknownPart",
+);
 
-const kept = new Map<string, readonly Holiday[]>();
+const cache = new Map<string, readonly Holiday[]>();
 
-/** Whole-day statutory holidays, without observances and holidays of banks or schools. */
-export async function holidaysOf(
-  { country, region = "" }: Place,
+/**
+ * Returns the statutory public holidays of a year that last a whole day. Observances, bank holidays and school holidays
+ * are left out.
+ */
+export async function loadHolidays(
+  { country, region = "" }: HolidayRegion,
   year: number,
 ): Promise<readonly Holiday[]> {
   const key = `${country}-${region}-${year}`;
-  const known = kept.get(key);
-  if (known) return known;
-  const found = await calculate({ country, region }, year);
-  kept.set(key, found);
-  return found;
+  const cachedHolidays = cache.get(key);
+  if (cachedHolidays) return cachedHolidays;
+  const holidays = await computeHolidays({ country, region }, year);
+  cache.set(key, holidays);
+  return holidays;
 }

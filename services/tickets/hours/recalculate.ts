@@ -1,4 +1,7 @@
-/** Updates the clocks of open tickets after a change of service hours or targets, in portions. */
+/**
+ * Recalculates the deadlines of a building's unfinished tickets after its service hours or targets have changed. Each
+ * background job handles one batch, and schedules the next.
+ */
 
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -13,101 +16,119 @@ import { isAppError } from "#shared/domain/app-error-regenerator";
 import { REASONS } from "#shared/reasons";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
-import { recalculate, type Service, TARGET_H } from "../sla.ts";
-import { FINAL } from "../states.ts";
+import { DEFAULT_TARGET_HOURS, recalculate, type ServiceLevel } from "../sla.ts";
+import { FINAL_STATUSES } from "../states.ts";
 import { setTimers } from "../timers.ts";
-import { calendarOf, serviceOf, targetsOf } from "./service.ts";
+import { buildCalendar, getTargets, loadServiceSettings } from "./service.ts";
 
-const RECALCULATE = "recalculate";
-/** Number of tickets per transaction. */
-const PORTION = 100;
-const SYSTEM = "system:tickets";
-const BY = {
-  actorId: SYSTEM,
+const JOB_KIND = "recalculate";
+/** The number of tickets that are updated in one transaction. */
+const BATCH_SIZE = 100;
+const SYSTEM_ACTOR_ID = "system:tickets";
+const CHANGE_CAUSE = {
+  actorId: SYSTEM_ACTOR_ID,
   reason: REASONS.serviceChanged,
 };
 
-interface Portion {
+interface BatchPosition {
   buildingId: string;
-  /** The last ticket of the previous portion. */
+  /** The id of the last ticket in the previous batch, or an empty string for the first batch. */
   after: string;
 }
 
-export const recalculation = (buildingId: string, after = ""): NewJob<Portion> => ({
-  kind: RECALCULATE,
+export const buildRecalculationJob = (
+  buildingId: string,
+  after = "",
+): NewJob<BatchPosition> => ({
+  kind: JOB_KIND,
   key: `${buildingId}/${after}`,
   data: { buildingId, after },
 });
 
-/** undefined: the building does not exist. */
-async function serviceNow(
+/**
+ * Loads the building's current calendar of service hours and its targets. Returns undefined if the building does not
+ * exist.
+ */
+async function loadServiceLevel(
   { store, call }: JobTools<"tickets">,
   buildingId: string,
   now: Date,
-): Promise<Service | undefined> {
-  const settings = await serviceOf(store.db, buildingId);
+): Promise<ServiceLevel | undefined> {
+  const settings = await loadServiceSettings(store.db, buildingId);
   try {
-    const calendar = await calendarOf(
+    const calendar = await buildCalendar(
       settings,
       await call("residency.hoursOf", { buildingId }),
       now,
     );
-    return { calendar, targets: targetsOf(settings) };
+    return { calendar, targets: getTargets(settings) };
   } catch (error) {
     if (isAppError(error) && error.status === 404) return undefined;
     throw error;
   }
 }
 
-/** Returns undefined if nothing changes. The version only increases if a due date has moved. */
-export function underService(
+/**
+ * Returns the ticket with the new calendar and targets, or undefined if it already has them. The ticket's version
+ * increases only if a deadline changes.
+ */
+export function applyServiceLevel(
   ticket: TicketDoc,
-  service: Service,
+  serviceLevel: ServiceLevel,
   now: Date,
 ): TicketDoc | undefined {
-  const before = { calendar: ticket.calendar, targets: ticket.targets ?? TARGET_H };
-  if (isDeepStrictEqual(before, service)) return undefined;
-  const sla = recalculate(ticket.sla, ticket.priority, before, service, now);
-  const isMoved = !isDeepStrictEqual(sla, ticket.sla);
+  const before = {
+    calendar: ticket.calendar,
+    targets: ticket.targets ?? DEFAULT_TARGET_HOURS,
+  };
+  if (isDeepStrictEqual(before, serviceLevel)) return undefined;
+  const sla = recalculate(ticket.sla, ticket.priority, before, serviceLevel, now);
+  const hasDeadlineChanged = !isDeepStrictEqual(sla, ticket.sla);
   return {
     ...ticket,
-    ...service,
+    ...serviceLevel,
     sla,
-    ...(isMoved && { version: ticket.version + 1, updatedAt: now }),
+    ...(hasDeadlineChanged && { version: ticket.version + 1, updatedAt: now }),
   };
 }
 
-async function settlePortion(
+async function recalculateBatch(
   tx: Tx<"tickets">,
-  { buildingId, after }: Portion,
-  service: Service,
+  { buildingId, after }: BatchPosition,
+  serviceLevel: ServiceLevel,
 ): Promise<void> {
-  const open = { buildingId, _id: { $gt: after }, status: { $nin: [...FINAL] } };
-  const found = await tickets(tx)
-    .find(open, { sort: { _id: 1 }, limit: PORTION })
+  const filter = {
+    buildingId,
+    _id: { $gt: after },
+    status: { $nin: [...FINAL_STATUSES] },
+  };
+  const batch = await tickets(tx)
+    .find(filter, { sort: { _id: 1 }, limit: BATCH_SIZE })
     .toArray();
-  for (const ticket of found) {
-    const next = underService(ticket, service, tx.now);
-    if (!next) continue;
+  for (const ticket of batch) {
+    const updatedTicket = applyServiceLevel(ticket, serviceLevel, tx.now);
+    if (!updatedTicket) continue;
     await saveTicket(
       tx,
       ticket,
-      next,
-      next.version === ticket.version ? { actorId: SYSTEM } : BY,
+      updatedTicket,
+      updatedTicket.version === ticket.version
+        ? { actorId: SYSTEM_ACTOR_ID }
+        : CHANGE_CAUSE,
     );
-    await setTimers(tx, next);
+    await setTimers(tx, updatedTicket);
   }
-  const last = found.at(-1);
-  if (last && found.length === PORTION)
-    await tx.schedule(recalculation(buildingId, last._id));
+  const last = batch.at(-1);
+  if (last && batch.length === BATCH_SIZE)
+    await tx.schedule(buildRecalculationJob(buildingId, last._id));
 }
 
-export const recalculateTickets: JobKind<"tickets", Portion> = {
-  kind: RECALCULATE,
+export const recalculateTickets: JobKind<"tickets", BatchPosition> = {
+  kind: JOB_KIND,
   run: async ({ data, dueAt }, tools): Promise<Settle<"tickets">> => {
-    const service = await serviceNow(tools, data.buildingId, dueAt);
+    const serviceLevel = await loadServiceLevel(tools, data.buildingId, dueAt);
     return async (tx) => {
-      if (service) await settlePortion(tx, data, service);
+      if (serviceLevel) await recalculateBatch(tx, data, serviceLevel);
     };
   },
   ...untilDone,

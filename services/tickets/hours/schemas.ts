@@ -1,9 +1,11 @@
-/** Service hours and targets of a building. */
+/**
+ * The schemas for a building's service hours (the hours in which its staff work) and its targets for handling tickets.
+ */
 import Type, { type Static } from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
 import { Id, line, nullable, oneOf, patterned } from "#shared/fields";
 
-const shut = { additionalProperties: false } as const;
+const noExtraFields = { additionalProperties: false } as const;
 const ClockTime = BusinessHoursSchema.properties.from;
 const Day = Type.String({
   format: "date",
@@ -16,17 +18,17 @@ const SpecialDay = Type.Object(
     yearly: Type.Optional(
       Type.Boolean({ description: "Repeats every year on this day." }),
     ),
-    hours: Type.Array(Type.Object({ from: ClockTime, to: ClockTime }, shut), {
+    hours: Type.Array(Type.Object({ from: ClockTime, to: ClockTime }, noExtraFields), {
       maxItems: 4,
       description:
         "Empty: closed. Otherwise open during these hours, even on a public holiday.",
     }),
     note: Type.Optional(line(120)),
   },
-  shut,
+  noExtraFields,
 );
 const Hours = Type.Number({ minimum: 0.25, maximum: 1000, description: "Open hours." });
-const Target = Type.Object({ first_response: Hours, solution: Hours }, shut);
+const Target = Type.Object({ first_response: Hours, solution: Hours }, noExtraFields);
 export const LevelSchema = Type.Object(
   {
     afterHours: Type.Number({
@@ -36,7 +38,7 @@ export const LevelSchema = Type.Object(
     }),
     to: oneOf("staff", "manager", "admin"),
   },
-  shut,
+  noExtraFields,
 );
 
 export const serviceParams = {
@@ -64,7 +66,7 @@ export const serviceParams = {
         ),
       },
       {
-        ...shut,
+        ...noExtraFields,
         description: "Closed on the public holidays of this country and region.",
       },
     ),
@@ -76,7 +78,7 @@ export const serviceParams = {
   targets: nullable(
     Type.Object(
       { urgent: Target, high: Target, normal: Target, low: Target },
-      { ...shut, description: "null: the defaults." },
+      { ...noExtraFields, description: "null: the defaults." },
     ),
   ),
   escalation: Type.Array(LevelSchema, {
@@ -85,8 +87,8 @@ export const serviceParams = {
       "Who is notified while a ticket remains overdue, and when. Empty: staff and managers, immediately.",
   }),
 };
-const asked = Type.Object(serviceParams);
-export type ServiceSettings = Static<typeof asked>;
+const ServiceSettingsSchema = Type.Object(serviceParams);
+export type ServiceSettings = Static<typeof ServiceSettingsSchema>;
 
 export const ServiceSchema = Type.Object({
   buildingId: Id,

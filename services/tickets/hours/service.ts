@@ -1,23 +1,23 @@
-/** A building's ticket-desk settings, and the resulting calendar. */
+/** Stores a building's service hours and targets, and builds the calendar by which its tickets' deadlines are counted. */
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { BusinessHours, Calendar, OpenSpan } from "#shared/business-time";
 import { declareCollection } from "#shared/mongo/collection";
-import { type Service, TARGET_H } from "../sla.ts";
+import { DEFAULT_TARGET_HOURS, type ServiceLevel } from "../sla.ts";
 import type { Holiday } from "./holiday-calendars.ts";
-import { holidaysOf } from "./holidays.ts";
+import { loadHolidays } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";
 
-export interface ServiceDoc extends ServiceSettings {
-  /** buildingId */
+export interface ServiceSettingsDoc extends ServiceSettings {
+  /** The id of the building. */
   _id: string;
   version: number;
 }
-export const SERVICES = "services";
-export const services = declareCollection<ServiceDoc>(SERVICES);
+export const SERVICE_SETTINGS = "services";
+export const serviceSettings = declareCollection<ServiceSettingsDoc>(SERVICE_SETTINGS);
 
-export const usualService = (buildingId: string): ServiceDoc => ({
+export const buildDefaultSettings = (buildingId: string): ServiceSettingsDoc => ({
   _id: buildingId,
   version: 0,
   week: null,
@@ -26,64 +26,84 @@ export const usualService = (buildingId: string): ServiceDoc => ({
   targets: null,
   escalation: [],
 });
-export const serviceOf = async (db: Db, buildingId: string): Promise<ServiceDoc> =>
-  (await services(db).findOne({ _id: buildingId })) ?? usualService(buildingId);
+export const loadServiceSettings = async (
+  db: Db,
+  buildingId: string,
+): Promise<ServiceSettingsDoc> =>
+  (await serviceSettings(db).findOne({ _id: buildingId })) ??
+  buildDefaultSettings(buildingId);
 
-/** How far ahead tickets know special days. For longer open tickets, the next change updates them. */
-const DAYS_AHEAD = 400;
-const dateOf = (at: number): string => new Date(at).toISOString().slice(0, 10);
+/**
+ * A ticket's calendar contains the holidays and special days of this many days ahead. A ticket that stays open longer
+ * gets later days with the next recalculation.
+ */
+const CALENDAR_DAYS_AHEAD = 400;
+const toIsoDate = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 10);
 
 interface SpecialDay extends Holiday {
   hours: readonly OpenSpan[];
 }
 
-/** From yesterday on, in order. The building's own days take precedence. */
-export async function specialDays(
+/**
+ * Returns the public holidays and the building's custom days from yesterday on, sorted by date. If both fall on the
+ * same date, the custom day wins.
+ */
+export async function listSpecialDays(
   { holidays, days }: ServiceSettings,
   now: Date,
 ): Promise<SpecialDay[]> {
-  const [from, to] = [now.getTime() - DAY_MS, now.getTime() + DAYS_AHEAD * DAY_MS].map(
-    dateOf,
-  ) as [string, string];
-  const [first, last] = [from, to].map((date) => Number(date.slice(0, 4))) as [
+  const [from, to] = [
+    now.getTime() - DAY_MS,
+    now.getTime() + CALENDAR_DAYS_AHEAD * DAY_MS,
+  ].map(toIsoDate) as [string, string];
+  const [firstYear, lastYear] = [from, to].map((date) => Number(date.slice(0, 4))) as [
     number,
     number,
   ];
-  const years = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const legal = holidays
-    ? (await Promise.all(years.map((year) => holidaysOf(holidays, year)))).flat()
+  const years = Array.from(
+    { length: lastYear - firstYear + 1 },
+    (_, index) => firstYear + index,
+  );
+  const publicHolidays = holidays
+    ? (await Promise.all(years.map((year) => loadHolidays(holidays, year)))).flat()
     : [];
-  const own = days.flatMap(({ date, yearly = false, hours, note = "" }) =>
+  const customDays = days.flatMap(({ date, yearly = false, hours, note = "" }) =>
     (yearly ? years.map((year) => `${year}${date.slice(4)}`) : [date]).map((day) => ({
       date: day,
       name: note,
       hours,
     })),
   );
-  const all = [...legal.map((one) => ({ ...one, hours: [] })), ...own].filter(
-    // A yearly 29 February exists only in leap years.
+  const daysInRange = [
+    ...publicHolidays.map((holiday) => ({ ...holiday, hours: [] })),
+    ...customDays,
+  ].filter(
+    // The validity check drops a yearly 29 February in years that are not leap years.
     ({ date }) => date >= from && date <= to && DateTime.fromISO(date).isValid,
   );
-  return [...new Map(all.map((day) => [day.date, day])).values()].sort((a, b) =>
+  return [...new Map(daysInRange.map((day) => [day.date, day])).values()].sort((a, b) =>
     a.date < b.date ? -1 : 1,
   );
 }
 
-/** @param base data about the building from residency */
-export async function calendarOf(
+/**
+ * Builds the calendar of service hours by which a ticket's deadlines are counted.
+ * @param building the building's time zone and business hours, from the `residency` service
+ */
+export async function buildCalendar(
   settings: ServiceSettings,
-  base: { timeZone: string; businessHours: BusinessHours },
+  building: { timeZone: string; businessHours: BusinessHours },
   now: Date,
 ): Promise<Calendar> {
-  const days = await specialDays(settings, now);
+  const days = await listSpecialDays(settings, now);
   const special = Object.fromEntries(days.map(({ date, hours }) => [date, hours]));
   return {
-    timeZone: base.timeZone,
-    hours: base.businessHours,
+    timeZone: building.timeZone,
+    hours: building.businessHours,
     ...(settings.week && { week: settings.week }),
     ...(days.length > 0 && { special }),
   };
 }
 
-export const targetsOf = ({ targets }: ServiceSettings): Service["targets"] =>
-  targets ?? TARGET_H;
+export const getTargets = ({ targets }: ServiceSettings): ServiceLevel["targets"] =>
+  targets ?? DEFAULT_TARGET_HOURS;

@@ -7,21 +7,24 @@ import { save } from "#shared/mongo/save";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { IncidentResolvedError } from "../errors.ts";
-import { dueStep } from "../model.ts";
+import { applyAutomaticChange } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
-import { stepTaken } from "../steps.ts";
+import { handleStatusChange } from "../steps.ts";
 import { type IncidentDoc, incidents } from "./incident.ts";
 
-interface Request {
+interface IncidentChangeRequest {
   id: string;
   actor: Actor;
   ifMatch: number | undefined;
 }
 
-/** Changes an open incident. @throws NotFoundError, VersionMismatchError, IncidentResolvedError */
+/**
+ * Applies changes to an open incident, for a member of the building's staff.
+ * @throws NotFoundError, VersionMismatchError, IncidentResolvedError
+ */
 export async function changeIncident(
   tx: Tx<"tickets">,
-  { id, actor, ifMatch }: Request,
+  { id, actor, ifMatch }: IncidentChangeRequest,
   changes: Partial<IncidentDoc>,
 ): Promise<IncidentDoc> {
   const incident = await incidents(tx).findOne({ _id: id });
@@ -32,37 +35,44 @@ export async function changeIncident(
   return save(tx, incidents, incident, changes);
 }
 
-/** @throws NotFoundError for a ticket of another building */
-export async function linkTo(
+/**
+ * Links the tickets to the incident.
+ * @throws NotFoundError if a ticket does not exist, or belongs to another building
+ */
+export async function linkToIncident(
   tx: Tx<"tickets">,
   { _id: id, buildingId, title }: IncidentDoc,
   ticketIds: readonly string[],
   actorId: string,
 ): Promise<void> {
-  const found = await tickets(tx)
+  const foundTickets = await tickets(tx)
     .find({ _id: { $in: [...ticketIds] }, buildingId })
     .toArray();
-  if (found.length !== new Set(ticketIds).size) throw new NotFoundError("The ticket");
-  for (const ticket of found) {
+  if (foundTickets.length !== new Set(ticketIds).size)
+    throw new NotFoundError("The ticket");
+  for (const ticket of foundTickets) {
     const after = revise(ticket, tx.now, { incident: { id, title } });
     await saveTicket(tx, ticket, after, { actorId });
   }
 }
 
-/** Tickets that have already ended are not changed. Duplicates follow their main ticket. */
+/**
+ * Resolves the incident's linked tickets, except those that are already resolved, closed or cancelled. Duplicates are
+ * skipped, because they get the status of their main ticket.
+ */
 export async function resolveTickets(
   tx: Tx<"tickets">,
   incident: IncidentDoc,
   resolution: string,
   actorId: string,
 ): Promise<void> {
-  const open = {
+  const unresolvedFilter = {
     "incident.id": incident._id,
     "desk.merged": false,
     status: { $in: ["open" as const, "in_progress" as const, "deferred" as const] },
   };
-  for (const ticket of await tickets(tx).find(open).toArray()) {
-    const after = dueStep(
+  for (const ticket of await tickets(tx).find(unresolvedFilter).toArray()) {
+    const after = applyAutomaticChange(
       ticket,
       {
         to: "resolved",
@@ -72,6 +82,6 @@ export async function resolveTickets(
       tx.now,
     );
     await saveTicket(tx, ticket, after, { actorId });
-    await stepTaken(tx, ticket, after, actorId, { isBulk: true });
+    await handleStatusChange(tx, ticket, after, actorId, { isBulk: true });
   }
 }

@@ -1,19 +1,22 @@
-/** An incident is one fault that affects many people, with one notice to all of them. */
+/**
+ * The events and actions for incidents. An incident is a fault that affects many residents, such as a broken boiler,
+ * and they all get one notification about it.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, command, creation, Id } from "#shared/fields";
 import { Reason } from "../schemas.ts";
 import {
+  AffectedUnits,
   ExpectedEnd,
   IncidentSchema,
   IncidentStatusSchema,
   IncidentText,
   IncidentTitle,
-  Units,
 } from "./schemas.ts";
 
-const head = {
+const incidentFields = {
   incidentId: Id,
   buildingId: Id,
   unitIds: Type.Array(Id, { description: "Empty: the whole building." }),
@@ -24,9 +27,9 @@ const head = {
 const ticketIds = Type.Array(Id, { maxItems: 100, uniqueItems: true });
 
 export const incidentEvents = {
-  "incident.created": event({ ...head, text: Type.String() }),
+  "incident.created": event({ ...incidentFields, text: Type.String() }),
   "incident.status_changed": event({
-    ...head,
+    ...incidentFields,
     from: IncidentStatusSchema,
     to: IncidentStatusSchema,
     resolution: Type.String(),
@@ -42,7 +45,7 @@ export const incidentActions = {
       id: Id,
       title: IncidentTitle,
       text: IncidentText,
-      unitIds: Type.Optional(Units),
+      unitIds: Type.Optional(AffectedUnits),
       expectedEndAt: Type.Optional(ExpectedEnd),
       ticketIds: Type.Optional(ticketIds),
     },

@@ -13,7 +13,7 @@ export interface IncidentDoc extends ResourceDoc {
   buildingId: string;
   title: string;
   text: string;
-  /** Empty: the whole building. */
+  /** The affected units. An empty list means the whole building. */
   unitIds: string[];
   status: "open" | "resolved";
   expectedEndAt: Date | null;
@@ -28,13 +28,16 @@ export const ensureIncidentIndexes = (db: Db): Promise<string[]> =>
     { key: { buildingId: 1, _id: -1 } },
   ]);
 
-interface Reader {
+interface CallerContext {
   actor: Actor;
   call: Call;
 }
 
-/** An incident affects those who live in its units before it is resolved. */
-const affecting = (homes: readonly Home[]): Filter<IncidentDoc>[] => [
+/**
+ * Returns the alternative filters for incidents that affect a resident. An incident does so if it covers the whole
+ * building, or covers the resident's unit and was not resolved before the resident moved in.
+ */
+const buildAffectsHomeFilters = (homes: readonly Home[]): Filter<IncidentDoc>[] => [
   { unitIds: { $size: 0 } },
   ...homes.map(({ unitId, since }) => ({
     unitIds: unitId,
@@ -42,33 +45,40 @@ const affecting = (homes: readonly Home[]): Filter<IncidentDoc>[] => [
   })),
 ];
 
-/** Staff can see all incidents of the building, residents those that affect them. @throws NotFoundError */
-export async function seenIncidents(
-  { actor, call }: Reader,
+/**
+ * Returns the filter for the building's incidents that the actor can see. Staff see all incidents, and residents see
+ * the incidents that affect them.
+ * @throws NotFoundError if the actor is neither staff nor a resident of the building
+ */
+export async function buildVisibleIncidentsFilter(
+  { actor, call }: CallerContext,
   buildingId: string,
 ): Promise<Filter<IncidentDoc>> {
   if (isStaffOf(actor, buildingId)) return { buildingId };
   if (!isResidentOf(actor, buildingId)) throw new NotFoundError("The building");
-  return { buildingId, $or: affecting(await loadHomes(call, actor)) };
+  return { buildingId, $or: buildAffectsHomeFilters(await loadHomes(call, actor)) };
 }
 
-/** @throws NotFoundError */
+/**
+ * Loads an incident.
+ * @throws NotFoundError if it does not exist, or the actor may not see it
+ */
 export async function findIncident(
   db: Db,
   _id: string,
-  reader: Reader,
+  context: CallerContext,
 ): Promise<IncidentDoc> {
   const incident = await incidents(db).findOne({ _id });
-  if (incident && isStaffOf(reader.actor, incident.buildingId)) return incident;
-  const seen =
+  if (incident && isStaffOf(context.actor, incident.buildingId)) return incident;
+  const visibleIncident =
     incident &&
-    isResidentOf(reader.actor, incident.buildingId) &&
+    isResidentOf(context.actor, incident.buildingId) &&
     (await incidents(db).findOne({
       _id,
-      ...(await seenIncidents(reader, incident.buildingId)),
+      ...(await buildVisibleIncidentsFilter(context, incident.buildingId)),
     }));
-  if (!seen) throw new NotFoundError("The incident");
-  return seen;
+  if (!visibleIncident) throw new NotFoundError("The incident");
+  return visibleIncident;
 }
 
 export const viewIncident = viewOf(

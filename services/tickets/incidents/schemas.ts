@@ -13,7 +13,7 @@ import {
 export const IncidentTitle = line(140);
 export const IncidentText = text(2000);
 export const IncidentStatusSchema = oneOf("open", "resolved");
-export const Units = Type.Array(Id, {
+export const AffectedUnits = Type.Array(Id, {
   maxItems: 500,
   uniqueItems: true,
   description: "Affected units. Empty: the whole building.",

@@ -1,4 +1,7 @@
-/** Comments across a merge. Answers reach every reporter, and no reporter reads what another has written. */
+/**
+ * Handles comments on merged tickets. The staff's comments reach every reporter, but no reporter can read another
+ * reporter's comments.
+ */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -6,10 +9,13 @@ import { type Actor, isStaffOf } from "#shared/actor";
 import { publishComment } from "../events.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
 import { comments, tickets } from "../repository.ts";
-import { FINAL } from "../states.ts";
+import { FINAL_STATUSES } from "../states.ts";
 import { findStandIns } from "../teams/team.ts";
 
-/** Each duplicate gets a copy, which stays with it if it is separated again. Who comes to the house is no business of somebody who has moved out. */
+/**
+ * Copies a comment on the main ticket to each of its duplicates. A duplicate keeps its copy even if the merge is
+ * undone. Reporters who have moved out get no copy, because the comment may say who visits the flat.
+ */
 export async function copyToDuplicates(
   tx: Tx<"tickets">,
   comment: CommentDoc,
@@ -18,7 +24,7 @@ export async function copyToDuplicates(
   const duplicates = await tickets(tx)
     .find({
       "mergedInto.id": comment.ticketId,
-      status: { $nin: [...FINAL] },
+      status: { $nin: [...FINAL_STATUSES] },
       reporterLeft: false,
     })
     .toArray();
@@ -34,7 +40,10 @@ export async function copyToDuplicates(
   }
 }
 
-/** Tells of a public comment. A duplicate is looked after by whoever has its main ticket now. */
+/**
+ * Publishes the event for a public comment. If the ticket is a duplicate, the event names the main ticket's current
+ * assignee and team, because they do the work.
+ */
 export async function announceComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
@@ -43,10 +52,10 @@ export async function announceComment(
 ): Promise<void> {
   const main =
     ticket.mergedInto && (await tickets(tx).findOne({ _id: ticket.mergedInto.id }));
-  const caredFor = main
+  const ticketWithAssignee = main
     ? { ...ticket, assigneeId: main.assigneeId, teamId: main.teamId ?? null }
     : ticket;
-  const isAnswer = isStaffOf(actor, ticket.buildingId);
-  const watcherIds = isAnswer ? undefined : await findStandIns(tx, caredFor);
-  publishComment(tx, caredFor, comment, actor.userId, { watcherIds, main });
+  const isByStaff = isStaffOf(actor, ticket.buildingId);
+  const watcherIds = isByStaff ? undefined : await findStandIns(tx, ticketWithAssignee);
+  publishComment(tx, ticketWithAssignee, comment, actor.userId, { watcherIds, main });
 }

@@ -1,113 +1,156 @@
 /**
- * Several people may report the same problem. Staff work on one ticket; the duplicates follow its status, so every
- * reporter is informed.
+ * The rules for merging tickets that report the same problem. Staff then work only on the main ticket. The duplicates
+ * follow its status, so that every reporter stays informed.
  */
 
 import { DANGERS } from "#shared/danger/kinds";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
-import { dangerReportedAt, findStandingDanger, hasOwnDanger } from "../danger.ts";
+import { findActiveDanger, getDangerReportTime, hasOwnDanger } from "../danger.ts";
 import {
   DuplicateElsewhereError,
   MergedAlreadyError,
   MergeIntoItselfError,
   TicketFinalError,
 } from "../errors.ts";
-import { dueStep, respond, type TicketDoc } from "../model.ts";
-import { type ClockName, type Priority, pause, type SlaClock } from "../sla.ts";
-import { FINAL, TO_DO } from "../states.ts";
+import { applyAutomaticChange, recordFirstResponse, type TicketDoc } from "../model.ts";
+import { type ClockName, type Priority, pauseClock, type SlaClock } from "../sla.ts";
+import { ACTIVE_STATUSES, FINAL_STATUSES } from "../states.ts";
 
-/** Limit, because all duplicates change in the same transaction. */
-export const MOST_FOLLOWERS = 50;
+/**
+ * The maximum number of duplicates of one ticket. It is limited because they all change in the main ticket's
+ * transaction.
+ */
+export const MAX_DUPLICATES = 50;
 
-/** @throws TicketFinalError, MergedAlreadyError if the ticket is itself a duplicate */
-export function checkMain(main: TicketDoc): void {
-  if (FINAL.includes(main.status)) throw new TicketFinalError(main.status);
+/**
+ * Checks that other tickets can be merged into this ticket.
+ * @throws TicketFinalError if it is closed or cancelled
+ * @throws MergedAlreadyError if it is itself a duplicate
+ */
+export function checkMainTicket(main: TicketDoc): void {
+  if (FINAL_STATUSES.includes(main.status)) throw new TicketFinalError(main.status);
   if (main.mergedInto) throw new MergedAlreadyError(main.number, main.mergedInto.number);
 }
 
-const PRIORITIES: readonly Priority[] = ["urgent", "high", "normal", "low"];
-const rank = ({ priority }: TicketDoc): number => PRIORITIES.indexOf(priority);
+const PRIORITIES_BY_URGENCY: readonly Priority[] = ["urgent", "high", "normal", "low"];
+const getUrgencyRank = ({ priority }: TicketDoc): number =>
+  PRIORITIES_BY_URGENCY.indexOf(priority);
 
-const isOnDesk = ({ status }: TicketDoc): boolean => TO_DO.includes(status);
+const isActive = ({ status }: TicketDoc): boolean => ACTIVE_STATUSES.includes(status);
 
-/** A clock that has stopped keeps its state. */
-function chooseEarliest(
+/**
+ * Returns the running deadline clock that is due first among the main ticket and its duplicates. If the main ticket's
+ * clock is stopped, that clock is returned unchanged.
+ */
+function chooseEarliestClock(
   name: ClockName,
   main: TicketDoc,
-  others: readonly TicketDoc[],
+  duplicatesToMerge: readonly TicketDoc[],
 ): SlaClock {
   if (main.sla[name].leftMs !== null) return main.sla[name];
-  return others
+  return duplicatesToMerge
     .map(({ sla }) => sla[name])
     .filter(({ leftMs }) => leftMs === null)
-    .reduce((best, one) => (one.dueAt < best.dueAt ? one : best), main.sla[name]);
+    .reduce(
+      (earliest, clock) => (clock.dueAt < earliest.dueAt ? clock : earliest),
+      main.sla[name],
+    );
 }
 
-function mergeDangers(main: TicketDoc, all: readonly TicketDoc[]): Partial<TicketDoc> {
-  const standing = all.map(findStandingDanger);
+function mergeDangers(
+  main: TicketDoc,
+  mergedTickets: readonly TicketDoc[],
+): Partial<TicketDoc> {
+  const activeDangers = mergedTickets.map(findActiveDanger);
   const toldDanger = [...DANGERS, "other" as const].find((kind) =>
-    standing.includes(kind),
+    activeDangers.includes(kind),
   );
   if (!toldDanger) return {};
-  const reports = all.filter((one) => findStandingDanger(one) === toldDanger);
+  const reports = mergedTickets.filter(
+    (ticket) => findActiveDanger(ticket) === toldDanger,
+  );
   return {
     toldDanger,
-    dangers: [...new Set(all.flatMap(({ dangers = [] }) => dangers))],
+    dangers: [...new Set(mergedTickets.flatMap(({ dangers = [] }) => dangers))],
     dangerAt: new Date(
-      Math.min(...reports.map((one) => dangerReportedAt(one).getTime())),
+      Math.min(...reports.map((ticket) => getDangerReportTime(ticket).getTime())),
     ),
     isDangerInherited: !hasOwnDanger(main),
   };
 }
 
 /**
- * The duplicates leave the desk, so the main ticket takes over what made them pressing: the highest priority, the
- * earliest deadlines, the gravest danger, a reply that is awaited, and an assignee and a coming visit if it has none.
+ * Returns the main ticket after a merge. Staff won't see the duplicates in their list, so the main ticket takes over
+ * what makes them urgent:
+ * - the highest priority, the earliest deadlines and the most serious danger
+ * - the `awaitsReply` flag
+ * - an assignee and an upcoming visit, if the main ticket has none
  */
-export function absorb(
+export function absorbDuplicates(
   main: TicketDoc,
   duplicates: readonly TicketDoc[],
   now: Date,
 ): TicketDoc {
-  const others = duplicates
+  const duplicatesToMerge = duplicates
     .filter(({ status }) => status !== "resolved")
-    .toSorted((a, b) => rank(a) - rank(b));
-  const isPressing = (one: TicketDoc): boolean =>
-    isOnDesk(one) && (rank(one) < rank(main) || findStandingDanger(one) !== undefined);
-  const base =
-    !isOnDesk(main) && others.some(isPressing)
-      ? dueStep(main, { to: "open" }, now)
+    .toSorted((a, b) => getUrgencyRank(a) - getUrgencyRank(b));
+  const isMoreUrgent = (ticket: TicketDoc): boolean =>
+    isActive(ticket) &&
+    (getUrgencyRank(ticket) < getUrgencyRank(main) ||
+      findActiveDanger(ticket) !== undefined);
+  const baseTicket =
+    !isActive(main) && duplicatesToMerge.some(isMoreUrgent)
+      ? applyAutomaticChange(main, { to: "open" }, now)
       : main;
-  const all = [base, ...(base.status === "resolved" ? [] : others)];
-  const inCharge = all.find(({ assigneeId }) => assigneeId !== null) ?? base;
+  const mergedTickets = [
+    baseTicket,
+    ...(baseTicket.status === "resolved" ? [] : duplicatesToMerge),
+  ];
+  const assignedTicket =
+    mergedTickets.find(({ assigneeId }) => assigneeId !== null) ?? baseTicket;
   const merged: TicketDoc = {
-    ...base,
-    ...mergeDangers(main, all),
-    priority: PRIORITIES[Math.min(...all.map(rank))] ?? base.priority,
-    assigneeId: inCharge.assigneeId,
-    teamId: inCharge.teamId ?? base.teamId ?? null,
+    ...baseTicket,
+    ...mergeDangers(main, mergedTickets),
+    priority:
+      PRIORITIES_BY_URGENCY[Math.min(...mergedTickets.map(getUrgencyRank))] ??
+      baseTicket.priority,
+    assigneeId: assignedTicket.assigneeId,
+    teamId: assignedTicket.teamId ?? baseTicket.teamId ?? null,
     visitAt:
-      all.find(({ visitAt }) => visitAt && visitAt > now)?.visitAt ??
-      base.visitAt ??
+      mergedTickets.find(({ visitAt }) => visitAt && visitAt > now)?.visitAt ??
+      baseTicket.visitAt ??
       null,
-    awaitsReply: [base, ...duplicates].some(({ awaitsReply }) => awaitsReply),
+    awaitsReply: [baseTicket, ...duplicates].some(({ awaitsReply }) => awaitsReply),
     sla: {
-      first_response: chooseEarliest("first_response", base, others),
-      solution: chooseEarliest("solution", base, others),
+      first_response: chooseEarliestClock(
+        "first_response",
+        baseTicket,
+        duplicatesToMerge,
+      ),
+      solution: chooseEarliestClock("solution", baseTicket, duplicatesToMerge),
     },
     version: main.version + 1,
     updatedAt: now,
   };
-  return inCharge === base ? merged : respond(merged, now);
+  return assignedTicket === baseTicket ? merged : recordFirstResponse(merged, now);
 }
 
-/** @throws MergeIntoItselfError, DuplicateElsewhereError, TicketFinalError */
-export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): TicketDoc {
+/**
+ * Returns the duplicate after the merge. It takes the main ticket's status, assignee and visit, and its own deadlines
+ * are paused.
+ * @throws MergeIntoItselfError, DuplicateElsewhereError, TicketFinalError
+ */
+export function markAsDuplicate(
+  duplicate: TicketDoc,
+  main: TicketDoc,
+  now: Date,
+): TicketDoc {
   if (duplicate._id === main._id) throw new MergeIntoItselfError();
   if (duplicate.buildingId !== main.buildingId)
     throw new DuplicateElsewhereError(duplicate.number);
-  if (FINAL.includes(duplicate.status)) throw new TicketFinalError(duplicate.status);
+  if (FINAL_STATUSES.includes(duplicate.status))
+    throw new TicketFinalError(duplicate.status);
   const { sla, calendar } = duplicate;
   const { assigneeId, status, resolution, deferUntil } = main;
   return revise(duplicate, now, {
@@ -120,8 +163,8 @@ export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): Ticket
     mergedInto: { id: main._id, number: main.number },
     reason: fillReason(REASONS.merged, main.number),
     sla: {
-      first_response: pause(sla.first_response, calendar, now),
-      solution: pause(sla.solution, calendar, now),
+      first_response: pauseClock(sla.first_response, calendar, now),
+      solution: pauseClock(sla.solution, calendar, now),
     },
     stepAt: now,
   });

@@ -1,4 +1,4 @@
-/** Decides who is assigned to a new ticket, and who is notified. */
+/** Teams of staff. A ticket's team determines who is assigned to the ticket, and who is notified about it. */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import type { Names } from "#shared/directory/names";
@@ -19,45 +19,59 @@ export interface TeamDoc extends ResourceDoc {
   categories: Category[];
   members: Member[];
   assigns: boolean;
-  /** Number of tickets assigned so far, which determines whose turn it is. */
+  /**
+   * The number of tickets that have been assigned automatically so far. It determines which member gets the next
+   * ticket.
+   */
   given: number;
 }
 
-export interface Duty {
+export interface Assignment {
   teamId: string | null;
-  /** null: a member takes it. */
+  /** The member who gets the ticket, or null if the ticket is not assigned automatically. */
   assigneeId: string | null;
-  /** Available members, without the assignee, who gets a notification of their own. */
+  /** The available members to notify. The assignee is left out, because the assignee gets a separate notification. */
   watcherIds: string[];
 }
-/** No team is responsible. */
-export const NO_DUTY: Duty = { teamId: null, assigneeId: null, watcherIds: [] };
+/** The assignment of a ticket for which no team is responsible. */
+export const NO_ASSIGNMENT: Assignment = {
+  teamId: null,
+  assigneeId: null,
+  watcherIds: [],
+};
 
-const isThere = ({ awayUntil }: Member, now: Date): boolean =>
+const isAvailable = ({ awayUntil }: Member, now: Date): boolean =>
   awayUntil === null || awayUntil <= now;
 
 /**
- * Assigns in turn, skipping members who are away. If nobody is available, the ticket only belongs to the team, and the
- * managers see it.
+ * Chooses the assignee for a new ticket in round-robin order, skipping members who are away. If nobody is available, or
+ * the team does not assign automatically, the ticket gets the team but no assignee.
  */
-export function dutyOf(team: TeamDoc, now: Date): Duty {
-  const there = team.members.filter((member) => isThere(member, now));
-  const next = team.assigns ? there[team.given % there.length] : undefined;
-  const watching = there.filter((one) => one !== next).map(({ userId }) => userId);
-  return { teamId: team._id, assigneeId: next?.userId ?? null, watcherIds: watching };
+export function chooseAssignment(team: TeamDoc, now: Date): Assignment {
+  const availableMembers = team.members.filter((member) => isAvailable(member, now));
+  const assignee = team.assigns
+    ? availableMembers[team.given % availableMembers.length]
+    : undefined;
+  const watcherIds = availableMembers
+    .filter((member) => member !== assignee)
+    .map(({ userId }) => userId);
+  return { teamId: team._id, assigneeId: assignee?.userId ?? null, watcherIds };
 }
 
-/** The team members to notify about a change in addition to the assignee. undefined: the assignee is available. */
-export function standInsOf(
+/**
+ * Returns the available team members, who are notified as stand-ins if the ticket has no assignee or the assignee is
+ * away. Returns undefined if the assignee is available.
+ */
+export function listStandIns(
   members: readonly Member[],
   assigneeId: string | null,
   now: Date,
 ): string[] | undefined {
   const isAway = members.some(
-    (member) => member.userId === assigneeId && !isThere(member, now),
+    (member) => member.userId === assigneeId && !isAvailable(member, now),
   );
   if (assigneeId !== null && !isAway) return undefined;
-  return members.filter((member) => isThere(member, now)).map(({ userId }) => userId);
+  return members.filter((member) => isAvailable(member, now)).map(({ userId }) => userId);
 }
 
 export const viewTeam = viewOf(TeamSchema, (team: TeamDoc, names: Names) => ({
@@ -72,7 +86,8 @@ export const TEAMS = "teams";
 export const teams = declareCollection<TeamDoc>(TEAMS);
 export const ensureTeamIndexes = (db: Db): Promise<string[]> =>
   teams(db).createIndexes([
-    // Teams without categories can't conflict.
+    // Each category belongs to one team of a building. The index is partial, so that teams without categories don't
+    // conflict.
     {
       key: { buildingId: 1, categories: 1 },
       unique: true,
@@ -82,49 +97,62 @@ export const ensureTeamIndexes = (db: Db): Promise<string[]> =>
     { key: { "members.userId": 1 } },
   ]);
 
-/** Assigns a new ticket and advances the turn. */
-export async function takeDuty(tx: Tx<"tickets">, teamId: string): Promise<Duty> {
+/** Chooses who gets a new ticket of the team, and advances the team's round-robin counter if a member was chosen. */
+export async function assignToTeam(
+  tx: Tx<"tickets">,
+  teamId: string,
+): Promise<Assignment> {
   const collection = teams(tx);
   const team = await collection.findOne({ _id: teamId });
-  if (!team) return NO_DUTY;
-  const duty = dutyOf(team, tx.now);
-  if (duty.assigneeId !== null)
+  if (!team) return NO_ASSIGNMENT;
+  const assignment = chooseAssignment(team, tx.now);
+  if (assignment.assigneeId !== null)
     collection.later.updateOne({ _id: team._id }, { $inc: { given: 1 } });
-  return duty;
+  return assignment;
 }
 
-/** `standInsOf` for the current state of a ticket. */
+/**
+ * Loads the ticket's team, and returns the members to notify because the assignee is away or missing. Returns undefined
+ * if the assignee is available.
+ */
 export async function findStandIns(
   tx: Tx<"tickets">,
   { teamId = null, assigneeId }: Pick<TicketDoc, "teamId" | "assigneeId">,
 ): Promise<string[] | undefined> {
   const team = teamId === null ? null : await teams(tx).findOne({ _id: teamId });
-  return standInsOf(team?.members ?? [], assigneeId, tx.now);
+  return listStandIns(team?.members ?? [], assigneeId, tx.now);
 }
 
-/** The assignee and the team's members, without those who are away. */
+/** Returns the ids of the ticket's assignee and of its team's members, except the members who are away. */
 export async function findOnDuty(
   tx: Tx<"tickets">,
   { teamId = null, assigneeId }: Pick<TicketDoc, "teamId" | "assigneeId">,
 ): Promise<string[]> {
   const team = teamId === null ? null : await teams(tx).findOne({ _id: teamId });
   const members = team?.members ?? [];
-  const there = members.filter((one) => isThere(one, tx.now)).map(({ userId }) => userId);
-  const isOutsider = !members.some(({ userId }) => userId === assigneeId);
-  return assigneeId !== null && isOutsider ? [assigneeId, ...there] : there;
+  const availableIds = members
+    .filter((member) => isAvailable(member, tx.now))
+    .map(({ userId }) => userId);
+  const isOutsideTeam = !members.some(({ userId }) => userId === assigneeId);
+  return assigneeId !== null && isOutsideTeam
+    ? [assigneeId, ...availableIds]
+    : availableIds;
 }
 
-/** @param buildingId where the role has ended; undefined: everywhere */
-export async function leaveTeams(
+/**
+ * Removes the user from teams.
+ * @param buildingId the building whose teams the user leaves. If it is omitted, the user leaves all teams.
+ */
+export async function removeFromTeams(
   tx: Tx<"tickets">,
   userId: string,
   buildingId?: string,
 ): Promise<void> {
-  const theirs = {
+  const memberFilter = {
     "members.userId": userId,
     ...(buildingId !== undefined && { buildingId }),
   };
-  await teams(tx).updateMany(theirs, {
+  await teams(tx).updateMany(memberFilter, {
     $pull: { members: { userId } },
     $inc: { version: 1 },
   });

@@ -4,11 +4,11 @@ import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { DEFAULT_HOURS } from "#shared/business-time";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { questionOf } from "../../../services/tickets/desk/ask.ts";
-import { deskOf } from "../../../services/tickets/desk/desk.ts";
+import { buildDeskQuery } from "../../../services/tickets/desk/ask.ts";
+import { buildDeskFields } from "../../../services/tickets/desk/desk.ts";
 import { pageOfTickets } from "../../../services/tickets/desk/page.ts";
 import type { DeskFilter, Sort } from "../../../services/tickets/desk/schemas.ts";
-import { totalsOf } from "../../../services/tickets/desk/totals.ts";
+import { computeTotals } from "../../../services/tickets/desk/totals.ts";
 import { ensureIndexes } from "../../../services/tickets/indexes.ts";
 import { newTicket } from "../../../services/tickets/model.ts";
 import { tickets } from "../../../services/tickets/repository.ts";
@@ -55,7 +55,7 @@ function ticket(n: number) {
     new Date(NOW.getTime() + n * 60_000),
   );
   const one = n % 2 === 0 ? made : { ...made, assigneeId: nth(PEOPLE, n >> 2) };
-  return { ...one, awaitsReply: n % 7 === 0, desk: deskOf(one) };
+  return { ...one, awaitsReply: n % 7 === 0, desk: buildDeskFields(one) };
 }
 
 const person = (roles: Actor["roles"]): Actor => ({
@@ -129,7 +129,7 @@ describe("the plans of the desk", () => {
     ["the whole platform", admin, undefined],
   ] as const)("of %s", (_, actor, buildingId) => {
     const question = (filter: DeskFilter) =>
-      questionOf(actor, { ...filter, ...(buildingId && { buildingId }) }, later);
+      buildDeskQuery(actor, { ...filter, ...(buildingId && { buildingId }) }, later);
 
     it.each(FILTERS)(
       "with %s every order is an index's, and only what is shown is read",
@@ -166,7 +166,7 @@ describe("the plans of the desk", () => {
 
     it("totals are counted without reading a ticket", async () => {
       const reads = await profiled(() =>
-        totalsOf(db, question({ priority: ["high"] }), later),
+        computeTotals(db, question({ priority: ["high"] }), later),
       );
       const desk = reads.filter(({ planSummary }) => !planSummary.includes("reporterId"));
       expect(desk.length).toBeGreaterThan(0);

@@ -11,7 +11,7 @@ import { begin, operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
 import { allocateNumbers } from "../../../services/billing/invoices/number.ts";
-import { nextNumber } from "../../../services/tickets/repository.ts";
+import { allocateTicketNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
@@ -58,7 +58,9 @@ describe("numbers that were issued after the backup", () => {
         ),
       );
     const ticket = () =>
-      writeAs({ client, prefix }, "tickets", "test", (tx) => nextNumber(tx, "elm"));
+      writeAs({ client, prefix }, "tickets", "test", (tx) =>
+        allocateTicketNumber(tx, "elm"),
+      );
     const issueAll = async () => [
       await invoice("elm"),
       await invoice("new"),

@@ -7,7 +7,11 @@ import { dropDatabases } from "../../../proof/world/databases.ts";
 import { operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
-import { isKept, lastPosition, placeOf } from "../../../services/stream/repository.ts";
+import {
+  canResumeAfter,
+  formatPosition,
+  loadLastPosition,
+} from "../../../services/stream/repository.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { everyType } from "../../support/rows/every-type.ts";
 
@@ -136,10 +140,12 @@ describe("a backup", () => {
     await operate(settings(prefix), "backup", "--to", to);
     await operate(settings(copy), "restore", "--from", to);
     const restored = db(copy, "stream");
-    const last = await lastPosition(restored);
+    const last = await loadLastPosition(restored);
     for (const seen of [7, 9])
-      expect(await isKept(restored, placeOf(seen), last, new Date())).toBe(false);
-    expect(await isKept(restored, last, last, new Date())).toBe(true);
+      expect(await canResumeAfter(restored, formatPosition(seen), last, new Date())).toBe(
+        false,
+      );
+    expect(await canResumeAfter(restored, last, last, new Date())).toBe(true);
   });
 
   it("is kept for as long as --keep says", async () => {

@@ -12,14 +12,14 @@ export const createArea = implement(
   ({ params, actor, store, now }) => {
     const { id: buildingId, name } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    const stamp = { version: 1, createdAt: now, updatedAt: now };
+    const versionFields = { version: 1, createdAt: now, updatedAt: now };
     const area = {
       _id: newId(),
       buildingId,
       name,
       nameKey: nameKey(name),
       retired: false,
-      ...stamp,
+      ...versionFields,
     };
     return store.inTransaction(async (tx) => {
       await saveArea(tx, area);
@@ -49,9 +49,9 @@ export const updateArea = implement(
         ...(name !== undefined && { name, nameKey: nameKey(name) }),
         ...(retired !== undefined && { retired }),
       };
-      const next = revise(area, tx.now, changes);
-      await saveArea(tx, next);
-      return viewArea(next);
+      const updatedArea = revise(area, tx.now, changes);
+      await saveArea(tx, updatedArea);
+      return viewArea(updatedArea);
     });
   },
 );

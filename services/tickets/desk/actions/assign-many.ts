@@ -4,7 +4,7 @@ import { publishAssigned, publishUnassigned } from "../../events.ts";
 import { assign } from "../../model.ts";
 import { tickets } from "../../repository.ts";
 import { setTimers } from "../../timers.ts";
-import { worksFor } from "../../works-for.ts";
+import { isAssignable } from "../../works-for.ts";
 import { changeMany } from "../bulk.ts";
 
 export const assignMany = implement(
@@ -12,12 +12,14 @@ export const assignMany = implement(
   async ({ params, actor, call, store }) => {
     const { ids, assigneeId, reason } = params;
     const isBulk = ids.length > 1;
-    const buildings: string[] = await tickets(store.db).distinct("buildingId", {
+    const buildingIds: string[] = await tickets(store.db).distinct("buildingId", {
       _id: { $in: ids },
     });
-    const allowed = await Promise.all(
-      buildings.map(async (id) =>
-        assigneeId === null || (await worksFor(call, assigneeId, id)) ? id : undefined,
+    const allowedBuildingIds = await Promise.all(
+      buildingIds.map(async (id) =>
+        assigneeId === null || (await isAssignable(call, assigneeId, id))
+          ? id
+          : undefined,
       ),
     );
     return store.inTransaction((tx) =>
@@ -26,7 +28,8 @@ export const assignMany = implement(
         actor,
         reason,
         decide(ticket) {
-          if (!allowed.includes(ticket.buildingId)) throw new AssigneeNotStaffError();
+          if (!allowedBuildingIds.includes(ticket.buildingId))
+            throw new AssigneeNotStaffError();
           return assign(ticket, assigneeId, tx.now);
         },
         async done(before, after) {

@@ -3,12 +3,12 @@ import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { longSheetOf } from "#shared/text/spreadsheet";
 import type { TicketDoc } from "../../model.ts";
-import { namesOfTickets } from "../../names.ts";
+import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
-import { questionOf } from "../ask.ts";
+import { buildDeskQuery } from "../ask.ts";
 import { MAX_ROWS, pageOfTickets } from "../page.ts";
 import { includeDuplicates } from "../scope.ts";
-import { totalsOf } from "../totals.ts";
+import { computeTotals } from "../totals.ts";
 
 const COLUMNS = [
   "number",
@@ -36,23 +36,23 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
   const { params, actor, store, now } = context;
   if (!isStaffOf(actor, params.buildingId)) throw new NotFoundError("The building");
   const { sort = "-created", duplicates = true } = params;
-  const { scopes, ...asked } = questionOf(actor, params, now);
-  const question = {
-    ...asked,
+  const { scopes, ...baseQuery } = buildDeskQuery(actor, params, now);
+  const query = {
+    ...baseQuery,
     scopes: duplicates ? scopes.map(includeDuplicates) : scopes,
   };
   const { items, nextCursor } = await pageOfTickets(store.db, {
-    ...question,
+    ...query,
     limit: MAX_ROWS,
     sort,
   });
-  const names = await namesOfTickets(context, items);
-  const rowOf = (ticket: TicketDoc) => ({
+  const names = await loadTicketNames(context, items);
+  const toRow = (ticket: TicketDoc) => ({
     ...viewTicket(ticket, names),
     mergedInto: ticket.mergedInto?.number ?? null,
   });
-  const csv = await longSheetOf(items, COLUMNS, rowOf, params.acceptLanguage);
+  const csv = await longSheetOf(items, COLUMNS, toRow, params.acceptLanguage);
   if (nextCursor === null) return { csv };
-  const { total } = await totalsOf(store.db, question, now);
+  const { total } = await computeTotals(store.db, query, now);
   return { csv, omitted: Math.max(1, total - items.length) };
 });

@@ -1,21 +1,24 @@
 import { mapPage } from "#backbone/contracts";
 import { implement } from "#shared/domain/implement";
-import { namesOfTickets } from "../../names.ts";
+import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { pageOfTickets } from "../page.ts";
-import { includeDuplicates, scopesOf } from "../scope.ts";
-import { saying } from "../words.ts";
+import { buildScopes, includeDuplicates } from "../scope.ts";
+import { parseSearchWords } from "../words.ts";
 
-/** A caller names the number of their own ticket, whether or not it has been merged. */
+/**
+ * Finds tickets by their number. Merged duplicates are included, because somebody who phones the office knows only the
+ * number of their own ticket.
+ */
 export const findByNumber = implement("tickets.findByNumber", async (context) => {
   const { number, ...paging } = context.params;
   const page = await pageOfTickets(context.store.db, {
     ...paging,
-    scopes: scopesOf(context.actor, undefined).map(includeDuplicates),
+    scopes: buildScopes(context.actor, undefined).map(includeDuplicates),
     filter: [{ number }],
-    words: saying(String(number)),
+    words: parseSearchWords(String(number)),
     sort: "-created",
   });
-  const names = await namesOfTickets(context, page.items);
+  const names = await loadTicketNames(context, page.items);
   return mapPage(page, (ticket) => viewTicket(ticket, names));
 });

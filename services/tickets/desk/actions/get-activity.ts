@@ -2,24 +2,28 @@ import { MINUTE_MS } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { tickets } from "../../repository.ts";
 import { ENDED_AT } from "../filter.ts";
-import { deskIndex } from "../indexes.ts";
+import { getDeskIndexName } from "../indexes.ts";
 
 interface Group {
-  /** Weeks count from 1. */
+  /**
+   * `opened` and `ended` are the weeks in which the tickets were created and ended. The first requested week is 1, and
+   * 0 means earlier or never.
+   */
   _id: { opened: number; ended: number; category: string; isCancelled: boolean };
   count: number;
   ms: number;
 }
 
-const add = (groups: readonly Group[], field: "count" | "ms" = "count"): number =>
+const sumGroups = (groups: readonly Group[], field: "count" | "ms" = "count"): number =>
   groups.reduce((sum, group) => sum + group[field], 0);
 
 export const getActivity = implement("tickets.getActivity", async ({ params, store }) => {
   const bounds = params.bounds.map((bound) => new Date(bound));
-  const findWeek = (time: unknown): object => ({
+  const buildWeekExpression = (time: unknown): object => ({
     $size: { $filter: { input: bounds, cond: { $lte: ["$$this", time] } } },
   });
-  // A ticket that was opened or has ended since then has also changed since then.
+  // Filtering by `updatedAt` misses nothing, because a ticket that was opened or ended after the start was also updated
+  // after it.
   const $match = {
     buildingId: params.buildingId,
     updatedAt: { $gte: bounds[0] },
@@ -27,8 +31,8 @@ export const getActivity = implement("tickets.getActivity", async ({ params, sto
   };
   const $group = {
     _id: {
-      opened: findWeek("$createdAt"),
-      ended: findWeek(ENDED_AT),
+      opened: buildWeekExpression("$createdAt"),
+      ended: buildWeekExpression(ENDED_AT),
       category: "$category",
       isCancelled: { $eq: ["$status", "cancelled"] },
     },
@@ -36,20 +40,27 @@ export const getActivity = implement("tickets.getActivity", async ({ params, sto
     ms: { $sum: { $subtract: [ENDED_AT, "$createdAt"] } },
   };
   const groups = await tickets(store.db)
-    .aggregate<Group>([{ $match }, { $group }], { hint: deskIndex("updated", true) })
+    .aggregate<Group>([{ $match }, { $group }], {
+      hint: getDeskIndexName("updated", true),
+    })
     .toArray();
-  const byWeek = (field: "opened" | "ended"): Group[][] =>
-    bounds.slice(1).map((_, at) => groups.filter(({ _id }) => _id[field] === at + 1));
-  const [opened, ended] = [byWeek("opened"), byWeek("ended")];
-  const resolved = ended.flat().filter(({ _id }) => !_id.isCancelled);
-  const categories = Map.groupBy(opened.flat(), ({ _id }) => _id.category);
+  const groupByWeek = (field: "opened" | "ended"): Group[][] =>
+    bounds
+      .slice(1)
+      .map((_, index) => groups.filter(({ _id }) => _id[field] === index + 1));
+  const [opened, ended] = [groupByWeek("opened"), groupByWeek("ended")];
+  const resolvedGroups = ended.flat().filter(({ _id }) => !_id.isCancelled);
+  const groupsByCategory = Map.groupBy(opened.flat(), ({ _id }) => _id.category);
   return {
-    opened: opened.map((week) => add(week)),
-    ended: ended.map((week) => add(week)),
+    opened: opened.map((week) => sumGroups(week)),
+    ended: ended.map((week) => sumGroups(week)),
     byCategory: Object.fromEntries(
-      [...categories].map(([name, all]) => [name, add(all)]),
+      [...groupsByCategory].map(([name, categoryGroups]) => [
+        name,
+        sumGroups(categoryGroups),
+      ]),
     ),
-    resolved: add(resolved),
-    minutesToResolve: Math.round(add(resolved, "ms") / MINUTE_MS),
+    resolved: sumGroups(resolvedGroups),
+    minutesToResolve: Math.round(sumGroups(resolvedGroups, "ms") / MINUTE_MS),
   };
 });

@@ -1,4 +1,4 @@
-/** The tickets that follow a main ticket or an incident. */
+/** Lists the duplicates of a main ticket, and the tickets that are linked to an incident. */
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
@@ -13,8 +13,9 @@ export const listDuplicates = implement("tickets.listDuplicates", async (context
     actor,
     store,
   } = context;
-  const main = await tickets(store.db).findOne({ _id: id });
-  if (!main || !isStaffOf(actor, main.buildingId)) throw new NotFoundError("The ticket");
+  const mainTicket = await tickets(store.db).findOne({ _id: id });
+  if (!mainTicket || !isStaffOf(actor, mainTicket.buildingId))
+    throw new NotFoundError("The ticket");
   return { items: (await loadDuplicates(context, [id]))(id) };
 });
 
@@ -25,11 +26,11 @@ export const listIncidentTickets = implement(
     if (!incident || !isStaffOf(actor, incident.buildingId))
       throw new NotFoundError("The incident");
     const projection = { number: 1, title: 1, status: 1, updatedAt: 1 };
-    const found = await tickets(db)
+    const linkedTickets = await tickets(db)
       .find({ "incident.id": id }, { projection, limit: MAX_RELATED })
       .toArray();
     return {
-      items: found
+      items: linkedTickets
         .toSorted((a, b) => a.number - b.number)
         .map(({ _id: id, number, title, status, updatedAt }) => ({
           id,

@@ -1,20 +1,20 @@
 import { implement } from "#shared/domain/implement";
-import { stepOf, transition } from "../../model.ts";
-import { stepTaken } from "../../steps.ts";
+import { parseStatusChange, transition } from "../../model.ts";
+import { handleStatusChange } from "../../steps.ts";
 import { changeMany } from "../bulk.ts";
 
 export const transitionMany = implement(
   "tickets.transitionMany",
   ({ params, actor, store }) => {
-    const { ids, ...asked } = params;
-    const step = stepOf(asked);
+    const { ids, ...fields } = params;
+    const statusChange = parseStatusChange(fields);
     return store.inTransaction((tx) =>
       changeMany(tx, {
         ids,
         actor,
-        decide: (ticket) => transition(ticket, step, actor, tx.now),
+        decide: (ticket) => transition(ticket, statusChange, actor, tx.now),
         done: (before, after) =>
-          stepTaken(tx, before, after, actor.userId, { isBulk: ids.length > 1 }),
+          handleStatusChange(tx, before, after, actor.userId, { isBulk: ids.length > 1 }),
       }),
     );
   },

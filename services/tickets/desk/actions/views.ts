@@ -6,10 +6,19 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { save } from "#shared/mongo/save";
 import { ViewNotSharedError } from "../../errors.ts";
-import { maySee, seenBy, showView, type ViewDoc, views } from "../views.ts";
+import {
+  buildVisibleViewsFilter,
+  canSeeView,
+  presentView,
+  type ViewDoc,
+  views,
+} from "../views.ts";
 
-/** @throws NotFoundError, ViewNotSharedError */
-function checkPlace(
+/**
+ * Checks that the actor is on the staff of the view's building, and that a shared view has a building.
+ * @throws NotFoundError, ViewNotSharedError
+ */
+function checkViewBuilding(
   actor: Actor,
   { buildingId, shared }: Pick<ViewDoc, "buildingId" | "shared">,
 ): void {
@@ -28,8 +37,8 @@ export const createView = implement(
       sort = "-created",
       shared = false,
     } = params;
-    checkPlace(actor, { buildingId, shared });
-    const stamp = { version: 1, createdAt: now, updatedAt: now };
+    checkViewBuilding(actor, { buildingId, shared });
+    const versionFields = { version: 1, createdAt: now, updatedAt: now };
     const view: ViewDoc = {
       _id: newId(),
       ownerId: actor.userId,
@@ -38,12 +47,12 @@ export const createView = implement(
       filter,
       sort,
       shared,
-      ...stamp,
+      ...versionFields,
     };
-    const shown = await showView(store.db, view, actor, now);
+    const result = await presentView(store.db, view, actor, now);
     return store.inTransaction(async (tx) => {
       await views(tx).insertOne(view);
-      return shown;
+      return result;
     });
   },
 );
@@ -53,27 +62,32 @@ export const listViews = implement(
   async ({ params, actor, store, now }) => {
     const page = await findPage(
       views(store.db),
-      seenBy(actor),
+      buildVisibleViewsFilter(actor),
       params,
       identity<ViewDoc>,
     );
     const items = await Promise.all(
-      page.items.map((view) => showView(store.db, view, actor, now)),
+      page.items.map((view) => presentView(store.db, view, actor, now)),
     );
     return { ...page, items };
   },
 );
 
 /**
- * Returns a view that the caller may change. If its owner has left, everybody who sees a shared view may. @throws
- * NotFoundError
+ * Loads a saved view that the actor may change. That is the actor's own view, or a shared view that the actor can see
+ * and whose owner has deleted their account.
+ * @throws NotFoundError for any other view
  */
-async function own(tx: Tx<"tickets">, id: string, actor: Actor): Promise<ViewDoc> {
+async function loadEditableView(
+  tx: Tx<"tickets">,
+  id: string,
+  actor: Actor,
+): Promise<ViewDoc> {
   const view = await views(tx).findOne({ _id: id });
-  const isTheirs =
+  const mayEdit =
     view &&
-    (view.ownerId === actor.userId || (view.ownerId === null && maySee(actor, view)));
-  if (!isTheirs) throw new NotFoundError("The view");
+    (view.ownerId === actor.userId || (view.ownerId === null && canSeeView(actor, view)));
+  if (!mayEdit) throw new NotFoundError("The view");
   return view;
 }
 
@@ -81,13 +95,13 @@ export const updateView = implement(
   "tickets.updateView",
   async ({ params, actor, ifMatch, store, now }) => {
     const { id, ...changes } = params;
-    const saved = await store.inTransaction(async (tx) => {
-      const view = await own(tx, id, actor);
+    const savedView = await store.inTransaction(async (tx) => {
+      const view = await loadEditableView(tx, id, actor);
       checkVersion(view, ifMatch);
-      checkPlace(actor, { ...view, ...changes });
+      checkViewBuilding(actor, { ...view, ...changes });
       return save(tx, views, view, changes);
     });
-    return showView(store.db, saved, actor, now);
+    return presentView(store.db, savedView, actor, now);
   },
 );
 
@@ -95,7 +109,7 @@ export const deleteView = implement(
   "tickets.deleteView",
   async ({ params: { id }, actor, store }) => {
     await store.inTransaction(async (tx) => {
-      const { _id } = await own(tx, id, actor);
+      const { _id } = await loadEditableView(tx, id, actor);
       await views(tx).deleteOne({ _id });
     });
     return {};

@@ -2,17 +2,20 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { checkSettings } from "../check.ts";
-import { recalculation } from "../recalculate.ts";
+import { buildRecalculationJob } from "../recalculate.ts";
 import {
-  type ServiceDoc,
-  serviceOf,
-  services,
-  specialDays,
-  usualService,
+  buildDefaultSettings,
+  listSpecialDays,
+  loadServiceSettings,
+  type ServiceSettingsDoc,
+  serviceSettings,
 } from "../service.ts";
 
-async function viewService({ _id: buildingId, ...settings }: ServiceDoc, now: Date) {
-  const days = await specialDays(settings, now);
+async function viewService(
+  { _id: buildingId, ...settings }: ServiceSettingsDoc,
+  now: Date,
+) {
+  const days = await listSpecialDays(settings, now);
   const closedDays = days
     .filter(({ hours }) => hours.length === 0)
     .map(({ date, name }) => ({ date, name }));
@@ -23,7 +26,7 @@ export const getService = implement(
   "tickets.getService",
   async ({ params: { id }, actor, store, now }) => {
     if (!isStaffOf(actor, id)) throw new NotFoundError("The building");
-    return viewService(await serviceOf(store.db, id), now);
+    return viewService(await loadServiceSettings(store.db, id), now);
   },
 );
 
@@ -32,16 +35,18 @@ export const updateService = implement("tickets.updateService", async (context) 
   const { id, ...changes } = params;
   if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
   await checkSettings(changes);
-  // Administrators manage every building, so its existence must be checked.
+  // This call fails if the building does not exist. The permission check can't tell, because administrators manage
+  // every building.
   await call("residency.hoursOf", { buildingId: id });
-  const saved = await store.inTransaction(async (tx) => {
-    const before = (await services(tx).findOne({ _id: id })) ?? usualService(id);
+  const savedSettings = await store.inTransaction(async (tx) => {
+    const before =
+      (await serviceSettings(tx).findOne({ _id: id })) ?? buildDefaultSettings(id);
     checkVersion(before, ifMatch);
-    const next = { ...before, ...changes, version: before.version + 1 };
-    const { _id, ...fields } = next;
-    await services(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
-    await tx.reschedule(recalculation(id));
-    return next;
+    const updatedSettings = { ...before, ...changes, version: before.version + 1 };
+    const { _id, ...fields } = updatedSettings;
+    await serviceSettings(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
+    await tx.reschedule(buildRecalculationJob(id));
+    return updatedSettings;
   });
-  return viewService(saved, now);
+  return viewService(savedSettings, now);
 });

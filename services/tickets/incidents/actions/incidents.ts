@@ -5,20 +5,20 @@ import { loadNames, type NameContext, type Names } from "#shared/directory/names
 import { implement } from "#shared/domain/implement";
 import { aggregateOf } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
-import { changeIncident, linkTo, resolveTickets } from "../change.ts";
+import { changeIncident, linkToIncident, resolveTickets } from "../change.ts";
 import {
+  buildVisibleIncidentsFilter,
   findIncident,
   type IncidentDoc,
   incidents,
-  seenIncidents,
   viewIncident,
 } from "../incident.ts";
 
-const buildingNames = (context: NameContext, buildingId: string): Promise<Names> =>
+const loadBuildingName = (context: NameContext, buildingId: string): Promise<Names> =>
   loadNames(context, { buildings: [buildingId] });
-const dateOf = (time: string | null): Date | null =>
+const parseDate = (time: string | null): Date | null =>
   time === null ? null : new Date(time);
-const headOf = ({
+const buildIncidentFields = ({
   _id: incidentId,
   buildingId,
   unitIds,
@@ -43,16 +43,20 @@ export const createIncident = implement("tickets.createIncident", async (context
     ticketIds = [],
   } = params;
   if (!isStaffOf(actor, buildingId)) throw new NotFoundError("The building");
-  for (let from = 0; from < unitIds.length; from += 100) {
-    const asked = unitIds.slice(from, from + 100);
-    const { known } = await call("residency.unitsOf", { buildingId, unitIds: asked });
-    if (known.length < asked.length) throw unknownUnits(unitIds, asked, known);
+  for (let offset = 0; offset < unitIds.length; offset += 100) {
+    const unitIdBatch = unitIds.slice(offset, offset + 100);
+    const { known: knownIds } = await call("residency.unitsOf", {
+      buildingId,
+      unitIds: unitIdBatch,
+    });
+    if (knownIds.length < unitIdBatch.length)
+      throw createUnknownUnitsError(unitIds, unitIdBatch, knownIds);
   }
-  const names = await buildingNames(context, buildingId);
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
-  const open = {
+  const names = await loadBuildingName(context, buildingId);
+  const versionFields = { version: 1, createdAt: now, updatedAt: now };
+  const initialState = {
     status: "open",
-    expectedEndAt: dateOf(expectedEndAt),
+    expectedEndAt: parseDate(expectedEndAt),
     resolution: null,
     resolvedAt: null,
   } as const;
@@ -62,31 +66,31 @@ export const createIncident = implement("tickets.createIncident", async (context
     title,
     text,
     unitIds,
-    ...open,
-    ...stamp,
+    ...initialState,
+    ...versionFields,
   };
   return store.inTransaction(async (tx) => {
     await incidents(tx).insertOne(incident);
-    await linkTo(tx, incident, ticketIds, actor.userId);
+    await linkToIncident(tx, incident, ticketIds, actor.userId);
     tx.publish(
       "incident.created",
-      { ...headOf(incident), text, actorId: actor.userId },
+      { ...buildIncidentFields(incident), text, actorId: actor.userId },
       aggregateOf(incident),
     );
     return viewIncident(incident, names);
   });
 });
 
-const unknownUnits = (
-  all: readonly string[],
-  asked: readonly string[],
-  known: readonly string[],
+const createUnknownUnitsError = (
+  allUnitIds: readonly string[],
+  unitIdBatch: readonly string[],
+  knownIds: readonly string[],
 ) =>
   new InvalidInputError("Some of the units are not in this building.", {
-    errors: asked
-      .filter((id) => !known.includes(id))
+    errors: unitIdBatch
+      .filter((id) => !knownIds.includes(id))
       .map((id) => ({
-        path: `/unitIds/${all.indexOf(id)}`,
+        path: `/unitIds/${allUnitIds.indexOf(id)}`,
         message: "is not a unit of the building",
       })),
   });
@@ -95,27 +99,27 @@ export const listIncidents = implement("tickets.listIncidents", async (context) 
   const { params, store } = context;
   const { id, status } = params;
   const filter = {
-    ...(await seenIncidents(context, id)),
+    ...(await buildVisibleIncidentsFilter(context, id)),
     ...(status !== undefined && { status }),
   };
   const page = await findPage(incidents(store.db), filter, params, identity<IncidentDoc>);
-  const names = await buildingNames(context, id);
+  const names = await loadBuildingName(context, id);
   return mapPage(page, (incident) => viewIncident(incident, names));
 });
 
 export const getIncident = implement("tickets.getIncident", async (context) => {
   const incident = await findIncident(context.store.db, context.params.id, context);
-  return viewIncident(incident, await buildingNames(context, incident.buildingId));
+  return viewIncident(incident, await loadBuildingName(context, incident.buildingId));
 });
 
 export const updateIncident = implement("tickets.updateIncident", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, expectedEndAt, ...texts } = params;
   const { buildingId } = await findIncident(store.db, id, context);
-  const names = await buildingNames(context, buildingId);
+  const names = await loadBuildingName(context, buildingId);
   const changes = {
     ...texts,
-    ...(expectedEndAt !== undefined && { expectedEndAt: dateOf(expectedEndAt) }),
+    ...(expectedEndAt !== undefined && { expectedEndAt: parseDate(expectedEndAt) }),
   };
   return store.inTransaction(async (tx) =>
     viewIncident(await changeIncident(tx, { id, actor, ifMatch }, changes), names),
@@ -126,10 +130,10 @@ export const linkTickets = implement("tickets.linkTickets", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, ticketIds } = params;
   const { buildingId } = await findIncident(store.db, id, context);
-  const names = await buildingNames(context, buildingId);
+  const names = await loadBuildingName(context, buildingId);
   return store.inTransaction(async (tx) => {
     const incident = await changeIncident(tx, { id, actor, ifMatch }, {});
-    await linkTo(tx, incident, ticketIds, actor.userId);
+    await linkToIncident(tx, incident, ticketIds, actor.userId);
     return viewIncident(incident, names);
   });
 });
@@ -138,12 +142,16 @@ export const resolveIncident = implement("tickets.resolveIncident", async (conte
   const { params, actor, ifMatch, store } = context;
   const { id, resolution } = params;
   const { buildingId } = await findIncident(store.db, id, context);
-  const names = await buildingNames(context, buildingId);
+  const names = await loadBuildingName(context, buildingId);
   return store.inTransaction(async (tx) => {
-    const end = { status: "resolved", resolution, resolvedAt: tx.now } as const;
-    const incident = await changeIncident(tx, { id, actor, ifMatch }, end);
+    const resolvedFields = {
+      status: "resolved",
+      resolution,
+      resolvedAt: tx.now,
+    } as const;
+    const incident = await changeIncident(tx, { id, actor, ifMatch }, resolvedFields);
     await resolveTickets(tx, incident, resolution, actor.userId);
-    const step = {
+    const changeFields = {
       from: "open",
       to: "resolved",
       resolution,
@@ -151,7 +159,7 @@ export const resolveIncident = implement("tickets.resolveIncident", async (conte
     } as const;
     tx.publish(
       "incident.status_changed",
-      { ...headOf(incident), ...step },
+      { ...buildIncidentFields(incident), ...changeFields },
       aggregateOf(incident),
     );
     return viewIncident(incident, names);

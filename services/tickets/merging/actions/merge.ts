@@ -7,93 +7,109 @@ import { TooManyFollowersError } from "../../errors.ts";
 import {
   publishAssigned,
   publishMerged,
-  publishStep,
+  publishStatusChange,
   publishUpdated,
 } from "../../events.ts";
-import type { By } from "../../history.ts";
-import { hasOtherVisit, type TicketDoc } from "../../model.ts";
-import { namesOfTickets } from "../../names.ts";
+import type { ChangeCause } from "../../history.ts";
+import { hasDifferentVisit, type TicketDoc } from "../../model.ts";
+import { loadTicketNames } from "../../names.ts";
 import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
-import { FINAL } from "../../states.ts";
-import { stepTaken } from "../../steps.ts";
+import { FINAL_STATUSES } from "../../states.ts";
+import { handleStatusChange } from "../../steps.ts";
 import { findStandIns } from "../../teams/team.ts";
 import { setTimers } from "../../timers.ts";
 import { viewTicket } from "../../views.ts";
-import { shareVisit } from "../../visit.ts";
-import { absorb, checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
+import { copyVisitToDuplicates } from "../../visit.ts";
+import {
+  absorbDuplicates,
+  checkMainTicket,
+  MAX_DUPLICATES,
+  markAsDuplicate,
+} from "../merge.ts";
 
-/** Duplicates of a duplicate follow the main ticket too. */
+/**
+ * Merges duplicates into a main ticket. If a duplicate has duplicates of its own, those are merged into the main ticket
+ * too.
+ */
 export const merge = implement("tickets.merge", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, duplicateIds } = params;
-  const asked = { _id: { $in: [id, ...duplicateIds] } };
-  // The main ticket may take over the assignee and the team of any duplicate.
-  const known = await ticketsIn(store.db).find(asked).toArray();
-  const names = await namesOfTickets(
+  const idFilter = { _id: { $in: [id, ...duplicateIds] } };
+  // The names are loaded for all these tickets, because the main ticket may take over the assignee and team of any
+  // duplicate.
+  const preloadedTickets = await ticketsIn(store.db).find(idFilter).toArray();
+  const names = await loadTicketNames(
     context,
-    known.filter(({ buildingId }) => isStaffOf(actor, buildingId)),
+    preloadedTickets.filter(({ buildingId }) => isStaffOf(actor, buildingId)),
   );
   return store.inTransaction(async (tx) => {
-    const named = await tickets(tx).find(asked).toArray();
-    const seen = new Map(
-      named
-        .filter((one) => isStaffOf(actor, one.buildingId))
-        .map((one) => [one._id, one]),
+    const requestedTickets = await tickets(tx).find(idFilter).toArray();
+    const accessibleById = new Map(
+      requestedTickets
+        .filter((ticket) => isStaffOf(actor, ticket.buildingId))
+        .map((ticket) => [ticket._id, ticket]),
     );
-    const main = seen.get(id);
-    if (!main || duplicateIds.some((one) => !seen.has(one)))
+    const main = accessibleById.get(id);
+    if (!main || duplicateIds.some((duplicateId) => !accessibleById.has(duplicateId)))
       throw new NotFoundError("The ticket");
     checkVersion(main, ifMatch);
-    checkMain(main);
-    const theirs = await tickets(tx)
+    checkMainTicket(main);
+    const existingDuplicates = await tickets(tx)
       .find({
         "mergedInto.id": { $in: [id, ...duplicateIds] },
-        status: { $nin: [...FINAL] },
+        status: { $nin: [...FINAL_STATUSES] },
       })
       .toArray();
-    const all = new Map(
-      [...theirs, ...duplicateIds.flatMap((one) => seen.get(one) ?? [])].map((one) => [
-        one._id,
-        one,
-      ]),
+    const allDuplicates = new Map(
+      [
+        ...existingDuplicates,
+        ...duplicateIds.flatMap((item) => accessibleById.get(item) ?? []),
+      ].map((item) => [item._id, item]),
     );
-    if (all.size > MOST_FOLLOWERS) throw new TooManyFollowersError(MOST_FOLLOWERS);
-    const joining = [...all.values()].filter(({ mergedInto }) => mergedInto?.id !== id);
-    const next = absorb(main, joining, tx.now);
-    const numbers = duplicateIds.flatMap((one) => seen.get(one)?.number ?? []).join(", ");
-    await saveMain(tx, main, next, {
+    if (allDuplicates.size > MAX_DUPLICATES)
+      throw new TooManyFollowersError(MAX_DUPLICATES);
+    const newDuplicates = [...allDuplicates.values()].filter(
+      ({ mergedInto }) => mergedInto?.id !== id,
+    );
+    const updatedMain = absorbDuplicates(main, newDuplicates, tx.now);
+    const numbers = duplicateIds
+      .flatMap((duplicateId) => accessibleById.get(duplicateId)?.number ?? [])
+      .join(", ");
+    await saveMainTicket(tx, main, updatedMain, {
       actorId: actor.userId,
       reason: fillReason(REASONS.mergedDuplicates, numbers),
     });
-    const watcherIds = await findStandIns(tx, next);
-    for (const before of joining) {
-      const after = follow(before, next, tx.now);
+    const watcherIds = await findStandIns(tx, updatedMain);
+    for (const before of newDuplicates) {
+      const after = markAsDuplicate(before, updatedMain, tx.now);
       await saveTicket(tx, before, after, { actorId: actor.userId });
-      publishMerged(tx, after, next, {
+      publishMerged(tx, after, updatedMain, {
         actorId: actor.userId,
         formerAssigneeId: before.assigneeId,
         ...(watcherIds && { watcherIds }),
-        ...(joining.length > 1 && { isBulk: true }),
+        ...(newDuplicates.length > 1 && { isBulk: true }),
       });
-      if (hasOtherVisit(before, after)) publishUpdated(tx, after, actor.userId, before);
-      if (after.status !== before.status) publishStep(tx, before, after, actor.userId);
+      if (hasDifferentVisit(before, after))
+        publishUpdated(tx, after, actor.userId, before);
+      if (after.status !== before.status)
+        publishStatusChange(tx, before, after, actor.userId);
     }
-    return viewTicket(next, names);
+    return viewTicket(updatedMain, names);
   });
 });
 
-async function saveMain(
+async function saveMainTicket(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
-  by: By,
+  cause: ChangeCause,
 ): Promise<void> {
-  await saveTicket(tx, before, after, by);
+  await saveTicket(tx, before, after, cause);
   if (after.status === before.status) await setTimers(tx, after);
-  else await stepTaken(tx, before, after, by.actorId);
-  await shareVisit(tx, before, after, by.actorId);
-  if (after.priority !== before.priority || hasOtherVisit(before, after))
-    publishUpdated(tx, after, by.actorId, before);
+  else await handleStatusChange(tx, before, after, cause.actorId);
+  await copyVisitToDuplicates(tx, before, after, cause.actorId);
+  if (after.priority !== before.priority || hasDifferentVisit(before, after))
+    publishUpdated(tx, after, cause.actorId, before);
   if (after.assigneeId !== null && before.assigneeId === null)
-    publishAssigned(tx, after, after.assigneeId, by.actorId);
+    publishAssigned(tx, after, after.assigneeId, cause.actorId);
 }

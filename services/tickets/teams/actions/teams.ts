@@ -10,29 +10,37 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { revise } from "#shared/revise";
 import { CategoryTakenError, MemberNotStaffError } from "../../errors.ts";
-import { worksFor } from "../../works-for.ts";
+import { isAssignable } from "../../works-for.ts";
 import type { MemberParams } from "../schemas.ts";
 import { type Member, type TeamDoc, teams, viewTeam } from "../team.ts";
 
-/** Removes duplicates. @throws MemberNotStaffError */
-async function membersOf(
+/**
+ * Converts the requested members to their stored form. A user who is listed twice is kept once.
+ * @throws MemberNotStaffError if a member does not belong to the building's staff
+ */
+async function validateMembers(
   call: Call,
   buildingId: string,
-  asked: readonly MemberParams[],
+  requestedMembers: readonly MemberParams[],
 ): Promise<Member[]> {
-  const works = await Promise.all(
-    asked.map(({ userId }) => worksFor(call, userId, buildingId)),
+  const staffFlags = await Promise.all(
+    requestedMembers.map(({ userId }) => isAssignable(call, userId, buildingId)),
   );
-  const strangers = works.flatMap((does, index) => (does ? [] : [index]));
-  if (strangers.length > 0) throw new MemberNotStaffError(strangers);
-  const members = asked.map(({ userId, awayUntil }) => ({
+  const nonStaffIndexes = staffFlags.flatMap((isStaff, index) =>
+    isStaff ? [] : [index],
+  );
+  if (nonStaffIndexes.length > 0) throw new MemberNotStaffError(nonStaffIndexes);
+  const members = requestedMembers.map(({ userId, awayUntil }) => ({
     userId,
     awayUntil: awayUntil ? new Date(awayUntil) : null,
   }));
   return [...new Map(members.map((member) => [member.userId, member])).values()];
 }
 
-/** @throws CategoryTakenError */
+/**
+ * Inserts or updates a team.
+ * @throws CategoryTakenError if another team of the building is responsible for one of its categories
+ */
 async function saveTeam(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
   const { _id, ...fields } = team;
   try {
@@ -43,16 +51,16 @@ async function saveTeam(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
   await saveName(tx, team);
 }
 
-const peopleIn = (some: readonly Pick<TeamDoc, "members">[]) => ({
-  people: some.flatMap(({ members }) => members.map(({ userId }) => userId)),
+const collectMemberIds = (teamDocs: readonly Pick<TeamDoc, "members">[]) => ({
+  people: teamDocs.flatMap(({ members }) => members.map(({ userId }) => userId)),
 });
 
 export const createTeam = implement("tickets.createTeam", async (context) => {
   const { params, actor, call, store, now } = context;
   const { id: buildingId, name, categories = [], assigns = false } = params;
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-  const members = await membersOf(call, buildingId, params.members ?? []);
-  const stamp = { version: 1, createdAt: now, updatedAt: now };
+  const members = await validateMembers(call, buildingId, params.members ?? []);
+  const versionFields = { version: 1, createdAt: now, updatedAt: now };
   const team: TeamDoc = {
     _id: newId(),
     buildingId,
@@ -61,9 +69,9 @@ export const createTeam = implement("tickets.createTeam", async (context) => {
     members,
     assigns,
     given: 0,
-    ...stamp,
+    ...versionFields,
   };
-  const names = await loadNames(context, peopleIn([team]));
+  const names = await loadNames(context, collectMemberIds([team]));
   return store.inTransaction(async (tx) => {
     await saveTeam(tx, team);
     return viewTeam(team, names);
@@ -79,12 +87,15 @@ export const listTeams = implement("tickets.listTeams", async (context) => {
     params,
     identity<TeamDoc>,
   );
-  const names = await loadNames(context, peopleIn(page.items));
+  const names = await loadNames(context, collectMemberIds(page.items));
   return mapPage(page, (team) => viewTeam(team, names));
 });
 
-/** @throws NotFoundError */
-async function managed(
+/**
+ * Loads a team of a building that the actor manages.
+ * @throws NotFoundError for any other team
+ */
+async function loadManagedTeam(
   collection: { findOne(filter: Filter<TeamDoc>): Promise<TeamDoc | null> },
   _id: string,
   actor: Actor,
@@ -96,26 +107,31 @@ async function managed(
 
 export const updateTeam = implement("tickets.updateTeam", async (context) => {
   const { params, actor, call, ifMatch, store } = context;
-  const { id, members: asked, ...fields } = params;
-  const known = await managed(teams(store.db), id, actor);
+  const { id, members: requestedMembers, ...fields } = params;
+  const currentTeam = await loadManagedTeam(teams(store.db), id, actor);
   const changes = {
     ...fields,
-    ...(asked && { members: await membersOf(call, known.buildingId, asked) }),
+    ...(requestedMembers && {
+      members: await validateMembers(call, currentTeam.buildingId, requestedMembers),
+    }),
   };
-  const names = await loadNames(context, peopleIn([{ ...known, ...changes }]));
+  const names = await loadNames(
+    context,
+    collectMemberIds([{ ...currentTeam, ...changes }]),
+  );
   return store.inTransaction(async (tx) => {
-    const team = await managed(teams(tx), id, actor);
+    const team = await loadManagedTeam(teams(tx), id, actor);
     checkVersion(team, ifMatch);
-    const next = revise(team, tx.now, changes);
-    await saveTeam(tx, next);
-    return viewTeam(next, names);
+    const updatedTeam = revise(team, tx.now, changes);
+    await saveTeam(tx, updatedTeam);
+    return viewTeam(updatedTeam, names);
   });
 });
 
 export const deleteTeam = implement(
   "tickets.deleteTeam",
   async ({ params: { id }, actor, store }) => {
-    await managed(teams(store.db), id, actor);
+    await loadManagedTeam(teams(store.db), id, actor);
     await store.inTransaction(
       async (tx) => void (await teams(tx).deleteOne({ _id: id })),
     );
