@@ -1,6 +1,6 @@
 /** Renders the reverse proxy's configuration for the site, in equivalent versions for Caddy and nginx. */
 import { isIPv6 } from "node:net";
-import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
+import { FILE_REQUEST_TIMEOUT_MS } from "../../services/gateway/settings.ts";
 import { PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
 import type { InitPlan } from "./plan.ts";
 
@@ -51,7 +51,7 @@ server {
         proxy_set_header X-Forwarded-For $remote_addr;
         proxy_set_header X-Forwarded-Proto $scheme;
         # For the slowest upload. Streams turn buffering off themselves, with X-Accel-Buffering.
-        proxy_read_timeout ${FILE_REQUEST_MS / 1_000 + 30}s;
+        proxy_read_timeout ${FILE_REQUEST_TIMEOUT_MS / 1_000 + 30}s;
     }
 }
 ${url.port ? "" : redirect}`;

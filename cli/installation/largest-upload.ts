@@ -1,9 +1,9 @@
 import { contracts } from "../../services/contracts.ts";
-import { routesOf } from "../../services/gateway/routes.ts";
+import { buildRoutes } from "../../services/gateway/routes.ts";
 
 /** The size in bytes of the largest upload that any route accepts. A reverse proxy must allow requests of this size. */
 export const LARGEST_UPLOAD: number = Math.max(
-  ...routesOf(contracts).map(
+  ...buildRoutes(contracts).map(
     ({ upload, textBody }) => (upload ?? textBody)?.maxBytes ?? 0,
   ),
 );

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import pLimit from "p-limit";
-import { MOST_PER_PERSON } from "../../services/gateway/streams/limits.ts";
+import { MAX_STREAMS_PER_USER } from "../../services/gateway/streams/limits.ts";
 import type { World } from "../world/cluster.ts";
 import { rssOf } from "../world/figures.ts";
 import { Listener } from "../world/listener.ts";
@@ -27,7 +27,7 @@ export const streams: Bench = {
   ],
   async open() {
     const world = await openWorld();
-    const tokens = await signUp(world, STREAM_COUNT / MOST_PER_PERSON);
+    const tokens = await signUp(world, STREAM_COUNT / MAX_STREAMS_PER_USER);
     return {
       variants: [{ name: "streams", measure: () => measureOpenStreams(world, tokens) }],
       close: world.dispose,
@@ -60,7 +60,7 @@ async function measureOpenStreams(
   const before = rssOf(pid);
   const listeners: Listener[] = [];
   for (const token of tokens) {
-    const userListeners = Array.from({ length: MOST_PER_PERSON }, () =>
+    const userListeners = Array.from({ length: MAX_STREAMS_PER_USER }, () =>
       Listener.open(rest, token),
     );
     listeners.push(...(await Promise.all(userListeners)));

@@ -4,8 +4,8 @@
  */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import { contracts } from "../../services/contracts.ts";
-import { API_PREFIX, routesOf, takesFile } from "../../services/gateway/routes.ts";
-import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
+import { API_PREFIX, buildRoutes, takesFile } from "../../services/gateway/routes.ts";
+import { FILE_REQUEST_TIMEOUT_MS } from "../../services/gateway/settings.ts";
 import type { Operation } from "./operations.ts";
 import type { RawRequest } from "./requests.ts";
 
@@ -21,7 +21,7 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 export const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
 const FILE_ROUTES = new Set(
-  routesOf(contracts)
+  buildRoutes(contracts)
     .filter(takesFile)
     .map(({ method, path }) => `${method} ${API_PREFIX}${path}`),
 );
@@ -36,7 +36,7 @@ export async function send(
   rawRequest: RawRequest,
 ): Promise<RawResponse> {
   const timeout = FILE_ROUTES.has(`${method} ${path}`)
-    ? FILE_REQUEST_MS
+    ? FILE_REQUEST_TIMEOUT_MS
     : DEFAULT_TIMEOUT_MS;
   try {
     return await sendOnce(baseUrl, rawRequest, timeout);

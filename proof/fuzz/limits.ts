@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { contracts } from "../../services/contracts.ts";
-import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
+import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import {
   FORM_TYPE,
   form,
@@ -61,7 +61,7 @@ export type LimitsOptions = Pick<
 const MAX_DRAFTS = 8;
 const FILE_TYPE = "application/octet-stream";
 const maxUploadBytesByRoute = new Map(
-  routesOf(contracts).map(({ method, path, upload }) => [
+  buildRoutes(contracts).map(({ method, path, upload }) => [
     `${method} ${API_PREFIX}${path}`,
     upload?.maxBytes,
   ]),

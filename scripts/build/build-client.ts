@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { withLock } from "../../cli/system/lock.mjs";
 import { contracts } from "../../services/contracts.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 
 const CLIENT_DIR = new URL("../../clients/typescript/", import.meta.url);
 
@@ -33,7 +33,7 @@ await withLock(
   () => {
     writeFileSync(
       new URL("openapi.json", CLIENT_DIR),
-      JSON.stringify(openApi(contracts)),
+      JSON.stringify(buildOpenApiDocument(contracts)),
     );
     if (!existsSync(new URL("node_modules/", CLIENT_DIR)))
       npm("ci", "--no-audit", "--no-fund");

@@ -3,7 +3,11 @@
  * diff.
  */
 import type { Access, Contract } from "#shared/contract";
-import { API_PREFIX, honoursIfMatch, routesOf } from "../../services/gateway/routes.ts";
+import {
+  API_PREFIX,
+  buildRoutes,
+  honoursIfMatch,
+} from "../../services/gateway/routes.ts";
 import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
 
 const ACCESS_LABELS: Readonly<Record<Access, string>> = {
@@ -18,7 +22,7 @@ const ACCESS_LABELS: Readonly<Record<Access, string>> = {
 
 export function renderApiPage(contracts: readonly Contract[]): string {
   const sections = contracts.flatMap((contract) => {
-    const routes = routesOf([contract]).map((route) => [
+    const routes = buildRoutes([contract]).map((route) => [
       inlineCode(`${route.method} ${route.path}`),
       ACCESS_LABELS[route.def.access],
       honoursIfMatch(route) ? "yes" : "",

@@ -14,11 +14,11 @@ import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { renderMetricsPage } from "#shared/metrics/page";
 import { run } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
-import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
+import { buildAsyncApiDocument } from "../../services/gateway/reference/asyncapi.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 import {
   PREVIEW_LOCALES,
-  previewPage,
+  renderPreviewMarkdown,
 } from "../../services/notifications/templates/preview.ts";
 import {
   findEventBreaks,
@@ -65,7 +65,7 @@ async function writeDocs(): Promise<void> {
     writeFileSync(new URL(name, DOMAINS_DIR), text);
   mkdirSync(SNAPSHOTS_DIR, { recursive: true });
   for (const locale of PREVIEW_LOCALES)
-    writeFileSync(new URL(`${locale}.md`, SNAPSHOTS_DIR), previewPage(locale));
+    writeFileSync(new URL(`${locale}.md`, SNAPSHOTS_DIR), renderPreviewMarkdown(locale));
   console.log(
     "Written: .env.example, docs/developers/api.md, docs/developers/limits.md, docs/operators/metrics.md, docs/operators/privacy.md, docs/developers/errors.md, docs/contributors/domains, test/unit/snapshots",
   );
@@ -112,8 +112,8 @@ async function releaseContracts(release: string | undefined): Promise<void> {
   for (const event of current)
     writeJson(new URL(`${event.eventType}.json`, RELEASED_EVENTS_DIR), event);
   mkdirSync(RELEASE_DIR, { recursive: true });
-  writeJson(new URL("openapi.json", RELEASE_DIR), openApi(contracts));
-  writeJson(new URL("asyncapi.json", RELEASE_DIR), asyncApi(contracts));
+  writeJson(new URL("openapi.json", RELEASE_DIR), buildOpenApiDocument(contracts));
+  writeJson(new URL("asyncapi.json", RELEASE_DIR), buildAsyncApiDocument(contracts));
   console.log(
     `Written: ${current.length} contracts in test/released/events, and release/openapi.json and asyncapi.json`,
   );

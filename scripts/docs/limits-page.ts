@@ -30,8 +30,11 @@ import {
 } from "../../services/billing/payouts/model.ts";
 import { MAX_JOURNAL_LINES } from "../../services/billing/reports/journal.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
-import { routesOf } from "../../services/gateway/routes.ts";
-import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
+import { buildRoutes } from "../../services/gateway/routes.ts";
+import {
+  FILE_REQUEST_TIMEOUT_MS,
+  RECEIVE_TIMEOUT_MS,
+} from "../../services/gateway/settings.ts";
 import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
 import { MAX_TEXT_LENGTH } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -49,7 +52,7 @@ const INVALID_INPUT = "422 `INVALID_INPUT`";
 const STATEMENT_TOO_LARGE = "413 `STATEMENT_TOO_LARGE`";
 
 function listRouteLimits(contracts: readonly Contract[]): string[][] {
-  return routesOf(contracts).flatMap(({ method, path, upload, textBody }) => {
+  return buildRoutes(contracts).flatMap(({ method, path, upload, textBody }) => {
     const bytes = (upload ?? textBody)?.maxBytes;
     const label = `${upload || textBody?.otherBytes ? "File" : "Body"} for ${inlineCode(`${method} ${path}`)}`;
     return bytes === undefined ? [] : [[label, formatSize(bytes), BODY_TOO_LARGE]];
@@ -65,7 +68,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
       `${formatSize(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`,
       BODY_TOO_LARGE,
     ],
-    ["Time for sending a request", `${RECEIVE_MS / 1_000} s`, "408"],
+    ["Time for sending a request", `${RECEIVE_TIMEOUT_MS / 1_000} s`, "408"],
     [
       "Time for processing a request",
       `${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`)`,
@@ -73,7 +76,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Time for processing a request that uploads a file",
-      `${FILE_REQUEST_MS / 1_000} s`,
+      `${FILE_REQUEST_TIMEOUT_MS / 1_000} s`,
       "503 `UNAVAILABLE`",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID_INPUT],

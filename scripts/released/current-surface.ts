@@ -8,8 +8,8 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 import { commands } from "../../repl/index.ts";
 import { contracts } from "../../services/contracts.ts";
-import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
+import { buildAsyncApiDocument } from "../../services/gateway/reference/asyncapi.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";
 import { loadDeclaredErrors } from "../docs/errors-page.ts";
 import { buildActionSurface, type ServiceLike } from "./action-surface.ts";
@@ -55,9 +55,9 @@ async function loadErrorSurface(): Promise<Surface> {
 }
 
 export const loadCurrentSurface = async (): Promise<Surface> => ({
-  ...buildOpenApiSurface(openApi(contracts)),
+  ...buildOpenApiSurface(buildOpenApiDocument(contracts)),
   ...(await loadErrorSurface()),
-  ...buildAsyncApiSurface(asyncApi(contracts)),
+  ...buildAsyncApiSurface(buildAsyncApiDocument(contracts)),
   ...buildActionSurface(services, contracts),
   ...buildSettingSurface(SETTINGS),
   ...(await buildMetricSurface(newRegistry())),

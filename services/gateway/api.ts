@@ -1,6 +1,6 @@
 /**
- * Handles a request to one path of the API: rate limit, authentication, authorisation, parsing, validation, service
- * call, response.
+ * Handles a request to one path of the API. The steps are rate limiting, authentication, authorisation, parsing,
+ * validation, calling the action, and sending the response.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
@@ -10,23 +10,28 @@ import type { Actor } from "#shared/actor";
 import type { CallMeta } from "#shared/domain/action";
 import type { FileInfo } from "#shared/domain/implement";
 import { compileParamsValidator } from "#shared/domain/validator";
-import { type Askers, authenticate } from "./access/auth.ts";
-import { limitAddress, limitRoute } from "./access/limits.ts";
+import { type Authenticators, authenticate } from "./access/auth.ts";
+import { enforceIpLimits, enforceRouteLimit } from "./access/limits.ts";
 import type { RateLimiter } from "./access/rate-limit.ts";
-import { keepInCookie, withSessionCookie } from "./access/session-cookie.ts";
+import { addTokenFromCookie, moveTokenToCookie } from "./access/session-cookie.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import type { ApiRequest } from "./requests/api-request.ts";
-import { piecesOf, sentReader } from "./requests/read-sent.ts";
+import { createInputReader, splitIntoChunks } from "./requests/read-sent.ts";
 import {
-  clientIpOf,
-  idempotencyKeyOf,
-  ifMatchOf,
-  traceparentOf,
+  getClientIp,
+  parseIdempotencyKey,
+  parseIfMatch,
+  parseTraceparent,
 } from "./requests/request.ts";
 import { answerOptions } from "./responses/headers.ts";
 import { sendResult, sendStream } from "./responses/respond.ts";
-import { isKeyed, type PathGroup, type Route, takesFile } from "./routes.ts";
-import { FILE_REQUEST_MS, type GatewaySettings } from "./settings.ts";
+import {
+  type PathGroup,
+  type Route,
+  supportsIdempotencyKey,
+  takesFile,
+} from "./routes.ts";
+import { FILE_REQUEST_TIMEOUT_MS, type GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import {
   openOverview,
@@ -45,7 +50,7 @@ export interface ApiOptions {
   overview: OverviewHub;
 }
 
-export function pathHandler(
+export function createPathHandler(
   group: PathGroup,
   { settings, limiter, streams, overview }: ApiOptions,
 ): PathHandler {
@@ -53,48 +58,48 @@ export function pathHandler(
     [...group.byMethod.values()].map((route) => [
       route,
       {
-        read: sentReader(route, settings.bodyLimit),
+        read: createInputReader(route, settings.bodyLimit),
         door: compileParamsValidator(route.def.params),
       },
     ]),
   );
-  const allow = allowOf(group);
-  const letIn = async (req: ApiRequest, route: Route): Promise<Caller> => {
+  const allowedMethods = listAllowedMethods(group);
+  const admitCaller = async (req: ApiRequest, route: Route): Promise<Caller> => {
     const { trustProxy, limits } = settings;
-    const clientIp = clientIpOf(req.socket.remoteAddress, req.headers, trustProxy);
-    limitAddress(limiter, settings, route, clientIp);
-    const actor = await authenticate(req.headers, route, askersOf(req));
+    const clientIp = getClientIp(req.socket.remoteAddress, req.headers, trustProxy);
+    enforceIpLimits(limiter, settings, route, clientIp);
+    const actor = await authenticate(req.headers, route, createAuthenticators(req));
     if (actor) limiter.take(`user:${actor.userId}`, limits.perAccount);
-    limitRoute(limiter, settings, route, actor?.userId ?? clientIp);
+    enforceRouteLimit(limiter, settings, route, actor?.userId ?? clientIp);
     checkAccess(route.def.access, actor);
     return { actor, clientIp };
   };
   return async (req, res) => {
     const method = req.method ?? "GET";
-    if (method === "OPTIONS") return answerOptions(req, res, allow, settings);
-    const route = routeFor(group, method);
+    if (method === "OPTIONS") return answerOptions(req, res, allowedMethods, settings);
+    const route = findRoute(group, method);
     const reader = route && readers.get(route);
-    if (!reader) throw new MethodNotAllowedError(method, allow);
-    const caller = await letIn(req, route);
-    // Headers are checked before a long body is read.
-    const meta = metaOf(req, route, caller);
-    const { sent, file } = await reader.read(req, res);
+    if (!reader) throw new MethodNotAllowedError(method, allowedMethods);
+    const caller = await admitCaller(req, route);
+    // The headers are checked first, so that an invalid request is rejected before its possibly long body is read.
+    const meta = buildCallMeta(req, route, caller);
+    const { sent: rawParams, file } = await reader.read(req, res);
     const { actor } = caller;
     if (route.eventStream === "overview" && actor)
-      return openOverview(overview, req, res, { actor, params: reader.door(sent) });
+      return openOverview(overview, req, res, { actor, params: reader.door(rawParams) });
     if (route.eventStream === "changes" && actor) {
-      const params = reader.door(withLastEventId(sent, req.headers)) as StreamParams;
+      const params = reader.door(withLastEventId(rawParams, req.headers)) as StreamParams;
       return openStream(streams, req, res, { actor, params });
     }
-    const params = reader.door(withSessionCookie(req, route, sent));
+    const params = reader.door(addTokenFromCookie(req, route, rawParams));
     markPrechecked(params, route.action);
     const options = {
       meta,
-      ...(file && { stream: streamOf(file) }),
-      ...(takesFile(route) && { timeout: FILE_REQUEST_MS }),
+      ...(file && { stream: toStream(file) }),
+      ...(takesFile(route) && { timeout: FILE_REQUEST_TIMEOUT_MS }),
     };
     const result = await req.$ctx.call(route.action, params, options);
-    return respond(req, res, route, params, keepInCookie(req, res, route, result));
+    return respond(req, res, route, params, moveTokenToCookie(req, res, route, result));
   };
 }
 
@@ -112,53 +117,65 @@ function respond(
 }
 
 interface Caller {
-  /** undefined: not logged in. */
+  /** Undefined if the caller is not logged in. */
   actor: Actor | undefined;
   clientIp: string;
 }
 
-const askersOf = ({ $ctx }: ApiRequest): Askers => ({
+const createAuthenticators = ({ $ctx }: ApiRequest): Authenticators => ({
   token: (token) => $ctx.call("iam.authenticate", { token }) as Promise<Actor>,
   key: (key) =>
-    $ctx.call("integrations.authenticate", { key }) as ReturnType<Askers["key"]>,
+    $ctx.call("integrations.authenticate", { key }) as ReturnType<Authenticators["key"]>,
 });
 
-/** Metadata for the action call. @throws an error for an invalid header */
-function metaOf(req: ApiRequest, route: Route, { actor, clientIp }: Caller): CallMeta {
-  const ifMatch = ifMatchOf(req.headers);
-  const key = isKeyed(route) ? idempotencyKeyOf(req.headers) : undefined;
+/**
+ * Builds the metadata for the action call from the caller and the request's headers.
+ * @throws InvalidInputError if `If-Match` or `Idempotency-Key` is invalid
+ */
+function buildCallMeta(
+  req: ApiRequest,
+  route: Route,
+  { actor, clientIp }: Caller,
+): CallMeta {
+  const ifMatch = parseIfMatch(req.headers);
+  const key = supportsIdempotencyKey(route)
+    ? parseIdempotencyKey(req.headers)
+    : undefined;
   const keyName: keyof CallMeta = route.def.rest?.shownOnce
     ? "idempotencyOfSecret"
     : "idempotency";
-  const traceparent = traceparentOf(req.headers);
+  const traceparent = parseTraceparent(req.headers);
   return {
     correlationId: req.$ctx.requestID,
     clientIp,
     ...(actor && { actor }),
     ...(traceparent && { traceparent }),
     ...(ifMatch !== undefined && { ifMatch }),
-    ...(route.download && rangeOf(req)),
+    ...(route.download && getRange(req)),
     ...(key !== undefined && { [keyName]: { action: route.action, key } }),
   };
 }
 
-/** With `If-Range` the whole file is sent, because comparing its tag is not supported. */
-function rangeOf({
+/**
+ * Returns the `Range` header of a GET request. It is ignored if `If-Range` is present, because the gateway doesn't
+ * evaluate that condition. The whole file is then sent.
+ */
+function getRange({
   method,
-  headers: { range, "if-range": condition },
+  headers: { range, "if-range": ifRange },
 }: IncomingMessage): Pick<CallMeta, "range"> {
-  return method === "GET" && range !== undefined && condition === undefined
+  return method === "GET" && range !== undefined && ifRange === undefined
     ? { range }
     : {};
 }
 
-const routeFor = ({ byMethod }: PathGroup, method: string): Route | undefined =>
+const findRoute = ({ byMethod }: PathGroup, method: string): Route | undefined =>
   byMethod.get(method === "HEAD" ? "GET" : method);
 
-function allowOf({ byMethod }: PathGroup): string[] {
+function listAllowedMethods({ byMethod }: PathGroup): string[] {
   const methods = [...byMethod.keys()];
   return methods.includes("GET") ? ["HEAD", ...methods].sort() : methods.sort();
 }
 
-const streamOf = ({ content }: { content: Buffer }): Readable =>
-  Readable.from(piecesOf(content, 64 * 1024), { objectMode: false });
+const toStream = ({ content }: { content: Buffer }): Readable =>
+  Readable.from(splitIntoChunks(content, 64 * 1024), { objectMode: false });

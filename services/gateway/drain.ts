@@ -1,43 +1,45 @@
 /**
- * Clean shutdown. Readiness fails first while requests are still served, so that load balancers react. Then no new
- * connections are accepted, running requests finish, and the rest is cut off.
+ * Shuts the HTTP server down gracefully. First the readiness check fails while requests are still served, so that load
+ * balancers can switch away. Then the server stops accepting connections and lets running requests finish. Requests
+ * that exceed the deadline are cut off.
  */
 import type { Server, ServerResponse } from "node:http";
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
 
-/** How long a connection without any data may still send a request, in milliseconds. */
-const SILENCE_MS = 500;
-const LOOK_EVERY_MS = 20;
+/** How long the shutdown waits for a request on a connection that is open but has sent nothing yet. */
+const REQUEST_GRACE_MS = 500;
+const POLL_INTERVAL_MS = 20;
 
 /** Tracks running requests. */
 export class InFlight {
-  readonly #open = new Set<ServerResponse>();
+  readonly #responses = new Set<ServerResponse>();
   #stopping = false;
-  #idle: (() => void) | undefined;
+  #onIdle: (() => void) | undefined;
 
-  /** Readiness returns 503 from then on. */
+  /** True once the shutdown has begun. The readiness check then returns 503. */
   get stopping(): boolean {
     return this.#stopping;
   }
 
   get size(): number {
-    return this.#open.size;
+    return this.#responses.size;
   }
 
   add(res: ServerResponse): void {
-    this.#open.add(res);
-    // Otherwise kept-alive connections would bring new requests for ever.
+    this.#responses.add(res);
+    // During a shutdown the connection is closed after the response, because a keep-alive connection could bring new
+    // requests for ever.
     if (this.#stopping) res.setHeader("Connection", "close");
     res.once("close", () => {
-      this.#open.delete(res);
-      if (this.size === 0) this.#idle?.();
+      this.#responses.delete(res);
+      if (this.size === 0) this.#onIdle?.();
     });
   }
 
-  /** From now on, connections are closed after each response. */
+  /** Begins the shutdown. From now on, each connection is closed after its response. */
   stop(): void {
     this.#stopping = true;
-    for (const res of this.#open)
+    for (const res of this.#responses)
       if (!res.headersSent) res.setHeader("Connection", "close");
   }
 
@@ -45,15 +47,16 @@ export class InFlight {
   finished(): Promise<void> {
     if (this.size === 0) return Promise.resolve();
     return new Promise((resolve) => {
-      this.#idle = resolve;
+      this.#onIdle = resolve;
     });
   }
 }
 
 /**
- * Every established connection gets a response, even if the event loop is behind. New connections are accepted for
- * `noticeMs`; requests still running after `deadlineMs` are cut off. Can be called any number of times.
- * @returns the number of interrupted requests
+ * Closes the server after answering the requests on all established connections, even if the event loop is lagging. New
+ * connections are still accepted for `noticeMs`. Requests that are still running `deadlineMs` after that are cut off.
+ * The function can safely be called again.
+ * @returns the number of requests that were cut off
  */
 export async function drain(
   server: Server,
@@ -63,59 +66,65 @@ export async function drain(
   inFlight.stop();
   if (server.listening && noticeMs > 0) await delay(noticeMs);
   const deadline = new AbortController();
-  const passed = delay(deadlineMs, undefined, { signal: deadline.signal }).catch(
+  const deadlinePassed = delay(deadlineMs, undefined, { signal: deadline.signal }).catch(
     () => {},
   );
-  await Promise.race([acceptAll(server, deadline.signal), passed]);
+  await Promise.race([acceptPendingConnections(server, deadline.signal), deadlinePassed]);
   server.close();
-  await Promise.race([answerAll(server, inFlight), passed]);
+  await Promise.race([finishAllRequests(server, inFlight), deadlinePassed]);
   deadline.abort();
-  const cut = inFlight.size;
+  const interruptedCount = inFlight.size;
   server.closeAllConnections();
-  return cut;
+  return interruptedCount;
 }
 
-async function answerAll(server: Server, inFlight: InFlight): Promise<void> {
+async function finishAllRequests(server: Server, inFlight: InFlight): Promise<void> {
   do await inFlight.finished();
-  while (await somebodyAsks(server, inFlight));
+  while (await waitForNewRequest(server, inFlight));
 }
 
 /**
- * When the socket closes, the kernel resets connections that were not accepted yet. So this waits for an event-loop
- * turn without new ones.
+ * Waits until a full turn of the event loop brings no new connection. Closing the server earlier would make the kernel
+ * reset the connections that Node has not accepted yet.
  */
-async function acceptAll(server: Server, deadline: AbortSignal): Promise<void> {
-  let came = true;
+async function acceptPendingConnections(
+  server: Server,
+  deadline: AbortSignal,
+): Promise<void> {
+  let hasNewConnection = true;
   const onConnection = (): void => {
-    came = true;
+    hasNewConnection = true;
   };
   server.on("connection", onConnection);
-  while (came && !deadline.aborted) {
-    came = false;
-    await wholeTurn();
+  while (hasNewConnection && !deadline.aborted) {
+    hasNewConnection = false;
+    await waitForFullLoopTurn();
   }
   server.off("connection", onConnection);
 }
 
-/** An established connection may be about to send a request, or its request was not read yet. */
-async function somebodyAsks(server: Server, inFlight: InFlight): Promise<boolean> {
-  const until = performance.now() + SILENCE_MS;
+/**
+ * Waits briefly for a request on the connections that are still open, because a client may be about to send one, or
+ * Node may not have read it yet. Returns true if a request has arrived.
+ */
+async function waitForNewRequest(server: Server, inFlight: InFlight): Promise<boolean> {
+  const graceEnd = performance.now() + REQUEST_GRACE_MS;
   do {
-    await wholeTurn();
+    await waitForFullLoopTurn();
     if (inFlight.size > 0) return true;
-    if ((await connections(server)) === 0) return false;
-    await delay(LOOK_EVERY_MS);
-  } while (performance.now() < until);
+    if ((await countConnections(server)) === 0) return false;
+    await delay(POLL_INTERVAL_MS);
+  } while (performance.now() < graceEnd);
   return false;
 }
 
-const connections = (server: Server): Promise<number> =>
+const countConnections = (server: Server): Promise<number> =>
   new Promise((resolve) =>
     server.getConnections((error, count) => resolve(error ? 0 : count)),
   );
 
 /** Waits for a complete turn of the event loop, which includes reading all sockets. */
-async function wholeTurn(): Promise<void> {
+async function waitForFullLoopTurn(): Promise<void> {
   await setImmediate();
   await setImmediate();
 }

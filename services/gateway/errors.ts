@@ -23,11 +23,14 @@ export const BodyTooLargeError = tooLarge(
   "BODY_TOO_LARGE",
   (limit: number) => `The body is larger than ${limit} bytes.`,
 );
-/** @param others media types that the route accepts in addition to JSON */
+/**
+ * The request's body has a media type that the route does not accept.
+ * @param otherTypes the media types that the route accepts in addition to JSON
+ */
 export const UnsupportedMediaTypeError = errorsOf(415)(
   "UNSUPPORTED_MEDIA_TYPE",
-  (others: readonly string[] = []) =>
-    `Unsupported media type. Send Content-Type: ${["application/json", ...others].join(", or ")}, in UTF-8 and not compressed.`,
+  (otherTypes: readonly string[] = []) =>
+    `Unsupported media type. Send Content-Type: ${["application/json", ...otherTypes].join(", or ")}, in UTF-8 and not compressed.`,
 );
 /** The API key lacks the scope for this route. */
 export const ScopeMissingError = forbidden(
@@ -37,10 +40,10 @@ export const ScopeMissingError = forbidden(
       ? "No API key may do this. It requires a person's access token."
       : `The API key does not have the scope ${scope}. Create a key with it.`,
 );
-/** Limit per person and gateway. */
+/** The user already has the maximum number of open event streams on this gateway. */
 export const TooManyStreamsError = rateLimited(
   "TOO_MANY_STREAMS",
-  (most: number) =>
-    `You have ${most} open streams, which is the maximum. Close one in another tab or on another device.`,
+  (maxStreams: number) =>
+    `You have ${maxStreams} open streams, which is the maximum. Close one in another tab or on another device.`,
   { retryAfter: 30 },
 );

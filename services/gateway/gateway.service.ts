@@ -1,6 +1,6 @@
 /**
- * The gateway. moleculer-web provides the HTTP server and the routing; all paths have our own handlers, and nothing
- * else is routed.
+ * The gateway service, which receives all HTTP requests. moleculer-web provides only the HTTP server and the path
+ * matching. Every path has our own handler, and no action is exposed automatically.
  */
 import { AsyncResource } from "node:async_hooks";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
@@ -19,26 +19,26 @@ import { getServerUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
-import { type PathHandler, pathHandler } from "./api.ts";
+import { createPathHandler, type PathHandler } from "./api.ts";
 import { drain, InFlight } from "./drain.ts";
 import { logUnexpected } from "./log.ts";
 import { pageHandler, pages } from "./pages/pages.ts";
 import type { ApiRequest } from "./requests/api-request.ts";
-import { requestIdOf } from "./requests/request.ts";
+import { getOrCreateRequestId } from "./requests/request.ts";
 import { setCommonHeaders } from "./responses/headers.ts";
 import { sendProblem } from "./responses/respond.ts";
-import { API_PREFIX, pathGroups, routesOf, toPattern } from "./routes.ts";
+import { API_PREFIX, buildRoutes, groupByPath, toPathPattern } from "./routes.ts";
 import {
   type GatewaySettings,
-  gatewaySettings,
-  IDLE_MS,
-  RECEIVE_MS,
+  KEEP_ALIVE_TIMEOUT_MS,
+  RECEIVE_TIMEOUT_MS,
+  readGatewaySettings,
 } from "./settings.ts";
 import { createHub } from "./streams/create-hub.ts";
-import { createOverview } from "./streams/create-overview.ts";
+import { createOverviewHub } from "./streams/create-overview.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import type { OverviewHub } from "./streams/overview-hub.ts";
-import { inRequestSpan, requestSpan } from "./trace.ts";
+import { runInRequestSpan, startRequestSpan } from "./trace.ts";
 
 interface GatewayService extends Service {
   server: Server;
@@ -51,8 +51,11 @@ interface GatewayService extends Service {
   addRoute(route: object): void;
 }
 
-/** The only route of moleculer-web: our aliases, without its own body parsing, and case-sensitive. */
-const CLOSED_ROUTE = {
+/**
+ * The options of our single moleculer-web route. It serves only the listed aliases, matches paths case-sensitively, and
+ * leaves the parsing of bodies to our handlers.
+ */
+const ROUTE_OPTIONS = {
   path: "/",
   mappingPolicy: "restrict",
   bodyParsers: false,
@@ -64,14 +67,15 @@ const CLOSED_ROUTE = {
 export default asServiceSchema("api", {
   mixins: [ApiGateway],
   settings: {
-    // With an empty list, moleculer-web would expose every action. Our route is added in created().
+    // Null instead of an empty list, with which moleculer-web would expose every action. Our route is added in
+    // `created()`.
     routes: null,
-    // Keeps our order: fixed segments before parameters.
+    // Keeps the aliases in our order, in which `/users/me` comes before `/users/:id`.
     optimizeOrder: false,
     logRequest: null,
     logResponse: null,
     logRouteRegistration: null,
-    requestTimeout: RECEIVE_MS,
+    requestTimeout: RECEIVE_TIMEOUT_MS,
     rootCallOptions(
       options: CallingOptions,
       req: IncomingMessage & { $service: GatewayService },
@@ -91,7 +95,10 @@ export default asServiceSchema("api", {
   },
   actions: { listAliases: false, addRoute: false, removeRoute: false },
   methods: {
-    /** Our handlers parse the query strictly. moleculer-web would convert `a[b]=c` to an object. */
+    /**
+     * Turns off moleculer-web's query parser, which would convert `a[b]=c` to an object. Our handlers parse the query
+     * strictly.
+     */
     parseQueryString(req: IncomingMessage) {
       return { query: {}, url: (req.url ?? "/").split("?", 1)[0] };
     },
@@ -101,7 +108,7 @@ export default asServiceSchema("api", {
       res: ServerResponse,
       error: unknown,
     ) {
-      fail(this, req, res, error);
+      sendFailure(this, req, res, error);
     },
     sendError(
       this: GatewayService,
@@ -109,29 +116,30 @@ export default asServiceSchema("api", {
       res: ServerResponse,
       error: unknown,
     ) {
-      fail(this, req, res, error);
+      sendFailure(this, req, res, error);
     },
   },
   created(this: GatewayService) {
     const { broker } = this;
-    this.gateway = gatewaySettings(broker.backbone.env);
+    this.gateway = readGatewaySettings(broker.backbone.env);
     Object.assign(this.settings, { port: this.gateway.port, ip: this.gateway.host });
-    this.server.keepAliveTimeout = IDLE_MS;
+    this.server.keepAliveTimeout = KEEP_ALIVE_TIMEOUT_MS;
     this.inFlight = new InFlight();
     const collection = broker.backbone
       .database("gateway")
       .collection<CounterDoc>("rate_limits");
     this.limiter = new RateLimiter({ collection, logger: this.logger });
     this.streams = createHub(broker, this.logger);
-    this.overview = createOverview(broker, this.logger, () => this.inFlight.stopping);
+    this.overview = createOverviewHub(broker, this.logger, () => this.inFlight.stopping);
     const { metrics } = broker.backbone;
     this.endSamples = metrics.sample(() =>
       metrics.set("http.streams.open", this.streams.size + this.overview.size, {}),
     );
-    this.addRoute({ ...CLOSED_ROUTE, aliases: aliasesOf(this) });
-    tellBusyPort(this);
-    // Runs before any service of this node stops, because running requests still need them.
-    broker.middlewares.add({ name: "GatewayDrain", stopping: () => drainOf(this) });
+    this.addRoute({ ...ROUTE_OPTIONS, aliases: buildAliases(this) });
+    reportListenErrors(this);
+    // A middleware drains the requests before any service of this node stops, because running requests still need those
+    // services.
+    broker.middlewares.add({ name: "GatewayDrain", stopping: () => drainGateway(this) });
   },
   async started(this: GatewayService) {
     const { env } = this.broker.backbone;
@@ -144,57 +152,67 @@ export default asServiceSchema("api", {
   },
   async stopped(this: GatewayService) {
     this.endSamples();
-    await drainOf(this);
+    await drainGateway(this);
     await this.limiter.stop();
   },
 });
 
-async function drainOf(service: GatewayService): Promise<void> {
+async function drainGateway(service: GatewayService): Promise<void> {
   const { server, inFlight, gateway, logger, streams, overview } = service;
   const { noticeMs, drainMs } = gateway;
   inFlight.stop();
   if (server.listening) await delay(noticeMs);
-  // Load balancers have switched to other gateways, so clients will reconnect there.
+  // Event streams are ended only now, when load balancers have switched to other gateways, so that clients reconnect
+  // there.
   streams.stop();
   overview.stop();
-  const cut = await drain(server, inFlight, { noticeMs: 0, deadlineMs: drainMs });
-  if (cut > 0)
+  const interruptedCount = await drain(server, inFlight, {
+    noticeMs: 0,
+    deadlineMs: drainMs,
+  });
+  if (interruptedCount > 0)
     logger.warn(
-      `Stopping: ${cut} requests were still running after ${drainMs} ms and are cut off.`,
+      `Stopping: ${interruptedCount} requests were still running after ${drainMs} ms and are cut off.`,
     );
 }
 
 /** Compresses responses of at least 1 kB if the client supports it. */
 const compress = compression({ threshold: 1024 });
 
-/** Common to all requests: request id, response headers, and tracking for the shutdown. */
+/**
+ * Runs at the start of every request. It sets the request id and the common headers, tracks the request for the
+ * shutdown, and enables compression.
+ */
 function beginRequest(
   service: GatewayService,
   options: CallingOptions,
   req: IncomingMessage,
   res: ServerResponse,
 ): void {
-  options.requestID = requestIdOf(req.headers);
+  options.requestID = getOrCreateRequestId(req.headers);
   res.setHeader("X-Request-Id", options.requestID);
   setCommonHeaders(req, res, service.gateway);
   service.inFlight.add(res);
   compress(req as never, res as never, () => {});
 }
 
-/** One alias per path for all methods, to distinguish a wrong method from a wrong path. */
-function aliasesOf(
+/**
+ * Returns the handlers by moleculer-web alias. Each path has one alias for all methods, so that a wrong method gets 405
+ * instead of 404.
+ */
+function buildAliases(
   service: GatewayService,
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
   const { broker, gateway, limiter, inFlight, streams, overview } = service;
   const handlers: [string, PathHandler][] = [
     ...pages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, pageHandler(page, gateway) as PathHandler]);
-  // The routes of omitted services say why they are refused.
+  // Services that this installation runs without also get their routes, so that a request is told why it is rejected.
   const { contracts, omitted } = broker.backbone.registry;
-  for (const group of pathGroups(routesOf([...contracts, ...omitted]))) {
+  for (const group of groupByPath(buildRoutes([...contracts, ...omitted]))) {
     handlers.push([
-      API_PREFIX + toPattern(group.path),
-      pathHandler(group, { settings: gateway, limiter, streams, overview }),
+      API_PREFIX + toPathPattern(group.path),
+      createPathHandler(group, { settings: gateway, limiter, streams, overview }),
     ]);
   }
   return Object.fromEntries(
@@ -203,49 +221,55 @@ function aliasesOf(
       (req, res) => {
         const { tracer } = broker.backbone;
         const span =
-          tracer && path.startsWith(API_PREFIX) && requestSpan(tracer, path, req);
-        const answer = () => {
+          tracer && path.startsWith(API_PREFIX) && startRequestSpan(tracer, path, req);
+        const handleRequest = () => {
           timeRequest(service, path, req, res);
-          return handler(req, res).catch((error) => fail(service, req, res, error));
+          return handler(req, res).catch((error) =>
+            sendFailure(service, req, res, error),
+          );
         };
         const traceparent = span ? span.traceparent : undefined;
         return withLogContext({ requestId: req.$ctx.requestID, traceparent }, () =>
-          span ? inRequestSpan(span, res, answer) : answer(),
+          span ? runInRequestSpan(span, res, handleRequest) : handleRequest(),
         );
       },
     ]),
   );
 }
 
-/** Slower responses are always logged, in milliseconds. */
-const SLOW_MS = 1_000;
-/** As in nginx: the connection closed before the response began. */
-const UNANSWERED = 499;
+/** Requests that take at least this long are logged at the level `info`, and faster ones at `debug`. */
+const SLOW_REQUEST_MS = 1_000;
+/** The status that is recorded if the connection closed before the response began. nginx uses the same number. */
+const STATUS_CLIENT_CLOSED = 499;
 
-/** @param route the pattern, because ids would create a separate time series each */
+/**
+ * Records the request's duration in a metric and in the log when the response closes.
+ * @param route the path's pattern. The real path is not used, because each id in it would create another time series.
+ */
 function timeRequest(
   { broker, logger }: GatewayService,
   route: string,
   req: IncomingMessage,
   res: ServerResponse,
 ): void {
-  const since = performance.now();
-  const ended = () => {
+  const startedAt = performance.now();
+  const onClose = () => {
     // Event streams stay open by design, so their duration is not measured.
     if (String(res.getHeader("Content-Type")).startsWith("text/event-stream")) return;
-    const status = String(res.headersSent ? res.statusCode : UNANSWERED);
+    const status = String(res.headersSent ? res.statusCode : STATUS_CLIENT_CLOSED);
     const labels = { method: req.method ?? "", route, status };
-    const ms = performance.now() - since;
+    const ms = performance.now() - startedAt;
     broker.backbone.metrics.observe("http.request.seconds", ms / 1000, labels);
     const line = `${labels.method} ${route} ${labels.status} in ${ms.toFixed(1)} ms`;
-    if (ms < SLOW_MS) logger.debug(line);
+    if (ms < SLOW_REQUEST_MS) logger.debug(line);
     else logger.info(line);
   };
-  // Bound to the request's async context, which socket events lack.
-  res.once("close", AsyncResource.bind(ended));
+  // Socket events run outside the request's async context, so the listener is bound to it. The log line then has the
+  // request id.
+  res.once("close", AsyncResource.bind(onClose));
 }
 
-function fail(
+function sendFailure(
   service: GatewayService,
   req: IncomingMessage,
   res: ServerResponse,
@@ -257,7 +281,7 @@ function fail(
   if (unexpected) logUnexpected(service.logger, requestId, req.method ?? "", error);
 }
 
-function tellBusyPort(service: GatewayService): void {
+function reportListenErrors(service: GatewayService): void {
   const { server, gateway, broker, logger } = service;
   server.removeAllListeners("error");
   server.on("error", (error: NodeJS.ErrnoException) => {

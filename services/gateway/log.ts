@@ -1,7 +1,10 @@
 import type { Logger } from "#backbone";
 import { getErrorCode } from "#backbone/support";
 
-/** Logs a 500 with its request id, but without the message, which may quote the client's data. */
+/**
+ * Logs an unexpected error with its code, request id and stack. The message is left out, because it may quote the
+ * client's data.
+ */
 export function logUnexpected(
   logger: Logger,
   requestId: string,

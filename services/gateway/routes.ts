@@ -4,15 +4,18 @@ import type { ActionDef, Contract, RestDef } from "#shared/contract";
 export const API_PREFIX = "/api/v1";
 
 export interface Route {
-  /** `tickets.create` */
+  /** The action's full name, such as `tickets.create`. */
   readonly action: string;
   readonly service: string;
   readonly def: ActionDef;
   readonly method: RestDef["method"];
-  /** Without the prefix, in OpenAPI style: `/tickets/{id}`. */
+  /** The path in OpenAPI style and without the API prefix, such as `/tickets/{id}`. */
   readonly path: string;
   readonly status: number;
-  /** The source of each parameter; every parameter is in exactly one of the three lists. */
+  /**
+   * `inPath`, `inQuery` and `inBody` list the parameters by their source. Parameters that come from a header, a text
+   * body or an upload are in none of these lists.
+   */
   readonly inPath: readonly string[];
   readonly inQuery: readonly string[];
   readonly inBody: readonly string[];
@@ -23,26 +26,32 @@ export interface Route {
   readonly download: RestDef["download"];
   readonly headers: NonNullable<RestDef["headers"]>;
   readonly eventStream: RestDef["eventStream"];
-  /** Template for the `Location` of a created resource. */
+  /** The template for the `Location` header of a created resource, such as `/tickets/{id}`. */
   readonly location: string | undefined;
 }
 
-const READS_QUERY = new Set(["GET", "DELETE"]);
+const QUERY_ONLY_METHODS = new Set(["GET", "DELETE"]);
 const PATH_PARAM = /\{(\w+)\}/g;
 
-/** @throws Error for duplicate routes, internal actions with a route, and unknown fields */
-export function routesOf(contracts: readonly Contract[]): Route[] {
+/**
+ * Returns the routes of all actions that declare one.
+ * @throws Error if two actions declare the same route, an internal action has a route, or a route names an unknown
+ * parameter
+ */
+export function buildRoutes(contracts: readonly Contract[]): Route[] {
   const routes: Route[] = [];
-  const taken = new Map<string, string>();
+  const actionsByRoute = new Map<string, string>();
   for (const contract of contracts) {
     for (const [name, def] of Object.entries(contract.actions)) {
       if (!def.rest) continue;
-      const route = routeOf(contract.service, name, def, def.rest);
+      const route = buildRoute(contract.service, name, def, def.rest);
       const key = `${route.method} ${route.path.replace(PATH_PARAM, "{}")}`;
-      const rival = taken.get(key);
-      if (rival)
-        throw new Error(`${key} is declared by both ${rival} and ${route.action}.`);
-      taken.set(key, route.action);
+      const conflictingAction = actionsByRoute.get(key);
+      if (conflictingAction)
+        throw new Error(
+          `${key} is declared by both ${conflictingAction} and ${route.action}.`,
+        );
+      actionsByRoute.set(key, route.action);
       routes.push(route);
     }
   }
@@ -52,24 +61,26 @@ export function routesOf(contracts: readonly Contract[]): Route[] {
 export const takesFile = ({ upload, textBody }: Route): boolean =>
   upload !== undefined || textBody?.form === true;
 
-const pathParamsOf = (path: string): string[] =>
+const listPathParams = (path: string): string[] =>
   [...path.matchAll(PATH_PARAM)].map((match) => match[1] as string);
 
-function routeOf(service: string, name: string, def: ActionDef, rest: RestDef): Route {
+function buildRoute(service: string, name: string, def: ActionDef, rest: RestDef): Route {
   const action = `${service}.${name}`;
   if (def.access === "internal")
     throw new Error(`${action} is internal and can't have a route.`);
   const fields = Object.keys(def.params.properties);
-  const inPath = pathParamsOf(rest.path);
-  const stray = [...inPath, ...(rest.query ?? [])].find(
+  const inPath = listPathParams(rest.path);
+  const unknownField = [...inPath, ...(rest.query ?? [])].find(
     (field) => !fields.includes(field),
   );
-  if (stray)
-    throw new Error(`${action}: ${stray} is in its route, but not in its parameters.`);
-  const others = fields.filter((field) => !inPath.includes(field));
-  const inQuery = READS_QUERY.has(rest.method)
-    ? others
-    : others.filter((field) => rest.query?.includes(field));
+  if (unknownField)
+    throw new Error(
+      `${action}: ${unknownField} is in its route, but not in its parameters.`,
+    );
+  const nonPathFields = fields.filter((field) => !inPath.includes(field));
+  const inQuery = QUERY_ONLY_METHODS.has(rest.method)
+    ? nonPathFields
+    : nonPathFields.filter((field) => rest.query?.includes(field));
   const {
     method,
     path,
@@ -83,13 +94,15 @@ function routeOf(service: string, name: string, def: ActionDef, rest: RestDef): 
     eventStream,
     headers = {},
   } = rest;
-  const taken = new Set([
+  const speciallySourcedFields = new Set([
     textBody?.field,
     textBody?.otherBytes?.field,
     upload && "sha256",
     ...Object.keys(headers),
   ]);
-  const inBody = others.filter((field) => !inQuery.includes(field) && !taken.has(field));
+  const inBody = nonPathFields.filter(
+    (field) => !inQuery.includes(field) && !speciallySourcedFields.has(field),
+  );
   return {
     action,
     service,
@@ -111,8 +124,12 @@ function routeOf(service: string, name: string, def: ActionDef, rest: RestDef): 
   };
 }
 
-/** A request with an `Idempotency-Key` is executed once. Files can't be stored, so only those with secrets count. */
-export const isKeyed = ({
+/**
+ * Returns true if the route accepts an `Idempotency-Key`, as POST routes with a login do. Downloads don't, because a
+ * file can't be stored for a repeated request. The exception is a download that contains a secret (`shownOnce`), whose
+ * response is not stored anyway.
+ */
+export const supportsIdempotencyKey = ({
   method,
   def,
   download,
@@ -121,7 +138,7 @@ export const isKeyed = ({
   def.access !== "public" &&
   (!download || def.rest?.shownOnce === true);
 
-/** The result is a versioned resource, so the response has an ETag. */
+/** Returns true if the route's result is a resource with a `version`, which the response sends as its ETag. */
 export function isVersioned({
   def,
   file,
@@ -132,7 +149,10 @@ export function isVersioned({
   return !file && !page && !download && "version" in properties;
 }
 
-/** Changes an existing resource and returns its next version, so `If-Match` can be used. */
+/**
+ * Returns true if the route supports `If-Match`, which means that it changes an existing resource and returns its new
+ * version.
+ */
 export const honoursIfMatch = (route: Route): boolean =>
   route.method !== "GET" &&
   route.status === 200 &&
@@ -140,10 +160,10 @@ export const honoursIfMatch = (route: Route): boolean =>
   isVersioned(route);
 
 /**
- * Fills `/tickets/{id}` from a result. undefined if a field is missing. Without a template, the path is that of the
- * collection with the id.
+ * Returns the `Location` of a created resource, by filling a template such as `/tickets/{id}` from the result and the
+ * parameters. The default template is the route's path plus `/{id}`. Returns undefined if a value is missing.
  */
-export function locationOf(
+export function buildLocation(
   route: Pick<Route, "location" | "path">,
   result: unknown,
   params: Readonly<Record<string, unknown>>,
@@ -153,7 +173,7 @@ export function locationOf(
     unknown
   >;
   const template = route.location ?? `${route.path}/{id}`;
-  if (pathParamsOf(template).some((field) => typeof values[field] !== "string"))
+  if (listPathParams(template).some((field) => typeof values[field] !== "string"))
     return undefined;
   return (
     API_PREFIX +
@@ -168,30 +188,37 @@ export interface PathGroup {
   readonly byMethod: ReadonlyMap<string, Route>;
 }
 
-/** Routes grouped by path. Fixed segments come before parameters: `/users/me` before `/users/{id}`. */
-export function pathGroups(routes: readonly Route[]): PathGroup[] {
+/**
+ * Groups the routes by path. Fixed segments are sorted before parameters, so that `/users/me` is matched before
+ * `/users/{id}`.
+ */
+export function groupByPath(routes: readonly Route[]): PathGroup[] {
   const groups = new Map<string, Map<string, Route>>();
   for (const route of routes) {
-    const known = groups.get(route.path) ?? new Map<string, Route>();
-    groups.set(route.path, known.set(route.method, route));
+    const routesByMethod = groups.get(route.path) ?? new Map<string, Route>();
+    groups.set(route.path, routesByMethod.set(route.method, route));
   }
   return [...groups]
     .map(([path, byMethod]) => ({ path, byMethod }))
-    .sort((a, b) => byPrecision(a.path, b.path));
+    .sort((a, b) => compareBySpecificity(a.path, b.path));
 }
 
-function byPrecision(a: string, b: string): number {
-  const [as, bs] = [a.split("/"), b.split("/")];
-  for (let index = 0; index < Math.min(as.length, bs.length); index++) {
-    const difference = openness(as[index] ?? "") - openness(bs[index] ?? "");
+function compareBySpecificity(a: string, b: string): number {
+  const [segmentsA, segmentsB] = [a.split("/"), b.split("/")];
+  for (let index = 0; index < Math.min(segmentsA.length, segmentsB.length); index++) {
+    const difference =
+      rankSegment(segmentsA[index] ?? "") - rankSegment(segmentsB[index] ?? "");
     if (difference !== 0) return difference;
   }
-  return as.length - bs.length || a.localeCompare(b);
+  return segmentsA.length - segmentsB.length || a.localeCompare(b);
 }
 
-/** Order of segments: fixed, parameter with fixed parts (`{id}.pdf`), parameter. */
-const openness = (segment: string): number =>
+/**
+ * Ranks a path segment for sorting: 0 for a fixed one, 1 for a parameter with a fixed part such as `{id}.pdf`, and 2
+ * for a bare parameter.
+ */
+const rankSegment = (segment: string): number =>
   !segment.includes("{") ? 0 : /^\{\w+\}$/.test(segment) ? 2 : 1;
 
-/** Converts OpenAPI paths to path-to-regexp 8: `{id}` -> `:id`. */
-export const toPattern = (path: string): string => path.replace(PATH_PARAM, ":$1");
+/** Converts an OpenAPI path to the syntax of path-to-regexp 8, such as `/tickets/{id}` to `/tickets/:id`. */
+export const toPathPattern = (path: string): string => path.replace(PATH_PARAM, ":$1");

@@ -4,36 +4,44 @@ import type { Env } from "#shared/settings/env";
 export interface GatewaySettings {
   port: number;
   host: string;
-  /** Bytes. */
+  /** The maximum size of a JSON body, in bytes. */
   bodyLimit: number;
-  /** Origins that may call the API from a browser. Empty: CORS is disabled. */
+  /** The origins that may call the API from a browser. If the list is empty, CORS is disabled. */
   corsOrigins: readonly string[];
-  /** Use the part of `X-Forwarded-For` written by our proxy. */
+  /** If true, the client's IP address is the last one in `X-Forwarded-For`, which our own proxy has added. */
   trustProxy: boolean;
-  /** `Strict-Transport-Security` max-age in seconds. 0: the header is not sent. */
+  /** The `max-age` of the `Strict-Transport-Security` header. With 0, the header is not sent. */
   hstsSeconds: number;
-  /** Milliseconds between reporting "not ready" and closing the port during shutdown. */
+  /**
+   * During a shutdown, the time between reporting "not ready" and closing the port. It lets load balancers switch away.
+   */
   noticeMs: number;
-  /** Time for running requests after that, in milliseconds: the maximum duration of a request and a short margin. */
+  /** How long a shutdown then waits for running requests. It is the request timeout plus a short margin. */
   drainMs: number;
-  /** Requests per minute. 0: no limit. */
+  /** The rate limits, in requests per minute. 0 means no limit. */
   limits: {
     perIp: number;
     perAccount: number;
-    /** Login, registration and similar routes, per address. */
+    /** The stricter limit per IP address for login, registration and similar routes. */
     authPerIp: number;
   };
 }
 
-const TO_ANSWER_MS = 500;
-/** For receiving a whole request. */
-export const RECEIVE_MS = 30_000;
-/** A proxy must be the first to close an idle connection, or it sends a request into one that is closing. Google's waits 600 s. */
-export const IDLE_MS = 620_000;
-/** For an action that takes a file: it is read in a thread (30 s), stored in a transaction (60 s), and may wait its turn. */
-export const FILE_REQUEST_MS = 120_000;
+const RESPONSE_MARGIN_MS = 500;
+/** The time that a client has to send its whole request. */
+export const RECEIVE_TIMEOUT_MS = 30_000;
+/**
+ * How long an idle connection stays open. It must exceed the timeout of the proxy in front, which is 600 s for Google's
+ * load balancer. Otherwise the proxy may send a request on a connection that the gateway is just closing.
+ */
+export const KEEP_ALIVE_TIMEOUT_MS = 620_000;
+/**
+ * The timeout of an action that receives a file. It allows 30 s for reading the file in a worker thread, 60 s for the
+ * transaction that stores it, and some time for waiting behind other files.
+ */
+export const FILE_REQUEST_TIMEOUT_MS = 120_000;
 
-export function gatewaySettings(env: Env): GatewaySettings {
+export function readGatewaySettings(env: Env): GatewaySettings {
   const perIp = env.RATE_LIMIT_PER_MINUTE;
   return {
     port: env.PORT,
@@ -43,8 +51,8 @@ export function gatewaySettings(env: Env): GatewaySettings {
     trustProxy: env.TRUST_PROXY,
     hstsSeconds: env.HSTS_SECONDS,
     noticeMs: env.DRAIN_NOTICE_MS,
-    drainMs: env.REQUEST_TIMEOUT_MS + TO_ANSWER_MS,
-    // 0 disables all limits.
+    drainMs: env.REQUEST_TIMEOUT_MS + RESPONSE_MARGIN_MS,
+    // If `RATE_LIMIT_PER_MINUTE` is 0, the limit for logins is disabled too.
     limits: {
       perIp,
       perAccount: perIp,

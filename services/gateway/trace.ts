@@ -1,25 +1,25 @@
-/** The span of an API request, if tracing is enabled. */
+/** Creates the tracing span of an API request. */
 import type { ServerResponse } from "node:http";
 import { isId } from "#backbone/basics";
 import { type Span, type Tracer, withSpan } from "#backbone/support";
 import type { ApiRequest } from "./requests/api-request.ts";
-import { traceparentOf } from "./requests/request.ts";
+import { parseTraceparent } from "./requests/request.ts";
 
 /**
- * A new trace uses the request id as its id. Clients know it from `X-Request-Id`, and operators from the correlation id
- * of every event.
- * @param route pattern of the path; the path itself, the query and the client's address are not recorded
+ * Starts the span of a request. If the gateway generated the request id, a new trace gets the same id. Clients can then
+ * find the trace from `X-Request-Id`, and operators from any event's correlation id.
+ * @param route the path's pattern. The real path, the query and the client's address are not recorded.
  */
-export function requestSpan(tracer: Tracer, route: string, req: ApiRequest): Span {
+export function startRequestSpan(tracer: Tracer, route: string, req: ApiRequest): Span {
   const { method = "", headers, $ctx } = req;
   const { requestID } = $ctx;
-  const isOurs = headers["x-request-id"] === undefined && isId(requestID);
+  const isGeneratedId = headers["x-request-id"] === undefined && isId(requestID);
   return tracer.start({
     service: "api",
     name: `${method} ${route}`,
     kind: "server",
-    parent: traceparentOf(headers),
-    traceId: isOurs ? requestID : undefined,
+    parent: parseTraceparent(headers),
+    traceId: isGeneratedId ? requestID : undefined,
     attributes: {
       "http.request.method": method,
       "http.route": route,
@@ -28,13 +28,16 @@ export function requestSpan(tracer: Tracer, route: string, req: ApiRequest): Spa
   });
 }
 
-/** `answer` returns errors as problems. Only our own failures count as errors of the span. */
-export async function inRequestSpan(
+/**
+ * Handles a request inside its span, and ends the span. `handleRequest` sends errors as responses instead of throwing,
+ * so the status decides: only 500 and above marks the span as failed.
+ */
+export async function runInRequestSpan(
   span: Span,
   res: ServerResponse,
-  answer: () => Promise<void>,
+  handleRequest: () => Promise<void>,
 ): Promise<void> {
-  await withSpan(span, answer);
+  await withSpan(span, handleRequest);
   span.set({ "http.response.status_code": res.statusCode });
   if (res.statusCode >= 500) span.failed({ code: String(res.statusCode) });
   span.end();

@@ -4,19 +4,19 @@ import { Id, oneOfThese } from "#shared/fields";
 import { EARLIER_CHANNELS } from "./channels/schemas.ts";
 import { ChannelSchema } from "./schemas.ts";
 
-const told = {
+const sentFields = {
   notificationId: Id,
   userId: Id,
   channel: ChannelSchema,
   template: Type.String(),
   causeEventId: Id,
 };
-const failed = {
-  ...told,
+const failedFields = {
+  ...sentFields,
   reason: Type.String({ description: "Error code; see docs/developers/errors.md." }),
 };
-/** The versions differ only in the channels that they permit. */
-const channelEvent = <P extends TProperties>(fields: P) =>
+/** Defines an event together with its older versions, which differ only in the channels that they permit. */
+const defineChannelEvent = <P extends TProperties>(fields: P) =>
   versionedEvent(
     EARLIER_CHANNELS.map((channels) =>
       olderVersion({ ...fields, channel: oneOfThese(channels) }, (payload) => payload),
@@ -25,6 +25,6 @@ const channelEvent = <P extends TProperties>(fields: P) =>
   );
 
 export const events = {
-  "notification.sent": channelEvent(told),
-  "notification.failed": channelEvent(failed),
+  "notification.sent": defineChannelEvent(sentFields),
+  "notification.failed": defineChannelEvent(failedFields),
 };

@@ -1,4 +1,4 @@
-/** The metrics of notifications. */
+/** The metrics of the notifications service. */
 import type { MetricsOf, MetricTable } from "#backbone/support";
 
 export const metrics = {

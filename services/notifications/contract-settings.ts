@@ -1,4 +1,4 @@
-/** The settings that only notifications reads. */
+/** The settings that only the notifications service reads. */
 import { createECDH } from "node:crypto";
 import { parseHostPattern } from "#backbone/basics";
 import type { DomainSettings, SettingValues } from "#shared/settings/env";
@@ -10,7 +10,10 @@ import {
   url,
 } from "#shared/settings/setting-readers";
 
-/** Push services refuse messages signed with another key than the one that the browser has subscribed with. */
+/**
+ * Returns true if the public key belongs to the private key. Browsers subscribe with the public key, so push services
+ * would reject all messages that are signed with a private key from another pair.
+ */
 function isVapidPair(publicKey: string, privateKey: string): boolean {
   try {
     const pair = createECDH("prime256v1");

@@ -16,23 +16,23 @@ import { events } from "./contract-events.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 import { addressActions } from "./delivery/contract.ts";
-import { houseActions } from "./mail/contract.ts";
+import { mailActions } from "./mail/contract.ts";
 import {
-  asked,
-  askedSubscription,
   DeliverySchema,
+  ExternalChannelSchema,
   NotificationSchema,
-  OutsideSchema,
   Page,
-  PersonalSchema,
   PreferencesSchema,
+  ProfileChannelSchema,
+  preferencesParams,
   SubscriptionSchema,
+  subscriptionParams,
   UnsubscribeToken,
 } from "./schemas.ts";
 import { notificationStates } from "./states.ts";
 
-const unsubscribe = { access: "public", result: Page } as const;
-const UNSUBSCRIBE = "/notifications/unsubscribe";
+const unsubscribeOptions = { access: "public", result: Page } as const;
+const UNSUBSCRIBE_PATH = "/notifications/unsubscribe";
 
 export const notifications = defineContract({
   service: "notifications",
@@ -176,14 +176,14 @@ export const notifications = defineContract({
     putPreferences: action({
       summary: "Replace all preferences; omitted ones return to their defaults",
       access: "user",
-      params: asked,
+      params: preferencesParams,
       result: PreferencesSchema,
       rest: { method: "PUT", path: "/notifications/preferences" },
     }),
     restoreAddress: action({
       summary: "Use an address again that had been disabled after failures",
       access: "user",
-      params: { channel: PersonalSchema },
+      params: { channel: ProfileChannelSchema },
       result: PreferencesSchema,
       rest: { ...command("/notifications/addresses/{channel}/restore"), perMinute: 6 },
     }),
@@ -202,7 +202,7 @@ export const notifications = defineContract({
       summary:
         "Register a browser for push messages, with the subscription from its Push API",
       access: "user",
-      params: askedSubscription,
+      params: subscriptionParams,
       result: SubscriptionSchema,
       rest: creation("/push-subscriptions", "/push-subscriptions", { perMinute: 30 }),
     }),
@@ -220,19 +220,24 @@ export const notifications = defineContract({
       rest: { method: "DELETE", path: "/push-subscriptions/{id}", status: 204 },
     }),
     showUnsubscribe: action({
-      ...unsubscribe,
+      ...unsubscribeOptions,
       summary:
         "Show the confirmation page behind the unsubscribe link; it changes nothing",
       params: { token: UnsubscribeToken },
-      rest: { method: "GET", path: UNSUBSCRIBE, page: { field: "html" }, perMinute: 60 },
+      rest: {
+        method: "GET",
+        path: UNSUBSCRIBE_PATH,
+        page: { field: "html" },
+        perMinute: 60,
+      },
     }),
     unsubscribe: action({
-      ...unsubscribe,
+      ...unsubscribeOptions,
       summary: "Unsubscribe from a kind of e-mail with one click (RFC 8058)",
       params: { token: UnsubscribeToken, form: Type.Optional(Type.String()) },
       rest: {
         method: "POST",
-        path: UNSUBSCRIBE,
+        path: UNSUBSCRIBE_PATH,
         query: ["token"],
         page: { field: "html" },
         perMinute: 60,
@@ -249,7 +254,7 @@ export const notifications = defineContract({
       pushSubscriptions: Type.Array(SubscriptionSchema),
       deliveries: Type.Array(DeliverySchema),
     }),
-    ...houseActions,
+    ...mailActions,
     ...addressActions,
     ...failedDeliveryActions,
     listBuildingDeliveries: action({
@@ -280,7 +285,7 @@ export const notifications = defineContract({
       summary: "List messages that were stored because no provider is configured",
       access: "admin",
       params: {
-        channel: Type.Optional(OutsideSchema),
+        channel: Type.Optional(ExternalChannelSchema),
         to: Type.Optional(Type.String({ maxLength: 1_000 })),
         ...pagingParams,
       },

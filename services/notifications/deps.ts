@@ -1,4 +1,4 @@
-/** Dependencies of the service's parts, created once per broker. */
+/** Creates the dependencies that the service's actions, handlers and jobs share. They are created once per broker. */
 
 import type { ServiceBroker } from "moleculer";
 import type { Backbone, Call, PoolOptions } from "#backbone";
@@ -13,32 +13,33 @@ import { type Senders, sendersOf } from "./channels/senders.ts";
 import { FOLLOW_LANE } from "./delivery/follow-job.ts";
 import { counted } from "./delivery/metrics.ts";
 import { INVITATION_LANE } from "./letters/invitation.ts";
-import { type Links, linksOf } from "./mail/links.ts";
+import { createLinks, type Links } from "./mail/links.ts";
 import { BROADCAST_LANES } from "./planning/broadcast.ts";
 import { LANE_WEIGHTS, LANES, laneName } from "./planning/plan.ts";
 import {
+  createUnsubscribeToken,
   loadSecret,
   type UnsubscribeUrl,
-  unsubscribeToken,
 } from "./preferences/unsubscribe.ts";
-import { type Reads, readsOf } from "./repository.ts";
+import { type BatchedReads, createBatchedReads } from "./repository.ts";
 
 export interface NotificationDeps {
   senders: Senders;
-  read: Reads;
-  /** Calls other services with the rights of that person. */
+  read: BatchedReads;
+  /** Returns a function that calls other services with the permissions of the given user. */
   callAs: (actor: Actor) => Call;
   clock: Clock;
   metrics: Backbone["metrics"];
-  /** Secret for unsubscribe links, loaded on first use. */
+  /** Returns the secret that signs unsubscribe links. The secret is loaded on first use. */
   secret: () => Promise<Buffer>;
   unsubscribeUrl: UnsubscribeUrl;
   links: Links;
+  /** Loads the name, logo and legal links of the firm that runs this installation. */
   firm: () => Promise<Firm>;
   hasBilling: boolean;
-  /** Empty: push is disabled. */
+  /** The public VAPID key with which browsers subscribe. It is empty if push messages are not configured. */
   pushKey: string;
-  /** Permitted push services. */
+  /** The hosts of the push services that the operator permits. */
   pushHosts: readonly string[];
 }
 
@@ -48,40 +49,47 @@ declare module "#shared/contract" {
   }
 }
 
-/** Number of simultaneous messages per channel, and therefore connections to its provider. */
+/** The number of messages that one channel sends at once. It also limits the connections to the channel's provider. */
 const CONCURRENCY = 5;
 /**
- * Without a provider, messages are stored in batches. A busy node finishes two or three batches a second, so
- * small ones fall behind the tickets that cause them (measured).
+ * The number of messages that are stored at once if a channel has no provider. A busy node was measured to finish only
+ * two or three batches a second, so smaller batches would fall behind the tickets that cause the messages.
  */
-const KEPT_AT_A_TIME = 200;
+const STORE_BATCH_SIZE = 200;
 
-/** Each channel has its own pool, so that a slow or unavailable provider does not delay the others. */
-export function poolsOf({ senders }: NotificationDeps): PoolOptions[] {
-  const channels = OUTSIDE.flatMap((channel): PoolOptions[] => {
+/**
+ * Returns the service's job pools, each of which limits how many of its jobs run at once. Each channel has its own
+ * pool, so that a slow or unavailable provider does not delay the other channels.
+ */
+export function buildJobPools({ senders }: NotificationDeps): PoolOptions[] {
+  const channelPools = OUTSIDE.flatMap((channel): PoolOptions[] => {
     const lanes = Object.fromEntries(
       LANES.map((lane) => [laneName(channel, lane), LANE_WEIGHTS[lane]]),
     );
-    const invitations =
+    const invitationLanes =
       channel === "email" ? [{ [INVITATION_LANE]: LANE_WEIGHTS.bulk }] : [];
     const { perSecond } = senders[channel];
     if (perSecond !== null)
       return [
         {
-          lanes: Object.assign(lanes, ...invitations),
+          lanes: Object.assign(lanes, ...invitationLanes),
           concurrency: CONCURRENCY,
-          // Without a limit, it still follows the provider's pauses.
+          // 0 means no limit. It becomes an infinite rate, so that the pool still pauses when the provider asks it to.
           perSecond: perSecond || Number.POSITIVE_INFINITY,
         },
       ];
-    // Without a provider there is no rate limit. Each invitation calls two services, so hundreds at once would hold up everything else.
+    // A channel without a provider needs no rate limit. Invitations get a separate, small pool, because each one calls
+    // two services, and hundreds at once would delay all other work.
     return [
-      { lanes, concurrency: KEPT_AT_A_TIME },
-      ...invitations.map((own) => ({ lanes: own, concurrency: CONCURRENCY })),
+      { lanes, concurrency: STORE_BATCH_SIZE },
+      ...invitationLanes.map((invitationLane) => ({
+        lanes: invitationLane,
+        concurrency: CONCURRENCY,
+      })),
     ];
   });
   return [
-    ...channels,
+    ...channelPools,
     { concurrency: 4, lanes: BROADCAST_LANES },
     { concurrency: CONCURRENCY, lanes: { [FOLLOW_LANE]: 1 } },
   ];
@@ -93,18 +101,18 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
   const db = backbone.database("notifications");
   const adapters = sendersOf(backbone, db);
   const senders = buildRecord(OUTSIDE, (channel) => counted(adapters[channel], metrics));
-  let loading: Promise<Buffer> | undefined;
+  let secretPromise: Promise<Buffer> | undefined;
   const secret = (): Promise<Buffer> => {
-    loading ??= loadSecret(db).catch((error: unknown) => {
-      loading = undefined;
+    secretPromise ??= loadSecret(db).catch((error: unknown) => {
+      secretPromise = undefined;
       throw error;
     });
-    return loading;
+    return secretPromise;
   };
-  const home = getServerUrl(env);
+  const serverUrl = getServerUrl(env);
   return {
     senders,
-    read: readsOf(db),
+    read: createBatchedReads(db),
     callAs: (actor) => {
       const call = (action: string, params: object) =>
         broker.call(action, params, { meta: { actor } });
@@ -114,8 +122,8 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
     metrics,
     secret,
     unsubscribeUrl: async (userId, topic) =>
-      `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,
-    links: linksOf(getAppUrl(env), home),
+      `${serverUrl}/api/v1/notifications/unsubscribe?token=${createUnsubscribeToken(await secret(), userId, topic)}`,
+    links: createLinks(getAppUrl(env), serverUrl),
     firm: () => loadFirm(env),
     hasBilling: isInstalled(backbone.registry, "billing"),
     pushKey: env.VAPID_PUBLIC_KEY,

@@ -20,23 +20,26 @@ export const AddressNotDeadError = conflict(
   "No address of this channel is disabled.",
 );
 
-// Reasons for messages that were not sent. They are stored with the delivery, and never returned to callers.
+// The following errors say why a message was not sent. They are stored with the delivery, and never returned to
+// callers.
 
-/** The provider refuses this message for good. */
+/** The provider has rejected this message permanently, so it is not retried. */
 export const RefusedError = failure("REFUSED");
 /** The address does not exist, or its owner has opted out. */
 export const AddressDeadError = failure("ADDRESS_DEAD");
-/** The directory does not contain the person yet, because user.created has not arrived. */
+/**
+ * The recipient's profile is not stored yet, because the event `user.created` has not arrived. The message is retried.
+ */
 export const AddressUnknownError = failure("ADDRESS_UNKNOWN");
 /**
- * There was no response, or one that does not concern the message. The error contains a status or code, never the
- * provider's text.
+ * The provider did not respond, or reported a problem that is not caused by this message. The error contains only a
+ * status or code, never the provider's text.
  */
 export const ChannelUnavailableError = failure("CHANNEL_AWAY");
 /** The mail server has got the whole e-mail, but has not responded, so it may have delivered it. */
 export const UnconfirmedError = failure("UNCONFIRMED");
 
-/** Too many messages: all must wait. */
+/** The provider's rate limit is exceeded, so all messages of the channel must wait for `retryAfterMs`. */
 export class ThrottledError extends failure("THROTTLED") {
   readonly retryAfterMs: number;
   constructor(retryAfterMs: number) {
@@ -45,7 +48,7 @@ export class ThrottledError extends failure("THROTTLED") {
   }
 }
 
-/** The message must wait. */
+/** The recipient is in their quiet hours, so the message must wait until these end. */
 export class QuietHoursError extends failure("QUIET_HOURS") {
   readonly until: Date;
   constructor(until: Date) {

@@ -1,7 +1,13 @@
 import type { Tx } from "#backbone";
 import type { NotificationDoc } from "./model.ts";
 
-const about = ({ _id, userId, channel, template, causeEventId }: NotificationDoc) => ({
+const toPayload = ({
+  _id,
+  userId,
+  channel,
+  template,
+  causeEventId,
+}: NotificationDoc) => ({
   notificationId: _id,
   userId,
   channel,
@@ -10,7 +16,7 @@ const about = ({ _id, userId, channel, template, causeEventId }: NotificationDoc
 });
 
 export function publishSent(tx: Tx<"notifications">, doc: NotificationDoc): void {
-  tx.publish("notification.sent", about(doc), { aggregateId: doc._id });
+  tx.publish("notification.sent", toPayload(doc), { aggregateId: doc._id });
 }
 
 export function publishFailed(
@@ -18,5 +24,9 @@ export function publishFailed(
   doc: NotificationDoc,
   reason: string,
 ): void {
-  tx.publish("notification.failed", { ...about(doc), reason }, { aggregateId: doc._id });
+  tx.publish(
+    "notification.failed",
+    { ...toPayload(doc), reason },
+    { aggregateId: doc._id },
+  );
 }

@@ -1,4 +1,4 @@
-/** Types and views of notifications. */
+/** The stored form of notifications and deliveries, and their form in API responses. */
 
 import { viewOf } from "#shared/view";
 import type { Channel, OutsideChannel } from "./channels/schemas.ts";
@@ -7,63 +7,89 @@ import type { NotificationStatus } from "./states.ts";
 import { render } from "./templates/render.ts";
 import { TEMPLATES, type Template } from "./templates/templates.ts";
 
-/** The object that a client opens. */
-export interface Subject {
+/**
+ * The object that a notification is about, such as a ticket. A client opens it when the user selects the notification.
+ */
+export interface NotificationSubject {
   type: string;
   id: string;
 }
 
 export interface NotificationDoc {
   _id: string;
-  /** See `notificationKey`. It has a unique index, so that nobody is notified twice. */
+  /**
+   * Combines the causing event, the user and the channel. A unique index on this key keeps anybody from being notified
+   * twice.
+   */
   key: string;
   userId: string;
   channel: Channel;
   template: Template;
   /**
-   * Variables of the template. In-app notifications are rendered when they are read. For external messages, the
-   * variables are deleted after sending.
+   * The values for the template. An in-app notification keeps them, because it is rendered whenever it is read. For
+   * e-mail, SMS and push they are deleted after sending.
    */
   variables?: object;
-  /** Rendered by earlier versions. */
+  /** Only notifications of earlier releases store a rendered `title` and `body` instead of `variables`. */
   title?: string;
   body?: string;
-  subject?: Subject | null;
-  /** Another person named in the variables. */
+  subject?: NotificationSubject | null;
+  /** The id of another user whose name or text is in `variables`. These are erased if that user deletes their account. */
   namedId?: string | null;
-  /** Set for notifications to everybody in the building. People who have left before sending do not receive them. */
+  /**
+   * Set if the notification is a broadcast to a building. It is not sent if the recipient has left that building by
+   * then.
+   */
   buildingId?: string;
-  /** The building in whose name an e-mail is sent. */
+  /** The id of the building whose name and logo the e-mail shows. */
   houseId?: string;
-  /** The comment it is about. */
+  /** The id of the comment that the notification is about. */
   commentId?: string;
-  /** The message it is about. */
+  /** The id of the chat message that the notification is about. */
   messageId?: string;
-  /** It is not shown: its content was hidden, its author has deleted the account, or its reader has lost the right to it. */
+  /**
+   * Set if the notification must not be shown any more. For example, its content was hidden, the content's author
+   * deleted their account, or the recipient may no longer read the content.
+   */
   blank?: true;
   causeEventId: string;
   status: NotificationStatus;
-  /** It is included in the digest at that time. */
+  /**
+   * Set if the e-mail is sent as part of a digest, which combines several e-mails. It is the time at which that digest
+   * is due.
+   */
   digestAt?: Date;
-  /** Addresses that have already received it, if there are several. */
+  /**
+   * The addresses that have already received the notification, such as one of several push devices. A retry skips them.
+   */
   reached?: string[];
   readAt: Date | null;
-  /** It counts as read only because its comment is hidden or removed. */
+  /**
+   * Set if the notification was marked as read only because its comment was hidden or removed. It becomes unread again
+   * if the comment is restored.
+   */
   wasUnread?: true;
   createdAt: Date;
-  /** For in-app notifications: time of creation or reading. Absent in older ones. */
+  /**
+   * When an in-app notification was created, or last marked as read or unread. Notifications of earlier releases lack
+   * this field.
+   */
   updatedAt?: Date;
+  /** When the notification was sent, failed or was dropped. It is null while the notification is queued. */
   settledAt: Date | null;
 }
 
-/** @param causeId of the event, or shared by several events */
-export const notificationKey = (
+/**
+ * Returns the unique key of a notification.
+ * @param causeId the id of the causing event, or an id that several events share so that they notify a user only once
+ */
+export const buildNotificationKey = (
   causeId: string,
   userId: string,
   channel: Channel,
 ): string => `${causeId}/${userId}/${channel}`;
 
-/** A message stored by a built-in channel instead of being sent. */
+/** A message that was stored instead of sent, because its channel has no provider configured. */
 export interface DeliveryDoc {
   _id: string;
   notificationId: string;
@@ -79,13 +105,13 @@ export interface DeliveryDoc {
 }
 
 /** The reader's language and time zone. */
-export interface Reading {
+export interface ReaderLocale {
   locale: string;
   timeZone: string;
 }
 
 export const viewNotification =
-  ({ locale, timeZone }: Reading) =>
+  ({ locale, timeZone }: ReaderLocale) =>
   (doc: NotificationDoc) => {
     const { title, body } = doc.variables
       ? render(doc.template, "in_app", doc.variables as never, locale, timeZone)

@@ -6,8 +6,8 @@ import { deliver } from "./delivery/deliver.ts";
 import { digest } from "./delivery/digest.ts";
 import { followDelivery } from "./delivery/follow-delivery.ts";
 import { sampleFailures } from "./delivery/metrics.ts";
-import { closeDeps, createDeps, poolsOf } from "./deps.ts";
-import { forget } from "./directory/forget.ts";
+import { buildJobPools, closeDeps, createDeps } from "./deps.ts";
+import { secondErasureJob } from "./directory/forget.ts";
 import { lowerRoleIds } from "./directory/lower-role-ids.ts";
 import { onAccess } from "./handlers/on-access.ts";
 import { onAccount } from "./handlers/on-account.ts";
@@ -28,7 +28,7 @@ import { onPayment } from "./handlers/on-payment.ts";
 import { onPost } from "./handlers/on-post.ts";
 import { onProvider } from "./handlers/on-provider.ts";
 import { onQuote } from "./handlers/on-quote.ts";
-import { withRepairs } from "./handlers/on-repair.ts";
+import { addRepairHandlers } from "./handlers/on-repair.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onTicket } from "./handlers/on-ticket.ts";
@@ -38,11 +38,11 @@ import { mailNewAddress } from "./letters/email-change.ts";
 import { listContacts, mailContact } from "./letters/emergency.ts";
 import { mailInvitation } from "./letters/invitation.ts";
 import { mailInvoice } from "./letters/invoice.ts";
-import { tellPortion } from "./planning/broadcast.ts";
-import { notifying } from "./planning/notifying-handlers.ts";
+import { broadcastChunk } from "./planning/broadcast.ts";
+import { createBatchHandlers } from "./planning/notifying-handlers.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
 import { hideAgain } from "./withdrawal/hidden-content.ts";
-import { planMissedWithdrawals, withdrawUnreadable } from "./withdrawal/withdraw.ts";
+import { scheduleMissedWithdrawals, withdrawUnreadable } from "./withdrawal/withdraw.ts";
 
 export default domain(notifications, {
   reads: NOTIFICATIONS,
@@ -51,12 +51,13 @@ export default domain(notifications, {
   async prepare(backbone) {
     await loadFirm(backbone.env);
     await sampleFailures(backbone);
-    await planMissedWithdrawals(backbone);
+    await scheduleMissedWithdrawals(backbone);
   },
   deps: createDeps,
   close: closeDeps,
   jobs: [
-    // Operators find what these give up among the failed deliveries.
+    // These jobs are not kept after they fail permanently, because operators find their messages in the list of failed
+    // deliveries.
     ...[
       deliver,
       followDelivery,
@@ -66,13 +67,13 @@ export default domain(notifications, {
       mailInvoice,
       mailNewAddress,
     ].map((kind) => ({ ...kind, keepFailed: false })),
-    tellPortion,
+    broadcastChunk,
     listContacts,
-    forget,
+    secondErasureJob,
     hideAgain,
     withdrawUnreadable,
   ],
-  pools: poolsOf,
+  pools: buildJobPools,
   actions,
   handlers: {
     ...onUser,
@@ -94,8 +95,8 @@ export default domain(notifications, {
     ...onComment,
     ...onProvider,
     ...onQuote,
-    ...withRepairs(onJob),
+    ...addRepairHandlers(onJob),
     ...onFees,
-    ...notifying({ ...onBooking, ...onInvoice, ...onPayment }),
+    ...createBatchHandlers({ ...onBooking, ...onInvoice, ...onPayment }),
   },
 });

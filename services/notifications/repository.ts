@@ -10,12 +10,15 @@ import { ensureFailureIndexes } from "./delivery/failures.ts";
 import { buildings, ensureDirectoryIndexes } from "./directory/directory.ts";
 import type { PersonDoc } from "./directory/people.ts";
 import { appearances } from "./mail/appearance.ts";
-import type { DeliveryDoc, NotificationDoc, Reading } from "./model.ts";
+import type { DeliveryDoc, NotificationDoc, ReaderLocale } from "./model.ts";
 import { defaultPreferences, type PreferencesDoc } from "./preferences/preferences.ts";
 import type { SubscriptionDoc } from "./preferences/push-subscription.ts";
 
-/** Matches every date with an index. */
-const EVER = new Date(0);
+/**
+ * Every stored date is later than this one, so a partial index with `$gt: EPOCH` covers all documents that have the
+ * date.
+ */
+const EPOCH = new Date(0);
 
 export const NOTIFICATIONS = "notifications";
 export const PEOPLE = "people";
@@ -25,27 +28,31 @@ export const SUBSCRIPTIONS = "push_subscriptions";
 export const notifications = declareCollection<NotificationDoc>(NOTIFICATIONS);
 export const people = declareCollection<PersonDoc>(PEOPLE);
 export const deliveries = declareCollection<DeliveryDoc>("deliveries");
-export const preferencesOf = declareCollection<PreferencesDoc>(PREFERENCES);
-/** Combines reads by `_id` of jobs that start together. */
-export const readsOf = (db: Db) => ({
+export const userPreferences = declareCollection<PreferencesDoc>(PREFERENCES);
+/**
+ * Returns functions that read one document by its `_id`. Reads of jobs that start at the same time are combined into
+ * one query.
+ */
+export const createBatchedReads = (db: Db) => ({
   notification: createIdLoader(notifications(db)),
   person: createIdLoader(people(db)),
-  preferences: createIdLoader(preferencesOf(db)),
+  preferences: createIdLoader(userPreferences(db)),
   building: createIdLoader(buildings(db)),
   appearance: createIdLoader(appearances(db)),
 });
-export type Reads = ReturnType<typeof readsOf>;
-export const subscriptionsOf = declareCollection<SubscriptionDoc>(SUBSCRIPTIONS);
+export type BatchedReads = ReturnType<typeof createBatchedReads>;
+export const pushSubscriptions = declareCollection<SubscriptionDoc>(SUBSCRIPTIONS);
 
-export async function ensureIndexes(db: Db, days: number): Promise<void> {
-  const expireAfterSeconds = toTtlSeconds(days);
-  // A notification can have several deliveries, one per device.
+export async function ensureIndexes(db: Db, retentionDays: number): Promise<void> {
+  const expireAfterSeconds = toTtlSeconds(retentionDays);
+  // Drops indexes of earlier releases. `notificationId` alone is not unique, because a notification has one delivery
+  // per device.
   await dropIndexes(deliveries(db), ["notificationId_1", "userId_1"]);
   await dropIndexes(notifications(db), ["namedId_1", "userId_1_digestAt_1"]);
   await Promise.all([
     makeIndexes(notifications(db), [
       { key: { key: 1 }, unique: true },
-      // Messages that are waiting to be sent do not have this field, so they do not expire.
+      // Queued notifications have no date in `settledAt`, so they do not expire.
       { key: { settledAt: 1 }, expireAfterSeconds },
       { key: { userId: 1, channel: 1, _id: -1 } },
       {
@@ -53,7 +60,8 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
         key: { userId: 1, readAt: 1, _id: -1 },
         partialFilterExpression: { channel: "in_app", readAt: null },
       },
-      // The filter uses a comparison, because no query uses a partial index with `$type`.
+      // `$gt: ""` selects all strings. A filter with `$type` would do the same, but MongoDB would not use that index
+      // for queries.
       {
         name: "named",
         key: { namedId: 1 },
@@ -72,7 +80,7 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
       {
         name: "changed",
         key: { userId: 1, updatedAt: 1, _id: 1 },
-        partialFilterExpression: { updatedAt: { $gt: EVER } },
+        partialFilterExpression: { updatedAt: { $gt: EPOCH } },
       },
       {
         name: "building",
@@ -100,16 +108,17 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
       {
         name: "digest",
         key: { userId: 1, digestAt: 1 },
-        partialFilterExpression: { digestAt: { $gt: EVER } },
+        partialFilterExpression: { digestAt: { $gt: EPOCH } },
       },
     ]),
     makeIndexes(deliveries(db), [
       { key: { at: 1 }, expireAfterSeconds },
       { key: { to: 1, _id: -1 } },
-      // One delivery per address of a notification.
+      // Allows only one stored delivery per notification and address.
       { key: { notificationId: 1, to: 1 }, unique: true },
       { key: { userId: 1, _id: 1 } },
-      // Most are e-mails, which the newest deliveries show soon enough.
+      // This index leaves out e-mails. Most deliveries are e-mails, so a scan from the newest delivery finds them
+      // quickly.
       {
         name: "other_channels",
         key: { channel: 1, _id: -1 },
@@ -121,7 +130,7 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
         partialFilterExpression: { namedId: { $gt: "" } },
       },
     ]),
-    subscriptionsOf(db).createIndexes([
+    pushSubscriptions(db).createIndexes([
       { key: { userId: 1, _id: 1 } },
       { key: { endpoint: 1 }, unique: true },
     ]),
@@ -137,20 +146,23 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
 export const findPerson = (tx: Tx<"notifications">, userId: string) =>
   people(tx).findOne({ _id: userId });
 
-/** null: unknown, or the account was deleted. */
-export async function namesOf(
+/**
+ * Loads the users' display names, and returns a lookup by user id. The lookup returns null for an unknown or deleted
+ * user.
+ */
+export async function loadNameLookup(
   tx: Tx<"notifications">,
   userIds: readonly string[],
 ): Promise<(userId: string) => string | null> {
-  const found = await people(tx)
+  const docs = await people(tx)
     .find({ _id: { $in: [...new Set(userIds)] } }, { projection: { displayName: 1 } })
     .toArray();
-  const names = new Map(found.map(({ _id, displayName }) => [_id, displayName]));
+  const names = new Map(docs.map(({ _id, displayName }) => [_id, displayName]));
   return (userId) => names.get(userId) || null;
 }
 
-/** The reader's language and time zone. */
-export async function readingOf(db: Db, userId: string): Promise<Reading> {
+/** Loads a user's language and time zone. The defaults are English and UTC. */
+export async function loadReaderLocale(db: Db, userId: string): Promise<ReaderLocale> {
   const person = await people(db).findOne(
     { _id: userId },
     { projection: { locale: 1, timeZone: 1 } },
@@ -160,17 +172,20 @@ export async function readingOf(db: Db, userId: string): Promise<Reading> {
 
 type Choices = Pick<PreferencesDoc, "types" | "quietHours" | "digestAt">;
 
-/** Reads preferences, lets `change` decide, and writes the next version. @throws VersionMismatchError */
+/**
+ * Applies `change` to the user's preferences, and stores the result as the next version.
+ * @throws VersionMismatchError if `expectedVersion` is given and differs from the stored version
+ */
 export async function changePreferences(
   tx: Tx<"notifications">,
   userId: string,
   change: (before: PreferencesDoc) => Choices,
-  expected?: number,
+  expectedVersion?: number,
 ): Promise<PreferencesDoc> {
-  const collection = preferencesOf(tx);
+  const collection = userPreferences(tx);
   const before =
     (await collection.findOne({ _id: userId })) ?? defaultPreferences(userId, tx.now);
-  checkVersion(before, expected);
+  checkVersion(before, expectedVersion);
   const next = revise(before, tx.now, { ...change(before) });
   const { _id, ...fields } = next;
   await collection.updateOne({ _id }, { $set: fields }, { upsert: true });

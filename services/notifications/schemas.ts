@@ -15,8 +15,8 @@ import { CHANNELS, OUTSIDE, PERSONAL } from "./channels/schemas.ts";
 import { OPTIONAL_TOPICS, TOPIC_NAMES } from "./topics.ts";
 
 export const ChannelSchema = oneOfThese(CHANNELS);
-export const OutsideSchema = oneOfThese(OUTSIDE);
-export const PersonalSchema = oneOfThese(PERSONAL);
+export const ExternalChannelSchema = oneOfThese(OUTSIDE);
+export const ProfileChannelSchema = oneOfThese(PERSONAL);
 const TopicSchema = oneOfThese(TOPIC_NAMES);
 
 export const NotificationSchema = Type.Object({
@@ -39,7 +39,7 @@ export const NotificationSchema = Type.Object({
 export const DeliverySchema = Type.Object({
   id: Id,
   notificationId: Type.String(),
-  channel: OutsideSchema,
+  channel: ExternalChannelSchema,
   to: Type.String(),
   subject: Type.String(),
   senderName: nullable(
@@ -67,7 +67,7 @@ const ClockTime = (description: string) =>
       examples: ["22:00"],
     },
   );
-const quiet = {
+const quietHoursFields = {
   from: ClockTime("HH:MM in the account's time zone."),
   to: ClockTime("HH:MM. If it is earlier than `from`, it means the next day."),
 };
@@ -77,15 +77,15 @@ const DigestAt = nullable(
   ),
 );
 
-/** Omitted preferences return to their defaults. */
-export const asked = {
+/** The parameters of a request that replaces all preferences. Omitted preferences return to their defaults. */
+export const preferencesParams = {
   types: Type.Optional(
     Type.Object(
       buildRecord(OPTIONAL_TOPICS, () => Type.Optional(ChoiceParams)),
       closed,
     ),
   ),
-  quietHours: Type.Optional(nullable(Type.Object(quiet, closed))),
+  quietHours: Type.Optional(nullable(Type.Object(quietHoursFields, closed))),
   digestAt: Type.Optional(DigestAt),
 };
 
@@ -105,7 +105,7 @@ export const PreferencesSchema = Type.Object({
     buildRecord(OPTIONAL_TOPICS, () => Choice),
     { description: "Messages about the account and emergencies can't be disabled." },
   ),
-  quietHours: nullable(Type.Object(quiet)),
+  quietHours: nullable(Type.Object(quietHoursFields)),
   digestAt: DigestAt,
   addresses: Type.Object({
     ...buildRecord(PERSONAL, () => AddressSchema),
@@ -122,7 +122,7 @@ const Base64Url = (minLength: number, maxLength: number) =>
     examples: ["A".repeat(minLength)],
     description: "base64url or base64.",
   });
-export const askedSubscription = {
+export const subscriptionParams = {
   endpoint: patterned(
     "^https?://\\S+$",
     "must be a URL, such as https://fcm.googleapis.com/fcm/send/id",

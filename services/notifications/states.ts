@@ -1,8 +1,9 @@
 import { type StateOf, stateMachine } from "#shared/states";
 
 /**
- * A notification for one person and channel. In-app notifications are sent immediately. `dropped`: no longer wanted or
- * needed when it was due. An operator can queue a failed one again.
+ * The statuses of a notification, which is for one person and one channel. In-app notifications start as `sent`.
+ * `dropped` means that the notification was not wanted or needed any more when it was due. An operator can queue a
+ * failed notification again.
  */
 export const notificationStates = stateMachine(["queued", "sent"], {
   queued: ["sent", "failed", "dropped"],

@@ -4,7 +4,10 @@ import { CHANNELS, type Channel } from "./channels/schemas.ts";
 
 export type ChannelChoice = Readonly<Record<Channel, boolean>>;
 
-/** `critical`: ignores preferences and quiet hours. `low`: e-mails are collected in a digest. */
+/**
+ * `critical` notifications ignore preferences and quiet hours. E-mails of `low` urgency are collected in a daily
+ * digest.
+ */
 export type Urgency = "critical" | "normal" | "low";
 
 export interface TopicDef {
@@ -12,25 +15,34 @@ export interface TopicDef {
   readonly defaults: ChannelChoice;
 }
 
-const told = (...channels: readonly Channel[]): ChannelChoice =>
+const enableChannels = (...channels: readonly Channel[]): ChannelChoice =>
   buildRecord(CHANNELS, (channel) => channels.includes(channel));
 
-/** The topics of people's preferences. */
+/** The topics by which notifications are grouped. People choose their channels per topic, except for critical topics. */
 export const TOPICS = {
-  /** Security: verification, passwords, invalid addresses. */
-  account: { urgency: "critical", defaults: told("in_app", "email", "sms", "push") },
-  emergencies: { urgency: "critical", defaults: told("in_app", "email", "sms", "push") },
-  residency: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  tickets: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  marketplace: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  bookings: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  payments: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  announcements: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  messages: { urgency: "normal", defaults: told("in_app", "push") },
-  mentions: { urgency: "normal", defaults: told("in_app", "email", "push") },
-  comments: { urgency: "normal", defaults: told("in_app", "push") },
-  moderation: { urgency: "normal", defaults: told("in_app", "email") },
-  posts: { urgency: "low", defaults: told("in_app", "email") },
+  /** Messages about the account's security, such as address verification, password resets and disabled addresses. */
+  account: {
+    urgency: "critical",
+    defaults: enableChannels("in_app", "email", "sms", "push"),
+  },
+  emergencies: {
+    urgency: "critical",
+    defaults: enableChannels("in_app", "email", "sms", "push"),
+  },
+  residency: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  tickets: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  marketplace: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  bookings: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  payments: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  announcements: {
+    urgency: "normal",
+    defaults: enableChannels("in_app", "email", "push"),
+  },
+  messages: { urgency: "normal", defaults: enableChannels("in_app", "push") },
+  mentions: { urgency: "normal", defaults: enableChannels("in_app", "email", "push") },
+  comments: { urgency: "normal", defaults: enableChannels("in_app", "push") },
+  moderation: { urgency: "normal", defaults: enableChannels("in_app", "email") },
+  posts: { urgency: "low", defaults: enableChannels("in_app", "email") },
 } as const satisfies Record<string, TopicDef>;
 
 export type Topic = keyof typeof TOPICS;

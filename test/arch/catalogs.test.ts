@@ -6,7 +6,7 @@ import { findPlaceholders, parseMessage, readCatalog } from "#shared/catalog-fil
 import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "../../proof/world/root.ts";
 import { declareMessages } from "../../scripts/build/message-types.ts";
-import { toValues } from "../../services/notifications/templates/catalogue.ts";
+import { toMessageValues } from "../../services/notifications/templates/catalogue.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
 import { TEMPLATE_NAMES } from "../../services/notifications/templates/templates.ts";
 
@@ -107,7 +107,7 @@ describe("the messages of the services", () => {
   it("give each template a title and a body, which use only the values that it has", () => {
     const faults = TEMPLATE_NAMES.flatMap((template) => {
       const own = all.filter(({ section }) => section === `notifications/${template}`);
-      const values = toValues(template, SAMPLES[template], "en");
+      const values = toMessageValues(template, SAMPLES[template], "en");
       return [
         ...["title", "body"].filter((needed) => !own.some(({ key }) => key === needed)),
         ...own.flatMap(({ names }) => names).filter((name) => !(name in values)),

@@ -5,7 +5,7 @@ import { parseEnv } from "node:util";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
 import { contracts } from "../../services/contracts.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 import { readEnv } from "../../services/settings.ts";
 import { collectTexts, findLabels, isOnScreen } from "../support/manual-labels.ts";
 import { checkRequests } from "../support/manual-requests.ts";
@@ -13,7 +13,7 @@ import { checkRequests } from "../support/manual-requests.ts";
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 const findPages = (pattern: string): string[] => globSync(pattern, { cwd: ROOT });
 
-const api = openApi(contracts);
+const api = buildOpenApiDocument(contracts);
 // Only `doctor` calls this route, so the OpenAPI document leaves it out.
 api.paths["/health/proxy"] = { get: {} };
 

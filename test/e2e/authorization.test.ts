@@ -13,14 +13,18 @@ import { ACTORS, type ActorName, seedHouse } from "../../proof/world/matrix.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
-import { honoursIfMatch, type Route, routesOf } from "../../services/gateway/routes.ts";
+import {
+  buildRoutes,
+  honoursIfMatch,
+  type Route,
+} from "../../services/gateway/routes.ts";
 import { buildClient, documentedCalls } from "../support/fixtures/client.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allRows } from "../support/rows/all.ts";
 import { type Asked, findOutcome, PUBLIC, type Row } from "../support/rows/row.ts";
 
 const RENEW_AFTER_MS = 5 * 60_000;
-const routes = routesOf(contracts);
+const routes = buildRoutes(contracts);
 /** `npm test -- --changed` names the services whose routes it needs. */
 const only = process.env.TEST_SERVICES?.split(",");
 const serviceOf = ({ action }: Route): string => action.split(".")[0] ?? "";

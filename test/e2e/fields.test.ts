@@ -4,7 +4,7 @@ import type { TSchema } from "typebox";
 import { newId } from "#backbone/basics";
 import { type Answer, PNG } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
-import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -31,7 +31,7 @@ interface Case {
   query?: string;
 }
 
-const routes = routesOf(contracts);
+const routes = buildRoutes(contracts);
 const choices = (field: Field): Field[] => field.anyOf ?? [field];
 const isNullable = (field: Field): boolean =>
   choices(field).some(({ type }) => type === "null");

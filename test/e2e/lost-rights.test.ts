@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { deleteOrphanedInvitations } from "../../services/iam/invitations/staff-invitations.ts";
-import { planMissedWithdrawals } from "../../services/notifications/withdrawal/withdraw.ts";
+import { scheduleMissedWithdrawals } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { Receiver } from "../support/receiver.ts";
@@ -393,7 +393,7 @@ describe("the notifications of somebody who loses a role", () => {
     await db("notifications")
       .collection("people")
       .updateMany({ _id: dan.id }, { $unset: { hasLostRights: 1 } });
-    await planMissedWithdrawals(broker.backbone);
+    await scheduleMissedWithdrawals(broker.backbone);
     expect(await readEverything(dan)).not.toMatch(/Zebulon|Lawsuit/);
   });
 });

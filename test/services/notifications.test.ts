@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import { NotFoundError, newId, UnavailableError } from "#backbone/basics";
 import { waitFor } from "../../proof/world/waits.ts";
 import schema from "../../services/notifications/notifications.service.ts";
-import { rightsEnded } from "../../services/notifications/withdrawal/withdraw.ts";
+import { scheduleAccessChecks } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newUser } from "../support/services/actors.ts";
 import { residentVerified, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -219,7 +219,7 @@ it("withdraws what somebody may no longer read, also while billing is down", asy
     stored.distinct("subject.type", { userId: ann.userId, blank: true });
 
   const store = notifications.broker.backbone.store("notifications", { actorId: "test" });
-  await store.inTransaction((tx) => rightsEnded(tx, { userId: ann.userId }));
+  await store.inTransaction((tx) => scheduleAccessChecks(tx, { userId: ann.userId }));
   await waitFor(async () => (await listWithdrawn()).length > 0, {
     message: "a withdrawal",
   });

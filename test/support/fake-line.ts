@@ -1,8 +1,8 @@
 import { EventEmitter } from "node:events";
-import type { Line } from "../../services/gateway/streams/line.ts";
+import type { StreamOutput } from "../../services/gateway/streams/line.ts";
 
 /** A fake line records what is written to it. */
-export class FakeLine extends EventEmitter implements Line {
+export class FakeLine extends EventEmitter implements StreamOutput {
   text = "";
   isFull = false;
   writableEnded = false;

@@ -6,7 +6,7 @@ import { expect, it } from "@jest/globals";
 import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
 import { ADMIN, type Body, type Person, type Rest } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
-import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
@@ -15,7 +15,7 @@ import { allowServerErrors } from "../support/server-errors.ts";
 allowServerErrors(503);
 
 const password = "a password of the demo";
-const lists = routesOf(contracts).filter(({ inQuery }) => inQuery.includes("cursor"));
+const lists = buildRoutes(contracts).filter(({ inQuery }) => inQuery.includes("cursor"));
 /** Fills lists of which the demo building has fewer than two items. */
 async function addTwoOfEach(rest: Rest, people: readonly Person[]): Promise<void> {
   const [, manager, , ...neighbours] = people as [Person, Person, Person, Person, Person];

@@ -6,7 +6,7 @@ import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { GATHER_MS } from "../../services/notifications/planning/gather.ts";
+import { GATHER_WINDOW_MS } from "../../services/notifications/planning/gather.ts";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -47,7 +47,7 @@ async function mailsOf<T>(action: () => Promise<T>) {
   const read = () => Promise.all([ann, manager, pat].map(({ email }) => mailbox(email)));
   // The action begins early in a period of gathering, so that its events fall into the same.
   await rest.settled();
-  await clock.advance(GATHER_MS - (clock().getTime() % GATHER_MS) + 1);
+  await clock.advance(GATHER_WINDOW_MS - (clock().getTime() % GATHER_WINDOW_MS) + 1);
   const known = new Set((await read()).flat().map(({ id }) => id));
   const result = await action();
   // E-mails about many objects wait for each other.
@@ -452,8 +452,10 @@ it("a reminder and the invoice for its fee come in one e-mail, with both referen
   const { id } = await post(manager, "/invoices", { buildingId, payerId: pat.id, lines });
   const { reference } = await post(manager, `/invoices/${id}/issue`);
   await rest.settled();
-  await clock.advance(72 * HOUR + GATHER_MS - (clock().getTime() % GATHER_MS) + 1);
-  await clock.advance(2 * GATHER_MS);
+  await clock.advance(
+    72 * HOUR + GATHER_WINDOW_MS - (clock().getTime() % GATHER_WINDOW_MS) + 1,
+  );
+  await clock.advance(2 * GATHER_WINDOW_MS);
   await rest.renew(admin);
   const mails = (await mailbox(pat.email)).map(({ text }) => text as string);
   const told = mails.filter((text) => text.includes("€2.50"));

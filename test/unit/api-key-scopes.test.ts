@@ -1,11 +1,11 @@
 /** The scopes that the product's routes require of an API key. */
 import { expect, it } from "@jest/globals";
 import { contracts } from "../../services/contracts.ts";
-import { routesOf } from "../../services/gateway/routes.ts";
+import { buildRoutes } from "../../services/gateway/routes.ts";
 import { scopeOf, scopesFor } from "../../services/integrations/contract.ts";
 import { SCOPES } from "../../services/integrations/contract-scopes.ts";
 
-const routes = routesOf(contracts);
+const routes = buildRoutes(contracts);
 const scopesOf = (request: string): string[] | undefined => {
   const route = routes.find(({ method, path }) => `${method} ${path}` === request);
   return route && scopesFor(route);

@@ -16,7 +16,7 @@ import { loadDeclaredErrors, updateErrorsPage } from "../../scripts/docs/errors-
 import { renderLimitsPage } from "../../scripts/docs/limits-page.ts";
 import { renderPrivacyPage } from "../../scripts/docs/privacy-page.ts";
 import { contracts } from "../../services/contracts.ts";
-import { routesOf } from "../../services/gateway/routes.ts";
+import { buildRoutes } from "../../services/gateway/routes.ts";
 import { readEnv } from "../../services/settings.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
@@ -141,7 +141,7 @@ describe("docs/developers/api.md", () => {
     expect(read("docs/developers/api.md")).toBe(renderApiPage(contracts));
     expect(
       renderApiPage(contracts).match(/^\| `(GET|POST|PUT|PATCH|DELETE) /gm),
-    ).toHaveLength(routesOf(contracts).length);
+    ).toHaveLength(buildRoutes(contracts).length);
   });
 });
 

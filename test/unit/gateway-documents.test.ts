@@ -6,11 +6,11 @@ import { Compile } from "typebox/compile";
 import { compileCheck } from "#backbone/contracts";
 import { defineContract, event, olderVersion, versionedEvent } from "#shared/contract";
 import { contracts } from "../../services/contracts.ts";
-import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
-import { eventsPage } from "../../services/gateway/reference/events-page.ts";
+import { buildAsyncApiDocument } from "../../services/gateway/reference/asyncapi.ts";
+import { renderEventsPage } from "../../services/gateway/reference/events-page.ts";
 import type { JsonObject } from "../../services/gateway/reference/json-schema.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
-import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
+import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import { things } from "../support/gateway-domain.ts";
 
 const isOpenApi = async (document: JsonObject) =>
@@ -44,11 +44,13 @@ const reader = defineContract({
 });
 
 describe("the OpenAPI document", () => {
-  const document = openApi(contracts);
+  const document = buildOpenApiDocument(contracts);
 
   it("is valid by the official schema of OpenAPI 3.1", async () => {
     expect(await isOpenApi(document)).toMatchObject({ valid: true });
-    expect(await isOpenApi(openApi([things]))).toMatchObject({ valid: true });
+    expect(await isOpenApi(buildOpenApiDocument([things]))).toMatchObject({
+      valid: true,
+    });
     expect(
       await isOpenApi({ ...document, paths: { "/x": { get: { responses: 5 } } } }),
     ).toMatchObject({
@@ -58,7 +60,7 @@ describe("the OpenAPI document", () => {
 
   it("has every route of the contracts, with its parameters, answers and security", () => {
     const paths = document.paths as Record<string, Record<string, JsonObject>>;
-    const routes = routesOf(contracts);
+    const routes = buildRoutes(contracts);
     expect(routes.length).toBeGreaterThan(0);
     for (const route of routes) {
       const operation = paths[API_PREFIX + route.path]?.[route.method.toLowerCase()];
@@ -89,7 +91,7 @@ describe("the OpenAPI document", () => {
 
   it("tells a body only with the fields that come in it", () => {
     const rename = (
-      openApi([things]).paths as Record<string, Record<string, JsonObject>>
+      buildOpenApiDocument([things]).paths as Record<string, Record<string, JsonObject>>
     )["/api/v1/things/{id}"]?.patch;
     expect(rename?.requestBody).toEqual({
       required: true,
@@ -107,7 +109,7 @@ describe("the OpenAPI document", () => {
     });
   });
 
-  const operations = routesOf(contracts).map((route) => {
+  const operations = buildRoutes(contracts).map((route) => {
     const operation = (document.paths as Record<string, Record<string, JsonObject>>)[
       API_PREFIX + route.path
     ];
@@ -156,7 +158,7 @@ describe("the OpenAPI document", () => {
       actions: {},
       schemas: { Ticket: Type.Object({ id: Type.String() }) },
     };
-    expect(() => openApi([...contracts, again])).toThrow(
+    expect(() => buildOpenApiDocument([...contracts, again])).toThrow(
       "others and another contract both declare a schema Ticket",
     );
   });
@@ -214,21 +216,21 @@ describe("the AsyncAPI document", () => {
 
   it("is valid by the official schema of AsyncAPI 3.0, whole and for one service", () => {
     for (const document of [
-      asyncApi(contracts),
-      asyncApi([publisher, reader]),
-      asyncApi([publisher, reader], "search"),
+      buildAsyncApiDocument(contracts),
+      buildAsyncApiDocument([publisher, reader]),
+      buildAsyncApiDocument([publisher, reader], "search"),
     ])
       expect(official.Check(document)).toBe(true);
     expect(
       official.Check({
-        ...asyncApi([publisher]),
+        ...buildAsyncApiDocument([publisher]),
         operations: { x: { action: "shout", channel: {} } },
       }),
     ).toBe(false);
   });
 
   it("has every version of every event as a message, and one operation for each sender and receiver", () => {
-    const document = asyncApi([publisher, reader]);
+    const document = buildAsyncApiDocument([publisher, reader]);
     expect(Object.keys((document.components as { messages: object }).messages)).toEqual([
       "ticket.closed.v1",
       "ticket.created.v1",
@@ -242,16 +244,15 @@ describe("the AsyncAPI document", () => {
   });
 
   it("names the vhost at the server and at every channel", () => {
-    const document = asyncApi([publisher], undefined, "/");
+    const document = buildAsyncApiDocument([publisher], undefined, "/");
     expect(document.servers).toMatchObject({ broker: { pathname: "/%2F" } });
-    expect(JSON.stringify(asyncApi([publisher])).match(/"vhost":"[^"]*"/g)).toEqual([
-      '"vhost":"events"',
-      '"vhost":"events"',
-    ]);
+    expect(
+      JSON.stringify(buildAsyncApiDocument([publisher])).match(/"vhost":"[^"]*"/g),
+    ).toEqual(['"vhost":"events"', '"vhost":"events"']);
   });
 
   it("gives every envelope, payload and object in it a schema with a name of its own", () => {
-    const { messages, schemas } = asyncApi(contracts).components as {
+    const { messages, schemas } = buildAsyncApiDocument(contracts).components as {
       messages: Record<string, { payload: { $ref: string } }>;
       schemas: Record<string, { properties: object }>;
     };
@@ -270,7 +271,7 @@ describe("the AsyncAPI document", () => {
   });
 
   it("every reference leads somewhere", () => {
-    const document = asyncApi([publisher, reader], "search");
+    const document = buildAsyncApiDocument([publisher, reader], "search");
     const references = [
       ...JSON.stringify(document).matchAll(/"\$ref":"#\/([^"]+)"/g),
     ].map((match) => match[1] as string);
@@ -288,17 +289,21 @@ describe("the AsyncAPI document", () => {
 
   it("one service's share holds only what it publishes or consumes", () => {
     expect(
-      Object.keys(asyncApi([publisher, reader], "search").channels as object),
+      Object.keys(
+        buildAsyncApiDocument([publisher, reader], "search").channels as object,
+      ),
     ).toEqual(["ticket.created"]);
     expect(
-      Object.keys(asyncApi([publisher, reader], "search").operations as object),
+      Object.keys(
+        buildAsyncApiDocument([publisher, reader], "search").operations as object,
+      ),
     ).toEqual(["search.receive.ticket.created"]);
   });
 });
 
 describe("the events page", () => {
   it("shows owner, consumers, versions, schema and an example, escaped and without an inline script", () => {
-    const page = eventsPage([publisher, reader]);
+    const page = renderEventsPage([publisher, reader]);
     expect(page).toContain("Published by tickets. Consumed by search.");
     expect(page).toContain("v2, current");
     expect(page).toContain("v1, older, still accepted");
@@ -311,7 +316,7 @@ describe("the events page", () => {
 });
 
 it("OpenAPI says that a list in a query is separated by commas", () => {
-  const { paths } = openApi(contracts) as unknown as {
+  const { paths } = buildOpenApiDocument(contracts) as unknown as {
     paths: Record<
       string,
       { get: { parameters: { name?: string; explode?: boolean }[] } }

@@ -6,14 +6,14 @@ import Type from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { type Access, action, defineContract, type RestDef } from "#shared/contract";
 import { parseJson } from "../../services/gateway/requests/body.ts";
-import { assemble } from "../../services/gateway/requests/input.ts";
-import { guardJson } from "../../services/gateway/requests/json-guard.ts";
+import { assembleParams } from "../../services/gateway/requests/input.ts";
+import { assertSafeJson } from "../../services/gateway/requests/json-guard.ts";
 import { readForm } from "../../services/gateway/requests/multipart.ts";
 import {
-  locationOf,
-  pathGroups,
-  routesOf,
-  toPattern,
+  buildLocation,
+  buildRoutes,
+  groupByPath,
+  toPathPattern,
 } from "../../services/gateway/routes.ts";
 
 const Params = {
@@ -39,7 +39,7 @@ const contract = (rests: Record<string, RestDef>, access: Access = "user") =>
 
 describe("routes", () => {
   it("put each field in one place", () => {
-    const [get, patch] = routesOf([
+    const [get, patch] = buildRoutes([
       contract({
         get: { method: "GET", path: "/things/{id}" },
         patch: { method: "PATCH", path: "/things/{id}", query: ["flag"] },
@@ -62,7 +62,7 @@ describe("routes", () => {
     [
       "two actions with one route",
       () =>
-        routesOf([
+        buildRoutes([
           contract({
             a: { method: "GET", path: "/things/{id}" },
             b: { method: "GET", path: "/things/{name}" },
@@ -72,17 +72,18 @@ describe("routes", () => {
     ],
     [
       "an internal action with a route",
-      () => routesOf([contract({ a: { method: "GET", path: "/x" } }, "internal")]),
+      () => buildRoutes([contract({ a: { method: "GET", path: "/x" } }, "internal")]),
       "internal",
     ],
     [
       "a path field that is no param",
-      () => routesOf([contract({ a: { method: "GET", path: "/x/{nope}" } })]),
+      () => buildRoutes([contract({ a: { method: "GET", path: "/x/{nope}" } })]),
       "nope",
     ],
     [
       "a query field that is no param",
-      () => routesOf([contract({ a: { method: "POST", path: "/x", query: ["nope"] } })]),
+      () =>
+        buildRoutes([contract({ a: { method: "POST", path: "/x", query: ["nope"] } })]),
       "nope",
     ],
   ])("refuse %s", (_, make, message) => {
@@ -91,8 +92,8 @@ describe("routes", () => {
 
   it("fixed words go before parameters, longer fixed parts before bare ones", () => {
     const rest = (path: string): RestDef => ({ method: "GET", path });
-    const groups = pathGroups(
-      routesOf([
+    const groups = groupByPath(
+      buildRoutes([
         contract({
           a: rest("/users/{id}"),
           b: rest("/users/me"),
@@ -109,36 +110,38 @@ describe("routes", () => {
       "/users/{id}",
       "/users/{id}/x",
     ]);
-    expect(toPattern("/users/{id}.pdf")).toBe("/users/:id.pdf");
+    expect(toPathPattern("/users/{id}.pdf")).toBe("/users/:id.pdf");
   });
 
   it("Location is filled from the result, else from the path, and escaped", () => {
     expect(
-      locationOf(
+      buildLocation(
         { path: "/units/{unitId}/codes", location: undefined },
         { id: "a/b" },
         { unitId: "u" },
       ),
     ).toBe("/api/v1/units/u/codes/a%2Fb");
     expect(
-      locationOf(
+      buildLocation(
         { path: "/things", location: "/others/{otherId}" },
         { otherId: "o" },
         {},
       ),
     ).toBe("/api/v1/others/o");
-    expect(locationOf({ path: "/things", location: undefined }, {}, {})).toBeUndefined();
+    expect(
+      buildLocation({ path: "/things", location: undefined }, {}, {}),
+    ).toBeUndefined();
   });
 });
 
 describe("the input of a request", () => {
-  const [route] = routesOf([
+  const [route] = buildRoutes([
     contract({
       patch: { method: "PATCH", path: "/things/{id}", query: ["flag", "size"] },
     }),
   ]);
   const read = (search: string, body?: unknown) =>
-    assemble(route as never, { path: { id: "7" }, search, body });
+    assembleParams(route as never, { path: { id: "7" }, search, body });
 
   it("takes texts for what the schema asks for, and leaves the rest to the schema's check", () => {
     expect(read("flag=true&size=5", { name: "x" })).toEqual({
@@ -152,7 +155,7 @@ describe("the input of a request", () => {
   });
 
   it("a plus is a blank in what people write, and a plus in times and addresses", () => {
-    const [list] = routesOf([
+    const [list] = buildRoutes([
       defineContract({
         service: "things",
         summary: "",
@@ -176,7 +179,7 @@ describe("the input of a request", () => {
     ]);
     const search =
       "q=wet+wall&from=2026-01-31T18:00:00+01:00&email=ann+home@example.com&cause=ai/not+found/x";
-    expect(assemble(list as never, { path: {}, search, body: undefined })).toEqual({
+    expect(assembleParams(list as never, { path: {}, search, body: undefined })).toEqual({
       q: "wet wall",
       from: "2026-01-31T18:00:00+01:00",
       email: "ann+home@example.com",
@@ -267,14 +270,14 @@ describe("the guard of JSON bodies", () => {
       .jsonValue({ maxDepth: 10 })
       .filter((value) => keysOf(value).every(isHarmless));
     fc.assert(
-      fc.property(harmless, (value) => expect(() => guardJson(value)).not.toThrow()),
+      fc.property(harmless, (value) => expect(() => assertSafeJson(value)).not.toThrow()),
     );
   });
 
   it("names each place with a JSON pointer", () => {
     const caught = (() => {
       try {
-        guardJson(JSON.parse('{"a":[{"$gt":1}],"b/c":{"__proto__":1}}'));
+        assertSafeJson(JSON.parse('{"a":[{"$gt":1}],"b/c":{"__proto__":1}}'));
       } catch (error) {
         return error as AppError;
       }

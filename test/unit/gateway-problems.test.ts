@@ -5,12 +5,12 @@ import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/ba
 import { KeyInUseError } from "../../mixins/idempotency/errors.ts";
 import { PaymentsOffError } from "../../services/billing/card-payments/errors.ts";
 import {
-  bearerOf,
-  clientIpOf,
-  ifMatchOf,
-  traceparentOf,
+  getClientIp,
+  parseBearerToken,
+  parseIfMatch,
+  parseTraceparent,
 } from "../../services/gateway/requests/request.ts";
-import { problemOf } from "../../services/gateway/responses/problem.ts";
+import { toProblemResponse } from "../../services/gateway/responses/problem.ts";
 
 describe("problems", () => {
   it.each<[string, unknown, number, string]>([
@@ -37,7 +37,7 @@ describe("problems", () => {
     ["nothing", undefined, 500, "INTERNAL_ERROR"],
     ["a text", "secret", 500, "INTERNAL_ERROR"],
   ])("%s", (_, error, status, code) => {
-    const { problem } = problemOf(error, "request-1");
+    const { problem } = toProblemResponse(error, "request-1");
     expect([problem.status, problem.code, problem.requestId]).toEqual([
       status,
       code,
@@ -47,7 +47,9 @@ describe("problems", () => {
   });
 
   it("a missing payment provider is told, because asking again does not help", () => {
-    expect(problemOf(new PaymentsOffError(), "r").problem.code).toBe("PAYMENTS_OFF");
+    expect(toProblemResponse(new PaymentsOffError(), "r").problem.code).toBe(
+      "PAYMENTS_OFF",
+    );
   });
 
   it("what an operator has to know of an outage is told as it is", () => {
@@ -57,11 +59,11 @@ describe("problems", () => {
       message: "RabbitMQ hangs.",
       data: { tellReason: true },
     };
-    expect(problemOf(error, "r").problem).toMatchObject({
+    expect(toProblemResponse(error, "r").problem).toMatchObject({
       code: "BROKER_AWAY",
       detail: "RabbitMQ hangs.",
     });
-    expect(problemOf({ ...error, data: {} }, "r").problem).toMatchObject({
+    expect(toProblemResponse({ ...error, data: {} }, "r").problem).toMatchObject({
       code: "UNAVAILABLE",
     });
   });
@@ -72,16 +74,16 @@ describe("problems", () => {
     ["409 of a key in use", new KeyInUseError(), { "Retry-After": "1" }],
     ["404, for nothing would change", new NotFoundError("Thing"), {}],
   ])("when to come back: %s", (_, error, headers) => {
-    expect(problemOf(error, "r").headers).toEqual(headers);
+    expect(toProblemResponse(error, "r").headers).toEqual(headers);
   });
 });
 
 describe("headers", () => {
   it("the client's address is the socket's; behind our proxy the last one of the list", () => {
     const forged = { "x-forwarded-for": "6.6.6.6, 192.0.2.1" };
-    expect(clientIpOf("::ffff:10.0.0.1", forged, false)).toBe("10.0.0.1");
-    expect(clientIpOf("10.0.0.1", forged, true)).toBe("192.0.2.1");
-    expect(clientIpOf("10.0.0.1", {}, true)).toBe("10.0.0.1");
+    expect(getClientIp("::ffff:10.0.0.1", forged, false)).toBe("10.0.0.1");
+    expect(getClientIp("10.0.0.1", forged, true)).toBe("192.0.2.1");
+    expect(getClientIp("10.0.0.1", {}, true)).toBe("10.0.0.1");
   });
 
   it.each([
@@ -96,25 +98,25 @@ describe("headers", () => {
   ])(
     "no new port and no other address of one home makes a new client: %s is %s",
     (told, address) => {
-      expect(clientIpOf("10.0.0.1", { "x-forwarded-for": told }, true)).toBe(address);
+      expect(getClientIp("10.0.0.1", { "x-forwarded-for": told }, true)).toBe(address);
     },
   );
 
   it("a bearer token, an entity tag, a trace: well-formed or nothing", () => {
-    expect(bearerOf({ authorization: "Bearer a.b-c_d" })).toBe("a.b-c_d");
-    expect(() => bearerOf({ authorization: "Bearer a b" })).toThrow(
+    expect(parseBearerToken({ authorization: "Bearer a.b-c_d" })).toBe("a.b-c_d");
+    expect(() => parseBearerToken({ authorization: "Bearer a b" })).toThrow(
       "Bearer <access token>",
     );
-    expect(ifMatchOf({ "if-match": '"12"' })).toBe(12);
+    expect(parseIfMatch({ "if-match": '"12"' })).toBe(12);
     // As proxies give it on that compress answers.
     for (const tag of ['W/"12"', '"12-gzip"', 'W/"12--br"'])
-      expect(ifMatchOf({ "if-match": tag })).toBe(12);
+      expect(parseIfMatch({ "if-match": tag })).toBe(12);
     for (const tag of ["12", '"12", "13"', '"a"'])
-      expect(() => ifMatchOf({ "if-match": tag })).toThrow(InvalidInputError);
+      expect(() => parseIfMatch({ "if-match": tag })).toThrow(InvalidInputError);
     const trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
-    expect(traceparentOf({ traceparent: trace })).toBe(trace);
+    expect(parseTraceparent({ traceparent: trace })).toBe(trace);
     expect(
-      traceparentOf({ traceparent: `00-${"0".repeat(32)}-b7ad6b7169203331-01` }),
+      parseTraceparent({ traceparent: `00-${"0".repeat(32)}-b7ad6b7169203331-01` }),
     ).toBeUndefined();
   });
 });

@@ -9,13 +9,16 @@ import { redact } from "#shared/node/log";
 import { createMask } from "../../services/ai/http/masking.ts";
 import { isQuestion } from "../../services/ai/local/questions.ts";
 import { contracts } from "../../services/contracts.ts";
-import { bodyReader, textReader } from "../../services/gateway/requests/body.ts";
-import { assemble } from "../../services/gateway/requests/input.ts";
-import { plainTag } from "../../services/gateway/requests/request.ts";
-import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import {
+  createJsonReader,
+  createTextReader,
+} from "../../services/gateway/requests/body.ts";
+import { assembleParams } from "../../services/gateway/requests/input.ts";
+import { normalizeEtag } from "../../services/gateway/requests/request.ts";
+import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 
 const LONG = 1_000_000;
-const routes = routesOf(contracts);
+const routes = buildRoutes(contracts);
 const response = {} as ServerResponse;
 const sent = (type: string): IncomingMessage =>
   Object.assign(Readable.from([Buffer.from("{}")]), {
@@ -26,7 +29,9 @@ describe("a Content-Type", () => {
   const padding = `;boundary=a${" ".repeat(9)}`.repeat(500);
   const readers = routes.flatMap(({ path, def: { rest } }) => {
     const body = rest?.textBody;
-    return body?.types.map((type) => [type, path, textReader(body), body] as const) ?? [];
+    return (
+      body?.types.map((type) => [type, path, createTextReader(body), body] as const) ?? []
+    );
   });
 
   it.each(readers)(
@@ -43,7 +48,7 @@ describe("a Content-Type", () => {
   );
 
   it("of JSON is recognised in any case and with any parameters", async () => {
-    const read = bodyReader(100);
+    const read = createJsonReader(100);
     for (const type of [`Application/JSON${padding};x`, "application/merge-patch+json"])
       expect(await read(sent(type), response)).toEqual({});
     await expect(read(sent("application/jsonp"), response)).rejects.toMatchObject({
@@ -56,7 +61,7 @@ describe("a very long text", () => {
   it("in a query is left as it is unless it is an address that lost its plus", () => {
     const route = routes.find(({ path }) => path === "/ops/deliveries") as Route;
     const read = (to: string): unknown =>
-      assemble(route, { path: {}, search: `to=${to}`, body: undefined }).to;
+      assembleParams(route, { path: {}, search: `to=${to}`, body: undefined }).to;
     const signs = "@".repeat(LONG);
     expect(read(`a+${signs}/`)).toBe(`a ${signs}/`);
     expect(read("ann+home@example.com")).toBe("ann+home@example.com");
@@ -64,7 +69,7 @@ describe("a very long text", () => {
 
   it("as an ETag loses only the suffix of a proxy", () => {
     const dashes = "-".repeat(LONG);
-    expect(plainTag(`"3${dashes}x--gzip"`)).toBe(`"3${dashes}x"`);
+    expect(normalizeEtag(`"3${dashes}x--gzip"`)).toBe(`"3${dashes}x"`);
   });
 
   it("in the log loses its secrets and nothing else", () => {

@@ -23,8 +23,8 @@ import {
   isTrusted,
 } from "../../services/notifications/preferences/push-subscription.ts";
 import {
-  readToken,
-  unsubscribeToken,
+  createUnsubscribeToken,
+  parseUnsubscribeToken,
 } from "../../services/notifications/preferences/unsubscribe.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");
@@ -189,20 +189,23 @@ describe("push subscriptions", () => {
 
 describe("unsubscribe tokens", () => {
   const secret = Buffer.alloc(32, 1);
-  const token = unsubscribeToken(secret, userId, "tickets");
+  const token = createUnsubscribeToken(secret, userId, "tickets");
   it("name a person and a topic, and nothing else", () => {
-    expect(readToken(secret, token)).toEqual({ userId, topic: "tickets" });
+    expect(parseUnsubscribeToken(secret, token)).toEqual({ userId, topic: "tickets" });
   });
 
   it.each([
     ["of another person", token.replace(userId, newId())],
     ["of another topic", token.replace(".tickets.", ".posts.")],
-    ["of a topic that can't be ended", unsubscribeToken(secret, userId, "emergencies")],
-    ["of another secret", unsubscribeToken(Buffer.alloc(32, 2), userId, "tickets")],
+    [
+      "of a topic that can't be ended",
+      createUnsubscribeToken(secret, userId, "emergencies"),
+    ],
+    ["of another secret", createUnsubscribeToken(Buffer.alloc(32, 2), userId, "tickets")],
     ["with more after it", `${token}.x`],
     ["cut short", token.slice(0, -5)],
     ["empty", ""],
   ])("%s: refused", (_, wrong) =>
-    expect(() => readToken(secret, wrong)).toThrow("link is invalid"),
+    expect(() => parseUnsubscribeToken(secret, wrong)).toThrow("link is invalid"),
   );
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { LANGUAGE_CODES } from "#shared/languages";
-import { htmlOf } from "../../services/notifications/mail/html.ts";
+import { renderHtml } from "../../services/notifications/mail/html.ts";
 import { sampleDetails } from "../../services/notifications/templates/mail/samples.ts";
-import { previewsOf } from "../../services/notifications/templates/preview.ts";
+import { renderPreviews } from "../../services/notifications/templates/preview.ts";
 import { render } from "../../services/notifications/templates/render.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
 import {
@@ -43,7 +43,7 @@ describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
   it("greet once, at their beginning, and have no gaps", () => {
     const greeting = /^(Hello|Guten Tag|Вітаємо)[ ,!]/;
     for (const template of TEMPLATE_NAMES) {
-      const mail = previewsOf(template, locale).texts.find(({ channels }) =>
+      const mail = renderPreviews(template, locale).texts.find(({ channels }) =>
         channels.includes("email"),
       );
       if (!mail) continue;
@@ -100,7 +100,7 @@ it("a deadline is on the reader's clock, or else on the building's", () => {
 
 it("what somebody wrote is set apart in HTML, without markup or links", () => {
   const app = "https://app.example.com/";
-  const html = htmlOf("A tap", `> <b>It drips</b>\n> ${app}pay`, "en", [app]);
+  const html = renderHtml("A tap", `> <b>It drips</b>\n> ${app}pay`, "en", [app]);
   expect(html).toMatch(/<blockquote[^>]*>&lt;b&gt;It drips/);
   expect(html).not.toContain("<a ");
 });

@@ -2,19 +2,19 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import {
-  forgotten,
+  createTombstone,
   type PersonDoc,
 } from "../../services/notifications/directory/people.ts";
 import {
-  laneOf,
-  planFor,
+  chooseLane,
+  planChannels,
   type Recipient,
 } from "../../services/notifications/planning/plan.ts";
 import {
-  choicesOf,
   defaultPreferences,
+  isChannelEnabled,
   type PreferencesDoc,
-  wants,
+  resolveChoices,
 } from "../../services/notifications/preferences/preferences.ts";
 import { OPTIONAL_TOPICS } from "../../services/notifications/topics.ts";
 
@@ -47,9 +47,9 @@ const recipient = (changes: Partial<Recipient> = {}): Recipient => ({
 });
 
 const channels = (
-  template: Parameters<typeof planFor>[1],
+  template: Parameters<typeof planChannels>[1],
   changes: Partial<Recipient> = {},
-) => planFor(recipient(changes), template, now).map(({ channel }) => channel);
+) => planChannels(recipient(changes), template, now).map(({ channel }) => channel);
 
 describe("who is told by what", () => {
   it("by the topic's own channels, unless the person says otherwise", () => {
@@ -71,7 +71,7 @@ describe("who is told by what", () => {
     const off = { in_app: false, email: false, sms: false, push: false };
     const types = Object.fromEntries(OPTIONAL_TOPICS.map((topic) => [topic, off]));
     const quiet = preferences({ types, quietHours: { from: "00:00", to: "23:59" } });
-    const planned = planFor(recipient({ preferences: quiet }), "emergency", now);
+    const planned = planChannels(recipient({ preferences: quiet }), "emergency", now);
     expect(planned.map(({ channel }) => channel)).toEqual([
       "in_app",
       "email",
@@ -95,7 +95,7 @@ describe("who is told by what", () => {
       "in_app",
       "push",
     ]);
-    expect(channels("emergency", { person: forgotten(userId, 9) })).toEqual([]);
+    expect(channels("emergency", { person: createTombstone(userId, 9) })).toEqual([]);
   });
 
   it("somebody whose registration is still on its way gets the e-mail when it has come", () => {
@@ -107,7 +107,11 @@ describe("who is told by what", () => {
   it("quiet hours defer what leaves the house, not what lies in the app", () => {
     const night = new Date("2030-03-01T22:30:00Z");
     const quiet = preferences({ quietHours: { from: "22:00", to: "07:00" } });
-    const planned = planFor(recipient({ preferences: quiet }), "ticket_created", night);
+    const planned = planChannels(
+      recipient({ preferences: quiet }),
+      "ticket_created",
+      night,
+    );
     expect(planned.map(({ channel, dueAt }) => [channel, dueAt.toISOString()])).toEqual([
       ["in_app", "2030-03-01T22:30:00.000Z"],
       ["email", "2030-03-02T06:00:00.000Z"],
@@ -116,13 +120,13 @@ describe("who is told by what", () => {
   });
 
   it("e-mails of low urgency wait for the digest, unless the person wants them one by one", () => {
-    const [, email] = planFor(recipient(), "post_created", now);
+    const [, email] = planChannels(recipient(), "post_created", now);
     expect(email).toEqual({
       channel: "email",
       dueAt: new Date("2030-03-01T17:00:00Z"),
       digest: true,
     });
-    const [, single] = planFor(
+    const [, single] = planChannels(
       recipient({ preferences: preferences({ digestAt: null }) }),
       "post_created",
       now,
@@ -133,28 +137,28 @@ describe("who is told by what", () => {
       quietHours: { from: "22:00", to: "07:00" },
     });
     expect(
-      planFor(recipient({ preferences: late }), "post_created", now)[1]?.dueAt,
+      planChannels(recipient({ preferences: late }), "post_created", now)[1]?.dueAt,
     ).toEqual(new Date("2030-03-02T06:00:00Z"));
   });
 
   it("what one person waits for has another lane than what everybody gets", () => {
-    expect([laneOf("verify_email", false), laneOf("emergency", true)]).toEqual([
+    expect([chooseLane("verify_email", false), chooseLane("emergency", true)]).toEqual([
       "urgent",
       "emergency",
     ]);
-    expect([laneOf("announcement", true), laneOf("ticket_created", false)]).toEqual([
-      "bulk",
-      "normal",
-    ]);
+    expect([
+      chooseLane("announcement", true),
+      chooseLane("ticket_created", false),
+    ]).toEqual(["bulk", "normal"]);
   });
 
   it("every choice is shown, and each is what is done", () => {
     const chosen = preferences({ types: { posts: { push: true } } });
-    const all = choicesOf(chosen);
+    const all = resolveChoices(chosen);
     expect(Object.keys(all).sort()).toEqual([...OPTIONAL_TOPICS].sort());
     for (const topic of OPTIONAL_TOPICS)
       for (const channel of ["in_app", "email", "sms", "push"] as const)
-        expect([topic, channel, wants(chosen, topic, channel)]).toEqual([
+        expect([topic, channel, isChannelEnabled(chosen, topic, channel)]).toEqual([
           topic,
           channel,
           all[topic][channel],

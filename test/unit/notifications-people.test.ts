@@ -3,15 +3,15 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import {
-  managing,
+  listManagerIds,
   type RoleDoc,
 } from "../../services/notifications/directory/directory.ts";
 import {
-  addressOf,
-  addressState,
-  forgotten,
+  applyNewerFields,
+  createTombstone,
+  getUsableAddress,
   type PersonDoc,
-  withFields,
+  viewAddress,
 } from "../../services/notifications/directory/people.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");
@@ -41,20 +41,20 @@ describe("who manages a building", () => {
   });
 
   it("is who was named when it was made, until the role is taken away, and who has the role", () => {
-    expect(managing(building, [])).toEqual(["named"]);
-    expect(managing(building, [role("named", true), role("other", true)])).toEqual([
+    expect(listManagerIds(building, [])).toEqual(["named"]);
+    expect(listManagerIds(building, [role("named", true), role("other", true)])).toEqual([
       "named",
       "other",
     ]);
-    expect(managing(building, [role("named", false), role("other", true)])).toEqual([
-      "other",
-    ]);
+    expect(listManagerIds(building, [role("named", false), role("other", true)])).toEqual(
+      ["other"],
+    );
     expect(
-      managing(building, [role("named", false, "staff"), role("gone", false)]),
+      listManagerIds(building, [role("named", false, "staff"), role("gone", false)]),
     ).toEqual(["named"]);
-    expect(managing(null, [role("other", true), role("clerk", true, "staff")])).toEqual([
-      "other",
-    ]);
+    expect(
+      listManagerIds(null, [role("other", true), role("clerk", true, "staff")]),
+    ).toEqual(["other"]);
   });
 });
 
@@ -74,7 +74,7 @@ describe("what is known of a person", () => {
   const learn = (order: readonly number[]) =>
     order.reduce<PersonDoc | null>((known, index) => {
       const { fields, version } = changes[index] as (typeof changes)[number];
-      return withFields(known, userId, fields, version) ?? known;
+      return applyNewerFields(known, userId, fields, version) ?? known;
     }, null);
 
   it("is the same in whatever order, and however often, it is told", () => {
@@ -93,13 +93,15 @@ describe("what is known of a person", () => {
   });
 
   it("nothing brings a deleted one back", () => {
-    expect(withFields(forgotten(userId, 5), userId, created, 9)).toBeUndefined();
+    expect(
+      applyNewerFields(createTombstone(userId, 5), userId, created, 9),
+    ).toBeUndefined();
   });
 
   it("a document of a release before takes only what is newer than itself", () => {
     const old = { ...person, version: 3 };
-    expect(withFields(old, userId, { locale: "de" }, 3)).toBeUndefined();
-    expect(withFields(old, userId, { locale: "de" }, 4)).toMatchObject({
+    expect(applyNewerFields(old, userId, { locale: "de" }, 3)).toBeUndefined();
+    expect(applyNewerFields(old, userId, { locale: "de" }, 4)).toMatchObject({
       locale: "de",
       version: 4,
     });
@@ -111,26 +113,31 @@ describe("what is known of a person", () => {
       sms: { reason: "ADDRESS_DEAD", at: now },
     };
     const without = { ...person, dead };
-    expect([addressOf(without, "email"), addressOf(without, "sms")]).toEqual([
-      undefined,
-      undefined,
-    ]);
-    expect(addressState(without, "sms")).toEqual({
+    expect([
+      getUsableAddress(without, "email"),
+      getUsableAddress(without, "sms"),
+    ]).toEqual([undefined, undefined]);
+    expect(viewAddress(without, "sms")).toEqual({
       address: "+4930123456",
       state: "dead",
       reason: "ADDRESS_DEAD",
     });
-    const renamed = withFields(without, userId, { displayName: "Anna" }, 2) as PersonDoc;
-    expect(addressOf(renamed, "sms")).toBeUndefined();
-    const corrected = withFields(
+    const renamed = applyNewerFields(
+      without,
+      userId,
+      { displayName: "Anna" },
+      2,
+    ) as PersonDoc;
+    expect(getUsableAddress(renamed, "sms")).toBeUndefined();
+    const corrected = applyNewerFields(
       without,
       userId,
       { phone: "+4930123457" },
       2,
     ) as PersonDoc;
-    expect([addressOf(corrected, "sms"), addressOf(corrected, "email")]).toEqual([
-      "+4930123457",
-      undefined,
-    ]);
+    expect([
+      getUsableAddress(corrected, "sms"),
+      getUsableAddress(corrected, "email"),
+    ]).toEqual(["+4930123457", undefined]);
   });
 });

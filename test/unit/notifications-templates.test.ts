@@ -4,12 +4,12 @@ import { LANGUAGE_CODES } from "#shared/languages";
 import { CHANNELS } from "../../services/notifications/channels/schemas.ts";
 import {
   PREVIEW_LOCALES,
-  previewPage,
+  renderPreviewMarkdown,
 } from "../../services/notifications/templates/preview.ts";
 import {
-  catalogueOf,
-  localeShown,
+  getCatalogue,
   render,
+  resolveLanguage,
 } from "../../services/notifications/templates/render.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
 import {
@@ -118,7 +118,7 @@ describe("templates", () => {
     ["en-GB", "en"],
     ["fr", "en"],
     ["", "en"],
-  ])("who reads %s reads %s", (asked, got) => expect(localeShown(asked)).toBe(got));
+  ])("who reads %s reads %s", (asked, got) => expect(resolveLanguage(asked)).toBe(got));
 
   it("without a name it is a former resident; without a building, one's own", () => {
     for (const locale of LANGUAGE_CODES) {
@@ -191,7 +191,7 @@ describe("templates", () => {
 
   it("every topic has a name on the page of the unsubscription", () => {
     for (const locale of LANGUAGE_CODES)
-      expect(Object.keys(catalogueOf(locale).page.topics).sort()).toEqual(
+      expect(Object.keys(getCatalogue(locale).page.topics).sort()).toEqual(
         [...TOPIC_NAMES].sort(),
       );
   });
@@ -202,7 +202,7 @@ describe("the snapshot", () => {
     "%s.md is what the templates make it: else run npm run docs",
     (locale) => {
       const file = new URL(`snapshots/notifications/${locale}.md`, import.meta.url);
-      expect(readFileSync(file, "utf8")).toBe(previewPage(locale));
+      expect(readFileSync(file, "utf8")).toBe(renderPreviewMarkdown(locale));
     },
   );
 });

@@ -42,8 +42,8 @@ import {
   type Sources,
 } from "../../scripts/released/source-surface.ts";
 import type { Surface } from "../../scripts/released/surface.ts";
-import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
-import { openApi } from "../../services/gateway/reference/openapi.ts";
+import { buildAsyncApiDocument } from "../../services/gateway/reference/asyncapi.ts";
+import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";
 import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
@@ -85,7 +85,7 @@ const maybe = Type.Optional(Type.String());
 
 describe("a route", () => {
   const breaks = breaksBy<Contract>(
-    (one) => buildOpenApiSurface(openApi([one])),
+    (one) => buildOpenApiSurface(buildOpenApiDocument([one])),
     tickets,
   );
   const route = "route GET /api/v1/tickets/{id}";
@@ -114,7 +114,7 @@ describe("an event", () => {
   const publishing = (events: Contract["events"]): Contract => ({ ...tickets, events });
   const title = Type.String();
   const breaks = breaksBy<Contract>(
-    (one) => buildAsyncApiSurface(asyncApi([one])),
+    (one) => buildAsyncApiSurface(buildAsyncApiDocument([one])),
     publishing({ "ticket.named": event({ title }) }),
   );
 

@@ -11,9 +11,9 @@ import { compileCheck, compileValidator, MAX_ERRORS } from "#backbone/contracts"
 import { createRegistry } from "#shared/domain/registry";
 import { nullable } from "#shared/fields";
 import { contracts } from "../../services/contracts.ts";
-import { assemble } from "../../services/gateway/requests/input.ts";
-import { guardJson } from "../../services/gateway/requests/json-guard.ts";
-import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import { assembleParams } from "../../services/gateway/requests/input.ts";
+import { assertSafeJson } from "../../services/gateway/requests/json-guard.ts";
+import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 
 /** A list that fails the test if one of its items is read. */
 const unreadable = (length: number): unknown[] =>
@@ -106,7 +106,7 @@ describe("a text", () => {
 describe("the errors of a value with very many faults", () => {
   const names = Array.from({ length: 5_000 }, (_, n) => `field${n}`);
   const objectOf = (keys: string[]) => Object.fromEntries(keys.map((key) => [key, 1]));
-  const route = routesOf(contracts).find(
+  const route = buildRoutes(contracts).find(
     ({ action }) => action === "tickets.create",
   ) as Route;
   const thrownBy = (work: () => unknown): FieldError[] => {
@@ -119,9 +119,15 @@ describe("the errors of a value with very many faults", () => {
   };
 
   it.each<[string, () => unknown]>([
-    ["body", () => assemble(route, { path: {}, search: "", body: objectOf(names) })],
-    ["query", () => assemble(route, { path: {}, search: names.join("&"), body: [] })],
-    ["keys", () => guardJson(objectOf(names.map((name) => `$${name}`)))],
+    [
+      "body",
+      () => assembleParams(route, { path: {}, search: "", body: objectOf(names) }),
+    ],
+    [
+      "query",
+      () => assembleParams(route, { path: {}, search: names.join("&"), body: [] }),
+    ],
+    ["keys", () => assertSafeJson(objectOf(names.map((name) => `$${name}`)))],
   ])("in its %s are few", (_, work) => {
     expect(thrownBy(work)).toHaveLength(MAX_ERRORS);
   });

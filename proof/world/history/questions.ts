@@ -1,7 +1,7 @@
 /** What people ask of a history: every GET route of the contracts, plain, with each of its filters, and its second page. */
 import { DAY_MS } from "#backbone/basics";
 import { contracts } from "../../../services/contracts.ts";
-import { type Route, routesOf } from "../../../services/gateway/routes.ts";
+import { buildRoutes, type Route } from "../../../services/gateway/routes.ts";
 import type { Answer, Body } from "../product.ts";
 import type { History } from "./history.ts";
 
@@ -17,7 +17,7 @@ export interface Question {
 }
 
 /** Streams and files are read by their key, and public routes by a secret. */
-export const READING_ROUTES: readonly Route[] = routesOf(contracts).filter(
+export const READING_ROUTES: readonly Route[] = buildRoutes(contracts).filter(
   ({ method, def, download, eventStream }) =>
     method === "GET" && def.access !== "public" && !download && eventStream !== "changes",
 );

@@ -1,35 +1,40 @@
-/** Identifies the caller. iam checks access tokens, integrations checks API keys. */
+/**
+ * Identifies the caller of a request. The iam service checks access tokens, and the integrations service checks API
+ * keys.
+ */
 import type { IncomingHttpHeaders } from "node:http";
 import type { Actor } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { KEY_PREFIX, scopesFor } from "../../integrations/contract.ts";
 import { ScopeMissingError } from "../errors.ts";
-import { bearerOf } from "../requests/request.ts";
+import { parseBearerToken } from "../requests/request.ts";
 import type { Route } from "../routes.ts";
 
-export interface Askers {
+export interface Authenticators {
   token(token: string): Promise<Actor>;
   key(key: string): Promise<{ actor: Actor; scopes: string[] }>;
 }
 
 /**
- * Returns the caller, or undefined without a token. Public actions ignore expired tokens, because clients may still
- * send one when logging in again.
- * @throws UnauthenticatedError, ScopeMissingError (an API key without the scope for this route), UnavailableError
+ * Returns the caller, or undefined if the request has no token. A public route ignores a rejected token, because a
+ * client may still send its expired token when it logs in again.
+ * @throws UnauthenticatedError if the token is invalid or expired
+ * @throws ScopeMissingError if an API key lacks the scope for this route
+ * @throws UnavailableError if the token can't be checked
  */
 export async function authenticate(
   headers: IncomingHttpHeaders,
   route: Pick<Route, "def" | "service" | "action" | "method" | "path">,
-  ask: Askers,
+  authenticators: Authenticators,
 ): Promise<Actor | undefined> {
   try {
-    const token = bearerOf(headers);
+    const token = parseBearerToken(headers);
     if (token === undefined) return undefined;
-    if (!token.startsWith(KEY_PREFIX)) return await ask.token(token);
-    const { actor, scopes } = await ask.key(token);
-    const enough = scopesFor(route);
-    if (!enough.some((scope) => scopes.includes(scope)))
-      throw new ScopeMissingError(enough[0]);
+    if (!token.startsWith(KEY_PREFIX)) return await authenticators.token(token);
+    const { actor, scopes } = await authenticators.key(token);
+    const acceptedScopes = scopesFor(route);
+    if (!acceptedScopes.some((scope) => scopes.includes(scope)))
+      throw new ScopeMissingError(acceptedScopes[0]);
     return actor;
   } catch (error) {
     if (

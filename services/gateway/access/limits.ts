@@ -1,31 +1,32 @@
-/** Rate limits by address, by account, and by route for expensive ones. */
+/** Enforces the rate limits per IP address, and the additional limits of expensive routes. */
 
 import type { Route } from "../routes.ts";
 import type { GatewaySettings } from "../settings.ts";
 import type { RateLimiter } from "./rate-limit.ts";
 
-export function limitAddress(
+export function enforceIpLimits(
   limiter: RateLimiter,
   { limits }: GatewaySettings,
   route: Route,
   clientIp: string,
 ): void {
   limiter.take(`ip:${clientIp}`, limits.perIp);
-  // Attempts to guess passwords or tokens come without a token. A refresh token can't be guessed, and every
-  // opened page of the portal sends one.
+  // The public routes of iam, such as the login, have a stricter limit against guessing passwords and tokens. The route
+  // that renews a session is exempt, because a refresh token can't be guessed, and the portal calls it on every page
+  // load.
   const { access, rest } = route.def;
   if (route.service === "iam" && access === "public" && rest?.session !== "renews")
     limiter.take(`auth:${clientIp}`, limits.authPerIp);
 }
 
-/** For expensive routes: uploads, imports, exports, e-mails. */
-export function limitRoute(
+/** Enforces a route's own limit per caller, if it has one. Expensive routes do, such as uploads, imports and exports. */
+export function enforceRouteLimit(
   limiter: RateLimiter,
   { limits }: GatewaySettings,
   { action, def }: Route,
-  who: string,
+  callerKey: string,
 ): void {
   const limit = def.rest?.perMinute;
   if (limit !== undefined && limits.perIp > 0)
-    limiter.take(`route:${action}:${who}`, limit);
+    limiter.take(`route:${action}:${callerKey}`, limit);
 }

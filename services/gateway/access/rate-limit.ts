@@ -1,7 +1,7 @@
 /**
- * Requests per key and minute, shared by all gateways through MongoDB. Requests are counted in memory, and once a
- * second the counts are added to the shared ones. Other gateways can therefore exceed a limit within that second.
- * Without MongoDB, each gateway uses its own count.
+ * Limits the requests per key and minute across all gateways. Each gateway counts in memory, and adds its counts to
+ * shared counters in MongoDB once a second. Several gateways together can therefore exceed a limit for up to a second.
+ * While MongoDB is down, each gateway uses only its own counts.
  */
 import type { Collection } from "mongodb";
 import type { Logger } from "#backbone";
@@ -9,21 +9,21 @@ import { RateLimitedError } from "#backbone/basics";
 import { makeIndexes, messageOfError } from "#backbone/support";
 
 export const WINDOW_MS = 60_000;
-const FLUSH_MS = 1_000;
+const FLUSH_INTERVAL_MS = 1_000;
 
-/** `{key}@{number of the window}` */
+/** The shared counter of one key in one minute. Its `_id` is `{key}@{minutes since 1970}`. */
 export interface CounterDoc {
   _id: string;
   count: number;
-  /** Used by the TTL index. */
+  /** The time at which a TTL index deletes the counter. */
   expiresAt: Date;
 }
 
 interface Counter {
   window: number;
-  /** The shared count as last read, including our own. */
+  /** The count of all gateways as last read from MongoDB. It includes what this gateway had written by then. */
   shared: number;
-  /** Counted here since then. */
+  /** The requests that this gateway has counted, but not yet written to MongoDB. */
   local: number;
 }
 
@@ -51,7 +51,7 @@ export class RateLimiter {
     await makeIndexes(this.#collection, [
       { key: { expiresAt: 1 }, expireAfterSeconds: 0 },
     ]);
-    this.#timer ??= setInterval(() => void this.flush(), FLUSH_MS).unref();
+    this.#timer ??= setInterval(() => void this.flush(), FLUSH_INTERVAL_MS).unref();
   }
 
   async stop(): Promise<void> {
@@ -61,9 +61,9 @@ export class RateLimiter {
   }
 
   /**
-   * Counts one request.
-   * @param limit per window; 0: no limit
-   * @throws RateLimitedError with the seconds until the window ends
+   * Counts one request for the key.
+   * @param limit the maximum number of requests per minute, or 0 for no limit
+   * @throws RateLimitedError if the limit is exceeded. It gives the seconds until the current minute ends.
    */
   take(key: string, limit: number): void {
     if (limit === 0) return;
@@ -82,7 +82,9 @@ export class RateLimiter {
     });
   }
 
-  /** Adds the local counts to the shared ones and reads these back. Runs once at a time. */
+  /**
+   * Adds the local counts to the shared counters, and reads the totals back. Concurrent calls run one after the other.
+   */
   flush(): Promise<void> {
     this.#flushing = this.#flushing
       .then(() => this.#flush())
@@ -96,16 +98,16 @@ export class RateLimiter {
 
   async #flush(): Promise<void> {
     const window = Math.floor(this.#now() / WINDOW_MS);
-    const used: { id: string; counter: Counter; count: number }[] = [];
+    const changedCounters: { id: string; counter: Counter; count: number }[] = [];
     for (const [key, counter] of this.#counters) {
       if (counter.window !== window) this.#counters.delete(key);
       else if (counter.local > 0)
-        used.push({ id: `${key}@${window}`, counter, count: counter.local });
+        changedCounters.push({ id: `${key}@${window}`, counter, count: counter.local });
     }
-    if (used.length === 0) return;
+    if (changedCounters.length === 0) return;
     const expiresAt = new Date((window + 2) * WINDOW_MS);
     await this.#collection.bulkWrite(
-      used.map(({ id, count }) => ({
+      changedCounters.map(({ id, count }) => ({
         updateOne: {
           filter: { _id: id },
           update: { $inc: { count }, $setOnInsert: { expiresAt } },
@@ -116,12 +118,12 @@ export class RateLimiter {
     );
     const docs = await this.#collection
       .find(
-        { _id: { $in: used.map(({ id }) => id) } },
+        { _id: { $in: changedCounters.map(({ id }) => id) } },
         { readConcern: { level: "local" } },
       )
       .toArray();
     const counts = new Map(docs.map((doc) => [doc._id, doc.count]));
-    for (const { id, counter, count } of used) {
+    for (const { id, counter, count } of changedCounters) {
       counter.local -= count;
       counter.shared = Math.max(counts.get(id) ?? 0, counter.shared + count);
     }

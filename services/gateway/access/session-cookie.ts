@@ -1,49 +1,57 @@
 /**
- * With the header `Refresh-Token-In: cookie`, the refresh token travels in a cookie that scripts can't read, and the
- * field `refreshToken` is empty in both directions. Other sites can't send that header, because CORS never permits it.
+ * Keeps the refresh token in a cookie that scripts can't read, if the client sends the header `Refresh-Token-In:
+ * cookie`. The field `refreshToken` is then empty in requests and responses. Other sites can't send that header,
+ * because our CORS rules don't allow it.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { parseCookie, stringifySetCookie } from "cookie";
 import { UnauthenticatedError } from "#backbone/basics";
 import { API_PREFIX, type Route } from "../routes.ts";
 
-const NAME = "residents_session";
-/** The most that browsers permit. The session itself ends earlier. */
-const KEPT_S = 400 * 86_400;
+const COOKIE_NAME = "residents_session";
+/** 400 days, the longest cookie lifetime that browsers permit. The session itself ends earlier. */
+const COOKIE_MAX_AGE_S = 400 * 86_400;
 
-const isWanted = ({ headers }: IncomingMessage): boolean =>
+const wantsCookie = ({ headers }: IncomingMessage): boolean =>
   headers["refresh-token-in"] === "cookie";
 
-/** @throws UnauthenticatedError if the cookie is wanted, but missing */
-export function withSessionCookie<T>(req: IncomingMessage, route: Route, sent: T): T {
-  if (route.def.rest?.session !== "renews" || !isWanted(req)) return sent;
-  const refreshToken = parseCookie(req.headers.cookie ?? "")[NAME];
+/**
+ * Adds the cookie's refresh token to the parameters of a request that renews a session, if the client uses the cookie.
+ * @throws UnauthenticatedError if the client asks for the cookie to be used, but has none
+ */
+export function addTokenFromCookie<T>(req: IncomingMessage, route: Route, params: T): T {
+  if (route.def.rest?.session !== "renews" || !wantsCookie(req)) return params;
+  const refreshToken = parseCookie(req.headers.cookie ?? "")[COOKIE_NAME];
   if (!refreshToken) throw new UnauthenticatedError("This browser has no session.");
-  return { ...sent, refreshToken };
+  return { ...params, refreshToken };
 }
 
-/** Sets or removes the cookie. @returns the result without its refresh token */
-export function keepInCookie(
+/**
+ * If the client uses the cookie, moves the refresh token from the result into the cookie, or deletes the cookie at
+ * logout.
+ * @returns the result to send to the client
+ */
+export function moveTokenToCookie(
   req: IncomingMessage,
   res: ServerResponse,
   route: Route,
   result: unknown,
 ): unknown {
   const session = route.def.rest?.session;
-  if (!session || !isWanted(req)) return result;
-  const ends = session === "ends";
+  if (!session || !wantsCookie(req)) return result;
+  const endsSession = session === "ends";
   res.setHeader(
     "Set-Cookie",
     stringifySetCookie({
-      name: NAME,
-      value: ends ? "" : (result as { refreshToken: string }).refreshToken,
-      maxAge: ends ? 0 : KEPT_S,
+      name: COOKIE_NAME,
+      value: endsSession ? "" : (result as { refreshToken: string }).refreshToken,
+      maxAge: endsSession ? 0 : COOKIE_MAX_AGE_S,
       path: `${API_PREFIX}/auth/refresh`,
       httpOnly: true,
       sameSite: "strict",
-      // Behind a proxy, only the browser knows the scheme.
+      // Behind a proxy the gateway can't see whether the browser uses HTTPS, so the `Origin` header decides.
       secure: !req.headers.origin?.startsWith("http:"),
     }),
   );
-  return ends ? result : { ...(result as object), refreshToken: "" };
+  return endsSession ? result : { ...(result as object), refreshToken: "" };
 }

@@ -1,23 +1,28 @@
-/** Swagger UI's own filter knows only the names of services. This one wants each word in a route's method, path or summary. */
+/**
+ * Returns the routes whose method, path, summary or id contain all words of the search phrase. It replaces Swagger UI's
+ * own filter, which searches only the names of services.
+ */
 function opsFilter(services, phrase) {
   const words = phrase.toLowerCase().split(" ");
-  const fits = (route) => {
-    const about = ["summary", "operationId"].map((name) =>
+  const matchesAllWords = (route) => {
+    const operationTexts = ["summary", "operationId"].map((name) =>
       route.getIn(["operation", name]),
     );
-    const text = [route.get("method"), route.get("path"), ...about]
+    const text = [route.get("method"), route.get("path"), ...operationTexts]
       .join(" ")
       .toLowerCase();
     return words.every((word) => text.includes(word));
   };
   return services
-    .map((service) => service.update("operations", (routes) => routes.filter(fits)))
+    .map((service) =>
+      service.update("operations", (routes) => routes.filter(matchesAllWords)),
+    )
     .filter((service) => service.get("operations").size > 0);
 }
 
-const search = document.querySelector("input[type=search]");
+const searchInput = document.querySelector("input[type=search]");
 
-const reference = window.SwaggerUIBundle({
+const swaggerUi = window.SwaggerUIBundle({
   url: "/api/v1/openapi.json",
   dom_id: "#reference",
   deepLinking: true,
@@ -29,15 +34,16 @@ const reference = window.SwaggerUIBundle({
   validatorUrl: null,
 });
 
-search.addEventListener("input", () => {
-  const phrase = search.value.trim();
-  reference.layoutActions.updateFilter(phrase);
-  for (const service of reference.specSelectors.tags())
-    reference.layoutActions.show(["operations-tag", service.get("name")], phrase !== "");
+searchInput.addEventListener("input", () => {
+  const phrase = searchInput.value.trim();
+  swaggerUi.layoutActions.updateFilter(phrase);
+  for (const service of swaggerUi.specSelectors.tags())
+    swaggerUi.layoutActions.show(["operations-tag", service.get("name")], phrase !== "");
 });
 
-// Swagger UI has a dark mode, but does not detect the browser's preference.
-const dark = matchMedia("(prefers-color-scheme: dark)");
-const follow = () => document.documentElement.classList.toggle("dark-mode", dark.matches);
-dark.addEventListener("change", follow);
-follow();
+// Swagger UI has a dark mode but does not detect the browser's preference, so this script switches the mode.
+const darkModeQuery = matchMedia("(prefers-color-scheme: dark)");
+const applyColourScheme = () =>
+  document.documentElement.classList.toggle("dark-mode", darkModeQuery.matches);
+darkModeQuery.addEventListener("change", applyColourScheme);
+applyColourScheme();

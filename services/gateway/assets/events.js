@@ -1,7 +1,8 @@
-// The search of the event reference, and links to single events.
-const find = document.querySelector(".find");
-find.hidden = false;
-find.addEventListener("input", ({ target }) => {
+// The script of the page /docs/events. It filters the events by the search words, and expands the event that the URL
+// links to.
+const searchField = document.querySelector(".find");
+searchField.hidden = false;
+searchField.addEventListener("input", ({ target }) => {
   const words = target.value.toLowerCase().split(" ");
   for (const event of document.querySelectorAll(".event")) {
     const text = event.textContent.toLowerCase();
@@ -9,11 +10,13 @@ find.addEventListener("input", ({ target }) => {
   }
   for (const group of document.querySelectorAll("section"))
     group.hidden = !group.querySelector(".event:not([hidden])");
-  const found = document.querySelectorAll(".event:not([hidden])").length;
-  document.querySelector("[role=status]").textContent = found ? "" : "No event matches.";
+  const matchCount = document.querySelectorAll(".event:not([hidden])").length;
+  document.querySelector("[role=status]").textContent = matchCount
+    ? ""
+    : "No event matches.";
 });
 
-const openLinked = () =>
+const openLinkedEvent = () =>
   document.querySelector(".event:target")?.setAttribute("open", "");
-addEventListener("hashchange", openLinked);
-addEventListener("load", openLinked);
+addEventListener("hashchange", openLinkedEvent);
+addEventListener("load", openLinkedEvent);

@@ -7,15 +7,22 @@ import { session } from "./session.js";
 export { ApiError, toQueryString };
 
 export const isLoggedIn = () => session.tokens !== undefined;
-/** Buttons are hidden from people who may not use them. The API also refuses the request. */
+/**
+ * Returns false for observers, who have read-only access. It is used to hide buttons, and the API rejects their changes
+ * anyway.
+ */
 export const mayChange = () => session.tokens?.isObserver !== true;
 
-/** @param {string} email @param {string} password */
+/**
+ * Logs in and stores the tokens. Only administrators and observers are accepted.
+ * @param {string} email
+ * @param {string} password
+ */
 export async function logIn(email, password) {
   const tokens = await send("POST", "/auth/login", { email, password });
   session.tokens = tokens;
-  const me = await api("GET", "/users/me");
-  const roles = me.roles.map((/** @type {{ role: string }} */ { role }) => role);
+  const currentUser = await api("GET", "/users/me");
+  const roles = currentUser.roles.map((/** @type {{ role: string }} */ { role }) => role);
   if (roles.includes("admin")) return;
   if (roles.includes("observer")) {
     session.tokens = { ...tokens, isObserver: true };
@@ -26,89 +33,118 @@ export async function logIn(email, password) {
 }
 
 export async function logOut() {
-  // An expired access token is renewed first; otherwise the session would continue.
+  // `api` renews an expired access token. Without that, the logout would fail and the session would continue on the
+  // server.
   if (session.tokens) await api("POST", "/auth/logout", {}).catch(() => {});
   session.tokens = undefined;
 }
 
 /**
+ * Sends a request to the API with the user's access token, and returns the parsed response.
  * @param {string} method
- * @param {string} path below /api/v1
+ * @param {string} path the path after /api/v1
  * @param {object} [body]
  * @param {Record<string, string>} [headers]
  * @returns {Promise<any>}
  */
 export const api = (method, path, body, headers) =>
-  withToken(() => send(method, path, body, headers));
+  retryAfterTokenRenewal(() => send(method, path, body, headers));
 
-/** Opens a response that stays open. @param {string} path @param {AbortSignal} signal closes it */
-export const stream = (path, signal) => withToken(() => request(path, { signal }));
+/**
+ * Sends a request whose response stays open, such as a stream of server-sent events.
+ * @param {string} path
+ * @param {AbortSignal} signal closes the response
+ */
+export const openStream = (path, signal) =>
+  retryAfterTokenRenewal(() => request(path, { signal }));
 
-/** Repeats a request whose token has expired. @template T @param {() => Promise<T>} ask */
-async function withToken(ask) {
+/**
+ * Sends a request. If it fails with 401, renews the access token and sends the request once more.
+ * @template T
+ * @param {() => Promise<T>} sendRequest
+ */
+async function retryAfterTokenRenewal(sendRequest) {
   try {
-    return await ask();
+    return await sendRequest();
   } catch (error) {
     const { tokens } = session;
     if (!(error instanceof ApiError && error.status === 401 && tokens)) throw error;
-    await renew(tokens.refreshToken);
-    return ask();
+    await renewTokens(tokens.refreshToken);
+    return sendRequest();
   }
 }
 
 /**
- * Sends a change with an idempotency key, so that it is executed once. @param {string} path @param {object} body @param
- * {Record<string, string>} [headers]
+ * Sends a POST request with an idempotency key, so that the server executes it only once.
+ * @param {string} path
+ * @param {object} body
+ * @param {Record<string, string>} [headers]
  */
 export const command = (path, body, headers = {}) =>
-  api("POST", path, body, { ...headers, "idempotency-key": newKey() });
+  api("POST", path, body, { ...headers, "idempotency-key": createIdempotencyKey() });
 
-/** `crypto.randomUUID` exists only with https and on localhost. */
-const newKey = () =>
+/** Returns a random key. `crypto.randomUUID` is not used, because it exists only with HTTPS and on localhost. */
+const createIdempotencyKey = () =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
     byte.toString(16),
   ).join("-");
 
 /**
- * Runs once, even if several requests in several tabs found the token expired. @param {string} expired the refresh
- * token with it
+ * Renews the tokens, unless another request or tab has already done so.
+ * @param {string} usedRefreshToken the refresh token that was stored when the request failed
  */
-const renew = (expired) =>
+const renewTokens = (usedRefreshToken) =>
   session.alone(async () => {
-    if (session.tokens?.refreshToken !== expired) return;
+    if (session.tokens?.refreshToken !== usedRefreshToken) return;
     try {
-      const renewed = await send("POST", "/auth/refresh", { refreshToken: expired });
-      session.tokens = { ...session.tokens, ...renewed };
+      const newTokens = await send("POST", "/auth/refresh", {
+        refreshToken: usedRefreshToken,
+      });
+      session.tokens = { ...session.tokens, ...newTokens };
     } catch (error) {
-      // Ends the session only after a refusal, not if the server is unavailable.
+      // The user is logged out only if the server has rejected the refresh token, not if the server is unavailable.
       if (error instanceof ApiError && error.status === 401) session.tokens = undefined;
       throw error;
     }
   });
 
-/** @param {string} method @param {string} path @param {object} [body] @param {Record<string, string>} [headers] */
+/**
+ * Sends a request with an optional JSON body, and returns the parsed response.
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @param {Record<string, string>} [headers]
+ */
 async function send(method, path, body, headers = {}) {
   const response = await request(path, {
     method,
     headers: { ...(body ? { "content-type": "application/json" } : {}), ...headers },
     ...(body ? { body: JSON.stringify(body) } : {}),
   });
-  return bodyOf(response);
+  return readJsonBody(response);
 }
 
-/** @param {string} path @param {RequestInit} options */
+/**
+ * Fetches an API path with the access token, and throws an `ApiError` if the response has an error status.
+ * @param {string} path
+ * @param {RequestInit} options
+ */
 async function request(path, options) {
-  const isOpen = path.startsWith("/auth/login") || path.startsWith("/auth/refresh");
+  const isPublic = path.startsWith("/auth/login") || path.startsWith("/auth/refresh");
   const { tokens } = session;
   const headers = new Headers(options.headers);
-  if (tokens && !isOpen) headers.set("authorization", `Bearer ${tokens.accessToken}`);
+  if (tokens && !isPublic) headers.set("authorization", `Bearer ${tokens.accessToken}`);
   const response = await connection.fetch(`/api/v1${path}`, { ...options, headers });
-  if (!response.ok) throw new ApiError(response.status, (await bodyOf(response)) ?? {});
+  if (!response.ok)
+    throw new ApiError(response.status, (await readJsonBody(response)) ?? {});
   return response;
 }
 
-/** @param {Response} response */
-async function bodyOf(response) {
+/**
+ * Returns the parsed JSON body, or undefined if the body is empty.
+ * @param {Response} response
+ */
+async function readJsonBody(response) {
   const text = await response.text();
   return text === "" ? undefined : JSON.parse(text);
 }

@@ -1,23 +1,26 @@
-/** The library's console with our login, API and pages. The gateway serves both folders as one. */
+/**
+ * Starts the operators' console. It extends the console of the library (`mixins/`) with the product's login, API client
+ * and pages. The gateway serves the files of both under one path, so they import each other as neighbours.
+ */
 import { api, command, isLoggedIn, logIn, logOut, mayChange } from "./api.js";
 import { host } from "./client.js";
 import { DEMO_PLACES, logInToDemo } from "./demo.js";
 import { html } from "./lit-html.js";
-import { INNER, MENU } from "./places.js";
+import { MENU, PAGES_OUTSIDE_MENU } from "./places.js";
 import { session } from "./session.js";
 import { fail, startConsole, visit } from "./shell.js";
 
-host.api = (method, path, ...more) => api(method, `/ops${path}`, ...more);
-host.command = (path, ...more) => command(`/ops${path}`, ...more);
+host.api = (method, path, ...args) => api(method, `/ops${path}`, ...args);
+host.command = (path, ...args) => command(`/ops${path}`, ...args);
 host.mayChange = mayChange;
 host.findNames = (ids) => api("GET", `/ops/names?ids=${ids.join(",")}`);
 host.linkEvent = (eventId) => `#/events/${eventId}`;
 host.tenantFields = { Building: "buildingId" };
 
-const loginForm = () => {
-  const submit = (/** @type {SubmitEvent} */ submitted) => {
-    submitted.preventDefault();
-    const data = new FormData(/** @type {HTMLFormElement} */ (submitted.target));
+const renderLoginForm = () => {
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
     logIn(String(data.get("email")), String(data.get("password"))).then(visit, fail);
   };
   return html`<form class="login" @submit=${submit}>
@@ -30,13 +33,13 @@ const loginForm = () => {
   </form>`;
 };
 
-const leave = () => logOut().then(visit);
+const logOutAndReload = () => logOut().then(visit);
 
-/** Searches for any id. */
-const search = () => {
-  const submit = (/** @type {SubmitEvent} */ submitted) => {
-    submitted.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (submitted.target);
+/** Renders the form that searches for any id, such as that of an event or a ticket. */
+const renderSearchForm = () => {
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.target);
     const id = String(new FormData(form).get("id")).trim();
     if (id) location.hash = `/find/${encodeURIComponent(id)}`;
     form.reset();
@@ -51,7 +54,7 @@ const references = html`${DEMO_PLACES.map(({ path, title }) => html`<p><a href="
   <p><a href="/docs">API reference</a></p>
   <p>All times are UTC.</p>`;
 
-// A link from the demo needs no password. If that fails, the form asks for one.
+// A link with `?demo` logs in with the demo's account. If that fails, the ordinary login form appears.
 if (location.search === "?demo") {
   history.replaceState(null, "", location.pathname + location.hash);
   await logInToDemo().catch(() => {});
@@ -59,8 +62,8 @@ if (location.search === "?demo") {
 session.onChange(visit);
 startConsole({
   menu: MENU,
-  inner: INNER,
+  inner: PAGES_OUTSIDE_MENU,
   references,
-  search: () => html`${search()} <a href="/app/">Portal</a>`,
-  login: { isDone: isLoggedIn, form: loginForm, end: leave },
+  search: () => html`${renderSearchForm()} <a href="/app/">Portal</a>`,
+  login: { isDone: isLoggedIn, form: renderLoginForm, end: logOutAndReload },
 });

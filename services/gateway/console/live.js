@@ -1,68 +1,84 @@
-/** Follows the Overview's server-sent events. `EventSource` can't send a token, so this uses `fetch`. */
-import { ApiError, isLoggedIn, stream } from "./api.js";
+/**
+ * Receives the server-sent events for the Overview page. It uses `fetch`, because `EventSource` can't send an access
+ * token.
+ */
+import { ApiError, isLoggedIn, openStream } from "./api.js";
 import { connection } from "./connection.js";
 
-/** The gateway sends its health every 5 s, so this much silence means that the connection is dead. */
-const SILENCE_MS = 15_000;
+/** The gateway sends its health status every 5 s, so a connection that is silent for this long is treated as dead. */
+const SILENCE_TIMEOUT_MS = 15_000;
 const RETRY_MS = 3_000;
 
 /**
- * @typedef {object} Hearer
- * @property {(event: string, data: any) => void} hear
- * @property {(error: ApiError) => void} refused the server responds, but does not open the stream
+ * The callbacks for a stream.
+ * @typedef {object} StreamListener
+ * @property {(event: string, data: any) => void} hear called for each event
+ * @property {(error: ApiError) => void} refused called if the server responds with an error instead of opening the
+ * stream
  */
 
 /**
- * Keeps the stream open while the view is visible.
- * @param {import("./shell.js").Visit} visit @param {string} path @param {Hearer} hearer
+ * Keeps the stream open while the page is visible, and reconnects whenever it ends.
+ * @param {import("./shell.js").Visit} visit
+ * @param {string} path
+ * @param {StreamListener} listener
  */
-export async function follow(visit, path, hearer) {
-  let inMs = 0;
-  while (await visit.pause(inMs)) {
-    inMs = await listen(visit.left, path, hearer);
+export async function followStream(visit, path, listener) {
+  let delayMs = 0;
+  while (await visit.pause(delayMs)) {
+    delayMs = await readStream(visit.left, path, listener);
     if (!isLoggedIn()) return visit.reload();
   }
 }
 
 /**
- * @param {AbortSignal} left @param {string} path @param {Hearer} hearer
- * @returns {Promise<number>} milliseconds until the next connection
+ * Opens the stream, and passes its events to the listener until it ends.
+ * @param {AbortSignal} pageLeftSignal aborted when the user leaves the page
+ * @param {string} path
+ * @param {StreamListener} listener
+ * @returns {Promise<number>} the milliseconds to wait before reconnecting
  */
-async function listen(left, path, { hear, refused }) {
-  const line = new AbortController();
-  const signal = AbortSignal.any([left, line.signal]);
-  const close = () => line.abort();
+async function readStream(pageLeftSignal, path, { hear, refused }) {
+  const controller = new AbortController();
+  const signal = AbortSignal.any([pageLeftSignal, controller.signal]);
+  const close = () => controller.abort();
   document.addEventListener("visibilitychange", close, { signal });
   addEventListener("offline", close, { signal });
-  let silence = setTimeout(close, SILENCE_MS);
+  let silenceTimer = setTimeout(close, SILENCE_TIMEOUT_MS);
   try {
-    for await (const { event, data, retry } of framesOf(await stream(path, signal))) {
-      clearTimeout(silence);
-      silence = setTimeout(close, SILENCE_MS);
+    for await (const { event, data, retry } of readFrames(
+      await openStream(path, signal),
+    )) {
+      clearTimeout(silenceTimer);
+      silenceTimer = setTimeout(close, SILENCE_TIMEOUT_MS);
       if (event === "end") return Number(retry);
       if (event && data) hear(event, JSON.parse(data));
     }
     connection.lose();
   } catch (error) {
-    if (left.aborted || document.hidden) return 0;
+    if (pageLeftSignal.aborted || document.hidden) return 0;
     if (error instanceof ApiError) refused(error);
     else connection.lose();
   } finally {
-    clearTimeout(silence);
+    clearTimeout(silenceTimer);
     close();
   }
   return RETRY_MS;
 }
 
-/** @param {Response} response @returns {AsyncGenerator<Record<string, string>>} the fields of each frame */
-async function* framesOf({ body }) {
+/**
+ * Splits a response of server-sent events into frames, and yields the fields of each frame.
+ * @param {Response} response
+ * @returns {AsyncGenerator<Record<string, string>>}
+ */
+async function* readFrames({ body }) {
   const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
+  let incompleteFrame = "";
   while (reader) {
     const { done, value } = await reader.read();
     if (done) return;
-    const frames = (rest + value).split("\n\n");
-    rest = frames.pop() ?? "";
+    const frames = (incompleteFrame + value).split("\n\n");
+    incompleteFrame = frames.pop() ?? "";
     for (const frame of frames)
       yield Object.fromEntries(frame.split("\n").map((line) => line.split(/: (.*)/s)));
   }

@@ -1,6 +1,6 @@
 /** All pages of the console, and its menu. */
 
-import { DEMO_PLACES, withGuide } from "./demo.js";
+import { DEMO_PLACES, withDemoGuide } from "./demo.js";
 import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
 import { hasBilling } from "./services.js";
 import { billing } from "./views/billing.js";
@@ -16,25 +16,34 @@ import { saga, sagas } from "./views/saga.js";
 
 /** @typedef {import("./shell.js").Place} Place */
 
-/** @param {string} path @param {string} title @param {Place["view"]} view @returns {Place} */
-const list = (path, title, view) => ({ path, title, view, everyMs: LIST_MS });
+/**
+ * Defines a page that reloads its data at the interval for lists.
+ * @param {string} path
+ * @param {string} title
+ * @param {Place["view"]} view
+ * @returns {Place}
+ */
+const definePolledPage = (path, title, view) => ({ path, title, view, everyMs: LIST_MS });
 
 /** @type {import("./shell.js").Entry[]} */
 export const MENU = [
   { title: "Overview", places: [{ path: "/", title: "Overview", view: overview }] },
   ...BACKBONE_MENU,
-  { title: "Events", places: [list("/events", "Events", events)] },
+  { title: "Events", places: [definePolledPage("/events", "Events", events)] },
   {
     title: "Deliveries",
     places: [
-      list("/failed-deliveries", "Failed deliveries", failedDeliveries),
-      { ...list("/deliveries", "Stored messages", deliveries), changes: true },
+      definePolledPage("/failed-deliveries", "Failed deliveries", failedDeliveries),
+      {
+        ...definePolledPage("/deliveries", "Stored messages", deliveries),
+        changes: true,
+      },
     ],
   },
   {
     title: "Business",
     places: [
-      list("/sagas", "Stuck processes", sagas),
+      definePolledPage("/sagas", "Stuck processes", sagas),
       ...(hasBilling ? [{ path: "/billing", title: "Money", view: billing }] : []),
     ],
   },
@@ -48,13 +57,16 @@ export const MENU = [
   { title: "Audit", places: [PAGES.audit] },
 ];
 
-/** Pages without a menu item. @type {Place[]} */
-export const INNER = [
-  withGuide(PAGES.deadLetter),
+/**
+ * The pages that have no menu item.
+ * @type {Place[]}
+ */
+export const PAGES_OUTSIDE_MENU = [
+  withDemoGuide(PAGES.deadLetter),
   PAGES.bulk,
   ...DEMO_PLACES,
-  list("/events/", "Event", event),
-  list("/sagas/", "Process", saga),
+  definePolledPage("/events/", "Event", event),
+  definePolledPage("/sagas/", "Process", saga),
   { path: "/find/", title: "Find", view: find },
   { path: "/newest/", title: "Event", view: newest, everyMs: 1_000 },
 ];

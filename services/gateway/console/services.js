@@ -1,6 +1,8 @@
-/** The gateway writes into the page which services the installation does not have. */
-const omitted = document
+/**
+ * The services that this installation runs without, separated by commas. The gateway writes them into the page's HTML.
+ */
+const omittedServices = document
   .querySelector("meta[name=omitted-services]")
   ?.getAttribute("content");
 
-export const hasBilling = !omitted?.split(",").includes("billing");
+export const hasBilling = !omittedServices?.split(",").includes("billing");

@@ -1,34 +1,45 @@
-/** The login, shared by all tabs of this browser until logout. The page's CSP blocks scripts from elsewhere. */
+/**
+ * Stores the login's tokens in `localStorage`, so that all tabs share them until logout. The page's content security
+ * policy blocks scripts from other sites, which could otherwise read the tokens.
+ */
 
 /**
- * @typedef {{ accessToken: string, refreshToken: string, isObserver?: boolean }} Tokens `isObserver`: read-only access
+ * The tokens of a login. `isObserver` is true if the user has read-only access.
+ * @typedef {{ accessToken: string, refreshToken: string, isObserver?: boolean }} Tokens
  */
-const KEY = "residents.console.session";
+const STORAGE_KEY = "residents.console.session";
 
-/** Without browser locks (plain http, except on localhost), only requests of the same tab wait for each other. */
-let last = Promise.resolve();
+/**
+ * The end of this tab's queue of tasks. It is the fallback if the browser offers no Web Locks, as on plain HTTP outside
+ * localhost. Other tabs then don't wait.
+ */
+let lastTask = Promise.resolve();
 
 export const session = {
   /** @returns {Tokens | undefined} */
   get tokens() {
-    return JSON.parse(localStorage.getItem(KEY) ?? "null") ?? undefined;
+    return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "null") ?? undefined;
   },
   set tokens(tokens) {
-    if (tokens) localStorage.setItem(KEY, JSON.stringify(tokens));
-    else localStorage.removeItem(KEY);
+    if (tokens) localStorage.setItem(STORAGE_KEY, JSON.stringify(tokens));
+    else localStorage.removeItem(STORAGE_KEY);
   },
   /**
-   * Runs tasks of all tabs one after the other, because a refresh token can be used once. @param {() => Promise<void>}
-   * work
+   * Runs `work` under a lock that all tabs share. Renewing the tokens needs it, because a refresh token can be used
+   * only once.
+   * @param {() => Promise<void>} work
    */
   alone(work) {
-    if (navigator.locks) return navigator.locks.request(KEY, work);
-    const turn = last.then(work);
-    last = turn.catch(() => {});
-    return turn;
+    if (navigator.locks) return navigator.locks.request(STORAGE_KEY, work);
+    const task = lastTask.then(work);
+    lastTask = task.catch(() => {});
+    return task;
   },
-  /** @param {() => void} hear called after a login or logout in another tab */
-  onChange(hear) {
-    addEventListener("storage", ({ key }) => key === KEY && hear());
+  /**
+   * Registers a listener that is called when another tab changes the tokens, for example by logging in or out.
+   * @param {() => void} listener
+   */
+  onChange(listener) {
+    addEventListener("storage", ({ key }) => key === STORAGE_KEY && listener());
   },
 };

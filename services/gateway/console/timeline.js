@@ -1,49 +1,60 @@
-/** A list of events with the time between them. */
+/** Renders a timeline: a list of steps with the time between them. */
 import { html, nothing } from "./lit-html.js";
 import { drawTime } from "./ui.js";
 
-/** @type {[name: string, seconds: number, smaller: string, ofThese: number][]} */
+/**
+ * The units for durations, largest first. Each is paired with the next smaller unit, which is used for the remainder.
+ * @type {[name: string, seconds: number, smallerName: string, smallerSeconds: number][]}
+ */
 const UNITS = [
   ["days", 86_400, "h", 3_600],
   ["h", 3_600, "min", 60],
   ["min", 60, "s", 1],
 ];
 
-/** Shorter pauses are not shown, in milliseconds. */
-const PAUSE_MS = 1_000;
+/** The pause before a step is shown only if it is at least this long. */
+const MIN_SHOWN_PAUSE_MS = 1_000;
 
-/** `1250` -> `1.25 s`; `90000` -> `1 min 30 s`. @param {number} ms */
-export function duration(ms) {
+/**
+ * Formats a duration, such as 1250 as "1.25 s" and 90000 as "1 min 30 s".
+ * @param {number} ms
+ */
+export function formatDuration(ms) {
   const seconds = ms / 1_000;
   const unit = UNITS.find(([, size]) => seconds >= size);
   if (!unit)
     return ms < 1_000 ? `${Math.round(ms)} ms` : `${Number(seconds.toPrecision(3))} s`;
-  const [name, size, smaller, ofThese] = unit;
-  const rest = Math.floor((seconds % size) / ofThese);
+  const [name, size, smallerName, smallerSize] = unit;
+  const remainder = Math.floor((seconds % size) / smallerSize);
   const count = Math.floor(seconds / size);
-  return `${count} ${count === 1 && name === "days" ? "day" : name}${rest > 0 ? ` ${rest} ${smaller}` : ""}`;
+  return `${count} ${count === 1 && name === "days" ? "day" : name}${remainder > 0 ? ` ${remainder} ${smallerName}` : ""}`;
 }
 
 /**
+ * One step of a timeline.
  * @typedef {object} Moment
- * @property {string | null | undefined} at ISO 8601; moments without a time are omitted
- * @property {import("./ui.js").Content} what
+ * @property {string | null | undefined} at its time in ISO 8601; a past step without a time is omitted
+ * @property {import("./ui.js").Content} what what happened
  * @property {import("./ui.js").Content} [detail]
- * @property {string | undefined} [tone] good, wait or bad
+ * @property {string | undefined} [tone] the CSS class for its colour: good, wait or bad
  */
 
-/** @param {Moment[]} moments in any order @param {Moment} [next] the expected one */
+/**
+ * Renders the steps in the order of their times.
+ * @param {Moment[]} moments the past steps, in any order
+ * @param {Moment} [next] the step that is expected next
+ */
 export function timeline(moments, next) {
-  const known = moments
+  const sortedMoments = moments
     .flatMap((moment) => (moment.at ? [{ ...moment, ms: Date.parse(moment.at) }] : []))
     .sort((a, b) => a.ms - b.ms);
-  const start = known[0]?.ms ?? 0;
+  const start = sortedMoments[0]?.ms ?? 0;
   return html`<ol class="timeline">
-    ${known.map(({ at, ms, what, detail, tone }, index) => {
-      const before = known[index - 1]?.ms ?? ms;
+    ${sortedMoments.map(({ at, ms, what, detail, tone }, index) => {
+      const previousMs = sortedMoments[index - 1]?.ms ?? ms;
       return html`<li class=${tone ?? "good"}>
-        <span class="since" title="Since the beginning">${index === 0 ? drawTime(at) : `+${duration(ms - start)}`}</span>
-        <div>${what} ${ms - before >= PAUSE_MS ? html`<small>after ${duration(ms - before)}</small>` : nothing}
+        <span class="since" title="Since the beginning">${index === 0 ? drawTime(at) : `+${formatDuration(ms - start)}`}</span>
+        <div>${what} ${ms - previousMs >= MIN_SHOWN_PAUSE_MS ? html`<small>after ${formatDuration(ms - previousMs)}</small>` : nothing}
           ${detail ? html`<div class="detail">${detail}</div>` : nothing}</div>
       </li>`;
     })}

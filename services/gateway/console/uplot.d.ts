@@ -1,2 +1,5 @@
-/** The gateway serves the file of the npm package under this name. */
+/**
+ * Provides the types for `./uplot.js`. That file is not in this folder, because the gateway serves it from the npm
+ * package `uplot`.
+ */
 export { default } from "uplot";

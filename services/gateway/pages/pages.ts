@@ -13,11 +13,11 @@ import { LANGUAGE_CODES } from "#shared/languages";
 import { isReady } from "#shared/node/readiness";
 import type { Env } from "#shared/settings/env";
 import { MethodNotAllowedError } from "../errors.ts";
-import { asyncApi } from "../reference/asyncapi.ts";
-import { eventsPage } from "../reference/events-page.ts";
-import { openApi } from "../reference/openapi.ts";
+import { buildAsyncApiDocument } from "../reference/asyncapi.ts";
+import { renderEventsPage } from "../reference/events-page.ts";
+import { buildOpenApiDocument } from "../reference/openapi.ts";
 import { answerOptions, PAGE_CSP } from "../responses/headers.ts";
-import { HTML, sendBody, sendJson } from "../responses/respond.ts";
+import { HTML_TYPE, sendBody, sendJson } from "../responses/respond.ts";
 import { API_PREFIX } from "../routes.ts";
 import type { GatewaySettings } from "../settings.ts";
 import { portalPages, withOmitted } from "./portal.ts";
@@ -84,18 +84,18 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     [
       `${API_PREFIX}/openapi.json`,
       fixed("application/json; charset=utf-8", () =>
-        JSON.stringify(openApi(registry.contracts)),
+        JSON.stringify(buildOpenApiDocument(registry.contracts)),
       ),
     ],
     [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry, env.AMQP_URL)],
-    ["/docs", asset(HTML, "docs.html")],
+    ["/docs", asset(HTML_TYPE, "docs.html")],
     ["/docs/assets/docs.js", asset(SCRIPT, "docs.js")],
     ["/docs/assets/events.js", asset(SCRIPT, "events.js")],
     ["/docs/assets/pages.css", asset(CSS, "pages.css")],
     ["/docs/assets/swagger-ui.css", swagger(CSS, "swagger-ui.css")],
     ["/docs/assets/swagger-ui-bundle.js", swagger(SCRIPT, "swagger-ui-bundle.js")],
     ["/docs/mails", mailsPage(broker)],
-    ["/docs/events", fixed(HTML, () => eventsPage(registry.contracts))],
+    ["/docs/events", fixed(HTML_TYPE, () => renderEventsPage(registry.contracts))],
     ...consolePages(env),
     ...portalPages(env),
   ]);
@@ -111,7 +111,7 @@ const mailsPage =
     if (!locale) throw new NotFoundError("A page in that language");
     const { html } = await createCall(broker)("notifications.showPreviews", { locale });
     res.setHeader("Content-Security-Policy", PAGE_CSP);
-    sendBody(req, res, 200, HTML, html);
+    sendBody(req, res, 200, HTML_TYPE, html);
   };
 
 /** Adds the common behaviour of all pages. */
@@ -181,7 +181,7 @@ function asyncApiPage({ contracts }: Registry, amqpUrl: string): Page {
       throw new NotFoundError("A service with that name");
     const body =
       made.get(service ?? "") ??
-      JSON.stringify(asyncApi(contracts, service ?? undefined, vhost));
+      JSON.stringify(buildAsyncApiDocument(contracts, service ?? undefined, vhost));
     made.set(service ?? "", body);
     sendBody(req, res, 200, "application/json; charset=utf-8", body);
   };

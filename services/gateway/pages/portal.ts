@@ -7,7 +7,7 @@ import { NotFoundError } from "#backbone/basics";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
 import type { Env } from "#shared/settings/env";
-import { HTML, sendBody, sendJson } from "../responses/respond.ts";
+import { HTML_TYPE, sendBody, sendJson } from "../responses/respond.ts";
 import { brandFile } from "./branding.ts";
 import { listDemoLogins } from "./demo-logins.ts";
 
@@ -39,7 +39,7 @@ export function portalPages(env: Env): [string, Page][] {
     if (!page) throw new NotFoundError("The portal's build (`npm run portal` makes it)");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Cache-Control", "no-cache");
-    sendBody(req, res, 200, HTML, withOmitted(page, env));
+    sendBody(req, res, 200, HTML_TYPE, withOmitted(page, env));
   };
   const asset: Page = async (req, res) => {
     const name =

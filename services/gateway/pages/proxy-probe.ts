@@ -1,6 +1,6 @@
 /** A stream of two events, from which `residents doctor` learns what a proxy does to streams and to the client's address. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { clientIpOf } from "../requests/request.ts";
+import { getClientIp } from "../requests/request.ts";
 
 export const PROXY_PROBE_PATH = "/health/proxy";
 /** A proxy that buffers delivers both events together. */
@@ -11,7 +11,7 @@ export function sendProxyProbe(
   res: ServerResponse,
   trustProxy: boolean,
 ): void {
-  const address = clientIpOf(req.socket.remoteAddress, req.headers, trustProxy);
+  const address = getClientIp(req.socket.remoteAddress, req.headers, trustProxy);
   res.writeHead(200, {
     "Content-Type": "text/event-stream; charset=utf-8",
     "Cache-Control": "no-store, no-transform",

@@ -1,9 +1,12 @@
-/** The AsyncAPI document of the product's events: complete, or for one service. */
+/** Builds the AsyncAPI document that describes the product's events. */
 import { asyncApiOf, type JsonObject } from "#backbone/contracts";
 import type { Contract } from "#shared/contract";
 
-/** @param vhost default: that of `npm start` and of the files in deploy/ */
-export const asyncApi = (
+/**
+ * Returns the AsyncAPI document for one service, or for all services if none is given.
+ * @param vhost the RabbitMQ virtual host. The default is the one that `npm start` and the files in deploy/ use.
+ */
+export const buildAsyncApiDocument = (
   contracts: readonly Contract[],
   service?: string,
   vhost = "events",

@@ -1,50 +1,54 @@
 /**
- * Named schemas of the OpenAPI document. Each schema that a contract lists in `schemas` becomes a component and is
- * referenced elsewhere.
+ * Collects the named schemas of the OpenAPI document. Each schema that a contract lists in `schemas` becomes a
+ * component, and every other use of it becomes a `$ref`.
  */
 import type { TSchema } from "typebox";
 import type { Contract } from "#shared/contract";
 import { type Json, type JsonObject, plainSchema } from "./json-schema.ts";
 
-const REFERENCE = "#/components/schemas/";
+const REF_PREFIX = "#/components/schemas/";
 
 export interface Components {
-  /** Schemas by name, with references to each other. */
+  /** The schemas by name. Where one contains another, it has a `$ref`. */
   readonly schemas: JsonObject;
-  /** Replaces every named schema by a reference. */
+  /** Returns the schema with every named schema in it replaced by a `$ref`. */
   refer(schema: TSchema | JsonObject): JsonObject;
 }
 
-type Named = Pick<Contract, "service" | "schemas">;
+type ContractSchemas = Pick<Contract, "service" | "schemas">;
 
 /**
- * Schemas are compared by content, because copies of a contract lose their identity.
- * @throws Error if two contracts use the same name for different schemas
+ * Builds the components from the contracts' named schemas. A use of a schema is recognised by its content, because it
+ * may be a copy of the named object.
+ * @throws Error if two contracts declare a schema with the same name
  */
-export function componentsOf(contracts: readonly Named[]): Components {
-  const names = new Map<string, string>();
-  const plain = new Map<string, JsonObject>();
+export function buildComponents(contracts: readonly ContractSchemas[]): Components {
+  const namesByContent = new Map<string, string>();
+  const schemasByName = new Map<string, JsonObject>();
   for (const { service, schemas = {} } of contracts) {
     for (const [name, schema] of Object.entries(schemas)) {
-      if (plain.has(name))
+      if (schemasByName.has(name))
         throw new Error(`${service} and another contract both declare a schema ${name}.`);
       const content = plainSchema(schema);
-      plain.set(name, content);
-      names.set(JSON.stringify(content), name);
+      schemasByName.set(name, content);
+      namesByContent.set(JSON.stringify(content), name);
     }
   }
-  const refer = (value: Json): Json => {
-    if (Array.isArray(value)) return value.map(refer);
+  const replaceWithRefs = (value: Json): Json => {
+    if (Array.isArray(value)) return value.map(replaceWithRefs);
     if (typeof value !== "object" || value === null) return value;
-    const name = value.type === "object" ? names.get(JSON.stringify(value)) : undefined;
-    return name === undefined ? inside(value) : { $ref: REFERENCE + name };
+    const name =
+      value.type === "object" ? namesByContent.get(JSON.stringify(value)) : undefined;
+    return name === undefined ? replaceInChildren(value) : { $ref: REF_PREFIX + name };
   };
-  const inside = (schema: JsonObject): JsonObject =>
-    Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, refer(value)]));
+  const replaceInChildren = (schema: JsonObject): JsonObject =>
+    Object.fromEntries(
+      Object.entries(schema).map(([key, value]) => [key, replaceWithRefs(value)]),
+    );
   return {
     schemas: Object.fromEntries(
-      [...plain].map(([name, schema]) => [name, inside(schema)]),
+      [...schemasByName].map(([name, schema]) => [name, replaceInChildren(schema)]),
     ),
-    refer: (schema) => refer(plainSchema(schema)) as JsonObject,
+    refer: (schema) => replaceWithRefs(plainSchema(schema)) as JsonObject,
   };
 }

@@ -1,4 +1,7 @@
-/** An HTML page with all events, rendered on the server. Only its search needs a script. */
+/**
+ * Renders the page /docs/events, which lists all events. The page needs a script only for its search and for links to
+ * single events.
+ */
 
 import { typedKeys } from "#backbone/basics";
 import {
@@ -8,9 +11,9 @@ import {
 } from "#backbone/contracts";
 import type { Contract, Version } from "#shared/contract";
 import { escapeHtml } from "#shared/text/html";
-import { exampleOf } from "./example.ts";
+import { buildExample } from "./example.ts";
 
-export function eventsPage(contracts: readonly Contract[]): string {
+export function renderEventsPage(contracts: readonly Contract[]): string {
   const events = listCatalogueEvents(contracts);
   const owners = [...new Set(events.map(({ owner }) => owner))].sort();
   return `<!doctype html>
@@ -31,7 +34,7 @@ The document behind this page: <a href="/api/v1/asyncapi.json">AsyncAPI</a>, or 
 ${contracts.map(({ service }) => `<a href="/api/v1/asyncapi.json?service=${encodeURIComponent(service)}">${escapeHtml(service)}</a>`).join(", ")}.</p>
 <label class="find" hidden>Search by event, service or field <input type="search"></label>
 <nav aria-label="Services">${owners.map((owner) => `<a href="#of-${escapeHtml(owner)}">${escapeHtml(owner)}</a>`).join(" ")}</nav>
-${owners.map((owner) => group(owner, events)).join("\n")}
+${owners.map((owner) => renderServiceSection(owner, events)).join("\n")}
 <p role="status"></p>
 </main>
 <script src="/docs/assets/events.js"></script>
@@ -40,39 +43,39 @@ ${owners.map((owner) => group(owner, events)).join("\n")}
 `;
 }
 
-const listed = (names: readonly string[]): string =>
+const formatNames = (names: readonly string[]): string =>
   names.length > 0 ? names.map(escapeHtml).join(", ") : "nobody";
 
-const group = (owner: string, events: readonly CatalogueEvent[]): string =>
+const renderServiceSection = (owner: string, events: readonly CatalogueEvent[]): string =>
   `<section id="of-${escapeHtml(owner)}">
 <h2>${escapeHtml(owner)}</h2>
 ${events
   .filter((event) => event.owner === owner)
-  .map(entry)
+  .map(renderEvent)
   .join("\n")}
 </section>`;
 
-function entry(event: CatalogueEvent): string {
+function renderEvent(event: CatalogueEvent): string {
   const { type, owner, consumers, def } = event;
   const versions = typedKeys(def.versions).reverse();
   return `<details class="event" id="${escapeHtml(type)}">
 <summary><code>${escapeHtml(type)}</code> ${def.current}</summary>
-<p>Published by ${escapeHtml(owner)}. Consumed by ${listed(consumers)}.</p>
-${versions.map((version) => versionBlock(event, version)).join("\n")}
+<p>Published by ${escapeHtml(owner)}. Consumed by ${formatNames(consumers)}.</p>
+${versions.map((version) => renderVersion(event, version)).join("\n")}
 </details>`;
 }
 
-function versionBlock({ type, def }: CatalogueEvent, version: Version): string {
+function renderVersion({ type, def }: CatalogueEvent, version: Version): string {
   const schema = envelopeSchema(type, version, def);
-  const current = version === def.current;
-  return `<details${current ? " open" : ""}>
-<summary>${version}${current ? ", current" : ", older, still accepted"}: example</summary>
-<pre tabindex="0">${json(exampleOf(schema))}</pre>
+  const isCurrent = version === def.current;
+  return `<details${isCurrent ? " open" : ""}>
+<summary>${version}${isCurrent ? ", current" : ", older, still accepted"}: example</summary>
+<pre tabindex="0">${formatJson(buildExample(schema))}</pre>
 </details>
 <details>
 <summary>${version}: schema of the payload</summary>
-<pre tabindex="0">${json((schema.properties as { payload: unknown }).payload)}</pre>
+<pre tabindex="0">${formatJson((schema.properties as { payload: unknown }).payload)}</pre>
 </details>`;
 }
 
-const json = (value: unknown): string => escapeHtml(JSON.stringify(value, null, 2));
+const formatJson = (value: unknown): string => escapeHtml(JSON.stringify(value, null, 2));

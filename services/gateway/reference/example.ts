@@ -1,11 +1,11 @@
 /** Creates deterministic example values for JSON schemas, used in the OpenAPI document and on the events page. */
 import type { Json, JsonObject } from "./json-schema.ts";
 
-const ID = "01932b6e-7c00-7000-8000-000000000001";
-const TIME = "2026-01-31T09:30:00.000Z";
-const FORMATS: Readonly<Record<string, string>> = {
-  uuid: ID,
-  "date-time": TIME,
+const EXAMPLE_ID = "01932b6e-7c00-7000-8000-000000000001";
+const EXAMPLE_TIME = "2026-01-31T09:30:00.000Z";
+const EXAMPLES_BY_FORMAT: Readonly<Record<string, string>> = {
+  uuid: EXAMPLE_ID,
+  "date-time": EXAMPLE_TIME,
   date: "2026-01-31",
   email: "user@example.com",
   uri: "https://example.com/",
@@ -16,8 +16,8 @@ const FORMATS: Readonly<Record<string, string>> = {
   locale: "en",
   currency: "EUR",
 };
-/** Strings whose format does not tell what they contain, by the name of their field. */
-const NAMED: Readonly<Record<string, string>> = {
+/** Examples by field name. They are used for strings whose format is too general to suggest an example. */
+const EXAMPLES_BY_FIELD: Readonly<Record<string, string>> = {
   address: "1 Lime Street, Berlin",
   code: "123456",
   currentPassword: "correct horse battery",
@@ -34,37 +34,45 @@ const NAMED: Readonly<Record<string, string>> = {
   senderName: "Lime House",
   unitName: "A1",
 };
-const VAGUE = new Set<Json | undefined>([undefined, "line", "password", "text"]);
+const GENERIC_FORMATS = new Set<Json | undefined>([
+  undefined,
+  "line",
+  "password",
+  "text",
+]);
 
-/** @param name of the field that has this schema */
-export function exampleOf(schema: JsonObject, name = ""): Json {
+/**
+ * Returns an example value that matches the schema.
+ * @param name the name of the field that has this schema, which helps to choose a fitting string
+ */
+export function buildExample(schema: JsonObject, name = ""): Json {
   if (schema.const !== undefined) return schema.const;
   if (Array.isArray(schema.examples) && schema.examples[0] !== undefined)
     return schema.examples[0];
   if (schema.default !== undefined) return schema.default;
   const choices = schema.anyOf ?? schema.oneOf;
-  if (Array.isArray(choices)) return exampleOf((choices[0] ?? {}) as JsonObject, name);
+  if (Array.isArray(choices)) return buildExample((choices[0] ?? {}) as JsonObject, name);
   if (Array.isArray(schema.allOf))
     return Object.assign(
       {},
-      ...schema.allOf.map((part) => exampleOf(part as JsonObject)),
+      ...schema.allOf.map((part) => buildExample(part as JsonObject)),
     );
   if (Array.isArray(schema.enum)) return schema.enum[0] ?? null;
-  return byType(schema, name);
+  return buildExampleForType(schema, name);
 }
 
-function byType(schema: JsonObject, name: string): Json {
+function buildExampleForType(schema: JsonObject, name: string): Json {
   switch (schema.type) {
     case "object":
       return Object.fromEntries(
         Object.entries((schema.properties ?? {}) as JsonObject).map(([key, field]) => [
           key,
-          exampleOf(field as JsonObject, key),
+          buildExample(field as JsonObject, key),
         ]),
       );
     case "array": {
       const length = schema.items ? Number(schema.minItems) || 1 : 0;
-      return Array.from({ length }, () => exampleOf(schema.items as JsonObject));
+      return Array.from({ length }, () => buildExample(schema.items as JsonObject));
     }
     case "integer":
     case "number":
@@ -72,19 +80,25 @@ function byType(schema: JsonObject, name: string): Json {
     case "boolean":
       return true;
     case "string":
-      return textOf(schema, name);
+      return buildExampleString(schema, name);
     default:
       return null;
   }
 }
 
-function textOf(
+function buildExampleString(
   { format, minLength = 0, maxLength = Number.POSITIVE_INFINITY }: JsonObject,
   name: string,
 ): string {
-  const known = [VAGUE.has(format) && NAMED[name], FORMATS[String(format)]];
-  const fitting = known.find(
-    (one) => one && one.length >= Number(minLength) && one.length <= Number(maxLength),
+  const candidates = [
+    GENERIC_FORMATS.has(format) && EXAMPLES_BY_FIELD[name],
+    EXAMPLES_BY_FORMAT[String(format)],
+  ];
+  const example = candidates.find(
+    (candidate) =>
+      candidate &&
+      candidate.length >= Number(minLength) &&
+      candidate.length <= Number(maxLength),
   );
-  return fitting || "text".padEnd(Number(minLength), " and text");
+  return example || "text".padEnd(Number(minLength), " and text");
 }

@@ -1,7 +1,7 @@
 /** Parts of the OpenAPI document that are the same for every route: headers, errors, health checks. */
 
-import { TITLES } from "../responses/problem.ts";
-import { defined, type JsonObject } from "./json-schema.ts";
+import { STATUS_TITLES } from "../responses/problem.ts";
+import { type JsonObject, omitUndefined } from "./json-schema.ts";
 
 const JSON_TYPE = "application/json";
 const PROBLEM_TYPE = "application/problem+json";
@@ -55,7 +55,7 @@ export const HEADER_PARAMETERS: JsonObject = {
   },
 };
 
-export const PROBLEM: JsonObject = {
+export const PROBLEM_SCHEMA: JsonObject = {
   type: "object",
   required: ["type", "title", "status", "detail", "code", "requestId"],
   properties: {
@@ -111,27 +111,30 @@ export const PROBLEM: JsonObject = {
   },
 };
 
-/** 409 occurs while the first request with an Idempotency-Key is still running. */
-const MAY_BE_REPEATED = new Set(["409", "429", "503"]);
+/**
+ * The statuses whose responses can have a `Retry-After` header. 409 is among them, because a repeated request gets it
+ * while the first request with the same `Idempotency-Key` is still running.
+ */
+const RETRYABLE_STATUSES = new Set(["409", "429", "503"]);
 const RETRY_AFTER: JsonObject = {
   "Retry-After": { description: "Seconds.", schema: { type: "integer" } },
 };
 
-export function problemResponses(): JsonObject {
-  const statuses = Object.entries(TITLES).filter(([status]) => status !== "405");
+export function buildProblemResponses(): JsonObject {
+  const statuses = Object.entries(STATUS_TITLES).filter(([status]) => status !== "405");
   return Object.fromEntries(
     statuses.map(([status, title]) => [
       status,
-      defined({
+      omitUndefined({
         description: title,
-        headers: MAY_BE_REPEATED.has(status) ? RETRY_AFTER : undefined,
+        headers: RETRYABLE_STATUSES.has(status) ? RETRY_AFTER : undefined,
         content: { [PROBLEM_TYPE]: { schema: { $ref: "#/components/schemas/Problem" } } },
       }),
     ]),
   );
 }
 
-const healthOperation = (
+const buildHealthOperation = (
   operationId: string,
   summary: string,
   statuses: Record<string, string>,
@@ -150,11 +153,11 @@ const healthOperation = (
   },
 });
 
-export const HEALTH: Readonly<Record<string, JsonObject>> = {
-  "/health/live": healthOperation("health.live", "The process is running", {
+export const HEALTH_PATHS: Readonly<Record<string, JsonObject>> = {
+  "/health/live": buildHealthOperation("health.live", "The process is running", {
     200: "Live",
   }),
-  "/health/ready": healthOperation("health.ready", "State of each dependency", {
+  "/health/ready": buildHealthOperation("health.ready", "State of each dependency", {
     200: "Requests are served (`ready`; `degraded`: a service is away, or some work does not move; `unavailable` if MongoDB confirms no writes). `problems` names each cause and remedy",
     503: "No request can be served",
   }),

@@ -2,33 +2,38 @@
 import type { Access, Contract } from "#shared/contract";
 import {
   API_PREFIX,
+  buildRoutes,
   honoursIfMatch,
-  isKeyed,
   isVersioned,
   type Route,
-  routesOf,
+  supportsIdempotencyKey,
 } from "../routes.ts";
-import { type Components, componentsOf } from "./components.ts";
-import { exampleOf } from "./example.ts";
-import { defined, type Json, type JsonObject, plainSchema } from "./json-schema.ts";
-import { HEADER_PARAMETERS, HEALTH, PROBLEM, problemResponses } from "./openapi-fixed.ts";
+import { buildComponents, type Components } from "./components.ts";
+import { buildExample } from "./example.ts";
+import { type Json, type JsonObject, omitUndefined, plainSchema } from "./json-schema.ts";
+import {
+  buildProblemResponses,
+  HEADER_PARAMETERS,
+  HEALTH_PATHS,
+  PROBLEM_SCHEMA,
+} from "./openapi-fixed.ts";
 
 const FILE_TYPE = "application/octet-stream";
 const JSON_TYPE = "application/json";
 const ETAG: JsonObject = {
   ETag: { description: "The version in quotes.", schema: { type: "string" } },
 };
-const COMMANDS = new Set(["POST", "PUT", "PATCH"]);
+const METHODS_WITH_BODY = new Set(["POST", "PUT", "PATCH"]);
 
-export function openApi(contracts: readonly Contract[]): JsonObject {
-  const routes = routesOf(contracts);
-  const components = componentsOf(contracts);
-  const paths: Record<string, Record<string, Json>> = { ...HEALTH };
+export function buildOpenApiDocument(contracts: readonly Contract[]): JsonObject {
+  const routes = buildRoutes(contracts);
+  const components = buildComponents(contracts);
+  const paths: Record<string, Record<string, Json>> = { ...HEALTH_PATHS };
   for (const route of routes) {
     const path = API_PREFIX + route.path;
     paths[path] = {
       ...paths[path],
-      [route.method.toLowerCase()]: operation(route, components),
+      [route.method.toLowerCase()]: buildOperation(route, components),
     };
   }
   return {
@@ -50,38 +55,38 @@ export function openApi(contracts: readonly Contract[]): JsonObject {
         bearer: { type: "http", scheme: "bearer", bearerFormat: "JWT" },
       },
       parameters: HEADER_PARAMETERS,
-      schemas: { Problem: PROBLEM, ...components.schemas },
-      responses: problemResponses(),
+      schemas: { Problem: PROBLEM_SCHEMA, ...components.schemas },
+      responses: buildProblemResponses(),
     },
   };
 }
 
-function operation(route: Route, components: Components): JsonObject {
+function buildOperation(route: Route, components: Components): JsonObject {
   const { def } = route;
-  const open = def.access === "public";
-  return defined({
+  const isPublic = def.access === "public";
+  return omitUndefined({
     operationId: route.action,
     summary: def.summary,
-    description: open ? undefined : `Needs: ${ACCESS[def.access]}.`,
+    description: isPublic ? undefined : `Needs: ${ACCESS_DESCRIPTIONS[def.access]}.`,
     tags: [route.service],
-    security: open ? [] : [{ bearer: [] }],
-    parameters: parameters(route),
-    requestBody: requestBody(route, components),
+    security: isPublic ? [] : [{ bearer: [] }],
+    parameters: buildParameters(route),
+    requestBody: buildRequestBody(route, components),
     responses: {
-      [route.status]: success(route, components),
+      [route.status]: buildSuccessResponse(route, components),
       ...(route.status === 201 &&
         route.inQuery.includes("dryRun") && {
-          200: success({ ...route, status: 200 }, components),
+          200: buildSuccessResponse({ ...route, status: 200 }, components),
         }),
-      ...(sendsParts(route) && {
+      ...(supportsRanges(route) && {
         206: {
-          ...success(route, components),
+          ...buildSuccessResponse(route, components),
           description: "The part that `Range` asks for",
         },
       }),
       ...(sendsNotModified(route) && { 304: NOT_MODIFIED }),
       ...Object.fromEntries(
-        problemsOf(route).map((status) => [
+        listErrorStatuses(route).map((status) => [
           status,
           { $ref: `#/components/responses/${status}` },
         ]),
@@ -90,7 +95,7 @@ function operation(route: Route, components: Components): JsonObject {
   });
 }
 
-const ACCESS: Readonly<Record<Access, string>> = {
+const ACCESS_DESCRIPTIONS: Readonly<Record<Access, string>> = {
   public: "nothing",
   user: "a logged-in account",
   staff: "staff or manager of a building, or administrator",
@@ -103,20 +108,20 @@ const ACCESS: Readonly<Record<Access, string>> = {
 const isList = ({ type, anyOf }: { type?: unknown; anyOf?: unknown }): boolean =>
   type === "array" || (Array.isArray(anyOf) && anyOf.some(isList));
 
-function parameters(route: Route): Json[] {
+function buildParameters(route: Route): Json[] {
   const { def, inPath, inQuery } = route;
   const required = new Set(def.params.required as readonly string[] | undefined);
-  const parameter =
-    (place: "path" | "query") =>
+  const buildParameter =
+    (location: "path" | "query") =>
     (name: string): Json => {
       const { description, ...schema } = plainSchema(
         def.params.properties[name] as object,
       );
-      return defined({
+      return omitUndefined({
         name,
-        in: place,
-        required: place === "path" || required.has(name),
-        // By default a list would repeat its name, which the gateway refuses.
+        in: location,
+        required: location === "path" || required.has(name),
+        // Makes clients send a list as `a=1,2`. OpenAPI's default is `a=1&a=2`, which the gateway rejects.
         explode: isList(schema) ? false : undefined,
         description,
         schema,
@@ -126,16 +131,16 @@ function parameters(route: Route): Json[] {
   if (route.eventStream === "changes") headers.push("LastEventId");
   if (sendsNotModified(route)) headers.push("IfNoneMatch");
   if (honoursIfMatch(route)) headers.push("IfMatch");
-  if (isKeyed(route)) headers.push("IdempotencyKey");
+  if (supportsIdempotencyKey(route)) headers.push("IdempotencyKey");
   if (def.rest?.session) headers.push("RefreshTokenIn");
-  const shared = headers.map(
+  const sharedHeaders = headers.map(
     (name): Json => ({ $ref: `#/components/parameters/${name}` }),
   );
-  const own = Object.entries(route.headers).map(([field, name]): Json => {
+  const routeHeaders = Object.entries(route.headers).map(([field, name]): Json => {
     const { description, ...schema } = plainSchema(
       def.params.properties[field] as object,
     );
-    return defined({
+    return omitUndefined({
       name,
       in: "header",
       required: required.has(field),
@@ -144,16 +149,16 @@ function parameters(route: Route): Json[] {
     });
   });
   return [
-    ...inPath.map(parameter("path")),
-    ...inQuery.map(parameter("query")),
-    ...own,
-    ...shared,
+    ...inPath.map(buildParameter("path")),
+    ...inQuery.map(buildParameter("query")),
+    ...routeHeaders,
+    ...sharedHeaders,
   ];
 }
 
-function requestBody(
+function buildRequestBody(
   { def, inBody, textBody, upload }: Route,
-  { refer }: Components,
+  { refer: withRefs }: Components,
 ): JsonObject | undefined {
   if (upload)
     return {
@@ -169,21 +174,22 @@ function requestBody(
     properties?: JsonObject;
     required?: string[];
   } & JsonObject;
-  const needed = required.filter((name) => inBody.includes(name));
-  const schema = defined({
+  const requiredInBody = required.filter((name) => inBody.includes(name));
+  const schema = omitUndefined({
     ...rest,
     properties: Object.fromEntries(
       inBody.map((name) => [name, properties[name] as Json]),
     ),
-    required: needed.length > 0 ? needed : undefined,
+    required: requiredInBody.length > 0 ? requiredInBody : undefined,
   });
-  // The signer determines the content of a signed body.
+  // A JSON body that is read as text is signed by its sender, such as a payment provider. The sender defines its
+  // content, so any object is allowed.
   if (textBody?.types.includes(JSON_TYPE))
     return {
       required: true,
       content: { [JSON_TYPE]: { schema: { type: "object" }, example: {} } },
     };
-  const text =
+  const textContent =
     textBody &&
     Object.fromEntries(
       textBody.types.map((type) => [
@@ -196,47 +202,55 @@ function requestBody(
         },
       ]),
     );
-  const json = { schema: refer(schema), example: exampleBody(schema) };
-  return { required: needed.length > 0, content: { [JSON_TYPE]: json, ...text } };
+  const jsonContent = { schema: withRefs(schema), example: buildExampleBody(schema) };
+  return {
+    required: requiredInBody.length > 0,
+    content: { [JSON_TYPE]: jsonContent, ...textContent },
+  };
 }
 
 /**
- * Example with all required fields, or with the first field if none is required, because optional fields often exclude
- * each other.
+ * Returns an example body with all required fields, or with the first field if none is required. Other optional fields
+ * are left out, because they often exclude each other.
  */
-function exampleBody(schema: JsonObject): Json {
+function buildExampleBody(schema: JsonObject): Json {
   const { properties = {}, required } = schema as {
     properties?: JsonObject;
     required?: string[];
   };
-  if (schema.examples !== undefined) return exampleOf(schema);
-  const shown = required ?? Object.keys(properties).slice(0, 1);
+  if (schema.examples !== undefined) return buildExample(schema);
+  const fieldNames = required ?? Object.keys(properties).slice(0, 1);
   return Object.fromEntries(
-    shown.map((name) => [name, exampleOf(properties[name] as JsonObject, name)]),
+    fieldNames.map((name) => [name, buildExample(properties[name] as JsonObject, name)]),
   );
 }
 
-/** A route that can refuse a range serves stored files, whole or in parts. */
-const sendsParts = ({ def }: Route): boolean =>
+/**
+ * Returns true if the route supports the `Range` header. Such routes serve stored files, and declare the error status
+ * 416.
+ */
+const supportsRanges = ({ def }: Route): boolean =>
   def.rest?.problems?.includes(416) ?? false;
 
-/** `If-None-Match` requires an ETag, which versioned results and stored files have. */
+/**
+ * Returns true if the route can respond with 304. That needs an ETag, which versioned resources and stored files have.
+ */
 const sendsNotModified = (route: Route): boolean =>
-  route.method === "GET" && (isVersioned(route) || sendsParts(route));
+  route.method === "GET" && (isVersioned(route) || supportsRanges(route));
 
 const NOT_MODIFIED: JsonObject = {
   description: "The client already has this version",
   headers: ETAG,
 };
 
-const STREAMS = {
+const STREAM_DESCRIPTIONS = {
   changes:
     "The response stays open. The `data` of each event is a StreamEvent; its `id` identifies the position for resuming.",
   overview:
     "The response stays open. Between `ready` and `end`, each event is named after a part. Its `data` is `{ value }`, or `{ problem }` if that part can't be read.",
 };
 
-function success(route: Route, { refer }: Components): JsonObject {
+function buildSuccessResponse(route: Route, { refer: withRefs }: Components): JsonObject {
   const { def, status, file, page, download, eventStream } = route;
   const headers: JsonObject = { "X-Request-Id": { schema: { type: "string" } } };
   if (status === 201)
@@ -254,12 +268,12 @@ function success(route: Route, { refer }: Components): JsonObject {
     return {
       description: "The file",
       headers,
-      // The detected media type.
+      // Any media type is possible, because the response has the type that was detected for the file.
       content: { "*/*": { schema: { type: "string", format: "binary" } } },
     };
   if (eventStream)
     return {
-      description: STREAMS[eventStream],
+      description: STREAM_DESCRIPTIONS[eventStream],
       headers,
       content: { "text/event-stream": { schema: { type: "string" } } },
     };
@@ -284,17 +298,18 @@ function success(route: Route, { refer }: Components): JsonObject {
         : status === 204
           ? "Done"
           : "OK";
-  return defined({
+  return omitUndefined({
     description,
     headers,
-    content: status === 204 ? undefined : { [JSON_TYPE]: { schema: refer(def.result) } },
+    content:
+      status === 204 ? undefined : { [JSON_TYPE]: { schema: withRefs(def.result) } },
   });
 }
 
-/** All error statuses that this kind of route can return. */
-function problemsOf({ def, method, inPath, inQuery, upload }: Route): number[] {
-  const takesBody = COMMANDS.has(method);
-  const named = inPath.length + inQuery.length;
+/** Returns all error statuses that the route can respond with. */
+function listErrorStatuses({ def, method, inPath, inQuery, upload }: Route): number[] {
+  const takesBody = METHODS_WITH_BODY.has(method);
+  const urlParamCount = inPath.length + inQuery.length;
   return [
     ...new Set([
       ...(def.rest?.problems ?? []),
@@ -304,8 +319,9 @@ function problemsOf({ def, method, inPath, inQuery, upload }: Route): number[] {
       500,
       503,
       ...(def.access === "public" ? [] : [401, 403]),
-      // 404 if the object in the request does not exist, or the caller: tokens briefly outlive a deleted account.
-      ...(named > 0 || def.access !== "public" ? [404] : []),
+      // 404 is possible if the URL names an object. It is also possible on any route with a login, because an access
+      // token stays valid for a short time after its account is deleted.
+      ...(urlParamCount > 0 || def.access !== "public" ? [404] : []),
       ...(takesBody || upload ? [413, 415] : []),
       ...(method === "GET" ? [] : [409, 412]),
     ]),

@@ -5,11 +5,11 @@ import type { CallMeta } from "#shared/domain/action";
 /** The request object of moleculer-web. */
 export interface ApiRequest extends IncomingMessage {
   originalUrl: string;
-  /** `params`: decoded path parameters. */
+  /** `$params.params` holds the decoded path parameters. */
   $params: { params: Record<string, string> };
   $ctx: {
     requestID: string;
-    /** Values that an action sets in its own context are copied back here. */
+    /** After `call` has returned, this also contains the values that the action has set in its own `ctx.meta`. */
     meta: CallMeta;
     call(
       action: string,

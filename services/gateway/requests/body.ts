@@ -1,4 +1,4 @@
-/** Reads JSON, text and file bodies with moleculer-web's body parser, within limits. */
+/** Reads JSON, text and file bodies with moleculer-web's body parser, and enforces their size limits. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import ApiGateway from "moleculer-web";
 import type { AppError } from "#backbone/basics";
@@ -9,10 +9,10 @@ import {
   MalformedRequestError,
   UnsupportedMediaTypeError,
 } from "../errors.ts";
-import { guardJson } from "./json-guard.ts";
-import { mediaTypeOf } from "./media-type.ts";
+import { assertSafeJson } from "./json-guard.ts";
+import { parseMediaType } from "./media-type.ts";
 import { type FormFile, isForm, readForm } from "./multipart.ts";
-import { otherThanText } from "./text-bytes.ts";
+import { describeNonUtf8 } from "./text-bytes.ts";
 
 const JSON_TYPE = /^application\/(json|[\w.+-]+\+json)$/;
 
@@ -27,101 +27,132 @@ const { bodyParser } = ApiGateway as unknown as {
 
 export type ReadBody = (req: IncomingMessage, res: ServerResponse) => Promise<unknown>;
 
-/** A body of unknown length may be empty: proxies send such requests. */
+/**
+ * Returns true if the headers announce a body. A chunked body may still turn out to be empty, because proxies send such
+ * requests.
+ */
 const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers["transfer-encoding"] !== undefined ||
   (headers["content-length"] !== undefined && headers["content-length"] !== "0");
 
-/** @param limit bytes @param others media types accepted in addition to JSON */
-export function bodyReader(limit: number, others: readonly string[] = []): ReadBody {
-  const read = bytesReader(limit);
+/**
+ * Returns a function that reads a JSON body.
+ * @param limit the maximum size in bytes
+ * @param otherTypes the other media types that the route accepts, which are named in the error for a wrong type
+ */
+export function createJsonReader(
+  limit: number,
+  otherTypes: readonly string[] = [],
+): ReadBody {
+  const readBytes = createBytesReader(limit);
   /**
-   * Returns the parsed body, or undefined if there is none. JSON is always UTF-8 (RFC 8259, 8.1), whatever the charset
-   * in the Content-Type.
-   * @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError, InvalidInputError
+   * Returns the parsed body, or undefined if there is none. The charset in the Content-Type is ignored, because JSON is
+   * always UTF-8 (RFC 8259, 8.1).
+   * @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError or InvalidInputError
    */
   return async (req, res) => {
     if (!hasBody(req)) return undefined;
-    const { type } = mediaTypeOf(req);
+    const { type } = parseMediaType(req);
     const isJson = JSON_TYPE.test(type);
-    if (type !== "" && !isJson) throw new UnsupportedMediaTypeError(others);
-    const bytes = await read(req, res);
+    if (type !== "" && !isJson) throw new UnsupportedMediaTypeError(otherTypes);
+    const bytes = await readBytes(req, res);
     if (bytes.length === 0) return undefined;
-    if (!isJson) throw new UnsupportedMediaTypeError(others);
+    if (!isJson) throw new UnsupportedMediaTypeError(otherTypes);
     const body = parseJson(bytes);
-    guardJson(body);
+    assertSafeJson(body);
     return body;
   };
 }
 
-/** @throws MalformedBodyError */
+/**
+ * Parses the bytes as a JSON object or array.
+ * @throws MalformedBodyError if they are not UTF-8, or contain anything else
+ */
 export function parseJson(bytes: Buffer): object {
-  const fault = otherThanText(bytes);
-  if (fault !== undefined)
-    throw new MalformedBodyError(`The body is ${fault}. Send JSON in UTF-8.`);
+  const wrongFormat = describeNonUtf8(bytes);
+  if (wrongFormat !== undefined)
+    throw new MalformedBodyError(`The body is ${wrongFormat}. Send JSON in UTF-8.`);
   try {
     const body: unknown = JSON.parse(new TextDecoder().decode(bytes));
     if (typeof body === "object" && body !== null) return body;
   } catch {
-    // Invalid JSON gets the same error as other values that are not objects.
+    // Falls through, so that invalid JSON gets the same error as a JSON value that is not an object.
   }
   throw new MalformedBodyError("The body must be a valid JSON object.");
 }
 
-const readNothing = bytesReader(0);
+const readEmptyBody = createBytesReader(0);
 
-/** For methods without a body. @throws MalformedRequestError */
-export async function refuseBody(
+/**
+ * Checks that the request has no body, for methods such as GET that take none.
+ * @throws MalformedRequestError if it has one
+ */
+export async function assertNoBody(
   req: IncomingMessage,
   res: ServerResponse,
 ): Promise<undefined> {
   if (hasBody(req))
-    await readNothing(req, res).catch(() => {
+    await readEmptyBody(req, res).catch(() => {
       throw new MalformedRequestError(`${req.method} requests can't have a body here.`);
     });
 }
 
 type TextBody = Omit<NonNullable<RestDef["textBody"]>, "field">;
 
-/** A body that is not text in UTF-8. */
-export interface OtherBytes {
+/** A body that is not UTF-8 text, such as a spreadsheet or a file in Windows-1252. */
+export interface BinaryBody {
   base64: string;
-  /** As the sender has named it. */
+  /** The charset that the client has declared, if it is not UTF-8. */
   charset: string | undefined;
 }
 
 type ReadText = (
   req: IncomingMessage,
   res: ServerResponse,
-) => Promise<string | OtherBytes | undefined>;
+) => Promise<string | BinaryBody | undefined>;
 
 /**
- * Returns a body with one of these media types, or the file of a form if the route accepts one. Otherwise undefined.
+ * Returns a function that reads a body with one of the given media types, or the file in a form if the route accepts
+ * forms. For any other media type, the function returns undefined.
  */
-export function textReader({ types, maxBytes, form, otherBytes }: TextBody): ReadText {
-  const read = bytesReader(maxBytes);
-  // The bytes decide, because clients name types and charsets by habit.
-  const taken = (content: Buffer, charset?: string): string | OtherBytes =>
-    otherBytes && otherThanText(content) !== undefined
+export function createTextReader({
+  types,
+  maxBytes,
+  form,
+  otherBytes,
+}: TextBody): ReadText {
+  const readBytes = createBytesReader(maxBytes);
+  // If the route also accepts binary bodies (`otherBytes`), the content decides whether the body is text. The headers
+  // don't decide, because clients often declare a wrong type or charset.
+  const toTextOrBinary = (content: Buffer, charset?: string): string | BinaryBody =>
+    otherBytes && describeNonUtf8(content) !== undefined
       ? { base64: content.toString("base64"), charset }
-      : utf8(content);
-  /** @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError (another charset) */
+      : decodeUtf8(content);
+  /**
+   * Reads the body of one request.
+   * @throws MalformedBodyError or BodyTooLargeError
+   * @throws UnsupportedMediaTypeError if the route needs UTF-8 and another charset is declared
+   */
   return async (req, res) => {
-    if (form && isForm(req)) return taken((await readForm(req, maxBytes)).content);
-    const { type, charset, isUtf8 } = mediaTypeOf(req);
-    if (!types.some((ours) => type.startsWith(ours))) return undefined;
-    if (!types.some((ours) => ours === type) || !(isUtf8 || otherBytes))
+    if (form && isForm(req))
+      return toTextOrBinary((await readForm(req, maxBytes)).content);
+    const { type, charset, isUtf8 } = parseMediaType(req);
+    if (!types.some((acceptedType) => type.startsWith(acceptedType))) return undefined;
+    if (!types.some((acceptedType) => acceptedType === type) || !(isUtf8 || otherBytes))
       throw new UnsupportedMediaTypeError(types);
-    return taken(await read(req, res), isUtf8 ? undefined : charset);
+    return toTextOrBinary(await readBytes(req, res), isUtf8 ? undefined : charset);
   };
 }
 
-/** @throws MalformedBodyError with the detected encoding and the remedy */
-function utf8(content: Buffer): string {
-  const fault = otherThanText(content);
-  if (fault !== undefined)
+/**
+ * Decodes the content as UTF-8 text.
+ * @throws MalformedBodyError if it has another format. The message names that format, and says how to convert the file.
+ */
+function decodeUtf8(content: Buffer): string {
+  const wrongFormat = describeNonUtf8(content);
+  if (wrongFormat !== undefined)
     throw new MalformedBodyError(
-      `The file is ${fault}. Save it as "CSV UTF-8" and send it again.`,
+      `The file is ${wrongFormat}. Save it as "CSV UTF-8" and send it again.`,
     );
   return new TextDecoder("utf-8").decode(content);
 }
@@ -129,39 +160,40 @@ function utf8(content: Buffer): string {
 type ReadFile = (req: IncomingMessage, res: ServerResponse) => Promise<FormFile>;
 
 /**
- * Reads the whole body, or the file of a form. The size limit allows keeping it in memory. Only forms provide a file
- * name.
- * @throws BodyTooLargeError, MalformedBodyError
+ * Returns a function that reads an uploaded file, which is either the whole body or the file in a form. Only a form
+ * provides a file name. The file is kept in memory, which the size limit makes safe.
+ * @throws BodyTooLargeError or MalformedBodyError
  */
-export function fileReader(maxBytes: number): ReadFile {
-  const read = bytesReader(maxBytes);
+export function createFileReader(maxBytes: number): ReadFile {
+  const readBytes = createBytesReader(maxBytes);
   return async (req, res) => {
     if (isForm(req)) return readForm(req, maxBytes);
-    const content = await read(req, res);
+    const content = await readBytes(req, res);
     if (content.length === 0) throw new MalformedBodyError("The body must be the file.");
     return { content, name: "" };
   };
 }
 
 /**
- * Returns the whole body, or an empty buffer.
- * @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError (compressed)
+ * Returns a function that reads the whole body into a buffer. The buffer is empty if there is no body.
+ * @throws MalformedBodyError or BodyTooLargeError
+ * @throws UnsupportedMediaTypeError if the body is compressed
  */
-function bytesReader(
+function createBytesReader(
   limit: number,
 ): (req: IncomingMessage, res: ServerResponse) => Promise<Buffer> {
   const parse = bodyParser.raw({ limit, inflate: false, type: () => true });
   return async (req, res) => {
     await new Promise<void>((resolve, reject) =>
-      parse(req, res, (error) => (error ? reject(refusal(error, limit)) : resolve())),
+      parse(req, res, (error) => (error ? reject(toAppError(error, limit)) : resolve())),
     );
     const { body } = req as IncomingMessage & { body?: unknown };
     return Buffer.isBuffer(body) ? body : Buffer.alloc(0);
   };
 }
 
-/** Converts body-parser's errors. */
-function refusal(error: unknown, limit: number): AppError {
+/** Converts an error of the package body-parser to one of our errors. */
+function toAppError(error: unknown, limit: number): AppError {
   const { type } = error as { type?: string };
   if (type === "entity.too.large") return new BodyTooLargeError(limit);
   if (type === "encoding.unsupported") return new UnsupportedMediaTypeError();

@@ -1,6 +1,6 @@
 /**
- * Refuses keys with a special meaning (MongoDB operators and paths, prototypes), lone surrogates (which MongoDB would
- * change) and excessive depth.
+ * Rejects unsafe JSON input: keys that have a special meaning to MongoDB or JavaScript, such as `$gt`, `a.b` and
+ * `__proto__`; lone surrogates, which MongoDB would store changed; and nesting that is too deep.
  */
 import {
   checkSurrogates,
@@ -11,60 +11,68 @@ import {
 import { MAX_ERRORS } from "#backbone/contracts";
 
 export const MAX_DEPTH = 20;
-const RESERVED = new Set(["__proto__", "constructor", "prototype"]);
+const RESERVED_KEYS = new Set(["__proto__", "constructor", "prototype"]);
 
-/** Returns the problem with a key, or undefined. */
-export function keyFault(key: string): string | undefined {
-  if (RESERVED.has(key)) return "is a reserved name";
+/** Returns an error message if the key is not allowed, and otherwise undefined. */
+export function findKeyError(key: string): string | undefined {
+  if (RESERVED_KEYS.has(key)) return "is a reserved name";
   if (key.startsWith("$")) return "must not start with $";
   if (key.includes(".")) return "must not contain a dot";
   if (key.includes("\0")) return "must not contain a NUL character";
   return checkSurrogates(key);
 }
 
-interface Place {
+interface JsonNode {
   value: unknown;
   path: string;
   depth: number;
 }
 
-/** The values in an object or list. Values of refused keys are not checked. */
-const childrenOf = ({
+/**
+ * Returns the direct children of an object or array. A child whose key is not allowed is returned as an error
+ * (`fault`), so that its value is not checked.
+ */
+const listChildren = ({
   value,
   path,
   depth,
-}: Place): (Place | { path: string; fault: string })[] =>
+}: JsonNode): (JsonNode | { path: string; fault: string })[] =>
   Object.entries(isObject(value) ? value : {}).map(([key, child]) => {
-    const at = `${path}/${pointer(key)}`;
-    const fault = Array.isArray(value) ? undefined : keyFault(key);
-    return fault ? { path: at, fault } : { value: child, path: at, depth: depth + 1 };
+    const childPath = `${path}/${toPointerSegment(key)}`;
+    const fault = Array.isArray(value) ? undefined : findKeyError(key);
+    return fault
+      ? { path: childPath, fault }
+      : { value: child, path: childPath, depth: depth + 1 };
   });
 
 const isObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null;
 
-/** The problem with the value itself, not with those in it. */
-function valueFault({ value, depth }: Place): string | undefined {
+/** Returns an error message if the value itself is not allowed. Its children are not checked here. */
+function findValueError({ value, depth }: JsonNode): string | undefined {
   if (typeof value === "string") return checkSurrogates(value);
   return isObject(value) && depth > MAX_DEPTH
     ? `is nested more than ${MAX_DEPTH} levels deep`
     : undefined;
 }
 
-/** @throws InvalidInputError naming the first positions */
-export function guardJson(root: unknown): void {
+/**
+ * Checks all keys and values of a parsed JSON body.
+ * @throws InvalidInputError that lists the first few invalid positions
+ */
+export function assertSafeJson(root: unknown): void {
   const errors: FieldError[] = [];
-  // Iterative, because deeply nested input could exceed the call stack.
-  const open: Place[] = [{ value: root, path: "", depth: 1 }];
-  for (let next = open.pop(); next && errors.length < MAX_ERRORS; next = open.pop()) {
-    const fault = valueFault(next);
+  // Uses an explicit stack instead of recursion, because deeply nested input could overflow the call stack.
+  const stack: JsonNode[] = [{ value: root, path: "", depth: 1 }];
+  for (let node = stack.pop(); node && errors.length < MAX_ERRORS; node = stack.pop()) {
+    const fault = findValueError(node);
     if (fault) {
-      errors.push({ path: next.path, message: fault });
+      errors.push({ path: node.path, message: fault });
       continue;
     }
-    for (const child of childrenOf(next))
+    for (const child of listChildren(node))
       if ("fault" in child) errors.push({ path: child.path, message: child.fault });
-      else open.push(child);
+      else stack.push(child);
   }
   const [first] = errors;
   if (first)
@@ -74,6 +82,6 @@ export function guardJson(root: unknown): void {
     );
 }
 
-/** A key as part of a JSON pointer (RFC 6901), shortened if necessary. */
-const pointer = (key: string): string =>
+/** Escapes a key for use in a JSON pointer (RFC 6901), and shortens it to 100 characters. */
+const toPointerSegment = (key: string): string =>
   excerpt(key.toWellFormed(), 100).replaceAll("~", "~0").replaceAll("/", "~1");

@@ -1,9 +1,9 @@
-/** Reads a form (`multipart/form-data`, RFC 7578) with a single file, within limits. */
+/** Reads a form (`multipart/form-data`, RFC 7578) that contains a single file, and enforces the size limit. */
 import type { IncomingMessage } from "node:http";
 import { basename } from "node:path";
 import { Busboy, type BusboyInstance } from "@fastify/busboy";
 import { BodyTooLargeError, MalformedBodyError } from "../errors.ts";
-import { mediaTypeOf } from "./media-type.ts";
+import { parseMediaType } from "./media-type.ts";
 
 export interface FormFile {
   content: Buffer;
@@ -12,12 +12,12 @@ export interface FormFile {
 }
 
 export const isForm = (req: IncomingMessage): boolean =>
-  mediaTypeOf(req).type === "multipart/form-data";
+  parseMediaType(req).type === "multipart/form-data";
 
 /** Decodes file names as written by .NET (`=?utf-8?B?...?=`) and Python's aiohttp (`%C3%B6`). */
-function decoded(filename: string): string {
-  const word = /^=\?utf-8\?b\?([\w+/=]+)\?=$/i.exec(filename)?.[1];
-  if (word !== undefined) return Buffer.from(word, "base64").toString();
+function decodeFilename(filename: string): string {
+  const base64Name = /^=\?utf-8\?b\?([\w+/=]+)\?=$/i.exec(filename)?.[1];
+  if (base64Name !== undefined) return Buffer.from(base64Name, "base64").toString();
   if (!/^(?:[\w.~-]|%[0-9a-f]{2})+$/i.test(filename)) return filename;
   try {
     return decodeURIComponent(filename);
@@ -26,29 +26,33 @@ function decoded(filename: string): string {
   }
 }
 
-/** Old browsers send the whole path, also with Windows separators. */
-const nameOf = (filename = ""): string =>
-  basename(decoded(filename).replaceAll("\\", "/"));
+/** Returns the file name without folders. Old browsers send the whole path, which may have Windows separators. */
+const toBaseName = (filename = ""): string =>
+  basename(decodeFilename(filename).replaceAll("\\", "/"));
 
-const broken = () =>
+const createMalformedFormError = () =>
   new MalformedBodyError("The form is malformed: a part does not end with its boundary.");
 
-/** @throws MalformedBodyError, BodyTooLargeError */
+/**
+ * Reads the form, and returns its file.
+ * @throws MalformedBodyError unless the form consists of exactly one file that is not empty
+ * @throws BodyTooLargeError if the file exceeds `maxBytes`
+ */
 export async function readForm(
   req: IncomingMessage,
   maxBytes: number,
 ): Promise<FormFile> {
   const { promise, resolve, reject } = Promise.withResolvers<FormFile>();
-  const parser = parserOf(req, maxBytes);
+  const parser = createFormParser(req, maxBytes);
   let file: FormFile | undefined;
   parser.on("file", (_field, stream, filename) => {
-    const pieces: Buffer[] = [];
-    stream.on("data", (piece: Buffer) => pieces.push(piece));
-    // Without a listener the error would end the process.
-    stream.on("error", () => reject(broken()));
+    const chunks: Buffer[] = [];
+    stream.on("data", (chunk: Buffer) => chunks.push(chunk));
+    // This listener is required, because an unhandled `error` event would crash the process.
+    stream.on("error", () => reject(createMalformedFormError()));
     stream.on("limit", () => reject(new BodyTooLargeError(maxBytes)));
     stream.on("end", () => {
-      file = { content: Buffer.concat(pieces), name: nameOf(filename) };
+      file = { content: Buffer.concat(chunks), name: toBaseName(filename) };
     });
   });
   parser.on("field", (name) =>
@@ -58,15 +62,15 @@ export async function readForm(
       ),
     ),
   );
-  const tooMany = () =>
+  const rejectExtraParts = () =>
     reject(
       new MalformedBodyError(
         "The form contains more than one file; send them separately.",
       ),
     );
-  parser.on("filesLimit", tooMany);
-  parser.on("partsLimit", tooMany);
-  parser.on("error", () => reject(broken()));
+  parser.on("filesLimit", rejectExtraParts);
+  parser.on("partsLimit", rejectExtraParts);
+  parser.on("error", () => reject(createMalformedFormError()));
   parser.on("finish", () => {
     if (file && file.content.length > 0) resolve(file);
     else reject(new MalformedBodyError("The form contains no file, or an empty one."));
@@ -77,13 +81,16 @@ export async function readForm(
     return await promise;
   } finally {
     req.unpipe(parser);
-    // The rest is discarded, so that the response reaches a client that is still sending.
+    // Discards the rest of the body, so that a client that is still sending can receive the response.
     req.resume();
   }
 }
 
-/** @throws MalformedBodyError if the header contains no boundary */
-function parserOf(req: IncomingMessage, maxBytes: number): BusboyInstance {
+/**
+ * Creates a parser for a form with one file.
+ * @throws MalformedBodyError if the Content-Type contains no boundary
+ */
+function createFormParser(req: IncomingMessage, maxBytes: number): BusboyInstance {
   const limits = { files: 1, fields: 1, parts: 2, fileSize: maxBytes, headerPairs: 20 };
   try {
     return new Busboy({ headers: req.headers as { "content-type": string }, limits });

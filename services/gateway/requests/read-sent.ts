@@ -1,86 +1,104 @@
-/** Reads everything a client has sent: path, query, headers, body, file. Validation follows later. */
+/**
+ * Reads a request's input from its path, query, headers and body. The input is validated against the action's schema
+ * later.
+ */
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Route } from "../routes.ts";
 import type { ApiRequest } from "./api-request.ts";
 import {
-  bodyReader,
-  fileReader,
-  type OtherBytes,
-  refuseBody,
-  textReader,
+  assertNoBody,
+  type BinaryBody,
+  createFileReader,
+  createJsonReader,
+  createTextReader,
 } from "./body.ts";
-import { assemble } from "./input.ts";
+import { assembleParams } from "./input.ts";
 import type { FormFile } from "./multipart.ts";
 
-export interface Sent {
+export interface RequestInput {
   sent: Record<string, unknown>;
   file: FormFile | undefined;
 }
-export type SentReader = (req: ApiRequest, res: ServerResponse) => Promise<Sent>;
+export type InputReader = (req: ApiRequest, res: ServerResponse) => Promise<RequestInput>;
 
-/** @param bodyLimit for JSON, in bytes */
-export function sentReader(route: Route, bodyLimit: number): SentReader {
+/**
+ * Returns a function that reads the input of one request to the route.
+ * @param bodyLimit the maximum size of a JSON body, in bytes
+ */
+export function createInputReader(route: Route, bodyLimit: number): InputReader {
   const { textBody, upload } = route;
-  const readText = textBody && textReader(textBody);
-  const readFile = upload && fileReader(upload.maxBytes);
-  const readBody = bodyReader(bodyLimit, textBody?.types);
+  const readText = textBody && createTextReader(textBody);
+  const readFile = upload && createFileReader(upload.maxBytes);
+  const readBody = createJsonReader(bodyLimit, textBody?.types);
   return async (req, res) => {
     const text = await readText?.(req, res);
     const file = await readFile?.(req, res);
-    const isRead = text !== undefined || file !== undefined;
-    const body = isRead
+    const isBodyRead = text !== undefined || file !== undefined;
+    const body = isBodyRead
       ? undefined
-      : await (takesBody(route) ? readBody : refuseBody)(req, res);
+      : await (takesBody(route) ? readBody : assertNoBody)(req, res);
     const { params: path } = req.$params;
-    const sent = assemble(route, { path, search: searchOf(req.originalUrl), body });
-    if (textBody && text !== undefined) addText(sent, textBody, text);
-    addHeaders(sent, route, req);
-    if (upload && file) await addFile(sent, file);
-    return { sent, file };
+    const rawParams = assembleParams(route, {
+      path,
+      search: getQueryString(req.originalUrl),
+      body,
+    });
+    if (textBody && text !== undefined) addText(rawParams, textBody, text);
+    addHeaders(rawParams, route, req);
+    if (upload && file) await addFile(rawParams, file);
+    return { sent: rawParams, file };
   };
 }
 
 function addText(
-  sent: Sent["sent"],
+  rawParams: RequestInput["sent"],
   { field, otherBytes }: NonNullable<Route["textBody"]>,
-  text: string | OtherBytes,
+  text: string | BinaryBody,
 ): void {
-  if (typeof text === "string") sent[field] = text;
+  if (typeof text === "string") rawParams[field] = text;
   else if (otherBytes) {
-    sent[otherBytes.field] = text.base64;
-    if (text.charset) sent[otherBytes.charset] ??= text.charset;
+    rawParams[otherBytes.field] = text.base64;
+    if (text.charset) rawParams[otherBytes.charset] ??= text.charset;
   }
 }
 
 function addHeaders(
-  sent: Sent["sent"],
+  rawParams: RequestInput["sent"],
   route: Route,
   { headers }: IncomingMessage,
 ): void {
   for (const [field, name] of Object.entries(route.headers)) {
-    const given = headers[name];
-    if (typeof given === "string") sent[field] = given;
+    const value = headers[name];
+    if (typeof value === "string") rawParams[field] = value;
   }
 }
 
-/** The digest identifies repeated commands. A name in the query takes precedence over the form's. */
-async function addFile(params: Sent["sent"], { content, name }: FormFile): Promise<void> {
-  params.sha256 = await digestOf(content);
+/**
+ * Adds the file's hash and name to the parameters. The hash lets the idempotency check recognise a repeated upload. A
+ * name in the query takes precedence over the name in the form.
+ */
+async function addFile(
+  params: RequestInput["sent"],
+  { content, name }: FormFile,
+): Promise<void> {
+  params.sha256 = await computeSha256(content);
   if (name !== "") params.name ??= name;
 }
 
-export function* piecesOf(file: Buffer, bytes: number): Generator<Buffer> {
-  for (let at = 0; at < file.length; at += bytes) yield file.subarray(at, at + bytes);
+export function* splitIntoChunks(file: Buffer, chunkSize: number): Generator<Buffer> {
+  for (let offset = 0; offset < file.length; offset += chunkSize)
+    yield file.subarray(offset, offset + chunkSize);
 }
 
-const BYTES_A_TURN = 2 ** 20;
+/** The number of bytes that are hashed per turn of the event loop, so that a large file does not block other requests. */
+const HASH_CHUNK_BYTES = 2 ** 20;
 
-async function digestOf(content: Buffer): Promise<string> {
+async function computeSha256(content: Buffer): Promise<string> {
   const hash = createHash("sha256");
-  for (const piece of piecesOf(content, BYTES_A_TURN)) {
-    hash.update(piece);
+  for (const chunk of splitIntoChunks(content, HASH_CHUNK_BYTES)) {
+    hash.update(chunk);
     await nextTurn();
   }
   return hash.digest("hex");
@@ -89,7 +107,7 @@ async function digestOf(content: Buffer): Promise<string> {
 const takesBody = ({ method }: Route): boolean =>
   method === "POST" || method === "PUT" || method === "PATCH";
 
-const searchOf = (url: string): string => {
+const getQueryString = (url: string): string => {
   const start = url.indexOf("?");
   return start === -1 ? "" : url.slice(start + 1);
 };

@@ -1,14 +1,17 @@
-/** Headers of all responses, and CORS. */
+/** Sets the security headers that all responses have, and the CORS headers. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { GatewaySettings } from "../settings.ts";
 
-/** API responses are never rendered. If a browser does so anyway, nothing may be loaded. */
+/**
+ * The content security policy of API responses. They aren't meant to be rendered, so it forbids a browser to load
+ * anything.
+ */
 const API_CSP = "default-src 'none'; frame-ancestors 'none'";
-/** Pages may load files from this server only, and nothing inline. */
+/** The content security policy of HTML pages. It allows files from this server only, and no inline scripts or styles. */
 export const PAGE_CSP =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-const COMMON: readonly (readonly [string, string])[] = [
+const COMMON_HEADERS: readonly (readonly [string, string])[] = [
   ["X-Content-Type-Options", "nosniff"],
   ["X-Frame-Options", "DENY"],
   ["Referrer-Policy", "no-referrer"],
@@ -16,11 +19,11 @@ const COMMON: readonly (readonly [string, string])[] = [
   ["Content-Security-Policy", API_CSP],
   ["Cache-Control", "no-store"],
 ];
-const EXPOSED =
+const CORS_EXPOSED_HEADERS =
   "ETag, Location, Retry-After, X-Request-Id, Idempotency-Replayed, Omitted-Count";
-const ALLOWED =
+const CORS_ALLOWED_HEADERS =
   "Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, X-Request-Id, traceparent";
-const PREFLIGHT_AGE_S = "600";
+const PREFLIGHT_MAX_AGE_S = "600";
 
 type HeaderSettings = Pick<GatewaySettings, "hstsSeconds" | "corsOrigins">;
 
@@ -29,7 +32,7 @@ export function setCommonHeaders(
   res: ServerResponse,
   settings: HeaderSettings,
 ): void {
-  for (const [name, value] of COMMON) res.setHeader(name, value);
+  for (const [name, value] of COMMON_HEADERS) res.setHeader(name, value);
   if (settings.hstsSeconds > 0)
     res.setHeader(
       "Strict-Transport-Security",
@@ -38,7 +41,7 @@ export function setCommonHeaders(
   if (settings.corsOrigins.length > 0) setCors(req, res, settings.corsOrigins);
 }
 
-/** Only origins on the list may read the response. */
+/** Sets the CORS headers that let a browser read the response, if the request's origin is in `origins`. */
 function setCors(
   req: IncomingMessage,
   res: ServerResponse,
@@ -48,7 +51,7 @@ function setCors(
   const { origin } = req.headers;
   if (!origin || !origins.includes(origin)) return;
   res.setHeader("Access-Control-Allow-Origin", origin);
-  res.setHeader("Access-Control-Expose-Headers", EXPOSED);
+  res.setHeader("Access-Control-Expose-Headers", CORS_EXPOSED_HEADERS);
   res.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
 }
 
@@ -56,16 +59,16 @@ function setCors(
 export function answerOptions(
   req: IncomingMessage,
   res: ServerResponse,
-  allow: readonly string[],
+  allowedMethods: readonly string[],
   settings: HeaderSettings,
 ): void {
-  const methods = [...allow, "OPTIONS"].join(", ");
+  const methods = [...allowedMethods, "OPTIONS"].join(", ");
   res.setHeader("Allow", methods);
   const { origin } = req.headers;
   if (origin && settings.corsOrigins.includes(origin)) {
     res.setHeader("Access-Control-Allow-Methods", methods);
-    res.setHeader("Access-Control-Allow-Headers", ALLOWED);
-    res.setHeader("Access-Control-Max-Age", PREFLIGHT_AGE_S);
+    res.setHeader("Access-Control-Allow-Headers", CORS_ALLOWED_HEADERS);
+    res.setHeader("Access-Control-Max-Age", PREFLIGHT_MAX_AGE_S);
   }
   res.statusCode = 204;
   res.end();

@@ -1,6 +1,7 @@
 /**
- * Converts errors to problems (RFC 9457). Only errors made for callers (AppError) keep their message; all others get a
- * fixed text. The status and code decide, never the class, because errors can come from other nodes.
+ * Converts errors to problem responses (RFC 9457). Only an `AppError`, which is written for callers, keeps its message.
+ * All other errors get a fixed text. Errors are recognised by status and code, because an error from another node has
+ * lost its class.
  */
 
 import type { FieldError } from "#backbone/basics";
@@ -14,27 +15,27 @@ export interface Problem {
   detail: string;
   code: string;
   requestId: string;
-  /** Set if tracing is enabled. */
+  /** The id of the request's trace. It is set only if tracing is enabled. */
   traceId?: string;
   errors?: FieldError[];
-  /** 409: the permitted steps. */
+  /** With status 409: the steps that are permitted in the resource's current status. */
   legal?: string[];
-  /** 409: the current version. */
+  /** With status 409: the resource's current version. */
   current?: number;
-  /** 409: the conflicting items. */
+  /** With status 409: the items that the request conflicts with. */
   conflicts?: object[];
-  /** 422: how an uploaded table was read. */
+  /** With status 422: how an uploaded spreadsheet or CSV file was interpreted. */
   table?: object;
 }
 
-export interface ProblemAnswer {
+export interface ProblemResponse {
   problem: Problem;
   headers: Record<string, string>;
-  /** An unexpected error that must be logged. */
+  /** True if the error is an internal one (status 500), which the caller must log. */
   unexpected: boolean;
 }
 
-export const TITLES: Readonly<Record<number, string>> = {
+export const STATUS_TITLES: Readonly<Record<number, string>> = {
   400: "Bad Request",
   401: "Unauthorized",
   403: "Forbidden",
@@ -51,22 +52,22 @@ export const TITLES: Readonly<Record<number, string>> = {
   503: "Service Unavailable",
 };
 
-/** Default in seconds. */
-const RETRY_AFTER_S = 2;
+/** The `Retry-After` of a 429 or 503 response whose error gives no time. */
+const DEFAULT_RETRY_AFTER_S = 2;
 
-const problemTypeOf = (code: string): string =>
+const toProblemType = (code: string): string =>
   `urn:problem:${code.toLowerCase().replaceAll("_", "-")}`;
 
-export function problemOf(
+export function toProblemResponse(
   error: unknown,
   requestId: string,
   traceId?: string,
-): ProblemAnswer {
-  const told = tell(error);
-  const { status, code, detail, data } = told;
+): ProblemResponse {
+  const publicError = toPublicError(error);
+  const { status, code, detail, data } = publicError;
   const problem: Problem = {
-    type: problemTypeOf(code),
-    title: TITLES[status] ?? "Error",
+    type: toProblemType(code),
+    title: STATUS_TITLES[status] ?? "Error",
     status,
     detail,
     code,
@@ -80,30 +81,36 @@ export function problemOf(
       ...(code && { code }),
       ...(values && { values }),
     }));
-  if (isTexts(data.legal)) problem.legal = data.legal;
+  if (isStringArray(data.legal)) problem.legal = data.legal;
   if (typeof data.current === "number") problem.current = data.current;
-  if (isObjects(data.conflicts)) problem.conflicts = data.conflicts;
+  if (isObjectArray(data.conflicts)) problem.conflicts = data.conflicts;
   if (data.table && typeof data.table === "object") problem.table = data.table;
-  return { problem, headers: headersOf(status, data), unexpected: status === 500 };
+  return {
+    problem,
+    headers: buildProblemHeaders(status, data),
+    unexpected: status === 500,
+  };
 }
 
-interface Told {
+interface PublicError {
   status: number;
   code: string;
   detail: string;
   data: Record<string, unknown>;
 }
 
-function tell(error: unknown): Told {
+function toPublicError(error: unknown): PublicError {
   if (isAppError(error) && error.status !== 500) {
     const { status, code, message, data } = error;
-    // The reason for an outage is internal, unless the error is intended for operators.
-    if (status === 503 && data?.tellReason !== true) return unavailable(data?.retryAfter);
+    // The cause of an outage is hidden from clients, unless the error is meant for operators and sets `tellReason`.
+    if (status === 503 && data?.tellReason !== true)
+      return buildUnavailableError(data?.retryAfter);
     return { status, code, detail: message, data: data ?? {} };
   }
-  if (isUnavailable(error)) return unavailable();
+  if (isUnavailable(error)) return buildUnavailableError();
   const { code, name } = (error ?? {}) as { code?: unknown; name?: unknown };
-  // Errors of Moleculer and moleculer-web: invalid parameters of an internal action, undecodable paths.
+  // The following errors come from Moleculer and moleculer-web: invalid parameters of an internal action, a path that
+  // can't be decoded, and an unknown path.
   if (name === "ValidationError" && code === 422)
     return {
       status: 422,
@@ -134,7 +141,7 @@ function tell(error: unknown): Told {
   };
 }
 
-const unavailable = (retryAfter?: unknown): Told => ({
+const buildUnavailableError = (retryAfter?: unknown): PublicError => ({
   status: 503,
   code: "UNAVAILABLE",
   detail:
@@ -142,31 +149,41 @@ const unavailable = (retryAfter?: unknown): Told => ({
   data: { retryAfter },
 });
 
-/** A service or MongoDB is unavailable or too slow. Moleculer's errors carry `retryable` across nodes. */
+/**
+ * Returns true if a service or MongoDB is down or too slow. Moleculer marks such errors as `retryable`, also across
+ * nodes.
+ */
 const isUnavailable = (error: unknown): boolean =>
   isInfrastructureFailure(error) ||
   (error as { retryable?: unknown } | null)?.retryable === true;
 
-function headersOf(
+function buildProblemHeaders(
   status: number,
   data: Record<string, unknown>,
 ): Record<string, string> {
   if (status === 401) return { "WWW-Authenticate": "Bearer" };
-  if (status === 405 && isTexts(data.allow)) return { Allow: data.allow.join(", ") };
-  const told = typeof data.retryAfter === "number" ? data.retryAfter : undefined;
-  const seconds = told ?? (status === 429 || status === 503 ? RETRY_AFTER_S : undefined);
+  if (status === 405 && isStringArray(data.allow))
+    return { Allow: data.allow.join(", ") };
+  const requestedSeconds =
+    typeof data.retryAfter === "number" ? data.retryAfter : undefined;
+  const seconds =
+    requestedSeconds ??
+    (status === 429 || status === 503 ? DEFAULT_RETRY_AFTER_S : undefined);
   if (seconds !== undefined)
     return { "Retry-After": String(Math.max(1, Math.ceil(seconds))) };
   // Closes the connection instead of reading the rest of an oversized body.
   return status === 413 ? { Connection: "close" } : {};
 }
 
-const isTexts = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((one) => typeof one === "string");
-const isObjects = (value: unknown): value is object[] =>
-  Array.isArray(value) && value.every((one) => typeof one === "object" && one !== null);
+const isStringArray = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === "string");
+const isObjectArray = (value: unknown): value is object[] =>
+  Array.isArray(value) &&
+  value.every((item) => typeof item === "object" && item !== null);
 const isFieldErrors = (
   value: unknown,
 ): value is (FieldError & { code?: string; values?: object })[] =>
   Array.isArray(value) &&
-  value.every((one) => typeof one?.path === "string" && typeof one?.message === "string");
+  value.every(
+    (item) => typeof item?.path === "string" && typeof item?.message === "string",
+  );

@@ -1,14 +1,14 @@
-/** Writes responses: JSON results, problems, pages. */
+/** Writes the responses: JSON results, files, HTML pages and errors. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { Errors } from "moleculer";
 import { CommitUnknownError } from "#backbone";
 import type { FileInfo } from "#shared/domain/implement";
-import { plainTag } from "../requests/request.ts";
-import { locationOf, type Route } from "../routes.ts";
+import { normalizeEtag } from "../requests/request.ts";
+import { buildLocation, type Route } from "../routes.ts";
 import { PAGE_CSP } from "./headers.ts";
-import { type Problem, problemOf } from "./problem.ts";
+import { type Problem, toProblemResponse } from "./problem.ts";
 
 export function sendBody(
   req: IncomingMessage,
@@ -31,11 +31,13 @@ export const sendJson = (
 ): void =>
   sendBody(req, res, status, "application/json; charset=utf-8", JSON.stringify(value));
 
-/** The client already has this version, according to `If-None-Match`. */
-const isKnown = ({ headers }: IncomingMessage, tag: string): boolean =>
+/**
+ * Returns true if the request's `If-None-Match` matches the ETag, which means that the client already has this version.
+ */
+const matchesIfNoneMatch = ({ headers }: IncomingMessage, tag: string): boolean =>
   (headers["if-none-match"] ?? "")
     .split(",")
-    .some((one) => [tag, "*"].includes(plainTag(one)));
+    .some((clientTag) => [tag, "*"].includes(normalizeEtag(clientTag)));
 
 /** Writes an action's result in the form declared by its route. */
 export function sendResult(
@@ -56,16 +58,16 @@ export function sendResult(
   if (typeof version === "number") {
     const tag = `"${version}"`;
     res.setHeader("ETag", tag);
-    if (route.method === "GET" && isKnown(req, tag)) {
+    if (route.method === "GET" && matchesIfNoneMatch(req, tag)) {
       res.statusCode = 304;
       return void res.end();
     }
   }
   if (route.status === 201) {
-    // A dry run has created nothing.
+    // A dry run has created nothing, so it gets 200 instead of 201.
     if ((result as { dryRun?: unknown } | undefined)?.dryRun === true)
       return sendJson(req, res, 200, result);
-    const location = locationOf(route, result, params);
+    const location = buildLocation(route, result, params);
     if (location) res.setHeader("Location", location);
   }
   if (route.status !== 204 && result !== undefined && result !== null)
@@ -75,11 +77,11 @@ export function sendResult(
   res.end();
 }
 
-export const HTML = "text/html; charset=utf-8";
+export const HTML_TYPE = "text/html; charset=utf-8";
 
 function sendPage(req: IncomingMessage, res: ServerResponse, html: string): void {
   res.setHeader("Content-Security-Policy", PAGE_CSP);
-  sendBody(req, res, 200, HTML, html);
+  sendBody(req, res, 200, HTML_TYPE, html);
 }
 
 function sendFile(
@@ -93,14 +95,14 @@ function sendFile(
   sendBody(req, res, 200, `${type}; charset=utf-8`, result[field] ?? "");
 }
 
-/** RFC 5987. */
-const encoded = (name: string): string =>
+/** Percent-encodes a file name for `filename*` in the `Content-Disposition` header (RFC 5987). */
+const encodeFilename = (name: string): string =>
   encodeURIComponent(name).replace(
     /['()*]/g,
-    (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
 
-/** Uploaded files are never displayed as pages of this server. */
+/** Sends a file as a download. The headers keep a browser from displaying an uploaded file as a page of this server. */
 export async function sendStream(
   req: IncomingMessage,
   res: ServerResponse,
@@ -115,7 +117,7 @@ export async function sendStream(
   if (etag !== undefined) {
     const tag = `"${etag}"`;
     res.setHeader("ETag", tag);
-    if (isKnown(req, tag)) {
+    if (matchesIfNoneMatch(req, tag)) {
       stream.destroy();
       res.statusCode = 304;
       return void res.end();
@@ -123,7 +125,10 @@ export async function sendStream(
     res.setHeader("Accept-Ranges", "bytes");
   }
   res.setHeader("Content-Type", type);
-  res.setHeader("Content-Disposition", `attachment; filename*=UTF-8''${encoded(name)}`);
+  res.setHeader(
+    "Content-Disposition",
+    `attachment; filename*=UTF-8''${encodeFilename(name)}`,
+  );
   if (omitted) res.setHeader("Omitted-Count", omitted);
   res.setHeader("Content-Length", part ? part.end - part.start : bytes);
   if (part) {
@@ -134,12 +139,17 @@ export async function sendStream(
     stream.destroy();
     return void res.end();
   }
-  // Eleven wait for its end, of us, of the compression and of the pipeline: no leak, as Node would warn each time.
+  // The gateway, the compression and the pipeline together add eleven listeners. Raising the limit of ten avoids Node's
+  // false warning of a leak.
   res.setMaxListeners(20);
   await pipeline(stream, res);
 }
 
-/** A call that has timed out, or whose node has died, may have committed. With a key, the client need not know. */
+/**
+ * Returns true if the client must be told that its change may or may not have been saved. That is so if the call timed
+ * out or its node died. A client that sent an `Idempotency-Key` need not be told, because it can safely repeat the
+ * request.
+ */
 const isOutcomeUnknown = (
   { method, headers }: IncomingMessage,
   error: unknown,
@@ -150,7 +160,10 @@ const isOutcomeUnknown = (
   method !== "HEAD" &&
   headers["idempotency-key"] === undefined;
 
-/** @returns the problem that was sent, and whether it was unexpected */
+/**
+ * Sends an error as a problem response (RFC 9457). If the response has already begun, the connection is closed instead.
+ * @returns the problem, and whether the error was unexpected and should be logged
+ */
 export function sendProblem(
   req: IncomingMessage,
   res: ServerResponse,
@@ -158,8 +171,12 @@ export function sendProblem(
   requestId: string,
   traceId?: string,
 ): { problem: Problem; unexpected: boolean } {
-  const told = isOutcomeUnknown(req, error) ? new CommitUnknownError() : error;
-  const { problem, headers, unexpected } = problemOf(told, requestId, traceId);
+  const reportedError = isOutcomeUnknown(req, error) ? new CommitUnknownError() : error;
+  const { problem, headers, unexpected } = toProblemResponse(
+    reportedError,
+    requestId,
+    traceId,
+  );
   if (res.headersSent) {
     res.destroy();
     return { problem, unexpected };

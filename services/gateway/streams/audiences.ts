@@ -1,23 +1,26 @@
-/** Open streams by audience, so that an event costs only as much as it has recipients. */
+/**
+ * Indexes the open streams by the audiences that their users belong to, such as `user:<id>`. An event's recipients can
+ * then be found without checking every stream.
+ */
 import { type Audience, getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { OpenStream } from "./open-stream.ts";
 
-export class Audiences {
+export class StreamsByAudience {
   readonly #byKey = new Map<string, Set<OpenStream>>();
 
   add(stream: OpenStream): void {
     for (const key of getAudienceAccess(stream.actor).keys) {
-      const known = this.#byKey.get(key);
-      if (known) known.add(stream);
+      const streams = this.#byKey.get(key);
+      if (streams) streams.add(stream);
       else this.#byKey.set(key, new Set([stream]));
     }
   }
 
   remove(stream: OpenStream): void {
     for (const key of getAudienceAccess(stream.actor).keys) {
-      const known = this.#byKey.get(key);
-      known?.delete(stream);
-      if (known?.size === 0) this.#byKey.delete(key);
+      const streams = this.#byKey.get(key);
+      streams?.delete(stream);
+      if (streams?.size === 0) this.#byKey.delete(key);
     }
   }
 
@@ -25,12 +28,12 @@ export class Audiences {
     return [...(this.#byKey.get(`user:${userId}`) ?? [])];
   }
 
-  listenersOf(heard: Audience): Set<OpenStream> {
-    const found = heard.audience.flatMap((key) => [...(this.#byKey.get(key) ?? [])]);
+  listenersOf(entry: Audience): Set<OpenStream> {
+    const candidates = entry.audience.flatMap((key) => [...(this.#byKey.get(key) ?? [])]);
     return new Set(
-      found.filter(
+      candidates.filter(
         ({ actor }) =>
-          heard.within === null || isInAudience(getAudienceAccess(actor), heard),
+          entry.within === null || isInAudience(getAudienceAccess(actor), entry),
       ),
     );
   }

@@ -1,4 +1,4 @@
-/** What the Overview's stream samples, and how often. */
+/** Defines which figures the gateway reads for the Overview page of the operators' console, and how often. */
 import type { ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -9,54 +9,64 @@ import type { Actor } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
 import { type OverviewPart, ops } from "../../ops/contract.ts";
 import { logUnexpected } from "../log.ts";
-import { problemOf } from "../responses/problem.ts";
+import { toProblemResponse } from "../responses/problem.ts";
 import { sampleFrame } from "./frames.ts";
-import { OverviewHub, type Part } from "./overview-hub.ts";
+import { OverviewHub, type OverviewStreamPart } from "./overview-hub.ts";
 import { SharedSampler } from "./shared-sampler.ts";
 
-/** The nodes store their counts for the charts at the same interval. */
-const EVERY_MS = 5_000;
-/** The details ask every service or queue, and cost ten times as much. */
-const DETAILS_EVERY_MS = 10_000;
+/**
+ * The interval for health, metrics and the flow of events. The nodes store their counts for the charts at the same
+ * interval.
+ */
+const SAMPLE_INTERVAL_MS = 5_000;
+/** The detailed parts are read less often, because they query every service or queue and cost ten times as much. */
+const DETAILS_INTERVAL_MS = 10_000;
 
-/** All listeners share a sample, so it is read with the least role that any of them has. */
-const OBSERVER: Actor = {
+/**
+ * The identity with which the figures are read. All viewers get the same figures, so it has the lowest role that may
+ * see the Overview.
+ */
+const OBSERVER_ACTOR: Actor = {
   userId: "overview",
   sessionId: "overview",
   roles: [{ role: "observer", buildingId: null }],
   memberships: [],
 };
 
-export function createOverview(
+export function createOverviewHub(
   broker: ServiceBroker,
   logger: Logger,
   isStopping: () => boolean,
 ): OverviewHub {
-  const frameOf = async (part: Part, requestId: string): Promise<string> => {
+  const readSampleFrame = async (
+    part: OverviewStreamPart,
+    requestId: string,
+  ): Promise<string> => {
     try {
       const value = await (part === "health"
         ? checkHealth(broker, isStopping())
-        : ask(broker, part, requestId));
+        : fetchOverviewPart(broker, part, requestId));
       return sampleFrame(part, { value });
     } catch (error) {
-      const { problem, unexpected } = problemOf(error, requestId);
-      // A shutdown does not wait for samples, and closes their connections.
+      const { problem, unexpected } = toProblemResponse(error, requestId);
+      // Errors during a shutdown are not logged, because the shutdown closes the connections that a running read still
+      // uses.
       if (unexpected && !isStopping()) logUnexpected(logger, requestId, "GET", error);
       return sampleFrame(part, { problem });
     }
   };
-  const sampler = (part: Part, everyMs: number) =>
-    new SharedSampler(() => asOwnRequest((id) => frameOf(part, id)), everyMs);
+  const createSampler = (part: OverviewStreamPart, everyMs: number) =>
+    new SharedSampler(() => runAsNewRequest((id) => readSampleFrame(part, id)), everyMs);
   return new OverviewHub({
     samplers: {
-      health: sampler("health", EVERY_MS),
-      metrics: sampler("metrics", EVERY_MS),
-      flow: sampler("flow", EVERY_MS),
-      queues: sampler("queues", DETAILS_EVERY_MS),
-      relays: sampler("relays", DETAILS_EVERY_MS),
-      deadLetters: sampler("deadLetters", DETAILS_EVERY_MS),
-      sagas: sampler("sagas", DETAILS_EVERY_MS),
-      billing: sampler("billing", DETAILS_EVERY_MS),
+      health: createSampler("health", SAMPLE_INTERVAL_MS),
+      metrics: createSampler("metrics", SAMPLE_INTERVAL_MS),
+      flow: createSampler("flow", SAMPLE_INTERVAL_MS),
+      queues: createSampler("queues", DETAILS_INTERVAL_MS),
+      relays: createSampler("relays", DETAILS_INTERVAL_MS),
+      deadLetters: createSampler("deadLetters", DETAILS_INTERVAL_MS),
+      sagas: createSampler("sagas", DETAILS_INTERVAL_MS),
+      billing: createSampler("billing", DETAILS_INTERVAL_MS),
     },
     async authorize(token) {
       const actor = await createCall(broker)("iam.authenticate", {
@@ -68,7 +78,7 @@ export function createOverview(
   });
 }
 
-async function ask(
+async function fetchOverviewPart(
   broker: ServiceBroker,
   part: OverviewPart,
   correlationId: string,
@@ -76,13 +86,16 @@ async function ask(
   const { items }: ResultOf<"ops.overview"> = await broker.call(
     "ops.overview",
     { parts: [part] },
-    { meta: { actor: OBSERVER, correlationId } },
+    { meta: { actor: OBSERVER_ACTOR, correlationId } },
   );
   return items[0]?.value;
 }
 
-/** Sampling outlives the request of the first listener, so it belongs neither to its trace nor to its log. */
-function asOwnRequest<T>(work: (requestId: string) => T): T {
+/**
+ * Runs `work` with a new request id and outside any trace. The first viewer's request starts the sampling, but the
+ * sampling outlives that request, so it must not appear in that request's trace or log.
+ */
+function runAsNewRequest<T>(work: (requestId: string) => T): T {
   const requestId = newId();
   return withoutSpan(() => withLogContext({ requestId }, () => work(requestId)));
 }

@@ -1,31 +1,40 @@
 /** The wire format of server-sent events. */
 
-/** Fields must not contain line breaks, which JSON never does. */
-const frame = (fields: Readonly<Record<string, string | undefined>>): string =>
+/** Formats one frame. The values must not contain line breaks, which holds for the output of `JSON.stringify`. */
+const formatFrame = (fields: Readonly<Record<string, string | undefined>>): string =>
   `${Object.entries(fields)
     .flatMap(([name, value]) => (value === undefined ? [] : [`${name}: ${value}\n`]))
     .join("")}\n`;
 
-/** Clients return `id` as Last-Event-ID when they reconnect. */
+/**
+ * Returns the frame for an event. When a client reconnects, it sends the last `id` back in the header `Last-Event-ID`.
+ */
 export const eventFrame = (id: string, event: { type: string }): string =>
-  frame({ id, event: event.type, data: JSON.stringify(event) });
+  formatFrame({ id, event: event.type, data: JSON.stringify(event) });
 
-/** The current value of a part of the Overview, or why there is none. */
+/**
+ * Returns the frame with the current value of one part of the console's Overview, or with the error that prevented
+ * reading it.
+ */
 export const sampleFrame = (
   part: string,
   sample: { value: unknown } | { problem: object },
-): string => frame({ event: part, data: JSON.stringify(sample) });
+): string => formatFrame({ event: part, data: JSON.stringify(sample) });
 
-/** The stream is open and starts at this position. @param retryMs delay before clients reconnect */
+/**
+ * Returns the first frame, which tells the client that the stream is open and starts at the position `id`.
+ * @param retryMs how long the client should wait before it reconnects
+ */
 export const readyFrame = (id: string, retryMs: number): string =>
-  frame({ retry: String(retryMs), id, event: "ready", data: "{}" });
+  formatFrame({ retry: String(retryMs), id, event: "ready", data: "{}" });
 
-/** Missed entries were already deleted, so the client must reload. */
-export const gapFrame = (id: string): string => frame({ id, event: "gap", data: "{}" });
+/** Returns the frame that tells the client to reload its data, because events that it has missed were already deleted. */
+export const gapFrame = (id: string): string =>
+  formatFrame({ id, event: "gap", data: "{}" });
 
 export type EndReason = "signed_out" | "token_expired" | "restart" | "unavailable";
 export const endFrame = (reason: EndReason, retryMs: number): string =>
-  frame({ retry: String(retryMs), event: "end", data: JSON.stringify({ reason }) });
+  formatFrame({ retry: String(retryMs), event: "end", data: JSON.stringify({ reason }) });
 
 /** A heartbeat shows proxies that the connection is alive, and tells clients their current position. */
-export const heartbeat = (id: string): string => frame({ id });
+export const heartbeatFrame = (id: string): string => formatFrame({ id });

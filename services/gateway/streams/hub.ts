@@ -1,6 +1,7 @@
 /**
- * The open streams of this gateway. New entries are read once for all streams, in the order shared by all nodes. Each
- * stream remembers its position, so a client can resume on any node.
+ * Sends change events to the open streams (server-sent events) of this gateway. The events are entries of a log that
+ * has the same order on all nodes, and the hub reads new entries once for all streams. Each client knows its position
+ * in the log, so it can resume on any node.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Logger } from "#backbone";
@@ -10,23 +11,28 @@ import type { Actor } from "#shared/actor";
 import type { ParamsOf, ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { TooManyStreamsError } from "../errors.ts";
-import { Audiences } from "./audiences.ts";
+import { StreamsByAudience } from "./audiences.ts";
 import { eventFrame, gapFrame, readyFrame } from "./frames.ts";
-import { MOST_PER_PERSON, nextCheck, retryMs, TICK_MS } from "./limits.ts";
+import {
+  computeNextCheckTime,
+  MAX_STREAMS_PER_USER,
+  randomRetryMs,
+  TICK_MS,
+} from "./limits.ts";
 import { OpenStream, type StreamOptions } from "./open-stream.ts";
 
-/** Entries added within this time are read together, in milliseconds. */
-const GATHER_MS = 10;
+/** The hub waits this long before it reads, so that entries which are added in quick succession are read together. */
+const READ_DELAY_MS = 10;
 
 export interface HubOptions {
-  /** New entries for all streams. */
+  /** Reads the log's entries after a position, for all users. */
   since(params: ParamsOf<"stream.since">): Promise<ResultOf<"stream.since">>;
-  /** Missed entries of one person. */
+  /** Reads the entries that one user has missed since a position. */
   missed(
     params: ParamsOf<"stream.missed">,
     actor: Actor,
   ): Promise<ResultOf<"stream.missed">>;
-  /** The current permissions for a token, without a cache. */
+  /** Returns the token's user with their current permissions, bypassing any cache. */
   authenticate(token: string): Promise<Actor>;
   logger: Logger;
 }
@@ -34,11 +40,11 @@ export interface HubOptions {
 export class StreamHub {
   readonly #options: HubOptions;
   readonly #streams = new Set<OpenStream>();
-  readonly #audiences = new Audiences();
-  /** Position up to which everything was sent. undefined without open streams. */
+  readonly #audiences = new StreamsByAudience();
+  /** The log position up to which all entries have been dispatched. It is undefined while no stream is open. */
   #position: string | undefined;
   #reading: Promise<void> | undefined;
-  #isWoken = false;
+  #hasNewEntries = false;
   #isStopping = false;
   #timer: NodeJS.Timeout | undefined;
 
@@ -51,66 +57,74 @@ export class StreamHub {
   }
 
   /**
-   * Writes to the line until either side closes it.
-   * @param after the client's position; undefined: now
-   * @param from the result of `admit`
+   * Adds a stream, which receives events until either side closes its connection.
+   * @param after the position at which the client wants to resume, or undefined to start with new events
+   * @param startPosition the current log position, as returned by `admit`
    */
   open(
-    asked: Omit<StreamOptions, "position">,
+    options: Omit<StreamOptions, "position">,
     after: string | undefined,
-    from: string,
+    startPosition: string,
   ): void {
-    const stream = new OpenStream({ ...asked, position: after ?? from });
-    stream.checkAt = nextCheck();
-    this.#position ??= from;
+    const stream = new OpenStream({ ...options, position: after ?? startPosition });
+    stream.checkAt = computeNextCheckTime();
+    this.#position ??= startPosition;
     stream.isLive = stream.position === this.#position;
     this.#streams.add(stream);
     this.#audiences.add(stream);
-    asked.line.once("close", () => this.#remove(stream));
-    // The timer outlives the request that starts it, so it must not belong to its trace.
+    options.line.once("close", () => this.#remove(stream));
+    // The timer outlives the request that starts it, so it is started outside that request's trace.
     this.#timer ??= withoutSpan(() => setInterval(() => this.#tick(), TICK_MS));
-    this.#write(stream, readyFrame(stream.position, retryMs()));
-    if (this.#isStopping) stream.end("restart", retryMs());
+    this.#write(stream, readyFrame(stream.position, randomRetryMs()));
+    if (this.#isStopping) stream.end("restart", randomRetryMs());
     else void this.#catchUp(stream);
   }
 
-  /** @returns the starting position of a new stream @throws TooManyStreamsError, UnavailableError */
+  /**
+   * Checks that the user may open another stream, and returns the current log position, at which a new stream starts.
+   * @throws TooManyStreamsError if the user has too many open streams
+   * @throws UnavailableError if the gateway is shutting down
+   */
   async admit(userId: string): Promise<string> {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
     this.checkRoom(userId);
     return this.#position ?? (await this.#options.since({})).position;
   }
 
-  /** Valid until the next `await`. @throws TooManyStreamsError */
+  /**
+   * Checks that the user may open another stream. Open it without an `await` in between, or another request may take
+   * the last slot.
+   * @throws TooManyStreamsError if the user has too many open streams
+   */
   checkRoom(userId: string): void {
-    if (this.#audiences.of(userId).length >= MOST_PER_PERSON)
-      throw new TooManyStreamsError(MOST_PER_PERSON);
+    if (this.#audiences.of(userId).length >= MAX_STREAMS_PER_USER)
+      throw new TooManyStreamsError(MAX_STREAMS_PER_USER);
   }
 
-  /** New entries may be available. */
+  /** Reads and dispatches new entries. Call it whenever the log may have grown. */
   wake(): void {
     if (this.#streams.size === 0) return;
-    this.#isWoken = true;
-    this.#reading ??= this.#read()
+    this.#hasNewEntries = true;
+    this.#reading ??= this.#readNewEntries()
       .catch((error: unknown) =>
         this.#options.logger.debug(`Streams wait: ${messageOfError(error)}`),
       )
       .finally(() => {
         this.#reading = undefined;
-        if (this.#isWoken) this.wake();
+        if (this.#hasNewEntries) this.wake();
       });
   }
 
-  /** The permissions or sessions of a person have changed. */
+  /** Checks the tokens of a user's streams again. Call it when the user's permissions or sessions have changed. */
   check(userId: string): void {
-    for (const stream of this.#audiences.of(userId)) void this.#check(stream);
+    for (const stream of this.#audiences.of(userId)) void this.#recheckAccess(stream);
   }
 
-  /** Clients will reconnect to other gateways. */
+  /** Ends all streams with the reason "restart", so that their clients reconnect to another gateway. */
   stop(): void {
     this.#isStopping = true;
     clearInterval(this.#timer);
-    for (const stream of this.#streams) stream.end("restart", retryMs());
+    for (const stream of this.#streams) stream.end("restart", randomRetryMs());
   }
 
   #write(stream: OpenStream, frame: string): void {
@@ -126,29 +140,29 @@ export class StreamHub {
     this.#position = undefined;
   }
 
-  async #read(): Promise<void> {
-    while (this.#isWoken && this.#position !== undefined) {
-      await delay(GATHER_MS);
-      this.#isWoken = false;
+  async #readNewEntries(): Promise<void> {
+    while (this.#hasNewEntries && this.#position !== undefined) {
+      await delay(READ_DELAY_MS);
+      this.#hasNewEntries = false;
       const { items, position, isMore } = await this.#options.since({
         after: this.#position,
       });
-      if (isMore) this.#isWoken = true;
-      for (const item of items) this.#tell(item);
-      // Streams opened during the read started at the previous position and may get entries twice; positions prevent
-      // duplicates.
+      if (isMore) this.#hasNewEntries = true;
+      for (const item of items) this.#dispatch(item);
+      // Advances the hub's position, unless all streams have closed. A stream that was opened during the read gets no
+      // entry twice, because `#dispatch` skips the entries up to the stream's own position.
       if (this.#streams.size > 0) this.#position = position;
     }
   }
 
-  #tell({
+  #dispatch({
     position,
     event,
     audience,
     within,
     changedAccessOf,
   }: ResultOf<"stream.since">["items"][number]): void {
-    if (changedAccessOf !== null) this.#checkTwice(changedAccessOf);
+    if (changedAccessOf !== null) this.#recheckAccessTwice(changedAccessOf);
     if (event === null) return;
     const frame = eventFrame(position, event);
     for (const stream of this.#audiences.listenersOf({ audience, within })) {
@@ -159,7 +173,10 @@ export class StreamHub {
     }
   }
 
-  /** Reads missed entries until the stream has reached the common position. */
+  /**
+   * Sends a stream the entries that it has missed, until it has reached the hub's position and can receive live
+   * entries.
+   */
   async #catchUp(stream: OpenStream): Promise<void> {
     try {
       while (stream.isOpen && !stream.isFull && !stream.isLive) {
@@ -176,12 +193,12 @@ export class StreamHub {
           stream.isLive = true;
       }
     } catch {
-      stream.end("unavailable", retryMs());
+      stream.end("unavailable", randomRetryMs());
     }
   }
 
-  async #check(stream: OpenStream): Promise<void> {
-    stream.checkAt = nextCheck();
+  async #recheckAccess(stream: OpenStream): Promise<void> {
+    stream.checkAt = computeNextCheckTime();
     try {
       const actor = await this.#options.authenticate(stream.token);
       if (!this.#streams.has(stream)) return;
@@ -189,26 +206,31 @@ export class StreamHub {
       stream.actor = actor;
       this.#audiences.add(stream);
     } catch (error) {
-      if (isAppError(error) && error.status === 401) stream.end("signed_out", retryMs());
+      if (isAppError(error) && error.status === 401)
+        stream.end("signed_out", randomRetryMs());
       else stream.checkAt = performance.now() + TICK_MS;
     }
   }
 
-  /** iam learns of new residencies through the same event and may be slightly behind, so the check is repeated. */
-  #checkTwice(userId: string): void {
+  /**
+   * Checks a user's permissions now, and again shortly afterwards. The iam service learns of a new residency from the
+   * same event as this hub, so the first check may still return the old permissions.
+   */
+  #recheckAccessTwice(userId: string): void {
     this.check(userId);
     for (const stream of this.#audiences.of(userId))
       stream.checkAt = performance.now() + TICK_MS / 2;
   }
 
   #tick(): void {
-    const [now, clock] = [performance.now(), Date.now()];
+    const [now, wallClockNow] = [performance.now(), Date.now()];
     for (const stream of this.#streams) {
       stream.keepAlive(now, this.#position ?? stream.position);
-      if (stream.expiresAt <= clock) stream.end("token_expired", retryMs());
-      else if (stream.checkAt <= now) void this.#check(stream);
+      if (stream.expiresAt <= wallClockNow) stream.end("token_expired", randomRetryMs());
+      else if (stream.checkAt <= now) void this.#recheckAccess(stream);
     }
-    // This also repeats a failed read, for as long as anybody listens. Until then, the streams get only heartbeats.
+    // Reading on every tick also retries a read that has failed. Until a read succeeds, the streams get only
+    // heartbeats.
     this.wake();
   }
 }

@@ -1,17 +1,24 @@
-/** Limits and intervals of all kinds of streams. */
+/** The limits and intervals that all streams of server-sent events share. */
 
-/** Streams of one person (devices and tabs) per gateway. */
-export const MOST_PER_PERSON = 10;
+/** The number of streams that one user may have open on one gateway, from all their devices and tabs. */
+export const MAX_STREAMS_PER_USER = 10;
 export const TICK_MS = 1_000;
 /**
- * Changed permissions are announced immediately. If the announcement is lost, they are noticed within this time.
- * Milliseconds.
+ * The longest time between two checks of a stream's permissions. A change normally triggers a check at once, so this
+ * matters only if the message about the change is lost.
  */
-const CHECK_WITHIN_MS = 60_000;
-/** When a gateway stops, its clients reconnect spread over this time. Milliseconds. */
-const SPREAD_MS = 3_000;
+const MAX_RECHECK_INTERVAL_MS = 60_000;
+/**
+ * Clients wait a random part of this time before they reconnect, so that they don't all return at once after a gateway
+ * stops.
+ */
+const RECONNECT_JITTER_MS = 3_000;
 
-/** `performance.now()` of the next check of a stream's permissions, randomised so that they are not all due at once. */
-export const nextCheck = (): number =>
-  performance.now() + CHECK_WITHIN_MS * (0.5 + Math.random() / 2);
-export const retryMs = (): number => 500 + Math.floor(Math.random() * SPREAD_MS);
+/**
+ * Returns the time of the next check of a stream's permissions, on the clock of `performance.now()`. It is randomised,
+ * so that the checks of all streams aren't due at once.
+ */
+export const computeNextCheckTime = (): number =>
+  performance.now() + MAX_RECHECK_INTERVAL_MS * (0.5 + Math.random() / 2);
+export const randomRetryMs = (): number =>
+  500 + Math.floor(Math.random() * RECONNECT_JITTER_MS);

@@ -1,33 +1,40 @@
 /**
- * The output of a stream. An open response needs 16 kB for its request, headers and gateway layers (measured). Writing
- * to the socket directly reduces this to 5 kB.
+ * Writes a stream's frames directly to the socket, so that Node can free the request and response objects. This was
+ * measured to reduce the memory per open stream from 16 kB to 5 kB.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 
-export interface Line {
+export interface StreamOutput {
   readonly writableEnded: boolean;
   readonly destroyed: boolean;
-  /** @returns false if the client is slow; `drain` follows */
+  /**
+   * Writes the text. Returns false if the buffer is full because the client reads slowly. The event `drain` follows
+   * when it has emptied.
+   */
   write(text: string): boolean;
   end(text: string): void;
   destroy(): void;
   once(event: "close" | "drain", listener: () => void): void;
 }
 
-export function lineOf({ socket }: IncomingMessage, res: ServerResponse): Line {
+export function createStreamOutput(
+  { socket }: IncomingMessage,
+  res: ServerResponse,
+): StreamOutput {
   res.flushHeaders();
-  // With HTTP/1.0, which proxies use, closing the connection ends the response, so Node must handle it.
-  if (!res.chunkedEncoding || !res.shouldKeepAlive) return res as Line;
-  // Tells Node and the gateway that the response is complete. The client waits for the last chunk and sends nothing
-  // until then.
+  // If the response ends by closing the connection, as with the HTTP/1.0 that some proxies use, Node must manage it.
+  // The ordinary response object is then used.
+  if (!res.chunkedEncoding || !res.shouldKeepAlive) return res as StreamOutput;
+  // Makes Node and the gateway treat the response as complete, so that they release it. This is safe, because the
+  // client sends no further request until it has received the last chunk.
   res.emit("finish");
   socket.setTimeout(0);
-  return new Chunks(socket);
+  return new ChunkedSocketOutput(socket);
 }
 
-/** Writes the remaining chunks (RFC 9112, 7.1). */
-class Chunks implements Line {
+/** Writes the rest of a response to the socket in chunked transfer encoding (RFC 9112, 7.1). */
+class ChunkedSocketOutput implements StreamOutput {
   readonly #socket: Socket;
   constructor(socket: Socket) {
     this.#socket = socket;

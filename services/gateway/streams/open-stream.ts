@@ -1,45 +1,55 @@
-/** An open stream, and the position of its client. */
+/** One client's open stream of server-sent events, and that client's position in the log of changes. */
 import type { Actor } from "#shared/actor";
 import type { Topic } from "../../stream/contract.ts";
-import { type EndReason, endFrame, heartbeat } from "./frames.ts";
-import type { Line } from "./line.ts";
+import { type EndReason, endFrame, heartbeatFrame } from "./frames.ts";
+import type { StreamOutput } from "./line.ts";
 
-/** Interval that does not keep phones awake, but is short enough for proxies with a timeout of 30 s. Milliseconds. */
-const HEARTBEAT_MS = 20_000;
-/** A client that reads nothing for this long is considered gone. Milliseconds. */
-const PATIENCE_MS = 30_000;
+/**
+ * A stream gets a heartbeat after this time without a frame. It is long enough to let phones sleep, and short enough
+ * for proxies that close idle connections after 30 s.
+ */
+const HEARTBEAT_INTERVAL_MS = 20_000;
+/** A client whose buffer stays full for this long is disconnected. */
+const STALLED_CLIENT_TIMEOUT_MS = 30_000;
 
-export interface Client {
-  line: Line;
+export interface StreamClient {
+  line: StreamOutput;
   actor: Actor;
   token: string;
-  /** Expiry of the token by the host's clock, in milliseconds. */
+  /** When the access token expires, in milliseconds since 1970. It is compared with `Date.now()`. */
   expiresAt: number;
 }
 
-export interface StreamOptions extends Client {
+export interface StreamOptions extends StreamClient {
   topics: readonly Topic[] | undefined;
   position: string;
 }
 
-/** Kept small, because there may be thousands. */
+/** One open stream. It keeps little state, because a gateway may have thousands. */
 export class OpenStream {
   readonly token: string;
   readonly expiresAt: number;
   readonly topics: readonly Topic[] | undefined;
   actor: Actor;
-  /** Everything up to this position was sent. */
+  /** The log position up to which the client has been sent all its events. */
   position: string;
-  /** It receives new entries. Otherwise it is still catching up. */
+  /** True if the stream receives new entries as they arrive. False while it is still catching up on missed ones. */
   isLive = false;
-  /** `performance.now()` */
+  /** When the user's permissions are checked next, on the clock of `performance.now()`. */
   checkAt = 0;
-  readonly #line: Line;
-  #wroteAt = performance.now();
+  readonly #output: StreamOutput;
+  #lastWriteAt = performance.now();
   #isFull = false;
 
-  constructor({ line, actor, token, expiresAt, topics, position }: StreamOptions) {
-    this.#line = line;
+  constructor({
+    line: output,
+    actor,
+    token,
+    expiresAt,
+    topics,
+    position,
+  }: StreamOptions) {
+    this.#output = output;
     this.actor = actor;
     this.token = token;
     this.expiresAt = expiresAt;
@@ -48,42 +58,51 @@ export class OpenStream {
   }
 
   get isOpen(): boolean {
-    return !this.#line.writableEnded && !this.#line.destroyed;
+    return !this.#output.writableEnded && !this.#output.destroyed;
   }
 
-  /** The client is slow. New entries are not buffered, but read again later. */
+  /**
+   * True while the socket's buffer is full because the client reads slowly. New entries are not queued for the client
+   * then, but are read from the log again later.
+   */
   get isFull(): boolean {
     return this.#isFull;
   }
 
-  /** @param onDrained called when there is room again, if this write has filled the buffer */
+  /**
+   * Writes a frame, unless the stream is closed.
+   * @param onDrained called once the buffer has emptied, if this write has filled it
+   */
   write(frame: string, onDrained: () => void): void {
     if (!this.isOpen) return;
-    this.#wroteAt = performance.now();
-    if (this.#line.write(frame) || this.#isFull) return;
+    this.#lastWriteAt = performance.now();
+    if (this.#output.write(frame) || this.#isFull) return;
     this.#isFull = true;
     this.isLive = false;
-    this.#line.once("drain", () => {
+    this.#output.once("drain", () => {
       this.#isFull = false;
       onDrained();
     });
   }
 
-  /** Called once a second. @param position of all live streams */
+  /**
+   * Sends a heartbeat if one is due, and disconnects a client that has stopped reading. It is called once a second.
+   * @param position the log position that all streams have reached unless they are still catching up
+   */
   keepAlive(now: number, position: string): void {
-    const silence = now - this.#wroteAt;
+    const idleMs = now - this.#lastWriteAt;
     if (this.#isFull) {
-      if (silence > PATIENCE_MS) this.#line.destroy();
-    } else if (silence > HEARTBEAT_MS) {
+      if (idleMs > STALLED_CLIENT_TIMEOUT_MS) this.#output.destroy();
+    } else if (idleMs > HEARTBEAT_INTERVAL_MS) {
       if (this.isLive) this.position = position;
-      this.#wroteAt = now;
-      this.#line.write(heartbeat(this.position));
+      this.#lastWriteAt = now;
+      this.#output.write(heartbeatFrame(this.position));
     }
   }
 
   end(reason: EndReason, retryMs: number): void {
-    // A client that does not read would hold up a shutdown.
-    if (this.#isFull) this.#line.destroy();
-    else if (this.isOpen) this.#line.end(endFrame(reason, retryMs));
+    // If the client is not reading, the connection is destroyed, because waiting for it would delay a shutdown.
+    if (this.#isFull) this.#output.destroy();
+    else if (this.isOpen) this.#output.end(endFrame(reason, retryMs));
   }
 }

@@ -1,25 +1,28 @@
-/** Opens a stream: parses the request and writes the response headers. */
+/**
+ * Opens streams of server-sent events: checks the limits, writes the response headers, and hands the connection to a
+ * hub.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { decodeJwt } from "jose";
 import type { Actor } from "#shared/actor";
 import type { ParamsOf } from "#shared/contract";
 import { OVERVIEW_PARTS } from "../../ops/contract.ts";
-import { bearerOf } from "../requests/request.ts";
+import { parseBearerToken } from "../requests/request.ts";
 import type { StreamHub } from "./hub.ts";
-import { lineOf } from "./line.ts";
-import type { Client } from "./open-stream.ts";
+import { createStreamOutput } from "./line.ts";
+import type { StreamClient } from "./open-stream.ts";
 import type { OverviewHub } from "./overview-hub.ts";
 
 export type StreamParams = ParamsOf<"stream.missed">;
 
-const HEADERS = {
+const STREAM_HEADERS = {
   "Content-Type": "text/event-stream; charset=utf-8",
   // Prevents proxies and our own compression from buffering events.
   "Cache-Control": "no-store, no-transform",
   "X-Accel-Buffering": "no",
 } as const;
 
-/** The kernel checks the connection after this time without data, in milliseconds. */
+/** The kernel starts sending TCP keep-alive probes after this time without data, to detect dead connections. */
 const KEEP_ALIVE_MS = 30_000;
 
 export interface StreamRequest<Params> {
@@ -27,21 +30,29 @@ export interface StreamRequest<Params> {
   params: Params;
 }
 
-/** @throws TooManyStreamsError, UnavailableError */
+/**
+ * Opens the stream of change events for a user.
+ * @throws TooManyStreamsError if the user has too many open streams
+ * @throws UnavailableError if the gateway is shutting down
+ */
 export async function openStream(
   hub: StreamHub,
   req: IncomingMessage,
   res: ServerResponse,
   { actor, params: { topics, after } }: StreamRequest<StreamParams>,
 ): Promise<void> {
-  const from = await hub.admit(actor.userId);
-  // Others may have been opened while this one waited for its position.
+  const startPosition = await hub.admit(actor.userId);
+  // Checks the limit again, because the user may have opened other streams during the `await` above.
   hub.checkRoom(actor.userId);
-  const client = accept(req, res, actor);
-  if (client) hub.open({ ...client, topics }, after, from);
+  const client = startResponse(req, res, actor);
+  if (client) hub.open({ ...client, topics }, after, startPosition);
 }
 
-/** @throws TooManyStreamsError, UnavailableError */
+/**
+ * Opens the stream of figures for the Overview page of the operators' console.
+ * @throws TooManyStreamsError if the user has too many open streams
+ * @throws UnavailableError if the gateway is shutting down
+ */
 export function openOverview(
   hub: OverviewHub,
   req: IncomingMessage,
@@ -49,29 +60,32 @@ export function openOverview(
   { actor, params }: StreamRequest<ParamsOf<"ops.overview">>,
 ): void {
   hub.admit(actor.userId);
-  const client = accept(req, res, actor);
+  const client = startResponse(req, res, actor);
   if (client) hub.open(client, ["health", ...(params.parts ?? OVERVIEW_PARTS)]);
 }
 
-/** @returns undefined if the client has left, or wants the headers only */
-function accept(
+/** Sends the stream's response headers. Returns undefined if the client has disconnected, or if it is a HEAD request. */
+function startResponse(
   req: IncomingMessage,
   res: ServerResponse,
   actor: Actor,
-): Client | undefined {
+): StreamClient | undefined {
   if (req.socket.destroyed) return undefined;
   req.socket.setKeepAlive(true, KEEP_ALIVE_MS);
-  res.writeHead(200, HEADERS);
+  res.writeHead(200, STREAM_HEADERS);
   if (req.method === "HEAD") return void res.end();
-  const token = bearerOf(req.headers) ?? "";
+  const token = parseBearerToken(req.headers) ?? "";
   const { exp } = decodeJwt(token);
   const expiresAt = exp === undefined ? Number.POSITIVE_INFINITY : exp * 1_000;
-  return { line: lineOf(req, res), actor, token, expiresAt };
+  return { line: createStreamOutput(req, res), actor, token, expiresAt };
 }
 
-/** Clients send this header when they reconnect. It takes precedence over the query, which they repeat unchanged. */
+/**
+ * Sets the parameter `after` from the header `Last-Event-ID`, which clients send when they reconnect. The header
+ * overrides the query, because clients repeat their original URL unchanged.
+ */
 export const withLastEventId = (
-  sent: Record<string, unknown>,
+  rawParams: Record<string, unknown>,
   { "last-event-id": id }: IncomingMessage["headers"],
 ): Record<string, unknown> =>
-  typeof id === "string" && id !== "" ? { ...sent, after: id } : sent;
+  typeof id === "string" && id !== "" ? { ...rawParams, after: id } : rawParams;

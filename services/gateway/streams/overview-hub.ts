@@ -1,4 +1,7 @@
-/** The operators who watch the Overview on this gateway (docs/contributors/adr/0014). */
+/**
+ * Sends current figures to the operators who have the console's Overview page open on this gateway. See
+ * docs/contributors/adr/0014.
+ */
 
 import { UnavailableError } from "#backbone/basics";
 import { withoutSpan } from "#backbone/support";
@@ -6,22 +9,30 @@ import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { OverviewPart } from "../../ops/contract.ts";
 import { TooManyStreamsError } from "../errors.ts";
 import { type EndReason, readyFrame } from "./frames.ts";
-import { MOST_PER_PERSON, nextCheck, retryMs, TICK_MS } from "./limits.ts";
-import { type Client, OpenStream } from "./open-stream.ts";
+import {
+  computeNextCheckTime,
+  MAX_STREAMS_PER_USER,
+  randomRetryMs,
+  TICK_MS,
+} from "./limits.ts";
+import { OpenStream, type StreamClient } from "./open-stream.ts";
 import type { SharedSampler } from "./shared-sampler.ts";
 
-export type Part = OverviewPart | "health";
+export type OverviewStreamPart = OverviewPart | "health";
 
 export interface OverviewOptions<P extends string> {
-  /** Their samples are frames. */
+  /** One sampler per part of the Overview. Each sample is a ready-made frame of server-sent events. */
   samplers: Record<P, SharedSampler>;
-  /** @throws an error with status 401 or 403 if the token no longer allows watching */
+  /**
+   * Checks that the token's user may still see the Overview.
+   * @throws an error with status 401 or 403 if they may not
+   */
   authorize(token: string): Promise<void>;
 }
 
-export class OverviewHub<P extends string = Part> {
+export class OverviewHub<P extends string = OverviewStreamPart> {
   readonly #options: OverviewOptions<P>;
-  /** Each stream with the function that releases what it holds. */
+  /** Maps each open stream to a function that stops its timer and unsubscribes it from the samplers. */
   readonly #streams = new Map<OpenStream, () => void>();
   #isStopping = false;
 
@@ -33,67 +44,73 @@ export class OverviewHub<P extends string = Part> {
     return this.#streams.size;
   }
 
-  /** @throws TooManyStreamsError, UnavailableError */
+  /**
+   * Checks that the user may open another stream.
+   * @throws TooManyStreamsError if the user has too many open streams
+   * @throws UnavailableError if the gateway is shutting down
+   */
   admit(userId: string): void {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
-    if (this.#of(userId).length >= MOST_PER_PERSON)
-      throw new TooManyStreamsError(MOST_PER_PERSON);
+    if (this.#getUserStreams(userId).length >= MAX_STREAMS_PER_USER)
+      throw new TooManyStreamsError(MAX_STREAMS_PER_USER);
   }
 
-  /** Writes to the line until either side closes it. */
-  open(client: Client, parts: readonly P[]): void {
-    // Each sample replaces the one before, so there is no position, and a slow client just misses some.
+  /** Sends the samples of the given parts to the client, until either side closes the connection. */
+  open(client: StreamClient, parts: readonly P[]): void {
+    // The stream needs no position to resume from, because each sample replaces the previous one. A slow client just
+    // misses some.
     const stream = new OpenStream({ ...client, topics: undefined, position: "" });
-    const tell = (frame: string): void => {
+    const send = (frame: string): void => {
       if (!stream.isFull) stream.write(frame, () => {});
     };
-    tell(readyFrame(stream.position, retryMs()));
+    send(readyFrame(stream.position, randomRetryMs()));
     const timer = withoutSpan(() => setInterval(() => this.#tick(stream), TICK_MS));
-    const leaves = parts.map((part) => this.#options.samplers[part].listen(tell));
+    const unsubscribers = parts.map((part) => this.#options.samplers[part].listen(send));
     const release = (): void => {
       this.#streams.delete(stream);
       clearInterval(timer);
-      for (const leave of leaves) leave();
+      for (const unsubscribe of unsubscribers) unsubscribe();
     };
     this.#streams.set(stream, release);
     client.line.once("close", release);
   }
 
-  /** The permissions or sessions of a person have changed. */
+  /** Checks the tokens of a user's streams again. Call it when the user's permissions or sessions have changed. */
   check(userId: string): void {
-    for (const stream of this.#of(userId)) void this.#check(stream);
+    for (const stream of this.#getUserStreams(userId)) void this.#recheckAccess(stream);
   }
 
-  /** Clients will reconnect to other gateways. */
+  /** Ends all streams with the reason "restart", so that their clients reconnect to another gateway. */
   stop(): void {
     this.#isStopping = true;
     for (const stream of this.#streams.keys()) this.#end(stream, "restart");
   }
 
-  #of(userId: string): OpenStream[] {
+  #getUserStreams(userId: string): OpenStream[] {
     return [...this.#streams.keys()].filter(({ actor }) => actor.userId === userId);
   }
 
   #end(stream: OpenStream, reason: EndReason): void {
     this.#streams.get(stream)?.();
-    stream.end(reason, retryMs());
+    stream.end(reason, randomRetryMs());
   }
 
   #tick(stream: OpenStream): void {
     const now = performance.now();
     stream.keepAlive(now, stream.position);
     if (stream.expiresAt <= Date.now()) this.#end(stream, "token_expired");
-    else if (stream.checkAt <= now) void this.#check(stream);
+    else if (stream.checkAt <= now) void this.#recheckAccess(stream);
   }
 
-  async #check(stream: OpenStream): Promise<void> {
-    stream.checkAt = nextCheck();
+  async #recheckAccess(stream: OpenStream): Promise<void> {
+    stream.checkAt = computeNextCheckTime();
     try {
       await this.#options.authorize(stream.token);
     } catch (error) {
       if (isAppError(error) && [401, 403].includes(error.status))
         this.#end(stream, "signed_out");
-      // The stream stays open during an outage, when operators need it most.
+      // If the check itself fails, it is retried and the stream stays open, because operators need the Overview most
+      // during an outage.
       else stream.checkAt = performance.now() + TICK_MS;
     }
   }

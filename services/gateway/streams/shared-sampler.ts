@@ -1,30 +1,42 @@
-/** Reads something again and again: once for all listeners, and only while there are any. */
+/**
+ * Reads a value at intervals, and passes each result (a sample) to all listeners. It reads only while there are
+ * listeners.
+ */
 
-/** After a slow read the next one waits this many times as long, so that watching never keeps slow servers busy. */
-const REST = 5;
-const LONGEST_REST_MS = 20_000;
+/**
+ * After a slow read, the sampler pauses this many times as long as the read took, so that it adds little load to a slow
+ * server. For example, a read of 3 s is followed by a pause of 15 s.
+ */
+const PAUSE_FACTOR = 5;
+const MAX_PAUSE_MS = 20_000;
 
 export class SharedSampler {
   readonly #read: () => Promise<string>;
-  readonly #everyMs: number;
+  readonly #intervalMs: number;
   readonly #listeners = new Set<(sample: string) => void>();
   #latest: string | undefined;
   #isReading = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param read must end, and must not throw: a failure is a sample too */
-  constructor(read: () => Promise<string>, everyMs: number) {
+  /**
+   * Creates a sampler, which starts reading when it gets its first listener.
+   * @param read must always finish and never throw. It should return a failure as a sample.
+   */
+  constructor(read: () => Promise<string>, intervalMs: number) {
     this.#read = read;
-    this.#everyMs = everyMs;
+    this.#intervalMs = intervalMs;
   }
 
-  /** The listener gets the latest sample at once. @returns a function that removes it */
-  listen(hear: (sample: string) => void): () => void {
-    this.#listeners.add(hear);
-    if (this.#latest !== undefined) hear(this.#latest);
+  /**
+   * Adds a listener, which immediately gets the latest sample if there is one.
+   * @returns a function that removes the listener
+   */
+  listen(listener: (sample: string) => void): () => void {
+    this.#listeners.add(listener);
+    if (this.#latest !== undefined) listener(this.#latest);
     else if (!this.#isReading) void this.#sample();
     return () => {
-      this.#listeners.delete(hear);
+      this.#listeners.delete(listener);
       if (this.#listeners.size > 0) return;
       clearTimeout(this.#timer);
       this.#latest = undefined;
@@ -32,14 +44,17 @@ export class SharedSampler {
   }
 
   async #sample(): Promise<void> {
-    const since = performance.now();
+    const startedAt = performance.now();
     this.#isReading = true;
     const sample = await this.#read();
     this.#isReading = false;
     if (this.#listeners.size === 0) return;
-    const restMs = Math.min(REST * (performance.now() - since), LONGEST_REST_MS);
-    this.#timer = setTimeout(() => this.#sample(), Math.max(this.#everyMs, restMs));
+    const pauseMs = Math.min(
+      PAUSE_FACTOR * (performance.now() - startedAt),
+      MAX_PAUSE_MS,
+    );
+    this.#timer = setTimeout(() => this.#sample(), Math.max(this.#intervalMs, pauseMs));
     this.#latest = sample;
-    for (const hear of this.#listeners) hear(sample);
+    for (const listener of this.#listeners) listener(sample);
   }
 }

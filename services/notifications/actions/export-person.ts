@@ -1,36 +1,37 @@
 import { implement } from "#shared/domain/implement";
 import { viewDelivery, viewNotification } from "../model.ts";
 import { viewSubscription } from "../preferences/push-subscription.ts";
-import { reachOf, viewPreferences } from "../preferences/view.ts";
+import { loadReachability, viewPreferences } from "../preferences/view.ts";
 import {
   deliveries,
   notifications,
-  preferencesOf,
-  subscriptionsOf,
+  pushSubscriptions,
+  userPreferences,
 } from "../repository.ts";
 
-const options = { sort: { _id: 1 } } as const;
+const oldestFirst = { sort: { _id: 1 } } as const;
 
 export const exportPerson = implement(
   "notifications.exportPerson",
   async ({ params: { userId }, store: { db } }) => {
-    const [told, preferences, reach, devices, kept] = await Promise.all([
-      notifications(db).find({ userId, channel: "in_app" }, options).toArray(),
-      preferencesOf(db).findOne({ _id: userId }),
-      reachOf(db, userId),
-      subscriptionsOf(db).find({ userId }, options).toArray(),
-      deliveries(db).find({ userId }, options).toArray(),
-    ]);
+    const [inAppNotifications, preferences, reachability, devices, storedDeliveries] =
+      await Promise.all([
+        notifications(db).find({ userId, channel: "in_app" }, oldestFirst).toArray(),
+        userPreferences(db).findOne({ _id: userId }),
+        loadReachability(db, userId),
+        pushSubscriptions(db).find({ userId }, oldestFirst).toArray(),
+        deliveries(db).find({ userId }, oldestFirst).toArray(),
+      ]);
     return {
-      notifications: told.map(
+      notifications: inAppNotifications.map(
         viewNotification({
-          locale: reach.person?.locale ?? "en",
-          timeZone: reach.person?.timeZone ?? "UTC",
+          locale: reachability.person?.locale ?? "en",
+          timeZone: reachability.person?.timeZone ?? "UTC",
         }),
       ),
-      preferences: viewPreferences(preferences, reach),
+      preferences: viewPreferences(preferences, reachability),
       pushSubscriptions: devices.map(viewSubscription),
-      deliveries: kept.map(viewDelivery),
+      deliveries: storedDeliveries.map(viewDelivery),
     };
   },
 );

@@ -1,15 +1,21 @@
 import { implement } from "#shared/domain/implement";
 import { viewNotification } from "../model.ts";
-import { readingOf } from "../repository.ts";
+import { loadReaderLocale } from "../repository.ts";
 
 export const list = implement(
   "notifications.list",
   async ({ params, actor, reads, store }) => {
     const { unread } = params;
-    const read = unread === undefined ? {} : { readAt: unread ? null : { $ne: null } };
-    const view = viewNotification(await readingOf(store.db, actor.userId));
+    const readFilter =
+      unread === undefined ? {} : { readAt: unread ? null : { $ne: null } };
+    const view = viewNotification(await loadReaderLocale(store.db, actor.userId));
     return reads.page(
-      { userId: actor.userId, channel: "in_app", blank: { $exists: false }, ...read },
+      {
+        userId: actor.userId,
+        channel: "in_app",
+        blank: { $exists: false },
+        ...readFilter,
+      },
       params,
       view,
     );

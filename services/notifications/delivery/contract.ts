@@ -3,11 +3,11 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { command, described, Id, Time } from "#shared/fields";
-import { PersonalSchema } from "../schemas.ts";
+import { ProfileChannelSchema } from "../schemas.ts";
 
 const path = "/ops/disabled-addresses/{channel}";
 const selection = {
-  channel: PersonalSchema,
+  channel: ProfileChannelSchema,
   userId: Type.Optional(described(Id, "Only the address of this person.")),
   since: Type.Optional(described(Time, "Only addresses disabled at this time or later.")),
 };

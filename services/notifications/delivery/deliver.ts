@@ -13,16 +13,16 @@ import {
   UnconfirmedError,
 } from "../errors.ts";
 import { brandMail } from "../mail/branding.ts";
-import { houseOf } from "../mail/building-brand.ts";
-import { detailsOf, isSettled } from "../mail/details.ts";
+import { loadBuildingBrand } from "../mail/building-brand.ts";
+import { isDebtPaid, loadDetails } from "../mail/details.ts";
 import type { NotificationDoc } from "../model.ts";
-import { type PreferencesDoc, wants } from "../preferences/preferences.ts";
-import { keepQuiet } from "../preferences/quiet-hours.ts";
-import { framed } from "../templates/mail/compose.ts";
-import { catalogueOf, render } from "../templates/render.ts";
+import { isChannelEnabled, type PreferencesDoc } from "../preferences/preferences.ts";
+import { assertNotQuietHours } from "../preferences/quiet-hours.ts";
+import { addGreetingAndLinks } from "../templates/mail/compose.ts";
+import { getCatalogue, render } from "../templates/render.ts";
 import { TEMPLATES, type TemplateVariables } from "../templates/templates.ts";
 import { isCritical, TOPICS } from "../topics.ts";
-import { obsoleteOf } from "../withdrawal/obsolete.ts";
+import { findObsolete } from "../withdrawal/obsolete.ts";
 import { followJob } from "./follow-job.ts";
 import {
   disableAddresses,
@@ -117,7 +117,8 @@ async function attempt(
   if (!(await isWanted(tools, doc, person, preferences, clock())))
     return { ids, outcome: { status: "dropped" } };
   const isAtOnce = isCritical(TEMPLATES[doc.template].topic);
-  if (!isAtOnce) keepQuiet(preferences?.quietHours ?? null, person.timeZone, clock());
+  if (!isAtOnce)
+    assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
   // undefined: the notification is no longer needed.
   const variables = await (secretsOf(doc, person, tools) ??
     doc.variables ??
@@ -156,10 +157,14 @@ async function isWanted(
 ): Promise<boolean> {
   if (
     person.deleted ||
-    !wants(preferences ?? undefined, TEMPLATES[doc.template].topic, doc.channel)
+    !isChannelEnabled(
+      preferences ?? undefined,
+      TEMPLATES[doc.template].topic,
+      doc.channel,
+    )
   )
     return false;
-  return (await obsoleteOf(tools, person, [doc], now)).size === 0;
+  return (await findObsolete(tools, person, [doc], now)).size === 0;
 }
 
 /** Secrets are requested just before sending, and never stored. */
@@ -220,9 +225,12 @@ async function messageOf(
   const { topic, greets } = TEMPLATES[doc.template];
   const [found, house] =
     doc.channel === "email"
-      ? await Promise.all([detailsOf(tools, doc), houseOf(tools.deps.read, doc.houseId)])
+      ? await Promise.all([
+          loadDetails(tools, doc),
+          loadBuildingBrand(tools.deps.read, doc.houseId),
+        ])
       : [undefined, null];
-  if (found && isSettled(doc.template, found.details)) return undefined;
+  if (found && isDebtPaid(doc.template, found.details)) return undefined;
   const { title, body } = render(
     doc.template,
     doc.channel,
@@ -239,7 +247,7 @@ async function messageOf(
   const link = links.subject(doc.subject) ?? (greets ? undefined : links.app);
   const frame = { name: person.displayName, link, unsubscribeUrl };
   const text = found
-    ? framed(doc.template, body, catalogueOf(person.locale), frame)
+    ? addGreetingAndLinks(doc.template, body, getCatalogue(person.locale), frame)
     : body;
   const content = { subject: title, text, house };
   return {

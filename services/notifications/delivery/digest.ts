@@ -4,22 +4,22 @@ import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
 import { getErrorCode } from "#backbone/support";
 import type { Message } from "../channels/channel.ts";
-import { addressOf, type PersonDoc } from "../directory/people.ts";
+import { getUsableAddress, type PersonDoc } from "../directory/people.ts";
 import { AddressDeadError, ThrottledError } from "../errors.ts";
 import { brandMail } from "../mail/branding.ts";
-import { houseOf } from "../mail/building-brand.ts";
-import { detailsOf } from "../mail/details.ts";
+import { loadBuildingBrand } from "../mail/building-brand.ts";
+import { loadDetails } from "../mail/details.ts";
 import type { NotificationDoc } from "../model.ts";
 import { laneName } from "../planning/plan.ts";
-import { wants } from "../preferences/preferences.ts";
-import { keepQuiet } from "../preferences/quiet-hours.ts";
+import { isChannelEnabled } from "../preferences/preferences.ts";
+import { assertNotQuietHours } from "../preferences/quiet-hours.ts";
 import { notifications } from "../repository.ts";
-import type { Details } from "../templates/mail/details.ts";
-import { catalogueOf, render } from "../templates/render.ts";
+import type { MailDetails } from "../templates/mail/details.ts";
+import { getCatalogue, render } from "../templates/render.ts";
 import { TEMPLATES } from "../templates/templates.ts";
-import { lines } from "../templates/words.ts";
+import { joinParagraphs } from "../templates/words.ts";
 import { TOPICS, type Topic } from "../topics.ts";
-import { obsoleteOf } from "../withdrawal/obsolete.ts";
+import { findObsolete } from "../withdrawal/obsolete.ts";
 import { DELIVER, type DeliverData, type DeliverTools, retryAfter } from "./deliver.ts";
 import { recordOutcome } from "./outcomes.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
@@ -92,18 +92,19 @@ async function attempt(
     read.person(data.userId),
     read.preferences(data.userId),
   ]);
-  if (person) keepQuiet(preferences?.quietHours ?? null, person.timeZone, clock());
-  const obsolete = await obsoleteOf(tools, person, docs, clock());
+  if (person)
+    assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
+  const obsolete = await findObsolete(tools, person, docs, clock());
   const isWanted = (doc: NotificationDoc): boolean =>
     !doc.blank &&
     !obsolete.has(doc) &&
-    wants(preferences ?? undefined, TEMPLATES[doc.template].topic, "email");
+    isChannelEnabled(preferences ?? undefined, TEMPLATES[doc.template].topic, "email");
   const wanted = docs.filter(isWanted);
   const [sent, rest] = [
     wanted.slice(-MAX_NEWS),
     docs.filter((doc) => !wanted.slice(-MAX_NEWS).includes(doc)),
   ];
-  const to = person && addressOf(person, "email");
+  const to = person && getUsableAddress(person, "email");
   const [first] = sent;
   const dropped = recordOutcome(
     rest.map((doc) => doc._id),
@@ -176,7 +177,7 @@ const sendAlone =
   };
 
 /** The stored copy of a joined e-mail names no author, so it would outlast the account of whom it quotes. */
-function unquoted(details: Details): Details {
+function unquoted(details: MailDetails): MailDetails {
   if (!details.ticket) return details;
   const { quote: _, ...ticket } = details.ticket;
   return { ...details, ticket };
@@ -192,12 +193,12 @@ async function digestOf(
   const isWhole = (docs.length <= MAX_WHOLE || hasInvoice) && !docs.some(isLow);
   const [houseId, ...otherHouses] = new Set(docs.map((doc) => doc.houseId));
   const { unsubscribeUrl: urlOf, links } = tools.deps;
-  const { digest: words, unsubscribe, mail, open } = catalogueOf(locale);
+  const { digest: words, unsubscribe, mail, open } = getCatalogue(locale);
   const { title, intro } = words(docs.length);
   const notices = await Promise.all(
     docs.map(async (doc) => {
       const { template, variables, subject } = doc;
-      const details = unquoted((await detailsOf(tools, doc)).details);
+      const details = unquoted((await loadDetails(tools, doc)).details);
       const channel = isWhole ? "email" : "in_app";
       const one = render(
         template,
@@ -208,7 +209,8 @@ async function digestOf(
         details,
       );
       const link = links.subject(subject);
-      if (isWhole) return { ...one, body: lines(one.body, link && `${open}\n${link}`) };
+      if (isWhole)
+        return { ...one, body: joinParagraphs(one.body, link && `${open}\n${link}`) };
       const { ticket } = details;
       const about = [ticket?.title, ticket?.place].filter(Boolean).join(", ");
       const text = [one.title, about, one.body].filter(Boolean).join("\n");
@@ -230,7 +232,7 @@ async function digestOf(
     unsubscribeUrl,
     house:
       isWhole && otherHouses.length === 0
-        ? await houseOf(tools.deps.read, houseId)
+        ? await loadBuildingBrand(tools.deps.read, houseId)
         : null,
     urgency: isWhole ? ("normal" as const) : ("low" as const),
   };

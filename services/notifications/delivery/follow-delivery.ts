@@ -6,7 +6,7 @@ import type { Progress } from "../channels/channel.ts";
 import type { OutsideChannel } from "../channels/schemas.ts";
 import { AddressDeadError, ChannelUnavailableError } from "../errors.ts";
 import type { NotificationDoc } from "../model.ts";
-import { laneName, laneOf } from "../planning/plan.ts";
+import { chooseLane, laneName } from "../planning/plan.ts";
 import {
   DELIVER,
   type DeliverData,
@@ -95,7 +95,7 @@ function afterFailure(
       kind: DELIVER,
       key: _id,
       data: { notificationId: _id, since: data.since, resent } satisfies DeliverData,
-      lane: laneName(channel, laneOf(template, false)),
+      lane: laneName(channel, chooseLane(template, false)),
       dueAt: later(now, typeof retry === "number" ? retry : retry.inMs),
     });
 }

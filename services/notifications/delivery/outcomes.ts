@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { fieldOf, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import { publishFailed, publishSent } from "../events.ts";
 import type { NotificationDoc } from "../model.ts";
-import { deliveries, notifications, people, subscriptionsOf } from "../repository.ts";
+import { deliveries, notifications, people, pushSubscriptions } from "../repository.ts";
 import { failureOf, failures } from "./failures.ts";
 
 export type Outcome =
@@ -147,7 +147,7 @@ export async function forgetAddress(
 async function takeAway(tx: Tx<"notifications">, dead: DeadAddress): Promise<boolean> {
   const { userId, channel, address, subscriptionId, reason } = dead;
   if (!isPersonal(channel)) {
-    const gone = await subscriptionsOf(tx).deleteOne({ _id: subscriptionId ?? "" });
+    const gone = await pushSubscriptions(tx).deleteOne({ _id: subscriptionId ?? "" });
     return gone.deletedCount > 0;
   }
   const { modifiedCount } = await people(tx).updateOne(

@@ -6,7 +6,7 @@ import { withTimeout } from "#backbone/basics";
 import { getErrorCode, messageOfError, traced } from "#backbone/support";
 import type { Address, Message, Receipt } from "../channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
-import { addressOf, type PersonDoc } from "../directory/people.ts";
+import { getUsableAddress, type PersonDoc } from "../directory/people.ts";
 import {
   AddressDeadError,
   ChannelUnavailableError,
@@ -14,7 +14,7 @@ import {
   ThrottledError,
 } from "../errors.ts";
 import type { NotificationDoc } from "../model.ts";
-import { notifications, subscriptionsOf } from "../repository.ts";
+import { notifications, pushSubscriptions } from "../repository.ts";
 import type { DeadAddress } from "./outcomes.ts";
 
 /**
@@ -92,10 +92,10 @@ async function targetsOf(
   person: PersonDoc,
 ): Promise<Target[]> {
   if (isPersonal(channel)) {
-    const to = addressOf(person, channel);
+    const to = getUsableAddress(person, channel);
     return to === undefined ? [] : [{ to }];
   }
-  const devices = await subscriptionsOf(db).find({ userId: person._id }).toArray();
+  const devices = await pushSubscriptions(db).find({ userId: person._id }).toArray();
   return devices.map(({ _id, endpoint, keys }) => ({
     to: endpoint,
     keys,

@@ -1,4 +1,7 @@
-/** Residents and staff of each building, based on events of residency and iam. The highest version wins. */
+/**
+ * The directory: this service's copy of each building's residents and staff. It is built from the events of the
+ * residency and iam services. Events can arrive in any order, so the highest version of a document wins.
+ */
 
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
@@ -16,28 +19,32 @@ export interface BuildingDoc {
   name?: string;
   address?: string;
   timeZone?: string;
-  /** Version of the latest event. Absent in older documents. */
+  /** The building's version in the latest event. Documents of earlier releases have no version. */
   version?: number;
 }
 export interface ResidentDoc {
-  /** residencyId */
+  /** The id of the residency. */
   _id: string;
   userId: string;
   buildingId: string;
   unitId: string;
   verified: boolean;
-  /** The claim is not verified yet. Such people still receive emergencies. */
+  /**
+   * True while the person's claim to live in the unit awaits verification. Such a person is already notified of
+   * emergencies.
+   */
   pending?: boolean;
-  /** When it was verified. Absent in older documents. */
+  /** When the residency was verified. Documents of earlier releases don't have this field. */
   since?: Date;
   version: number;
 }
 export interface RoleDoc {
-  /** `{userId}/{buildingId}/{role}` */
+  /** The id has the form `{userId}/{buildingId}/{role}`. */
   _id: string;
   userId: string;
   buildingId: string;
   role: string;
+  /** False if the role has been revoked. */
   held: boolean;
   version: number;
 }
@@ -68,10 +75,11 @@ export async function ensureDirectoryIndexes(db: Db): Promise<void> {
 }
 
 /**
- * Writes a document unless a newer version exists. Documents of earlier versions without a number are replaced.
- * @returns the previous document, or undefined if nothing changed
+ * Writes a document unless the same or a newer version is stored. A stored document without a version, from an earlier
+ * release, counts as version 1.
+ * @returns the previous document as `before`, or undefined if nothing was written
  */
-export async function putNewer<D extends { _id: string; version?: number }>(
+export async function putIfNewer<D extends { _id: string; version?: number }>(
   tx: Pick<Tx, "collection">,
   collection: DeclaredCollection<D>,
   doc: D & { version: number },
@@ -86,28 +94,28 @@ export async function putNewer<D extends { _id: string; version?: number }>(
 }
 
 export const putResident = (tx: Tx<"notifications">, doc: ResidentDoc) =>
-  putNewer(tx, residents, doc);
+  putIfNewer(tx, residents, doc);
 export const putRole = (tx: Tx<"notifications">, doc: RoleDoc) =>
-  putNewer(tx, roles, doc);
+  putIfNewer(tx, roles, doc);
 
 export const findBuilding = (tx: Tx<"notifications">, buildingId: string) =>
   buildings(tx).findOne({ _id: buildingId });
 
-/** People with the manager role, and the manager named when the building was created. */
-export async function managersOf(
+/** Returns the ids of a building's managers: the users with the manager role, and the building's own `managerId`. */
+export async function findManagers(
   tx: Tx<"notifications">,
   buildingId: string,
 ): Promise<string[]> {
-  return (await managersIn(tx, [buildingId]))(buildingId);
+  return (await loadManagerLookup(tx, [buildingId]))(buildingId);
 }
 
-/** For several buildings. */
-export async function managersIn(
+/** Loads the managers of several buildings with one command, and returns a function that looks them up by building id. */
+export async function loadManagerLookup(
   tx: Tx<"notifications">,
   buildingIds: readonly string[],
 ): Promise<(buildingId: string) => string[]> {
   const ids = [...new Set(buildingIds)];
-  return managersAmong(
+  return buildManagerLookup(
     await readTogether(tx, {
       roles: matching<RoleDoc>(ROLES, { buildingId: { $in: ids }, role: MANAGER }),
       buildings: matching<BuildingDoc>(BUILDINGS, { _id: { $in: ids } }),
@@ -115,7 +123,7 @@ export async function managersIn(
   );
 }
 
-export const managersAmong =
+export const buildManagerLookup =
   ({
     buildings,
     roles,
@@ -124,116 +132,137 @@ export const managersAmong =
     roles: readonly RoleDoc[];
   }) =>
   (buildingId: string): string[] =>
-    managing(
+    listManagerIds(
       buildings.find(({ _id }) => _id === buildingId) ?? null,
       roles.filter((role) => role.buildingId === buildingId),
     );
 
-/** The named manager counts until their role is known to be revoked. @param roles including revoked ones */
-export function managing(
+/**
+ * Returns the ids of the users who hold the manager role, plus the building's `managerId` unless that user's role is
+ * known to be revoked.
+ * @param roles the building's roles, including revoked ones
+ */
+export function listManagerIds(
   building: BuildingDoc | null,
   roles: readonly RoleDoc[],
 ): string[] {
-  const held = roles
-    .filter((one) => one.role === MANAGER && one.held)
+  const roleHolderIds = roles
+    .filter((roleDoc) => roleDoc.role === MANAGER && roleDoc.held)
     .map(({ userId }) => userId);
   const isRevoked = roles.some(
-    (one) => one.role === MANAGER && one.userId === building?.managerId && !one.held,
+    (roleDoc) =>
+      roleDoc.role === MANAGER && roleDoc.userId === building?.managerId && !roleDoc.held,
   );
-  return [...new Set([...(building && !isRevoked ? [building.managerId] : []), ...held])];
+  return [
+    ...new Set([
+      ...(building && !isRevoked ? [building.managerId] : []),
+      ...roleHolderIds,
+    ]),
+  ];
 }
 
 /**
- * Whether one of these people lives or works in one of these buildings. For emergencies, unverified claims count too.
+ * Loads the residencies and roles of the given users in the given buildings. Returns a function that tells whether a
+ * user lives or works in a building. For an emergency, a residency that is not verified yet counts too.
  */
-export async function belonging(
+export async function loadMembershipCheck(
   reader: DbOrTx,
   userIds: readonly string[],
   buildingIds: readonly string[],
 ): Promise<(userId: string, buildingId: string, isEmergency: boolean) => boolean> {
   if (userIds.length === 0) return () => false;
-  const both = { userId: { $in: [...userIds] }, buildingId: { $in: [...buildingIds] } };
-  const living = await residents(reader)
-    .find({ ...both, $or: [{ verified: true }, { pending: true }] })
+  const filter = { userId: { $in: [...userIds] }, buildingId: { $in: [...buildingIds] } };
+  const residencies = await residents(reader)
+    .find({ ...filter, $or: [{ verified: true }, { pending: true }] })
     .toArray();
-  const roleList = await roles(reader).find(both).toArray();
-  const found = await buildings(reader).find({ _id: both.buildingId }).toArray();
-  const key = (userId: string, buildingId: string): string => `${userId}/${buildingId}`;
-  const known = new Set([
+  const roleDocs = await roles(reader).find(filter).toArray();
+  const buildingDocs = await buildings(reader).find({ _id: filter.buildingId }).toArray();
+  const toKey = (userId: string, buildingId: string): string => `${userId}/${buildingId}`;
+  const memberKeys = new Set([
     ...[
-      ...living.filter(({ verified }) => verified),
-      ...roleList.filter(({ held }) => held),
-    ].map((one) => key(one.userId, one.buildingId)),
-    ...found.flatMap((building) =>
-      managing(
+      ...residencies.filter(({ verified }) => verified),
+      ...roleDocs.filter(({ held }) => held),
+    ].map((doc) => toKey(doc.userId, doc.buildingId)),
+    ...buildingDocs.flatMap((building) =>
+      listManagerIds(
         building,
-        roleList.filter(({ buildingId }) => buildingId === building._id),
-      ).map((userId) => key(userId, building._id)),
+        roleDocs.filter(({ buildingId }) => buildingId === building._id),
+      ).map((userId) => toKey(userId, building._id)),
     ),
   ]);
-  const claiming = new Set(living.map((one) => key(one.userId, one.buildingId)));
+  const residencyKeys = new Set(
+    residencies.map((residency) => toKey(residency.userId, residency.buildingId)),
+  );
   return (userId, buildingId, isEmergency) =>
-    known.has(key(userId, buildingId)) ||
-    (isEmergency && claiming.has(key(userId, buildingId)));
+    memberKeys.has(toKey(userId, buildingId)) ||
+    (isEmergency && residencyKeys.has(toKey(userId, buildingId)));
 }
 
-async function holders(
+async function findRoleHolders(
   tx: Tx<"notifications">,
   buildingId: string,
-  roleList: readonly string[],
+  roleNames: readonly string[],
 ): Promise<string[]> {
-  const found = await roles(tx)
-    .find({ buildingId, held: true, role: { $in: [...roleList] } })
+  const roleDocs = await roles(tx)
+    .find({ buildingId, held: true, role: { $in: [...roleNames] } })
     .toArray();
-  return found.map(({ userId }) => userId);
+  return roleDocs.map(({ userId }) => userId);
 }
 
-export const staffOf = (tx: Tx<"notifications">, buildingId: string): Promise<string[]> =>
-  holders(tx, buildingId, ["staff"]);
-
-async function verifiedResidents(
+export const findStaff = (
   tx: Tx<"notifications">,
   buildingId: string,
-  among: Filter<ResidentDoc> = {},
+): Promise<string[]> => findRoleHolders(tx, buildingId, ["staff"]);
+
+async function findVerifiedResidents(
+  tx: Tx<"notifications">,
+  buildingId: string,
+  extraFilter: Filter<ResidentDoc> = {},
 ): Promise<string[]> {
-  const found = await residents(tx)
+  const residencies = await residents(tx)
     .find({
       buildingId,
       verified: true,
-      ...among,
+      ...extraFilter,
     })
     .toArray();
-  return found.map(({ userId }) => userId);
+  return residencies.map(({ userId }) => userId);
 }
 
-/** People with an unverified claim, who may already live there. */
-export async function claimantsOf(
+/** Returns the ids of the users who claim to live in the building, but are not verified yet. */
+export async function findClaimants(
   tx: Tx<"notifications">,
   buildingId: string,
 ): Promise<string[]> {
-  const found = await residents(tx).find({ buildingId, pending: true }).toArray();
-  return found.map(({ userId }) => userId);
+  const claims = await residents(tx).find({ buildingId, pending: true }).toArray();
+  return claims.map(({ userId }) => userId);
 }
 
 /**
- * All recipients for an audience, without duplicates.
- * @param at when it was addressed. A delayed or replayed event must not reach the next tenant of a unit.
+ * Returns the ids of all users in an audience, without duplicates.
+ * @param addressedAt when the message was written. If the audience is a list of units, residents who were verified
+ * later are left out, so that a delayed or replayed event does not reach a unit's next tenant.
  */
-export async function audienceOf(
+export async function findAudience(
   tx: Tx<"notifications">,
   buildingId: string,
   { type, unitIds, roles }: Audience,
-  at: Date,
+  addressedAt: Date,
 ): Promise<string[]> {
   if (type === "unit") {
-    const then = { unitId: { $in: unitIds }, since: { $not: { $gt: at } } };
-    return [...new Set(await verifiedResidents(tx, buildingId, then))];
+    const unitFilter = {
+      unitId: { $in: unitIds },
+      since: { $not: { $gt: addressedAt } },
+    };
+    return [...new Set(await findVerifiedResidents(tx, buildingId, unitFilter))];
   }
-  const asked: readonly string[] = type === "building" ? RIGHTS.community : roles;
-  const some = await holders(tx, buildingId, asked);
-  const living = asked.includes("resident")
-    ? await verifiedResidents(tx, buildingId)
+  const audienceRoles: readonly string[] = type === "building" ? RIGHTS.community : roles;
+  const roleHolderIds = await findRoleHolders(tx, buildingId, audienceRoles);
+  const residentIds = audienceRoles.includes("resident")
+    ? await findVerifiedResidents(tx, buildingId)
     : [];
-  const named = asked.includes(MANAGER) ? await managersOf(tx, buildingId) : [];
-  return [...new Set([...living, ...some, ...named])];
+  const managerIds = audienceRoles.includes(MANAGER)
+    ? await findManagers(tx, buildingId)
+    : [];
+  return [...new Set([...residentIds, ...roleHolderIds, ...managerIds])];
 }

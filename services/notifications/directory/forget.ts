@@ -1,6 +1,6 @@
 /**
- * Deletes a person's addresses, devices, preferences and notifications, and removes them from the notifications of
- * others.
+ * Erases a person's data. Their addresses, devices, preferences and notifications are deleted, and their name and texts
+ * are removed from other people's notifications.
  */
 
 import type { Tx } from "#backbone";
@@ -10,69 +10,80 @@ import type { NotificationDoc } from "../model.ts";
 import {
   deliveries,
   notifications,
-  preferencesOf,
-  subscriptionsOf,
+  pushSubscriptions,
+  userPreferences,
 } from "../repository.ts";
-import { managersIn, residents, roles } from "./directory.ts";
+import { loadManagerLookup, residents, roles } from "./directory.ts";
 
-export const forget = defineSecondErasureJob<"notifications">(forgetPerson);
+export const secondErasureJob = defineSecondErasureJob<"notifications">(forgetPerson);
 
-/** @param email for deliveries of earlier versions, which only contain the address */
+/**
+ * Deletes everything that this service has stored about a user, except their document in `people`.
+ * @param email finds the records that have only an address and no user id, such as deliveries of earlier releases
+ */
 export async function forgetPerson(
   tx: Tx<"notifications">,
   userId: string,
   email = "",
 ): Promise<void> {
   await notifications(tx).deleteMany({ userId });
-  await forgetIn(notifications(tx), userId);
-  const to = email === "" ? [] : [{ to: email }];
-  await deliveries(tx).deleteMany({ $or: [{ userId }, { namedId: userId }, ...to] });
-  const failed: object = { recipientId: null, "job.data.address": email };
-  await failures(tx).deleteMany({ $or: [{ recipientId: userId }, failed] });
-  await preferencesOf(tx).deleteMany({ _id: userId });
-  await subscriptionsOf(tx).deleteMany({ userId });
+  await anonymizeMentions(notifications(tx), userId);
+  const addressFilters = email === "" ? [] : [{ to: email }];
+  await deliveries(tx).deleteMany({
+    $or: [{ userId }, { namedId: userId }, ...addressFilters],
+  });
+  const addressFailureFilter: object = { recipientId: null, "job.data.address": email };
+  await failures(tx).deleteMany({ $or: [{ recipientId: userId }, addressFailureFilter] });
+  await userPreferences(tx).deleteMany({ _id: userId });
+  await pushSubscriptions(tx).deleteMany({ userId });
   await residents(tx).deleteMany({ userId });
   await roles(tx).deleteMany({ userId });
 }
 
-/** Removes the person's name and texts from notifications of others, including texts withdrawn since. */
-async function forgetIn(
+/** Removes the person's name and texts from other people's notifications, including texts that have been withdrawn. */
+async function anonymizeMentions(
   notifications: SessionCollection<NotificationDoc>,
   userId: string,
 ): Promise<void> {
-  const told = (where: object, what: object) => {
-    const named: object = { namedId: userId, ...where };
-    return notifications.updateMany(named, { $set: what });
+  const updateMentions = (filter: object, fields: object) => {
+    const mentionFilter: object = { namedId: userId, ...filter };
+    return notifications.updateMany(mentionFilter, { $set: fields });
   };
-  const untitled = { "variables.title": "", blank: true };
-  await told(
+  const blankTitle = { "variables.title": "", blank: true };
+  await updateMentions(
     { "variables.name": { $exists: false }, "variables.title": { $exists: true } },
-    untitled,
+    blankTitle,
   );
-  await told({ "variables.text": { $exists: true } }, { "variables.text": "" });
-  await told({ "variables.name": { $exists: true } }, { "variables.name": null });
-  await told({}, { namedId: null });
+  await updateMentions({ "variables.text": { $exists: true } }, { "variables.text": "" });
+  await updateMentions(
+    { "variables.name": { $exists: true } },
+    { "variables.name": null },
+  );
+  await updateMentions({}, { namedId: null });
 }
 
-/** Applications that an earlier version has passed on do not say whose firm they name. */
+/**
+ * Removes a provider's name from the notifications that ask managers to review the provider. They are found by the
+ * provider's id, because those that an earlier release created don't store the id of the provider's user.
+ */
 export async function forgetProvider(
   tx: Tx<"notifications">,
   providerId: string,
   buildingIds: readonly string[],
 ): Promise<void> {
-  const managersAt = await managersIn(tx, buildingIds);
-  const applications: object = {
-    userId: { $in: buildingIds.flatMap((id) => managersAt(id)) },
+  const getManagers = await loadManagerLookup(tx, buildingIds);
+  const applicationFilter: object = {
+    userId: { $in: buildingIds.flatMap((id) => getManagers(id)) },
     template: "provider_to_review",
     "subject.id": providerId,
   };
-  const ids = (await notifications(tx).find(applications).toArray()).map(
+  const ids = (await notifications(tx).find(applicationFilter).toArray()).map(
     ({ _id }) => _id,
   );
-  const nameless: object = { "variables.name": null };
+  const clearedName: object = { "variables.name": null };
   await notifications(tx).updateMany(
     { _id: { $in: ids }, variables: { $exists: true } },
-    { $set: nameless },
+    { $set: clearedName },
   );
   await deliveries(tx).deleteMany({ notificationId: { $in: ids } });
 }

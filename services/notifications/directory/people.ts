@@ -1,35 +1,39 @@
 /**
- * The service's copy of people's data, based on iam's events. Events can arrive in any order, so each field has its own
- * version.
+ * This service's copy of each user's profile, built from the events of the iam service. Events can arrive in any order,
+ * so each field has its own version.
  */
 import { fieldOf, PERSONAL, type PersonalChannel } from "../channels/schemas.ts";
 
-/** An address that no longer accepts messages. */
-export interface Dead {
+/** Records why and when an address was disabled, for example because the mailbox does not exist. */
+export interface DisabledAddress {
   reason: string;
   at: Date;
 }
 
 export interface PersonDoc {
   _id: string;
-  /** "": not known yet. */
+  /** Empty until an event with the address has arrived. */
   email: string;
   phone?: string | null;
   displayName: string;
   locale: string;
   timeZone: string;
-  /** The highest version seen. */
+  /** The highest version of all events about this user so far. */
   version: number;
-  /** The version of each field. */
+  /** For each field, the version of the event that last set it. */
   fieldVersions?: Record<string, number>;
-  dead?: Partial<Record<PersonalChannel, Dead>>;
-  /** A right of theirs has ended at some time, so an event may name them although they must not hear of it. */
+  /** The person's disabled addresses, by channel. Nothing is sent to them. */
+  dead?: Partial<Record<PersonalChannel, DisabledAddress>>;
+  /**
+   * Set once the person has lost any role or other right. An event may then still name them for something that they may
+   * no longer read, so their notifications get an extra access check.
+   */
   hasLostRights?: true;
-  /** All personal data have been erased. */
+  /** True if the user account was deleted. The document then contains no personal data. */
   deleted: boolean;
 }
 
-/** Fields of user.created and user.updated. */
+/** The profile fields that the events `user.created` and `user.updated` can contain. */
 export interface PersonFields {
   email?: string;
   phone?: string | null;
@@ -38,7 +42,7 @@ export interface PersonFields {
   timeZone?: string;
 }
 
-const nobody = (userId: string): PersonDoc => ({
+const createEmptyPerson = (userId: string): PersonDoc => ({
   _id: userId,
   email: "",
   phone: null,
@@ -49,30 +53,35 @@ const nobody = (userId: string): PersonDoc => ({
   deleted: false,
 });
 
-/** For each field the highest version wins. A new address is enabled again. Returns undefined if nothing changes. */
-export function withFields(
+/**
+ * Returns the person with those of the event's fields that are newer than the stored ones, or undefined if none is. If
+ * the e-mail address or phone number changes, that channel is enabled again.
+ */
+export function applyNewerFields(
   person: PersonDoc | null,
   userId: string,
   fields: PersonFields,
   version: number,
 ): PersonDoc | undefined {
   if (person?.deleted) return undefined;
-  const next = { ...(person ?? nobody(userId)) };
+  const next = { ...(person ?? createEmptyPerson(userId)) };
   const versions = { ...next.fieldVersions };
-  // Documents of earlier versions have a common version for all fields.
-  const unnamed = person && !person.fieldVersions ? person.version : 0;
-  const isNewer = (name: string): boolean => version > (versions[name] ?? unnamed);
-  const newer = Object.entries(fields).filter(
+  // Documents of earlier releases have no `fieldVersions`, so the document's version applies to all their fields.
+  const fallbackVersion = person && !person.fieldVersions ? person.version : 0;
+  const isNewer = (name: string): boolean =>
+    version > (versions[name] ?? fallbackVersion);
+  const newerFields = Object.entries(fields).filter(
     ([name, value]) => value !== undefined && isNewer(name),
   );
-  if (newer.length === 0) return undefined;
-  for (const [name, value] of newer) {
+  if (newerFields.length === 0) return undefined;
+  for (const [name, value] of newerFields) {
     Object.assign(next, { [name]: value });
     versions[name] = version;
   }
-  const changed = new Set(newer.map(([name]) => name));
+  const changedNames = new Set(newerFields.map(([name]) => name));
   const dead = { ...next.dead };
-  for (const channel of PERSONAL) if (changed.has(fieldOf(channel))) delete dead[channel];
+  for (const channel of PERSONAL)
+    if (changedNames.has(fieldOf(channel))) delete dead[channel];
   return {
     ...next,
     dead,
@@ -81,15 +90,15 @@ export function withFields(
   };
 }
 
-/** Keeps only a marker, so that a late event can't restore the person. */
-export const forgotten = (userId: string, version: number): PersonDoc => ({
-  ...nobody(userId),
+/** Returns the document of a deleted user. It has no personal data, and keeps a late event from restoring the user. */
+export const createTombstone = (userId: string, version: number): PersonDoc => ({
+  ...createEmptyPerson(userId),
   version,
   deleted: true,
 });
 
-/** The address for a channel. undefined: there is none, or it is disabled. */
-export function addressOf(
+/** Returns the person's address for a channel, or undefined if there is none or it is disabled. */
+export function getUsableAddress(
   person: PersonDoc,
   channel: PersonalChannel,
 ): string | undefined {
@@ -97,14 +106,16 @@ export function addressOf(
   return person[fieldOf(channel)] || undefined;
 }
 
-/** null: unknown. */
-export function addressState(person: PersonDoc | null, channel: PersonalChannel) {
+/**
+ * Returns the person's address for a channel and its state, as the API shows them. Returns null if no address is known.
+ */
+export function viewAddress(person: PersonDoc | null, channel: PersonalChannel) {
   const address = person?.[fieldOf(channel)];
   if (!address) return null;
-  const dead = person?.dead?.[channel];
+  const disabledAddress = person?.dead?.[channel];
   return {
     address,
-    state: dead ? ("dead" as const) : ("ok" as const),
-    reason: dead?.reason ?? null,
+    state: disabledAddress ? ("dead" as const) : ("ok" as const),
+    reason: disabledAddress?.reason ?? null,
   };
 }

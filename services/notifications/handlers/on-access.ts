@@ -1,23 +1,24 @@
-/** Events that can end a right, and are no reason to notify anybody. */
+/** Handles events that notify nobody, but after which a user may no longer read something that they were notified of. */
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { rightsEnded } from "../withdrawal/withdraw.ts";
+import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
-const checkDocument = (
+const recheckDocumentAccess = (
   { payload }: IncomingEvent<"document.updated" | "document.deleted">,
   tx: Tx<"notifications">,
 ): Promise<void> =>
-  rightsEnded(tx, { subject: { type: "document", id: payload.documentId } });
+  scheduleAccessChecks(tx, { subject: { type: "document", id: payload.documentId } });
 
 export const onAccess = {
-  "payer_account.unlinked": ({ payload: { userId } }, tx) => rightsEnded(tx, { userId }),
-  /** An owner may have become a tenant. */
+  "payer_account.unlinked": ({ payload: { userId } }, tx) =>
+    scheduleAccessChecks(tx, { userId }),
+  /** An owner may have become a tenant, who may read less, so the user's notifications are checked again. */
   "residency.updated": {
     when: ({ relation, status }) => relation !== "owner" && status === "verified",
-    handle: ({ payload: { userId } }, tx) => rightsEnded(tx, { userId }),
+    handle: ({ payload: { userId } }, tx) => scheduleAccessChecks(tx, { userId }),
   },
   "document.updated": {
     when: ({ audience }) => audience !== "residents",
-    handle: checkDocument,
+    handle: recheckDocumentAccess,
   },
-  "document.deleted": checkDocument,
+  "document.deleted": recheckDocumentAccess,
 } satisfies HandlersOf<"notifications">;

@@ -1,11 +1,14 @@
 /** Notifications about the security of accounts. */
 import type { HandlersOf } from "#backbone";
-import { newAddressJob } from "../letters/email-change.ts";
+import { buildNewAddressJob } from "../letters/email-change.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
 export const onAccount = {
-  /** Address and links are requested when the e-mails are sent. */
+  /**
+   * Notifies the old address, and also the new address unless another account has it. The new address and the
+   * confirmation links are fetched from the iam service only when the e-mails are sent.
+   */
   "email_change.created": async (event, tx) => {
     const { userId, changeId, isFree } = event.payload;
     const {
@@ -13,17 +16,17 @@ export const onAccount = {
       locale = "en",
       timeZone = "UTC",
     } = (await findPerson(tx, userId)) ?? {};
-    const later = { email: "", link: "", expiresAt: "", timeZone };
+    const placeholders = { email: "", link: "", expiresAt: "", timeZone };
     const subject = { type: "email_change", id: changeId } as const;
     await notify(tx, event, {
       to: [userId],
       template: "email_change_old",
-      variables: { displayName, ...later },
+      variables: { displayName, ...placeholders },
       subject,
     });
     if (isFree)
       await tx.schedule(
-        newAddressJob({ userId, changeId, displayName, locale, timeZone }),
+        buildNewAddressJob({ userId, changeId, displayName, locale, timeZone }),
       );
   },
   "user.second_factor_changed": async (event, tx) => {
@@ -34,7 +37,7 @@ export const onAccount = {
       variables: { change },
     });
   },
-  /** Nobody else would notice that the program no longer receives events. */
+  /** Notifies the webhook's owner, who might otherwise not notice that their application receives no more events. */
   "webhook_endpoint.disabled": async (event, tx) => {
     const { endpointId, ownerId, reason, host = "" } = event.payload;
     const subject = { type: "webhook_endpoint", id: endpointId } as const;

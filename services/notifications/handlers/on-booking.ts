@@ -1,14 +1,14 @@
 import type { Tx } from "#backbone";
-import { findBuilding, managersOf } from "../directory/directory.ts";
-import type { Subject } from "../model.ts";
+import { findBuilding, findManagers } from "../directory/directory.ts";
+import type { NotificationSubject } from "../model.ts";
 import type { AddressedNotice } from "../planning/notify.ts";
-import type { Rules } from "../planning/notifying-handlers.ts";
+import type { NoticeRules } from "../planning/notifying-handlers.ts";
 import type { Slot } from "../templates/templates.ts";
 
-const about = (bookingId: string) => ({ type: "booking", id: bookingId }) as const;
+const toSubject = (bookingId: string) => ({ type: "booking", id: bookingId }) as const;
 
-/** Times are shown in the building's time zone. */
-async function slotOf(
+/** Returns a booking's resource and times for a template, with the building's time zone, in which the times are shown. */
+async function loadSlot(
   tx: Tx<"notifications">,
   { buildingId, resourceName }: { buildingId: string; resourceName: string },
   startsAt: string,
@@ -23,26 +23,29 @@ async function slotOf(
   };
 }
 
-async function toApprove(
+async function buildApprovalNotices(
   tx: Tx<"notifications">,
   { buildingId, userId }: { buildingId: string; userId: string | null },
   variables: Slot,
-  subject: Subject & { type: "booking" | "booking_series" },
+  subject: NotificationSubject & { type: "booking" | "booking_series" },
 ): Promise<AddressedNotice[]> {
-  const to = await managersOf(tx, buildingId);
+  const to = await findManagers(tx, buildingId);
   return [{ to, except: userId, template: "booking_to_approve", variables, subject }];
 }
 
-/** No notification for changes that the person makes or observes; cancellations have their own event. */
-const SILENT = new Set(["cancelled", "checked_in", "completed"]);
+/**
+ * A change to one of these statuses normally causes no notification. The booker knows of a check-in and of the
+ * booking's end anyway, and a cancellation is handled through the event `booking.cancelled`.
+ */
+const SILENT_STATUSES = new Set(["cancelled", "checked_in", "completed"]);
 
 export const onBooking = {
   "booking.created": async (event, tx) => {
     const { bookingId, userId, from, to, status, seriesId } = event.payload;
-    // A series has a single notification for all dates.
+    // Bookings of a series are skipped, because `booking_series.created` causes one notification for all dates.
     if (seriesId !== undefined) return [];
-    const slot = await slotOf(tx, event.payload, from, to);
-    const subject = about(bookingId);
+    const slot = await loadSlot(tx, event.payload, from, to);
+    const subject = toSubject(bookingId);
     const { amount, currency, holdExpiresAt: payBy } = event.payload;
     return [
       {
@@ -57,13 +60,13 @@ export const onBooking = {
         subject,
       },
       ...(status === "pending_approval"
-        ? await toApprove(tx, event.payload, slot, subject)
+        ? await buildApprovalNotices(tx, event.payload, slot, subject)
         : []),
     ];
   },
   "booking_series.created": async (event, tx) => {
     const { seriesId, userId, from, to, lastFrom: lastAt, count, status } = event.payload;
-    const slot = await slotOf(tx, event.payload, from, to);
+    const slot = await loadSlot(tx, event.payload, from, to);
     const subject = { type: "booking_series", id: seriesId } as const;
     const variables = { ...slot, status, count, lastAt };
     return [
@@ -74,13 +77,13 @@ export const onBooking = {
         subject,
       },
       ...(status === "pending_approval"
-        ? await toApprove(tx, event.payload, slot, subject)
+        ? await buildApprovalNotices(tx, event.payload, slot, subject)
         : []),
     ];
   },
   "booking.offered": async (event, tx) => {
     const { waitingId, userId, from, to, offeredUntil: until } = event.payload;
-    const variables = { ...(await slotOf(tx, event.payload, from, to)), until };
+    const variables = { ...(await loadSlot(tx, event.payload, from, to)), until };
     return [
       {
         to: [userId],
@@ -101,18 +104,19 @@ export const onBooking = {
       to: status,
       reason,
     } = event.payload;
-    // Staff can finish somebody's booking early.
-    const isCutShort = status === "completed" && !actorId.startsWith("system:");
-    if (SILENT.has(status) && !isCutShort) return [];
-    const slot = await slotOf(tx, event.payload, startsAt, endsAt);
-    const subject = about(bookingId);
+    // If a person and not the system completed the booking, it was ended early, for example by staff. The booker is
+    // then notified.
+    const isEndedEarly = status === "completed" && !actorId.startsWith("system:");
+    if (SILENT_STATUSES.has(status) && !isEndedEarly) return [];
+    const slot = await loadSlot(tx, event.payload, startsAt, endsAt);
+    const subject = toSubject(bookingId);
     const isPaid =
       from === "pending_payment" &&
       (status === "confirmed" || status === "pending_approval");
     const { refund } = event.payload;
     return [
       ...(status === "pending_approval"
-        ? await toApprove(tx, event.payload, slot, subject)
+        ? await buildApprovalNotices(tx, event.payload, slot, subject)
         : []),
       {
         to: [userId],
@@ -127,19 +131,19 @@ export const onBooking = {
   "booking.moved": async (event, tx) => {
     const { bookingId, userId, actorId, from, to, stillAwaitsApproval } = event.payload;
     if (userId === null || (userId === actorId && !stillAwaitsApproval)) return [];
-    const variables = await slotOf(tx, event.payload, from, to);
+    const variables = await loadSlot(tx, event.payload, from, to);
     if (userId === actorId)
-      return toApprove(tx, event.payload, variables, about(bookingId));
+      return buildApprovalNotices(tx, event.payload, variables, toSubject(bookingId));
     return [
       {
         to: [userId],
         template: "booking_moved",
         variables,
-        subject: about(bookingId),
+        subject: toSubject(bookingId),
       },
     ];
   },
-  /** If money is refunded, the person who cancelled is notified too. */
+  /** Notifies the booker. A booker who cancelled the booking themselves is notified only if they get a refund. */
   "booking.cancelled": async (event, tx) => {
     const {
       bookingId,
@@ -154,7 +158,7 @@ export const onBooking = {
     if (userId === null || (userId === actorId && refundAmount === 0)) return [];
     const refund = refundAmount > 0 ? { amount: refundAmount, currency } : null;
     const variables = {
-      ...(await slotOf(tx, event.payload, startsAt, endsAt)),
+      ...(await loadSlot(tx, event.payload, startsAt, endsAt)),
       reason,
       refund,
     };
@@ -163,8 +167,8 @@ export const onBooking = {
         to: [userId],
         template: "booking_cancelled",
         variables,
-        subject: about(bookingId),
+        subject: toSubject(bookingId),
       },
     ];
   },
-} satisfies Partial<Rules>;
+} satisfies Partial<NoticeRules>;

@@ -1,18 +1,18 @@
-/** Updates the directory of buildings, and notifies new managers. */
+/** Updates this service's copy of each building, and notifies a building's new manager. */
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { type BuildingDoc, buildings, putNewer } from "../directory/directory.ts";
+import { type BuildingDoc, buildings, putIfNewer } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 
-async function remember(
+async function saveBuilding(
   tx: Tx<"notifications">,
   building: Required<BuildingDoc>,
   event: Pick<IncomingEvent, "eventId" | "meta">,
 ): Promise<void> {
-  const put = await putNewer<BuildingDoc>(tx as never, buildings, building);
-  if (!put) return;
+  const result = await putIfNewer<BuildingDoc>(tx as never, buildings, building);
+  if (!result) return;
   const { _id, managerId, name } = building;
-  // People are not notified about their own actions, or what they already know.
-  if (event.meta.actorId === managerId || put.before?.managerId === managerId) return;
+  // The manager is not notified if they made the change themselves, or if they were already the building's manager.
+  if (event.meta.actorId === managerId || result.before?.managerId === managerId) return;
   await notify(tx, event, {
     to: [managerId],
     template: "building_assigned",
@@ -24,7 +24,7 @@ async function remember(
 export const onBuilding = {
   "building.created": async (event, tx) => {
     const { buildingId, managerId, name, address, timeZone } = event.payload;
-    await remember(
+    await saveBuilding(
       tx,
       { _id: buildingId, managerId, name, address, timeZone, version: 1 },
       event,
@@ -32,7 +32,7 @@ export const onBuilding = {
   },
   "building.updated": async (event, tx) => {
     const { buildingId, managerId, name, address, timeZone, version } = event.payload;
-    await remember(
+    await saveBuilding(
       tx,
       { _id: buildingId, managerId, name, address, timeZone, version },
       event,

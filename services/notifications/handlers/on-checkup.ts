@@ -1,4 +1,7 @@
-/** Greets the account that a test event names. The demo shows retries and dead letters with a mistyped address. */
+/**
+ * Handles the test event `checkup.started` by sending a welcome notification to the account whose address is in
+ * `greet`. An unknown address makes the handler fail, which the demo uses to show retries and dead letters.
+ */
 import type { HandlersOf } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { canonicalEmail } from "#shared/formats/email";

@@ -1,17 +1,23 @@
-/** Notifications about comments and messages. community already excludes blocked people. */
+/**
+ * Notifies people of comments, mentions and messages. The community service has already left blocked people out of the
+ * events.
+ */
 
 import type { HandlersOf, Tx } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { findBuilding, managersOf } from "../directory/directory.ts";
+import { findBuilding, findManagers } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 import type { SubjectType } from "../withdrawal/subject-access.ts";
 
-const EXCERPT = 200;
-const about = (type: SubjectType, id: string) => ({ type, id });
+const MAX_EXCERPT_LENGTH = 200;
+const toSubject = (type: SubjectType, id: string) => ({ type, id });
 
-/** null: the person is unknown or has left. */
-async function nameOf(tx: Tx<"notifications">, userId: string): Promise<string | null> {
+/** Returns a user's display name, or null if the user is unknown or has deleted their account. */
+async function findDisplayName(
+  tx: Tx<"notifications">,
+  userId: string,
+): Promise<string | null> {
   return (await findPerson(tx, userId))?.displayName || null;
 }
 
@@ -26,9 +32,9 @@ export const onComment = {
       body,
     } = event.payload;
     const variables = {
-      name: await nameOf(tx, authorId),
+      name: await findDisplayName(tx, authorId),
       title,
-      text: excerpt(body, EXCERPT),
+      text: excerpt(body, MAX_EXCERPT_LENGTH),
     };
     await notify(tx, event, {
       to: [postAuthorId],
@@ -37,7 +43,7 @@ export const onComment = {
       variables,
       namedId: authorId,
       commentId,
-      subject: about("post", postId),
+      subject: toSubject("post", postId),
     });
   },
   "mention.created": async (event, tx) => {
@@ -54,15 +60,18 @@ export const onComment = {
       to: userIds,
       except: authorId,
       template: "mention_created",
-      variables: { name: await nameOf(tx, authorId), title },
+      variables: { name: await findDisplayName(tx, authorId), title },
       ...comment,
       namedId: authorId,
-      subject: about("post", postId),
+      subject: toSubject("post", postId),
     });
   },
   "message.sent": async (event, tx) => {
     const { messageId, conversationId, senderId, recipientIds, body } = event.payload;
-    const variables = { name: await nameOf(tx, senderId), text: excerpt(body, EXCERPT) };
+    const variables = {
+      name: await findDisplayName(tx, senderId),
+      text: excerpt(body, MAX_EXCERPT_LENGTH),
+    };
     await notify(tx, event, {
       to: recipientIds,
       except: senderId,
@@ -70,16 +79,16 @@ export const onComment = {
       variables,
       namedId: senderId,
       messageId,
-      subject: about("conversation", conversationId),
+      subject: toSubject("conversation", conversationId),
     });
   },
   "moderation_case.created": async (event, tx) => {
     const { caseId, buildingId, contentType, source } = event.payload;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       template: "moderation_case_created",
       variables: { contentType, source },
-      subject: about("moderation_case", caseId),
+      subject: toSubject("moderation_case", caseId),
     });
   },
   "silence.created": async (event, tx) => {
@@ -90,7 +99,7 @@ export const onComment = {
       to: [userId],
       template: "silenced",
       variables,
-      subject: about("building", buildingId),
+      subject: toSubject("building", buildingId),
     });
   },
 } satisfies HandlersOf<"notifications">;

@@ -1,38 +1,42 @@
-/** Handles hidden and removed texts. Authors are notified if somebody else or a rule made the decision. */
+/**
+ * Handles posts, comments and messages that are hidden, removed or shown again. The author is notified unless they made
+ * the change themselves.
+ */
 import type { Handle, HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { type Notice, notify } from "../planning/notify.ts";
-import { type ContentDoc, contentChanged } from "../withdrawal/hidden-content.ts";
+import { applyContentStatus, type ContentDoc } from "../withdrawal/hidden-content.ts";
 
-type Changed =
+type StatusEventName =
   | "post.status_changed"
   | "comment.status_changed"
   | "message.status_changed";
-interface Read {
+interface StatusChange {
   content: Pick<ContentDoc, "_id" | "type">;
-  /** Notification for the author. */
+  /** The notification that tells the author of the new status. */
   notice: Notice;
 }
 
-const changed =
-  <K extends Changed>(
-    read: (payload: PayloadOf<K>) => Read,
+const createStatusHandler =
+  <K extends StatusEventName>(
+    parsePayload: (payload: PayloadOf<K>) => StatusChange,
   ): Handle<K, "notifications"> =>
   async (event, tx) => {
-    const { authorId, actorId, to, version } = event.payload as PayloadOf<Changed>;
-    const { content, notice } = read(event.payload);
-    const onceMore = await contentChanged(tx, {
+    const { authorId, actorId, to, version } =
+      event.payload as PayloadOf<StatusEventName>;
+    const { content, notice } = parsePayload(event.payload);
+    const recheckJob = await applyContentStatus(tx, {
       ...content,
       visible: to === "visible",
       version,
     });
-    if (onceMore) await tx.reschedule(onceMore);
+    if (recheckJob) await tx.reschedule(recheckJob);
     if (authorId === null || authorId === actorId) return;
     await notify(tx, event, { to: [authorId], ...notice });
   };
 
 export const onContentStatusChanged = {
-  "post.status_changed": changed(({ postId, title, to }) => ({
+  "post.status_changed": createStatusHandler(({ postId, title, to }) => ({
     content: { _id: postId, type: "post" },
     notice: {
       template: "post_status_changed",
@@ -40,7 +44,7 @@ export const onContentStatusChanged = {
       subject: { type: "post", id: postId },
     },
   })),
-  "comment.status_changed": changed(({ commentId, postId, to }) => ({
+  "comment.status_changed": createStatusHandler(({ commentId, postId, to }) => ({
     content: { _id: commentId, type: "comment" },
     notice: {
       template: "comment_status_changed",
@@ -48,7 +52,7 @@ export const onContentStatusChanged = {
       subject: { type: "post", id: postId },
     },
   })),
-  "message.status_changed": changed(({ messageId, conversationId, to }) => ({
+  "message.status_changed": createStatusHandler(({ messageId, conversationId, to }) => ({
     content: { _id: messageId, type: "message" },
     notice: {
       template: "message_status_changed",

@@ -1,8 +1,8 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { managersOf, staffOf } from "../directory/directory.ts";
+import { findManagers, findStaff } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 
-async function alert(
+async function notifyOfDanger(
   event: IncomingEvent<"ticket.danger_reported" | "ticket.emergency_reported">,
   tx: Tx<"notifications">,
 ): Promise<void> {
@@ -10,7 +10,7 @@ async function alert(
   const { number, danger: reason, title, place } = event.payload;
   const subject = { type: "ticket", id: ticketId } as const;
   const onDuty = onDutyIds.filter((id) => id !== reporterId);
-  const staff = onDuty.length > 0 ? onDuty : await staffOf(tx, buildingId);
+  const staff = onDuty.length > 0 ? onDuty : await findStaff(tx, buildingId);
   await notify(
     tx,
     event,
@@ -21,7 +21,7 @@ async function alert(
       subject,
     },
     {
-      to: [...staff, ...(await managersOf(tx, buildingId))],
+      to: [...staff, ...(await findManagers(tx, buildingId))],
       except: reporterId,
       template: "danger_alert",
       variables: { number, reason, title, place },
@@ -32,6 +32,6 @@ async function alert(
 }
 
 export const onDanger = {
-  "ticket.danger_reported": alert,
-  "ticket.emergency_reported": alert,
+  "ticket.danger_reported": notifyOfDanger,
+  "ticket.emergency_reported": notifyOfDanger,
 } satisfies HandlersOf<"notifications">;

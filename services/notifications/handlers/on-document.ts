@@ -1,26 +1,33 @@
-/** Notifies the readers of new documents. */
+/** Notifies the people who may read a building's document when it is published or revised. */
 import type { HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
-import { audienceOf, findBuilding, managersOf } from "../directory/directory.ts";
+import { findAudience, findBuilding, findManagers } from "../directory/directory.ts";
 import { broadcast } from "../planning/broadcast.ts";
 
-const EVERYBODY = { type: "building" as const, unitIds: [], roles: [] };
+const WHOLE_BUILDING = { type: "building" as const, unitIds: [], roles: [] };
 
-async function tell(
+async function notifyReaders(
   event: IncomingEvent<"document.created" | "document.revised">,
   tx: Tx<"notifications">,
   { call }: Pick<Tools<"notifications">, "call">,
 ): Promise<void> {
-  const { documentId, buildingId, audience, title, description, revision, isTold } =
-    event.payload;
-  if (!isTold) return;
-  const managers = await managersOf(tx, buildingId);
-  const others = {
-    residents: () => audienceOf(tx, buildingId, EVERYBODY, event.timestamp),
-    // residency determines the current owners and tenants.
+  const {
+    documentId,
+    buildingId,
+    audience,
+    title,
+    description,
+    revision,
+    isTold: shouldNotify,
+  } = event.payload;
+  if (!shouldNotify) return;
+  const managers = await findManagers(tx, buildingId);
+  const findReadersByAudience = {
+    residents: () => findAudience(tx, buildingId, WHOLE_BUILDING, event.timestamp),
+    // Only the residency service knows who currently owns a unit, so it is asked.
     owners: async () => (await call("residency.ownersOf", { buildingId })).userIds,
     managers: async () => [],
   };
-  const readers = new Set([...(await others[audience]()), ...managers]);
+  const readers = new Set([...(await findReadersByAudience[audience]()), ...managers]);
   const building = (await findBuilding(tx, buildingId))?.name ?? null;
   await broadcast(
     tx,
@@ -36,6 +43,6 @@ async function tell(
 }
 
 export const onDocument = {
-  "document.created": { handle: tell, batch: false },
-  "document.revised": { handle: tell, batch: false },
+  "document.created": { handle: notifyReaders, batch: false },
+  "document.revised": { handle: notifyReaders, batch: false },
 } satisfies HandlersOf<"notifications">;

@@ -1,16 +1,19 @@
-/** Notifies managers about automatic house fees, and about fees that need correcting. */
+/**
+ * Notifies managers when house fees were charged automatically or could not be charged, and when invoices need
+ * correcting.
+ */
 import type { HandlersOf } from "#backbone";
-import { managersOf } from "../directory/directory.ts";
+import { findManagers } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 
 export const onFees = {
   "charge_plan.charged": async (event, tx) => {
     const { buildingId, name, period, invoices, total, currency, isIssued, open } =
       event.payload;
-    // Nothing was owed, so no action is needed.
+    // No invoice was created and no unit lacks a payer (`open` counts those units), so the managers have nothing to do.
     if (invoices === 0 && open === 0) return;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       template: "fees_charged",
       variables: {
         plan: name,
@@ -26,7 +29,7 @@ export const onFees = {
   "charge_plan.blocked": async (event, tx) => {
     const { buildingId, name, period, code } = event.payload;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       template: "fees_blocked",
       variables: { plan: name, period, code },
       subject: { type: "building", id: buildingId },
@@ -35,7 +38,7 @@ export const onFees = {
   "charge_run.outdated": async (event, tx) => {
     const { buildingId, invoices } = event.payload;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       template: "fees_outdated",
       variables: { invoices },
       subject: { type: "building", id: buildingId },

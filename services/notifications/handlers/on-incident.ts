@@ -1,24 +1,29 @@
 /** Notifies everybody affected when an incident begins and ends. */
 import type { HandlersOf, Tx } from "#backbone";
-import { audienceOf, findBuilding } from "../directory/directory.ts";
+import { findAudience, findBuilding } from "../directory/directory.ts";
 import { broadcast } from "../planning/broadcast.ts";
 
-const about = (incidentId: string) => ({ type: "incident", id: incidentId }) as const;
+const toSubject = (incidentId: string) => ({ type: "incident", id: incidentId }) as const;
 
-interface Concerned {
+interface IncidentScope {
   buildingId: string;
   unitIds: string[];
   actorId: string;
 }
 
-async function readersOf(
+async function findRecipients(
   tx: Tx<"notifications">,
-  { payload, timestamp }: { payload: Concerned; timestamp: Date },
+  { payload, timestamp }: { payload: IncidentScope; timestamp: Date },
 ): Promise<string[]> {
   const { buildingId, unitIds, actorId } = payload;
   const type = unitIds.length === 0 ? "building" : "unit";
-  const all = await audienceOf(tx, buildingId, { type, unitIds, roles: [] }, timestamp);
-  return all.filter((userId) => userId !== actorId);
+  const audienceIds = await findAudience(
+    tx,
+    buildingId,
+    { type, unitIds, roles: [] },
+    timestamp,
+  );
+  return audienceIds.filter((userId) => userId !== actorId);
 }
 
 export const onIncident = {
@@ -29,19 +34,19 @@ export const onIncident = {
     const notice = {
       template: "announcement",
       variables,
-      subject: about(incidentId),
+      subject: toSubject(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event), notice);
+    await broadcast(tx, event, await findRecipients(tx, event), notice);
   },
   "incident.status_changed": async (event, tx) => {
     const { incidentId, buildingId, title, resolution: text } = event.payload;
     const notice = {
       template: "incident_resolved",
       variables: { title, text },
-      subject: about(incidentId),
+      subject: toSubject(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event), notice);
+    await broadcast(tx, event, await findRecipients(tx, event), notice);
   },
 } satisfies HandlersOf<"notifications">;

@@ -1,49 +1,62 @@
-/** Notifies people about invitations and offered flats. */
+/** Sends invitations, and notifies people of a flat that they are offered to join or will move into. */
 import type { BatchHandler, Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
 import { SHORT_LINGER } from "#shared/flow/lingering";
 import { findBuilding } from "../directory/directory.ts";
-import { invitationJob } from "../letters/invitation.ts";
+import { buildInvitationJob } from "../letters/invitation.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
-import { hasClaimed, OFFER_WAITS_MS, withdrawOffer } from "../withdrawal/flat-offers.ts";
+import {
+  hasResidency,
+  OFFER_DELAY_MS,
+  withdrawOffer,
+} from "../withdrawal/flat-offers.ts";
 
-/** The language chosen by the manager, or the manager's own, because that of the invited person is unknown. */
-const localeFor = async (
+/**
+ * Returns the language that the manager chose for the invitation, or else the manager's own language. The invited
+ * person's language is unknown.
+ */
+const findInvitationLocale = async (
   tx: Tx<"notifications">,
   locale: string | null,
   actorId: string,
 ): Promise<string> => locale ?? (await findPerson(tx, actorId))?.locale ?? "en";
 
-const inviteToWork: Handle<
+const inviteStaffOrManager: Handle<
   "staff_invitation.created" | "manager_invitation.created",
   "notifications"
 > = async (event, tx) => {
   const { invitationId, buildingId, locale, actorId } = event.payload;
-  const known = await findBuilding(tx, buildingId);
-  const work = { building: known?.name ?? "", timeZone: known?.timeZone ?? "UTC" };
+  const buildingDoc = await findBuilding(tx, buildingId);
+  const work = {
+    building: buildingDoc?.name ?? "",
+    timeZone: buildingDoc?.timeZone ?? "UTC",
+  };
   const { eventId } = event;
   await tx.schedule(
-    invitationJob({
+    buildInvitationJob({
       eventId,
       invitationId,
-      locale: await localeFor(tx, locale, actorId),
+      locale: await findInvitationLocale(tx, locale, actorId),
       work,
     }),
   );
 };
 
-/** A whole building is invited at once. In batches its events leave the queue soon, where an emergency may wait behind them. */
+/**
+ * Schedules the invitation e-mails of many events at once. A manager may invite a whole building, and handling these
+ * events one by one would delay an emergency that waits behind them in the queue.
+ */
 const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
   ...SHORT_LINGER,
   async handleAll(arrivals) {
     const [{ tx }] = arrivals;
     const locales = new Map<string, string>();
     for (const actorId of new Set(arrivals.map(({ event }) => event.payload.actorId)))
-      locales.set(actorId, await localeFor(tx, null, actorId));
+      locales.set(actorId, await findInvitationLocale(tx, null, actorId));
     await tx.schedule(
       ...arrivals.map(({ event: { eventId, payload }, tx: { cause } }) => ({
-        ...invitationJob({
+        ...buildInvitationJob({
           eventId,
           invitationId: payload.invitationId,
           locale: payload.locale ?? locales.get(payload.actorId) ?? "en",
@@ -56,14 +69,14 @@ const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
 
 export const onInvitation = {
   "invitation.created": inviteResidents,
-  "staff_invitation.created": inviteToWork,
-  "manager_invitation.created": inviteToWork,
+  "staff_invitation.created": inviteStaffOrManager,
+  "manager_invitation.created": inviteStaffOrManager,
   "residency.offered": async (event, tx) => {
     const { userId, unitId, unitName: unit, buildingId } = event.payload;
-    if (await hasClaimed(tx, userId, unitId)) return;
+    if (await hasResidency(tx, userId, unitId)) return;
     const building = (await findBuilding(tx, buildingId))?.name ?? "";
     await notify(tx, event, {
-      notBefore: later(tx.now, OFFER_WAITS_MS),
+      notBefore: later(tx.now, OFFER_DELAY_MS),
       to: [userId],
       template: "residency_offered",
       variables: { unit, building },

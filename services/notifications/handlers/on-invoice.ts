@@ -1,22 +1,23 @@
 import { findBuilding } from "../directory/directory.ts";
-import { invoiceMailJob } from "../letters/invoice.ts";
-import type { Rules } from "../planning/notifying-handlers.ts";
+import { buildInvoiceMailJob } from "../letters/invoice.ts";
+import type { NoticeRules } from "../planning/notifying-handlers.ts";
 
 export const onInvoice = {
   "invoice.created": async ({ eventId, payload }, tx) => {
     const { invoiceId, kind, number, payerId, buildingId, currency, isPaid, dueAt } =
       payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-    // A credit note that corrects no invoice is its own subject.
-    const ofNote = payload.subject?.id === invoiceId ? "credit" : "credit_note";
-    const status = kind === "credit_note" ? ofNote : isPaid ? "paid" : "due";
+    // A credit note that corrects no invoice has its own id as `subject`. It gets the status "credit", whose text says
+    // that the amount is credited to the payer's account.
+    const creditNoteStatus = payload.subject?.id === invoiceId ? "credit" : "credit_note";
+    const status = kind === "credit_note" ? creditNoteStatus : isPaid ? "paid" : "due";
     const total = { amount: payload.total, currency };
     const notice = {
       template: "invoice_issued",
       variables: { number, total, status, dueAt, timeZone, paidFor: payload.subject },
     } as const;
     if (payerId === null)
-      return invoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
+      return buildInvoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
     return [
       {
         to: [payerId],
@@ -41,13 +42,20 @@ export const onInvoice = {
       },
     } as const;
     if (payerId === null)
-      return invoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
+      return buildInvoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
     return [{ to: [payerId], ...notice, subject: { type: "invoice", id: invoiceId } }];
   },
 
   "payer_account.reminded": async ({ eventId, payload }) => {
-    const { accountId, payerId, buildingId, currency, fee, way } = payload;
-    if (way !== "account") return [];
+    const {
+      accountId,
+      payerId,
+      buildingId,
+      currency,
+      fee,
+      way: reminderMethod,
+    } = payload;
+    if (reminderMethod !== "account") return [];
     const notice = {
       template: "account_overdue",
       variables: {
@@ -56,9 +64,9 @@ export const onInvoice = {
         fee: fee > 0 ? { amount: fee, currency } : null,
       },
     } as const;
-    if (payerId === null) return invoiceMailJob({ eventId, buildingId, ...notice });
+    if (payerId === null) return buildInvoiceMailJob({ eventId, buildingId, ...notice });
     return [
       { to: [payerId], ...notice, subject: { type: "payer_account", id: accountId } },
     ];
   },
-} satisfies Partial<Rules>;
+} satisfies Partial<NoticeRules>;

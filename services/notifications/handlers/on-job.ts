@@ -1,15 +1,15 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, managersOf } from "../directory/directory.ts";
+import { findBuilding, findManagers } from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
 import type { WorkTime } from "../templates/market/market.ts";
-import { rightsEnded } from "../withdrawal/withdraw.ts";
+import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
-const about = (jobId: string) => ({ type: "job", id: jobId }) as const;
+const toSubject = (jobId: string) => ({ type: "job", id: jobId }) as const;
 
-/** In the building's time zone. */
-export async function workOf(
+/** Returns a job's title and times for a template, with the building's time zone, in which the times are shown. */
+export async function loadWorkTime(
   tx: Tx<"notifications">,
   { buildingId, title }: { buildingId: string; title: string },
   startsAt: string,
@@ -20,34 +20,38 @@ export async function workOf(
 }
 
 /**
- * The customer also hears of their own cancellation if money comes back.
- * @param others act for the same building, and have paid nothing
+ * Returns the notices about a job's new status for its provider and its customers. Whoever made the change is not
+ * notified, except for a customer who cancels and gets a refund.
+ * @param otherCustomerIds the other managers, if a building ordered the job. They have paid nothing, so their notice
+ * mentions no refund.
  */
-function toBothSides(
+function buildStatusNotices(
   { payload }: IncomingEvent<"job.status_changed">,
   time: WorkTime,
-  others: readonly string[],
+  otherCustomerIds: readonly string[],
 ): AddressedNotice[] {
   const { jobId, customerId, providerUserId, actorId, to: status, reason } = payload;
   const { from, amount, currency, refundAmount, acceptBy, onAccount } = payload;
-  const back = status === "cancelled" && !onAccount ? (refundAmount ?? 0) : 0;
+  const refundedAmount = status === "cancelled" && !onAccount ? (refundAmount ?? 0) : 0;
   const isInvoiced =
-    !onAccount && (status === "completed" || (status === "cancelled" && back < amount));
+    !onAccount &&
+    (status === "completed" || (status === "cancelled" && refundedAmount < amount));
   const variables = { ...time, status, reason };
-  const notice = { template: "job_status_changed", subject: about(jobId) } as const;
+  const notice = { template: "job_status_changed", subject: toSubject(jobId) } as const;
   return [
     { ...notice, to: [providerUserId], except: actorId, variables },
     {
       ...notice,
-      to: others,
+      to: otherCustomerIds,
       except: actorId,
       variables: { ...variables, ...(acceptBy !== undefined && { acceptBy }) },
     },
     {
       ...notice,
       to: [customerId === providerUserId ? null : customerId],
-      except: back > 0 ? null : actorId,
-      // The reason for a decision or a cancellation by others is worth an e-mail of its own.
+      except: refundedAmount > 0 ? null : actorId,
+      // The e-mail with the invoice replaces this e-mail if the job was completed, or cancelled by the customer. The
+      // decision of a dispute, or a cancellation by somebody else, gets its own e-mail, which gives the reason.
       coveredBy:
         isInvoiced &&
         from !== "disputed" &&
@@ -55,35 +59,38 @@ function toBothSides(
         "invoice_issued",
       variables: {
         ...variables,
-        ...(back > 0 && { refund: { amount: back, currency } }),
+        ...(refundedAmount > 0 && { refund: { amount: refundedAmount, currency } }),
         ...(acceptBy !== undefined && { acceptBy }),
       },
     },
   ];
 }
 
-/** Nobody decides a dispute that they have opened, or about a job that they have ordered or done. */
-export const isNeutral =
+/**
+ * Returns a check whether a user may decide a dispute about the job. The job's customer, its provider and the person
+ * who opened the dispute may not.
+ */
+export const isImpartial =
   ({ customerId, providerUserId, actorId }: PayloadOf<"job.status_changed">) =>
   (userId: string): boolean =>
     ![customerId, providerUserId, actorId].includes(userId);
 
-type Move = IncomingEvent<"job.moved"> | IncomingEvent<"job.move_proposed">;
+type MoveEvent = IncomingEvent<"job.moved"> | IncomingEvent<"job.move_proposed">;
 
-/** Tells the other side. */
-async function tellMove(
+/** Notifies the job's customers and provider of a new or proposed time, except for the person who chose that time. */
+async function notifyOfMove(
   tx: Tx<"notifications">,
-  event: Move,
+  event: MoveEvent,
   template: "job_moved" | "job_move_proposed",
 ): Promise<void> {
   const { jobId, providerUserId, actorId, startsAt, endsAt } = event.payload;
-  const variables = await workOf(tx, event.payload, startsAt, endsAt);
+  const variables = await loadWorkTime(tx, event.payload, startsAt, endsAt);
   await notify(tx, event, {
     to: [...(await findCustomers(tx, event.payload)), providerUserId],
     except: actorId,
     template,
     variables,
-    subject: about(jobId),
+    subject: toSubject(jobId),
   });
 }
 
@@ -91,19 +98,22 @@ export const onJob = {
   "job.booked": async (event, tx) => {
     const { jobId, providerUserId, from, to, amount, currency } = event.payload;
     const variables = {
-      ...(await workOf(tx, event.payload, from, to)),
+      ...(await loadWorkTime(tx, event.payload, from, to)),
       price: { amount, currency },
     };
     await notify(tx, event, {
       to: [...(await findCustomers(tx, event.payload)), providerUserId],
       template: "job_booked",
       variables,
-      subject: about(jobId),
+      subject: toSubject(jobId),
     });
   },
-  "job.move_proposed": (event, tx) => tellMove(tx, event, "job_move_proposed"),
-  "job.moved": (event, tx) => tellMove(tx, event, "job_moved"),
-  /** Notifies the side that did not make the change. Bookings and unpaid jobs have other notifications. */
+  "job.move_proposed": (event, tx) => notifyOfMove(tx, event, "job_move_proposed"),
+  "job.moved": (event, tx) => notifyOfMove(tx, event, "job_moved"),
+  /**
+   * Notifies the side that did not make the change. If the job is paid in advance (not `onAccount`), its booking and
+   * its expiry or cancellation before payment are skipped, because other events cause those notifications.
+   */
   "job.status_changed": async (event, tx) => {
     const {
       jobId,
@@ -116,18 +126,18 @@ export const onJob = {
     } = event.payload;
     const { onAccount, amount, currency, ticketId } = event.payload;
     if (ticketId && providerUserId && (status === "completed" || status === "cancelled"))
-      await rightsEnded(tx, {
+      await scheduleAccessChecks(tx, {
         userId: providerUserId,
         subject: { type: "ticket", id: ticketId },
       });
     if (!onAccount && (status === "booked" || from === "payment_pending")) return;
-    const time = await workOf(
+    const time = await loadWorkTime(
       tx,
       event.payload,
       event.payload.startsAt,
       event.payload.endsAt,
     );
-    const subject = about(jobId);
+    const subject = toSubject(jobId);
     if (status === "booked") {
       const variables = { ...time, price: { amount, currency }, onAccount: true };
       const to = [...(await findCustomers(tx, event.payload)), providerUserId];
@@ -136,12 +146,12 @@ export const onJob = {
     }
     const managers =
       status === "disputed"
-        ? (await managersOf(tx, buildingId)).filter(isNeutral(event.payload))
+        ? (await findManagers(tx, buildingId)).filter(isImpartial(event.payload))
         : [];
-    const others = (await findCustomers(tx, event.payload)).filter(
-      (one) => one !== customerId && !managers.includes(one),
+    const otherCustomerIds = (await findCustomers(tx, event.payload)).filter(
+      (userId) => userId !== customerId && !managers.includes(userId),
     );
-    await notify(tx, event, ...toBothSides(event, time, others));
+    await notify(tx, event, ...buildStatusNotices(event, time, otherCustomerIds));
     await notify(tx, event, {
       to: managers,
       template: "job_to_decide",
@@ -160,7 +170,7 @@ export const onJob = {
       to: [otherId],
       template: "review_waiting",
       variables: { title },
-      subject: about(jobId),
+      subject: toSubject(jobId),
     });
   },
 } satisfies HandlersOf<"notifications">;

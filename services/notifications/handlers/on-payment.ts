@@ -1,15 +1,19 @@
-import { managersOf } from "../directory/directory.ts";
-import type { Rules } from "../planning/notifying-handlers.ts";
+import { findManagers } from "../directory/directory.ts";
+import type { NoticeRules } from "../planning/notifying-handlers.ts";
 
-const about = (paymentId: string) => ({ type: "payment", id: paymentId }) as const;
+const toSubject = (paymentId: string) => ({ type: "payment", id: paymentId }) as const;
 
-/** The e-mails that confirm a payment, and those that announce a refund. */
-const AFTER_PAYMENT = {
+/**
+ * For each thing that can be paid, the template whose e-mail already confirms the payment. The payer then gets no
+ * separate e-mail about the payment.
+ */
+const PAYMENT_COVERED_BY = {
   booking: "invoice_issued",
   quote: "job_booked",
   invoice: false,
 } as const;
-const BEFORE_REFUND = {
+/** For each thing that can be paid, the template whose e-mail already announces a refund. */
+const REFUND_COVERED_BY = {
   booking: "booking_cancelled",
   quote: "job_status_changed",
   invoice: false,
@@ -23,13 +27,16 @@ export const onPayment = {
       {
         to: [payerId],
         template: "payment_succeeded",
-        coveredBy: AFTER_PAYMENT[subject.type],
+        coveredBy: PAYMENT_COVERED_BY[subject.type],
         variables,
-        subject: about(paymentId),
+        subject: toSubject(paymentId),
       },
     ];
   },
-  /** Failed payments of bookings have their own notification. One of an invoice is cancelled when it was paid in another way. */
+  /**
+   * Notifies the payer of a failed payment, with two exceptions. For a booking, the booking's own notification reports
+   * the failure. For an invoice, the code "cancelled" only means that the invoice was paid in another way.
+   */
   "payment.failed": async (event) => {
     const { paymentId, payerId, amount, currency, subject, code } = event.payload;
     const isCancelled = subject.type === "invoice" && code === "cancelled";
@@ -41,7 +48,7 @@ export const onPayment = {
         to: [payerId],
         template: "payment_failed",
         variables,
-        subject: about(paymentId),
+        subject: toSubject(paymentId),
       },
     ];
   },
@@ -59,9 +66,9 @@ export const onPayment = {
       {
         to: [payerId],
         template: "refund_issued",
-        coveredBy: isPromised && BEFORE_REFUND[subject.type],
+        coveredBy: isPromised && REFUND_COVERED_BY[subject.type],
         variables,
-        subject: about(paymentId),
+        subject: toSubject(paymentId),
       },
     ];
   },
@@ -73,11 +80,11 @@ export const onPayment = {
       isBounce: kind === "bounce",
       paidFor: subject,
     };
-    const told = { variables, subject: about(paymentId) };
-    const managers = (await managersOf(tx, buildingId)).filter((id) => id !== payerId);
+    const sharedFields = { variables, subject: toSubject(paymentId) };
+    const managers = (await findManagers(tx, buildingId)).filter((id) => id !== payerId);
     return [
-      { to: [payerId], template: "payment_returned", ...told },
-      { to: managers, template: "resident_payment_returned", ...told },
+      { to: [payerId], template: "payment_returned", ...sharedFields },
+      { to: managers, template: "resident_payment_returned", ...sharedFields },
     ];
   },
   "payment.reinstated": async (event) => {
@@ -88,11 +95,14 @@ export const onPayment = {
         to: [payerId],
         template: "payment_reinstated",
         variables,
-        subject: about(paymentId),
+        subject: toSubject(paymentId),
       },
     ];
   },
-  /** Nobody disputes a debit that bounces; `payment.returned` tells of it. */
+  /**
+   * Notifies the managers of a disputed payment. A bounced direct debit is skipped, because nobody has disputed it, and
+   * the event `payment.returned` reports it.
+   */
   "payment.disputed": async (event, tx) => {
     const { paymentId, buildingId, amount, currency, status, kind } = event.payload;
     if (kind === "bounce") return [];
@@ -103,11 +113,11 @@ export const onPayment = {
     };
     return [
       {
-        to: await managersOf(tx, buildingId),
+        to: await findManagers(tx, buildingId),
         template: "payment_disputed",
         variables,
-        subject: about(paymentId),
+        subject: toSubject(paymentId),
       },
     ];
   },
-} satisfies Partial<Rules>;
+} satisfies Partial<NoticeRules>;

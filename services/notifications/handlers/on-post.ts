@@ -1,14 +1,14 @@
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { audienceOf, claimantsOf, findBuilding } from "../directory/directory.ts";
-import { emergencyJob } from "../letters/emergency.ts";
+import { findAudience, findBuilding, findClaimants } from "../directory/directory.ts";
+import { buildEmergencyJob } from "../letters/emergency.ts";
 import { broadcast } from "../planning/broadcast.ts";
 import { findPerson } from "../repository.ts";
 
-/** Maximum length of a post in messages, in characters. The app shows the rest. */
-const EXCERPT = 1_000;
-const about = (postId: string) => ({ type: "post", id: postId }) as const;
-const TEMPLATE_OF = {
+/** The maximum number of characters of a post that a notification quotes. The app shows the whole post. */
+const MAX_EXCERPT_LENGTH = 1_000;
+const toSubject = (postId: string) => ({ type: "post", id: postId }) as const;
+const TEMPLATE_BY_KIND = {
   emergency: "emergency",
   announcement: "announcement",
   post: "post_created",
@@ -20,34 +20,34 @@ export const onPost = {
     const { postId, buildingId, authorId, kind, audience, title, body } = event.payload;
     const { undoUntil, batchId, expiresAt } = event.payload;
     const isEmergency = kind === "emergency";
-    const waiting = isEmergency ? await claimantsOf(tx, buildingId) : [];
-    const everybody = new Set([
-      ...(await audienceOf(tx, buildingId, audience, event.timestamp)),
-      ...waiting,
+    const claimantIds = isEmergency ? await findClaimants(tx, buildingId) : [];
+    const audienceIds = new Set([
+      ...(await findAudience(tx, buildingId, audience, event.timestamp)),
+      ...claimantIds,
     ]);
-    const readers = [...everybody].filter((userId) => userId !== authorId);
-    const known = await findBuilding(tx, buildingId);
-    const building = known?.name ?? null;
+    const readers = [...audienceIds].filter((userId) => userId !== authorId);
+    const buildingDoc = await findBuilding(tx, buildingId);
+    const building = buildingDoc?.name ?? null;
     const variables = {
       building,
       title,
-      text: excerpt(body, EXCERPT),
+      text: excerpt(body, MAX_EXCERPT_LENGTH),
       ...(expiresAt && { expiresAt }),
     };
     await broadcast(tx, event, readers, {
-      template: TEMPLATE_OF[kind],
+      template: TEMPLATE_BY_KIND[kind],
       variables,
       namedId: authorId,
-      subject: about(postId),
+      subject: toSubject(postId),
       buildingId,
       ...(undoUntil !== undefined && { notBefore: new Date(undoUntil) }),
       ...(batchId !== undefined && { batchId }),
     });
     if (!isEmergency) return;
-    const manager = await findPerson(tx, known?.managerId ?? "");
+    const manager = await findPerson(tx, buildingDoc?.managerId ?? "");
     const locale = manager?.locale ?? "en";
     await tx.schedule(
-      emergencyJob({ eventId: event.eventId, buildingId, variables, locale }),
+      buildEmergencyJob({ eventId: event.eventId, buildingId, variables, locale }),
     );
   },
 } satisfies HandlersOf<"notifications">;

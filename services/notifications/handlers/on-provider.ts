@@ -1,13 +1,13 @@
 import type { HandlersOf } from "#backbone";
-import { managersIn, managersOf } from "../directory/directory.ts";
+import { findManagers, loadManagerLookup } from "../directory/directory.ts";
 import { forgetProvider } from "../directory/forget.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
-const about = (providerId: string) => ({ type: "provider", id: providerId }) as const;
+const toSubject = (providerId: string) => ({ type: "provider", id: providerId }) as const;
 
 export const onProvider = {
-  /** Notifies managers about applications, and providers about decisions. */
+  /** Notifies the managers when a provider applies for review, and the provider of any other change of status. */
   "provider.status_changed": async (event, tx) => {
     const {
       providerId,
@@ -18,12 +18,12 @@ export const onProvider = {
       reason,
       actorId,
     } = event.payload;
-    const subject = about(providerId);
+    const subject = toSubject(providerId);
     if (status === "closed") await forgetProvider(tx, providerId, buildingIds);
     if (status === "pending_review") {
-      const managersAt = await managersIn(tx, buildingIds);
+      const getManagers = await loadManagerLookup(tx, buildingIds);
       await notify(tx, event, {
-        to: buildingIds.flatMap((id) => managersAt(id)),
+        to: buildingIds.flatMap((id) => getManagers(id)),
         except: userId,
         template: "provider_to_review",
         variables: { name },
@@ -45,13 +45,16 @@ export const onProvider = {
       to: [userId],
       template: "provider_status_changed",
       variables: { status: `${to}_in_part`, reason },
-      subject: about(providerId),
+      subject: toSubject(providerId),
     });
   },
-  /** AI moderation has hidden the listing: managers decide, and the provider can change the text. */
+  /**
+   * Notifies the provider of the listing's new status, so that they can change its text. If the AI moderation has
+   * hidden the listing, the managers are also asked to decide about it.
+   */
   "listing.status_changed": async (event, tx) => {
     const { providerId, userId, title, buildingIds, to } = event.payload;
-    const subject = about(providerId);
+    const subject = toSubject(providerId);
     await notify(tx, event, {
       to: [userId],
       template: "listing_status_changed",
@@ -59,9 +62,9 @@ export const onProvider = {
       subject,
     });
     if (to !== "hidden") return;
-    const managersAt = await managersIn(tx, buildingIds);
+    const getManagers = await loadManagerLookup(tx, buildingIds);
     await notify(tx, event, {
-      to: buildingIds.flatMap((id) => managersAt(id)),
+      to: buildingIds.flatMap((id) => getManagers(id)),
       except: userId,
       template: "listing_to_review",
       variables: { title },
@@ -69,10 +72,12 @@ export const onProvider = {
       subject,
     });
   },
-  /** As for a listing: notifies the author and the managers. */
+  /**
+   * Notifies the review's author of its new status. If the review was hidden, the managers are also asked to check it.
+   */
   "review.status_changed": async (event, tx) => {
     const { providerId, buildingId, authorId, title, to } = event.payload;
-    const subject = about(providerId);
+    const subject = toSubject(providerId);
     await notify(tx, event, {
       to: [authorId],
       template: "review_status_changed",
@@ -81,7 +86,7 @@ export const onProvider = {
     });
     if (to !== "hidden") return;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       except: authorId,
       template: "review_to_check",
       variables: { title },
@@ -97,7 +102,7 @@ export const onProvider = {
       to: [userId],
       template: "document_expiring",
       variables,
-      subject: about(providerId),
+      subject: toSubject(providerId),
     });
   },
 } satisfies HandlersOf<"notifications">;

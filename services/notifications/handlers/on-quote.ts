@@ -1,28 +1,28 @@
-/** Notifies each side of a quote about the other's actions. */
+/** Notifies the customer of a quote about the provider's actions, and the provider about the customer's actions. */
 
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
 import { notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
-import { workOf } from "./on-job.ts";
+import { loadWorkTime } from "./on-job.ts";
 
-const EXCERPT = 1_000;
-const about = (quoteId: string) => ({ type: "quote", id: quoteId }) as const;
+const MAX_EXCERPT_LENGTH = 1_000;
+const toSubject = (quoteId: string) => ({ type: "quote", id: quoteId }) as const;
 
 export const onQuote = {
   "quote.requested": async (event, tx) => {
     const { quoteId, providerUserId, customerId, title, description } = event.payload;
-    const variables = { title, text: excerpt(description, EXCERPT) };
-    // The author of the text, which is erased with their account.
-    const whose = {
-      subject: about(quoteId),
+    const variables = { title, text: excerpt(description, MAX_EXCERPT_LENGTH) };
+    // `namedId` records the customer as the text's author, so that the text is erased if they delete their account.
+    const references = {
+      subject: toSubject(quoteId),
       ...(customerId !== null && { namedId: customerId }),
     };
     await notify(tx, event, {
       to: [providerUserId],
       template: "quote_requested",
       variables,
-      ...whose,
+      ...references,
     });
   },
   "quote.offered": async (event, tx) => {
@@ -35,19 +35,19 @@ export const onQuote = {
       to,
       expiresAt: until,
     } = event.payload;
-    const work = await workOf(tx, event.payload, from, to);
+    const work = await loadWorkTime(tx, event.payload, from, to);
     const variables = { title, price: { amount, currency }, work, until };
     await notify(tx, event, {
       to: await findCustomers(tx, event.payload),
       template: "quote_offered",
       variables,
-      subject: about(quoteId),
+      subject: toSubject(quoteId),
     });
   },
   "quote.countered": async (event, tx) => {
     const { quoteId, providerUserId, title, amount, currency } = event.payload;
     const variables = { title, price: amount === null ? null : { amount, currency } };
-    const subject = about(quoteId);
+    const subject = toSubject(quoteId);
     await notify(tx, event, {
       to: [providerUserId],
       template: "quote_countered",
@@ -56,7 +56,7 @@ export const onQuote = {
     });
   },
   "quote.accepted": async (event, tx) => {
-    // The provider is told of the booking instead.
+    // A job that is paid later (`onAccount`) is booked at once, so the provider is notified of the booking instead.
     if (event.payload.onAccount) return;
     const {
       quoteId,
@@ -68,8 +68,8 @@ export const onQuote = {
       to,
       payBefore: payBy,
     } = event.payload;
-    const work = await workOf(tx, event.payload, from, to);
-    const subject = about(quoteId);
+    const work = await loadWorkTime(tx, event.payload, from, to);
+    const subject = toSubject(quoteId);
     await notify(tx, event, {
       to: [providerUserId],
       template: "quote_accepted",
@@ -87,7 +87,8 @@ export const onQuote = {
       reason,
       actorId,
     } = event.payload;
-    // If a customer closes a quote by accepting another, only its provider is notified.
+    // A quote is closed when the customer accepts another quote, so only its provider needs to be notified. Nobody is
+    // notified if a closed quote is reopened.
     const isReopened = from === "closed";
     const variables = { title, status, reason };
     await notify(tx, event, {
@@ -100,7 +101,7 @@ export const onQuote = {
       except: actorId,
       template: "quote_status_changed",
       variables,
-      subject: about(quoteId),
+      subject: toSubject(quoteId),
     });
   },
 } satisfies HandlersOf<"notifications">;

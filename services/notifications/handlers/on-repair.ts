@@ -1,53 +1,74 @@
-/** Tells people about a job who are not its two sides: those who wait for the visit, and those who must decide a dispute. */
+/**
+ * Notifies people other than a marketplace job's customer and provider: those who wait for the provider's visit because
+ * of a ticket, and the administrators who must decide a dispute.
+ */
 
 import type { Call, IncomingEvent, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
+import { findBuilding, findManagers, findStaff } from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
 import type { VisitTemplate } from "../templates/visits.ts";
-import { isNeutral, type onJob } from "./on-job.ts";
+import { isImpartial, type onJob } from "./on-job.ts";
 
-type Step = IncomingEvent<"job.status_changed">;
-type Told = Step | IncomingEvent<"job.booked"> | IncomingEvent<"job.moved">;
-type Handle<E> = (event: E, tx: Tx<"notifications">, call: Call) => Promise<void>;
+type JobStatusEvent = IncomingEvent<"job.status_changed">;
+type VisitEvent =
+  | JobStatusEvent
+  | IncomingEvent<"job.booked">
+  | IncomingEvent<"job.moved">;
+type JobHandler<E> = (event: E, tx: Tx<"notifications">, call: Call) => Promise<void>;
 
-/** The booking of a job has started the ticket. The notification about the visit says that and more. */
-export const isBookingOfJob = ({
+/**
+ * Returns true if the ticket was started because a marketplace job was booked for it. This status change needs no
+ * notification, because the notification about the provider's visit already reports it.
+ */
+export const isStartedByJob = ({
   to,
   actorId,
 }: PayloadOf<"ticket.status_changed">): boolean =>
   to === "in_progress" && actorId === "system:marketplace";
 
-const zoneOf = async (tx: Tx<"notifications">, buildingId: string): Promise<string> =>
-  (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
+const findTimeZone = async (
+  tx: Tx<"notifications">,
+  buildingId: string,
+): Promise<string> => (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
 
-const tellVisit =
-  (template: VisitTemplate): Handle<Told> =>
+const createVisitHandler =
+  (template: VisitTemplate): JobHandler<VisitEvent> =>
   async (event, tx, call) => {
     const { jobId, ticketId, buildingId, providerUserId } = event.payload;
     if (ticketId === null) return;
-    // Asked now, because no event carries the name, and a late event must not announce an outdated time.
-    const { name, isOff, startsAt, endsAt } = await call("marketplace.visitOf", {
+    // The visit is fetched from the marketplace, because no event contains the provider's name, and because a late
+    // event must not announce an outdated time.
+    const {
+      name,
+      isOff: isVisitCancelled,
+      startsAt,
+      endsAt,
+    } = await call("marketplace.visitOf", {
       id: jobId,
     });
     const isCancellation = template === "visit_cancelled";
-    if (isOff !== isCancellation) return;
+    if (isVisitCancelled !== isCancellation) return;
     const { tickets } = await call("tickets.waitingFor", { id: ticketId });
-    const [main] = tickets;
-    if (!main) return;
-    const staff = main.caretakerIds.length === 0 ? await staffOf(tx, buildingId) : [];
-    const timeZone = await zoneOf(tx, buildingId);
-    // The two sides have notifications of their own, and nobody gets two.
-    const told = new Set([...(await findCustomers(tx, event.payload)), providerUserId]);
+    const [mainTicket] = tickets;
+    if (!mainTicket) return;
+    const staff =
+      mainTicket.caretakerIds.length === 0 ? await findStaff(tx, buildingId) : [];
+    const timeZone = await findTimeZone(tx, buildingId);
+    // Collects who must not be notified again. The job's customers and provider get other notifications about the job.
+    const notifiedIds = new Set([
+      ...(await findCustomers(tx, event.payload)),
+      providerUserId,
+    ]);
     const notices = tickets.map((ticket): AddressedNotice => {
       const { id, number, title, reporterId, caretakerIds } = ticket;
-      // A cancellation opens the ticket again, of which its reporter and caretakers hear anyway.
-      const own = isCancellation ? [] : [reporterId, ...caretakerIds];
-      const to = (ticket === main ? [...own, ...staff] : own).filter(
-        (one) => !told.has(one),
-      );
-      for (const one of to) told.add(one);
+      // A cancellation reopens the ticket. Its reporter and caretakers are notified of that, so they are left out here.
+      const ticketUserIds = isCancellation ? [] : [reporterId, ...caretakerIds];
+      const to = (
+        ticket === mainTicket ? [...ticketUserIds, ...staff] : ticketUserIds
+      ).filter((userId) => !notifiedIds.has(userId));
+      for (const userId of to) notifiedIds.add(userId);
       return {
         to,
         template,
@@ -59,13 +80,13 @@ const tellVisit =
     await notify(tx, event, ...notices);
   };
 
-/** Managers can't decide their own cases. If that leaves none, the administrators decide. */
-const tellAdministrators: Handle<Step> = async (event, tx, call) => {
+/** Asks the administrators to decide a dispute if no manager may decide it, because all managers are involved in it. */
+const notifyAdministrators: JobHandler<JobStatusEvent> = async (event, tx, call) => {
   const { jobId, buildingId } = event.payload;
-  const canDecide = isNeutral(event.payload);
-  if ((await managersOf(tx, buildingId)).some(canDecide)) return;
+  const canDecide = isImpartial(event.payload);
+  if ((await findManagers(tx, buildingId)).some(canDecide)) return;
   const { title, startsAt, endsAt, reason } = event.payload;
-  const timeZone = await zoneOf(tx, buildingId);
+  const timeZone = await findTimeZone(tx, buildingId);
   await notify(tx, event, {
     to: (await call("iam.administrators", {})).userIds.filter(canDecide),
     template: "job_to_decide",
@@ -74,15 +95,16 @@ const tellAdministrators: Handle<Step> = async (event, tx, call) => {
   });
 };
 
-const tellStep: Handle<Step> = async (event, tx, call) => {
+const handleStatusChange: JobHandler<JobStatusEvent> = async (event, tx, call) => {
   const { from, to, onAccount } = event.payload;
-  if (to === "booked" && onAccount) await tellVisit("visit_booked")(event, tx, call);
-  if (to === "disputed") await tellAdministrators(event, tx, call);
+  if (to === "booked" && onAccount)
+    await createVisitHandler("visit_booked")(event, tx, call);
+  if (to === "disputed") await notifyAdministrators(event, tx, call);
   if (to === "cancelled" && from === "booked")
-    await tellVisit("visit_cancelled")(event, tx, call);
+    await createVisitHandler("visit_cancelled")(event, tx, call);
 };
 
-const both = <E>(first: Handle<E>, second: Handle<E>) => ({
+const chainHandlers = <E>(first: JobHandler<E>, second: JobHandler<E>) => ({
   batch: false,
   async handle(
     event: E,
@@ -94,16 +116,22 @@ const both = <E>(first: Handle<E>, second: Handle<E>) => ({
   },
 });
 
-/** Adds these notifications to the handlers that tell the two sides, because an event has one handler. */
-export const withRepairs = (sides: typeof onJob) => ({
-  ...sides,
-  "job.booked": both<IncomingEvent<"job.booked">>(
-    sides["job.booked"],
-    tellVisit("visit_booked"),
+/**
+ * Returns the job handlers, extended by the notifications about visits and disputes. They are chained because a service
+ * can have only one handler per event.
+ */
+export const addRepairHandlers = (jobHandlers: typeof onJob) => ({
+  ...jobHandlers,
+  "job.booked": chainHandlers<IncomingEvent<"job.booked">>(
+    jobHandlers["job.booked"],
+    createVisitHandler("visit_booked"),
   ),
-  "job.moved": both<IncomingEvent<"job.moved">>(
-    sides["job.moved"],
-    tellVisit("visit_moved"),
+  "job.moved": chainHandlers<IncomingEvent<"job.moved">>(
+    jobHandlers["job.moved"],
+    createVisitHandler("visit_moved"),
   ),
-  "job.status_changed": both(sides["job.status_changed"], tellStep),
+  "job.status_changed": chainHandlers(
+    jobHandlers["job.status_changed"],
+    handleStatusChange,
+  ),
 });

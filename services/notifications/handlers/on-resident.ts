@@ -1,50 +1,59 @@
 import type { HandlersOf, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, managersOf, putResident } from "../directory/directory.ts";
+import { findBuilding, findManagers, putResident } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
-import { namesOf } from "../repository.ts";
+import { loadNameLookup } from "../repository.ts";
 import { withdrawOffer } from "../withdrawal/flat-offers.ts";
-import { rightsEnded } from "../withdrawal/withdraw.ts";
+import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
-const about = (residencyId: string) => ({ type: "residency", id: residencyId }) as const;
+const toSubject = (residencyId: string) =>
+  ({ type: "residency", id: residencyId }) as const;
 
 type Claim = Pick<
   PayloadOf<"residency.created">,
   "residencyId" | "userId" | "buildingId" | "unitName"
 >;
 
-async function askManagers(
+async function askManagersToVerify(
   event: { eventId: string; payload: Claim },
   tx: Tx<"notifications">,
 ): Promise<void> {
   const { residencyId, userId, buildingId, unitName = null } = event.payload;
   await notify(tx, event, {
-    to: await managersOf(tx, buildingId),
+    to: await findManagers(tx, buildingId),
     template: "claim_to_decide",
-    variables: { name: (await namesOf(tx, [userId]))(userId), unit: unitName },
-    subject: about(residencyId),
+    variables: { name: (await loadNameLookup(tx, [userId]))(userId), unit: unitName },
+    subject: toSubject(residencyId),
     namedId: userId,
   });
 }
 
 export const onResident = {
-  /** Claims without a code or contact need a manager's decision. */
+  /** Asks the managers to verify a new residency, unless a code or the contact list has already verified it. */
   "residency.created": async (event, tx) => {
     const { residencyId, userId, buildingId, unitId, status, version } = event.payload;
     if (status !== "pending") return;
-    const waiting = { verified: false, pending: true, version };
-    await putResident(tx, { _id: residencyId, userId, buildingId, unitId, ...waiting });
+    const pendingFields = { verified: false, pending: true, version };
+    await putResident(tx, {
+      _id: residencyId,
+      userId,
+      buildingId,
+      unitId,
+      ...pendingFields,
+    });
     await withdrawOffer(tx, event.payload);
-    await askManagers(event, tx);
+    await askManagersToVerify(event, tx);
   },
-  "residency.waiting": askManagers,
+  "residency.waiting": askManagersToVerify,
   "contact.login_deleted": async (event, tx, { deps }) => {
     const { buildingId, unitName: unit, residencyId } = event.payload;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       template: "login_deleted",
       variables: { unit, withoutFees: !deps.hasBilling },
-      subject: residencyId ? about(residencyId) : { type: "building", id: buildingId },
+      subject: residencyId
+        ? toSubject(residencyId)
+        : { type: "building", id: buildingId },
     });
   },
   "resident.verified": async (event, tx) => {
@@ -65,13 +74,16 @@ export const onResident = {
       to: [userId],
       template: "resident_verified",
       variables: { building, unit: unitName ?? null },
-      subject: about(residencyId),
+      subject: toSubject(residencyId),
     });
   },
-  /** The person no longer receives notifications of the building. */
+  /**
+   * Records that the residency has ended, so that the person gets no more notifications for the building, and tells
+   * them why.
+   */
   "resident.unverified": async (event, tx) => {
-    const { residencyId, userId, buildingId, unitId, version, ...end } = event.payload;
-    const put = await putResident(tx, {
+    const { residencyId, userId, buildingId, unitId, version, ...ending } = event.payload;
+    const result = await putResident(tx, {
       _id: residencyId,
       userId,
       buildingId,
@@ -80,20 +92,20 @@ export const onResident = {
       pending: false,
       version,
     });
-    await rightsEnded(tx, { userId });
-    if (end.isContinued) return;
-    // They have withdrawn their claim, and never moved in.
-    if (end.reason === "ended" && put?.before?.pending) return;
+    await scheduleAccessChecks(tx, { userId });
+    if (ending.isContinued) return;
+    // The person withdrew their own unverified claim and never moved in, so no notification is needed.
+    if (ending.reason === "ended" && result?.before?.pending) return;
     await notify(tx, event, {
       to: [userId],
       template: "resident_unverified",
       variables: {
-        unit: end.unitName ?? null,
-        reason: end.reason,
-        explanation: end.explanation ?? null,
-        stays: end.stays ?? false,
+        unit: ending.unitName ?? null,
+        reason: ending.reason,
+        explanation: ending.explanation ?? null,
+        stays: ending.stays ?? false,
       },
-      subject: about(residencyId),
+      subject: toSubject(residencyId),
     });
   },
 } satisfies HandlersOf<"notifications">;

@@ -1,20 +1,23 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { SHORT_LINGER } from "#shared/flow/lingering";
-import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
+import { findBuilding, findManagers, findStaff } from "../directory/directory.ts";
 import {
   type AddressedNotice,
-  type Announcement,
+  type EventNotices,
   notify,
   notifyAll,
 } from "../planning/notify.ts";
-import { peopleOfTickets } from "../planning/ticket-recipients.ts";
-import { namesOf } from "../repository.ts";
+import { loadTicketPeople } from "../planning/ticket-recipients.ts";
+import { loadNameLookup } from "../repository.ts";
 import type { TicketName } from "../templates/visits.ts";
-import { isBookingOfJob } from "./on-repair.ts";
+import { isStartedByJob } from "./on-repair.ts";
 
-const about = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
+const toSubject = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
 
-/** Events of earlier versions have no title. */
+/**
+ * Returns the ticket's number and title for a template. The title is optional, because events of earlier releases have
+ * none.
+ */
 const describeTicket = ({
   payload: { number, title },
 }: {
@@ -24,11 +27,13 @@ const describeTicket = ({
   ...(title && { title }),
 });
 
-type Overdue = IncomingEvent<"ticket.sla_breached"> | IncomingEvent<"ticket.escalated">;
+type OverdueEvent =
+  | IncomingEvent<"ticket.sla_breached">
+  | IncomingEvent<"ticket.escalated">;
 
-async function tellOverdue(
+async function notifyOfOverdueTicket(
   tx: Tx<"notifications">,
-  event: Overdue,
+  event: OverdueEvent,
   to: readonly string[],
 ): Promise<void> {
   const { ticketId, buildingId, clock, dueAt } = event.payload;
@@ -38,12 +43,16 @@ async function tellOverdue(
     to,
     template: "ticket_overdue",
     variables,
-    subject: about(ticketId),
+    subject: toSubject(ticketId),
   });
 }
 
-/** The assignee. If nobody is available, the team and the manager. */
-async function caring(
+/**
+ * Returns the staff who are responsible for a ticket, which is normally only the assignee. If there is no assignee or
+ * the assignee is absent, the event lists the available team members in `watcherIds`. These members and the building's
+ * managers are then returned too.
+ */
+async function findResponsibleStaff(
   tx: Tx<"notifications">,
   {
     buildingId,
@@ -56,19 +65,26 @@ async function caring(
 ): Promise<string[]> {
   const assignee = assigneeId === null ? [] : [assigneeId];
   if (!watcherIds) return assignee;
-  return [...assignee, ...watcherIds, ...(await managersOf(tx, buildingId))];
+  return [...assignee, ...watcherIds, ...(await findManagers(tx, buildingId))];
 }
 
 export const onTicket = {
-  /** The most frequent notification, so several are written together. */
+  /**
+   * Notifies the reporter and the staff of new tickets. This is the most frequent notification, so events are handled
+   * in batches.
+   */
   "ticket.created": {
     ...SHORT_LINGER,
     async handleAll(arrivals) {
-      const { managersOf, caretakersOf, nameOf } = await peopleOfTickets(
+      const {
+        managersOf: getManagers,
+        caretakersOf: getCaretakers,
+        nameOf: getReporterName,
+      } = await loadTicketPeople(
         arrivals[0].tx,
         arrivals.map(({ event }) => event.payload),
       );
-      const announced = arrivals.map(({ tx, event }): Announcement => {
+      const eventNotices = arrivals.map(({ tx, event }): EventNotices => {
         const {
           ticketId,
           number,
@@ -78,7 +94,7 @@ export const onTicket = {
           buildingId,
           watcherIds = [],
         } = event.payload;
-        const subject = about(ticketId);
+        const subject = toSubject(ticketId);
         const isDanger = (event.payload.danger ?? event.payload.emergency) !== undefined;
         const notices: AddressedNotice[] = [
           {
@@ -90,21 +106,21 @@ export const onTicket = {
           },
           {
             to: [
-              ...managersOf(buildingId),
+              ...getManagers(buildingId),
               ...watcherIds,
-              ...caretakersOf(event.payload),
+              ...getCaretakers(event.payload),
             ],
             except: reporterId,
             template: "ticket_reported",
             coveredBy: isDanger && "danger_alert",
             subject,
             namedId: reporterId,
-            variables: { number, title, priority, name: nameOf(reporterId) },
+            variables: { number, title, priority, name: getReporterName(reporterId) },
           },
         ];
         return { tx, event, notices };
       });
-      await notifyAll(announced);
+      await notifyAll(eventNotices);
     },
   },
   "ticket.assigned": async (event, tx) => {
@@ -115,56 +131,65 @@ export const onTicket = {
       buildingId,
       reporterId = null,
     } = event.payload;
-    // It was assigned as it was reported, of which the reporter and the managers hear anyway.
+    // Version 1 means that the ticket was assigned when it was reported. An assignee who is the reporter or a manager
+    // already gets an e-mail about the new ticket, and needs none about the assignment.
     const isNew = event.payload.version === 1;
-    const covered = event.payload.isDanger
+    const coverage = event.payload.isDanger
       ? { coveredBy: "danger_alert" as const }
       : {
           coveredBy: "ticket_reported" as const,
-          coveredFor: isNew ? [reporterId, ...(await managersOf(tx, buildingId))] : [],
+          coveredFor: isNew ? [reporterId, ...(await findManagers(tx, buildingId))] : [],
         };
     await notify(tx, event, {
-      ...covered,
+      ...coverage,
       to: [assigneeId],
       except: actorId,
       template: "ticket_assigned",
       variables: describeTicket(event),
-      subject: about(ticketId),
+      subject: toSubject(ticketId),
     });
   },
-  /** The manager must find another assignee. If a colleague unassigned the ticket, the former assignee is not notified. */
+  /**
+   * Notifies the managers, who must find another assignee. The former assignee is not notified, even if a colleague
+   * unassigned them.
+   */
   "ticket.unassigned": async (event, tx) => {
     const { ticketId, buildingId, actorId, reason } = event.payload;
     await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
+      to: await findManagers(tx, buildingId),
       except: actorId,
       template: "ticket_unassigned",
       variables: { ...describeTicket(event), reason },
-      subject: about(ticketId),
+      subject: toSubject(ticketId),
     });
   },
-  /** Notifies the assignee, or all staff if there is none, and the manager. */
+  /** Notifies the managers and the assignee of a missed deadline. Without an assignee, all staff are notified instead. */
   "ticket.sla_breached": async (event, tx) => {
     const { buildingId, assigneeId, escalates = false } = event.payload;
     if (escalates) return;
-    const staff = assigneeId ? [assigneeId] : await staffOf(tx, buildingId);
-    await tellOverdue(tx, event, [...staff, ...(await managersOf(tx, buildingId))]);
+    const staff = assigneeId ? [assigneeId] : await findStaff(tx, buildingId);
+    await notifyOfOverdueTicket(tx, event, [
+      ...staff,
+      ...(await findManagers(tx, buildingId)),
+    ]);
   },
-  /** According to the building's escalation levels. */
+  /**
+   * Notifies the people at the escalation level that the overdue ticket has reached: staff, managers or administrators.
+   */
   "ticket.escalated": {
     handle: async (event, tx, { call }) => {
       const { buildingId, assigneeId, to } = event.payload;
-      const people = {
-        staff: async () => (assigneeId ? [assigneeId] : await staffOf(tx, buildingId)),
-        manager: () => managersOf(tx, buildingId),
+      const findRecipientsByLevel = {
+        staff: async () => (assigneeId ? [assigneeId] : await findStaff(tx, buildingId)),
+        manager: () => findManagers(tx, buildingId),
         admin: async () => (await call("iam.administrators", {})).userIds,
       };
-      await tellOverdue(tx, event, await people[to]());
+      await notifyOfOverdueTicket(tx, event, await findRecipientsByLevel[to]());
     },
     batch: false,
   },
   "ticket.status_changed": async (event, tx) => {
-    if (isBookingOfJob(event.payload)) return;
+    if (isStartedByJob(event.payload)) return;
     const {
       ticketId,
       reporterId,
@@ -174,9 +199,11 @@ export const onTicket = {
       resolution = null,
       follows,
     } = event.payload;
-    const staff = await caring(tx, event.payload);
+    const staff = await findResponsibleStaff(tx, event.payload);
     await notify(tx, event, {
-      // The work goes on in the main ticket, and the e-mail about a merge is enough for the reporter.
+      // `follows` is set if this ticket is a duplicate that takes over the status of its main ticket. The staff then
+      // get no e-mail, because they work on the main ticket. At the merge itself the reporter gets none either, because
+      // the merge has its own e-mail.
       coveredBy: follows !== undefined && "ticket_merged",
       coveredFor:
         follows === "merge"
@@ -186,16 +213,19 @@ export const onTicket = {
       variables: { ...describeTicket(event), to, reason, resolution },
       to: [reporterId, ...staff],
       except: actorId,
-      subject: about(ticketId),
+      subject: toSubject(ticketId),
     });
   },
-  /** Tells the reporter and the assignee of a changed visit time. The removal of a visit that has passed is no news. */
+  /**
+   * Notifies the reporter and the assignee when the time of a visit is set, changed or removed. Nobody is notified if
+   * the removed visit was in the past.
+   */
   "ticket.updated": async (event, tx) => {
     const { ticketId, buildingId, reporterId, actorId } = event.payload;
     if (!event.payload.visit) return;
     const { from, to, assigneeId, reporterLeft } = event.payload.visit;
-    const awaited = from !== null && new Date(from) > event.timestamp ? from : null;
-    const startsAt = to ?? awaited;
+    const upcomingStart = from !== null && new Date(from) > event.timestamp ? from : null;
+    const startsAt = to ?? upcomingStart;
     if (startsAt === null) return;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
     const visit = {
@@ -207,8 +237,8 @@ export const onTicket = {
       timeZone,
     };
     const template =
-      to === null ? "visit_cancelled" : awaited ? "visit_moved" : "visit_booked";
-    const notice = { template, except: actorId, subject: about(ticketId) } as const;
+      to === null ? "visit_cancelled" : upcomingStart ? "visit_moved" : "visit_booked";
+    const notice = { template, except: actorId, subject: toSubject(ticketId) } as const;
     await notify(
       tx,
       event,
@@ -220,12 +250,12 @@ export const onTicket = {
       },
     );
   },
-  /** Only for public comments; internal ones have no event. */
+  /** Notifies the people involved in a ticket of a public comment. Internal comments publish no event. */
   "ticket_comment.created": async (event, tx) => {
     const { ticketId, authorId, reporterId, contractorId, number, copyOf, main } =
       event.payload;
-    const name = (await namesOf(tx, [authorId]))(authorId);
-    const tell = (
+    const name = (await loadNameLookup(tx, [authorId]))(authorId);
+    const buildNotice = (
       id: string,
       number: number,
       to: AddressedNotice["to"],
@@ -239,43 +269,51 @@ export const onTicket = {
       },
       to,
       except: authorId,
-      subject: about(id),
+      subject: toSubject(id),
       namedId: authorId,
     });
-    // Those who work on it have heard of the original.
+    // A comment that was copied from the main ticket goes only to the duplicate's reporter, because the staff were
+    // notified of the original comment.
     const to = copyOf
       ? [reporterId]
-      : [reporterId, contractorId, ...(await caring(tx, event.payload))];
-    // The provider of the main ticket reads the comment there, and can't open the duplicate.
-    const provider =
+      : [reporterId, contractorId, ...(await findResponsibleStaff(tx, event.payload))];
+    // If the comment was written on a duplicate, the main ticket's provider gets a notice that links to the main
+    // ticket. The provider can read the comment there, but may not open the duplicate.
+    const providerNotices =
       main && !to.includes(main.contractorId)
-        ? [tell(main.ticketId, main.number, [main.contractorId])]
+        ? [buildNotice(main.ticketId, main.number, [main.contractorId])]
         : [];
-    await notify(tx, event, tell(ticketId, number, to), ...provider);
+    await notify(tx, event, buildNotice(ticketId, number, to), ...providerNotices);
   },
-  /** Tells the reporter of a duplicate which ticket continues, and those in charge of either ticket. */
+  /**
+   * Tells the duplicate's reporter in which ticket the work continues, and notifies the staff responsible for either
+   * ticket.
+   */
   "ticket.merged": async (event, tx) => {
     const { ticketId, mainId, reporterId, into, actorId } = event.payload;
     const { assigneeId = null, formerAssigneeId } = event.payload;
     const staff = [
-      ...(await caring(tx, { ...event.payload, assigneeId })),
+      ...(await findResponsibleStaff(tx, { ...event.payload, assigneeId })),
       formerAssigneeId,
     ];
-    const both = { except: actorId, variables: { ...describeTicket(event), into } };
+    const sharedFields = {
+      except: actorId,
+      variables: { ...describeTicket(event), into },
+    };
     await notify(
       tx,
       event,
       {
-        ...both,
+        ...sharedFields,
         to: [reporterId],
         template: "ticket_merged",
-        subject: about(ticketId),
+        subject: toSubject(ticketId),
       },
       {
-        ...both,
+        ...sharedFields,
         to: staff.filter((id) => id !== reporterId),
         template: "ticket_duplicate_added",
-        subject: about(mainId),
+        subject: toSubject(mainId),
       },
     );
   },

@@ -1,7 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { buildSecondErasureJob } from "#backbone/support";
 import { forgetPerson } from "../directory/forget.ts";
-import { forgotten } from "../directory/people.ts";
+import { createTombstone } from "../directory/people.ts";
 import { people } from "../repository.ts";
 
 export const onUserDeleted = {
@@ -9,7 +9,7 @@ export const onUserDeleted = {
     const { userId, version } = payload;
     const person = await people(tx).findOne({ _id: userId });
     await people(tx).deleteOne({ _id: userId });
-    await people(tx).insertOne(forgotten(userId, version));
+    await people(tx).insertOne(createTombstone(userId, version));
     await forgetPerson(tx, userId, person?.email);
     await tx.schedule(buildSecondErasureJob(userId, tx.now));
   },

@@ -1,35 +1,38 @@
-/** Updates the directory of people, and sends account-related notifications. */
+/** Updates this service's copy of each user's profile, and sends the notifications about registration and passwords. */
 import type { HandlersOf, Tx } from "#backbone";
-import { type PersonFields, withFields } from "../directory/people.ts";
+import { applyNewerFields, type PersonFields } from "../directory/people.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson, people } from "../repository.ts";
 
-async function remember(
+async function savePerson(
   tx: Tx<"notifications">,
   userId: string,
   fields: PersonFields,
   version: number,
 ): Promise<void> {
-  const next = withFields(
+  const next = applyNewerFields(
     await people(tx).findOne({ _id: userId }),
     userId,
     fields,
     version,
   );
   if (!next) return;
-  const { _id, ...known } = next;
-  await people(tx).updateOne({ _id }, { $set: known }, { upsert: true });
+  const { _id, ...personFields } = next;
+  await people(tx).updateOne({ _id }, { $set: personFields }, { upsert: true });
 }
 
-/** Secrets are requested when the e-mail is sent. */
-const ASKED_LATER = { link: "", token: "", expiresAt: "", timeZone: "UTC" };
+/**
+ * Placeholders for the token and its link. The real values are fetched when the e-mail is sent, so that they aren't
+ * stored with the notification.
+ */
+const TOKEN_PLACEHOLDERS = { link: "", token: "", expiresAt: "", timeZone: "UTC" };
 
 export const onUser = {
   "user.created": async (event, tx) => {
     const { userId, ...fields } = event.payload;
     const { displayName } = fields;
-    await remember(tx, userId, fields, 1);
-    const variables = { displayName, ...ASKED_LATER };
+    await savePerson(tx, userId, fields, 1);
+    const variables = { displayName, ...TOKEN_PLACEHOLDERS };
     await notify(
       tx,
       event,
@@ -37,7 +40,10 @@ export const onUser = {
       { to: [userId], template: "verify_email", variables },
     );
   },
-  /** The owner of a verified address is informed; for an unverified one, the verification e-mail is sent again. */
+  /**
+   * Somebody tried to register with an address that already has an account. If the address is verified, its owner is
+   * told of the attempt. Otherwise the verification e-mail is sent again.
+   */
   "registration.repeated": async (event, tx) => {
     const { userId, verified } = event.payload;
     const displayName = (await findPerson(tx, userId))?.displayName ?? "";
@@ -51,11 +57,11 @@ export const onUser = {
       await notify(tx, event, {
         to: [userId],
         template: "verify_email",
-        variables: { displayName, ...ASKED_LATER },
+        variables: { displayName, ...TOKEN_PLACEHOLDERS },
       });
   },
   "password_reset.created": async (event, tx) => {
-    const variables = { displayName: "", ...ASKED_LATER };
+    const variables = { displayName: "", ...TOKEN_PLACEHOLDERS };
     await notify(tx, event, {
       to: [event.payload.userId],
       template: "reset_password",
@@ -64,6 +70,6 @@ export const onUser = {
   },
   "user.updated": async ({ payload }, tx) => {
     const { userId, version, changed } = payload;
-    await remember(tx, userId, changed as PersonFields, version);
+    await savePerson(tx, userId, changed as PersonFields, version);
   },
 } satisfies HandlersOf<"notifications">;

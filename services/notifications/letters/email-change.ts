@@ -1,14 +1,17 @@
-/** Sends the confirmation link to a new e-mail address, which the directory does not contain yet. */
+/**
+ * The job that sends the confirmation link to a user's new e-mail address. An ordinary notification can't do this,
+ * because it would go to the address in the user's profile.
+ */
 import type { JobKind, NewJob } from "#backbone";
 import { retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
 import { laneName } from "../planning/plan.ts";
 import { render } from "../templates/render.ts";
-import { sendLetter } from "./letter.ts";
+import { sendDirectMail } from "./letter.ts";
 
-const CHANGE = "mail-new-address";
+const JOB_KIND = "mail-new-address";
 
-interface ChangeData {
+interface EmailChangeData {
   userId: string;
   changeId: string;
   displayName: string;
@@ -16,15 +19,15 @@ interface ChangeData {
   timeZone: string;
 }
 
-export const newAddressJob = (data: ChangeData): NewJob<ChangeData> => ({
-  kind: CHANGE,
+export const buildNewAddressJob = (data: EmailChangeData): NewJob<EmailChangeData> => ({
+  kind: JOB_KIND,
   key: data.changeId,
   data,
   lane: laneName("email", "urgent"),
 });
 
-export const mailNewAddress: JobKind<"notifications", ChangeData> = {
-  kind: CHANGE,
+export const mailNewAddress: JobKind<"notifications", EmailChangeData> = {
+  kind: JOB_KIND,
   async run(job, tools) {
     const { userId, changeId, displayName, locale, timeZone } = job.data;
     const { change } = await tools.call("iam.emailChange", { userId, changeId });
@@ -37,10 +40,10 @@ export const mailNewAddress: JobKind<"notifications", ChangeData> = {
       expiresAt,
       timeZone,
     };
-    const letter = { id: `${changeId}-new`, template, email, locale } as const;
-    await sendLetter(
+    const mail = { id: `${changeId}-new`, template, email, locale } as const;
+    await sendDirectMail(
       tools,
-      { ...letter, ...render(template, "email", variables, locale) },
+      { ...mail, ...render(template, "email", variables, locale) },
       job,
     );
     return async () => {};

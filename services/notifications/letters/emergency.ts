@@ -1,6 +1,7 @@
 /**
- * Sends emergencies by e-mail to people on the contact list without an account. residency stores the list; here, an
- * address exists only in a job until its e-mail is sent, or in the record of its failure.
+ * Sends emergencies by e-mail to people who are on a building's contact list but have no account. The residency service
+ * stores that list. This service keeps an address only in the job that sends the e-mail, or in the record of its
+ * failure.
  */
 import { createHash } from "node:crypto";
 import { type JobKind, type NewJob, untilDone } from "#backbone";
@@ -8,38 +9,41 @@ import { retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
 import { SEND_DEADLINE_MS, within } from "../delivery/send-to-addresses.ts";
 import { brandMail } from "../mail/branding.ts";
-import { houseOf } from "../mail/building-brand.ts";
-import { soon } from "../planning/broadcast.ts";
-import { framed } from "../templates/mail/compose.ts";
-import { catalogueOf, render } from "../templates/render.ts";
+import { loadBuildingBrand } from "../mail/building-brand.ts";
+import { shortBackOff } from "../planning/broadcast.ts";
+import { addGreetingAndLinks } from "../templates/mail/compose.ts";
+import { getCatalogue, render } from "../templates/render.ts";
 import type { TemplateVariables } from "../templates/templates.ts";
 
-const LIST = "emergency-contacts";
-const MAIL = "mail-contact";
-/** Before normal notifications, like the residents' emergency e-mails. */
+const LIST_JOB_KIND = "emergency-contacts";
+const MAIL_JOB_KIND = "mail-contact";
+/**
+ * The job lane (waiting line) that is also used for residents' emergency notifications. It has priority over normal
+ * broadcasts.
+ */
 const LANE = "broadcast:emergency";
 
 interface EmergencyData {
   eventId: string;
   buildingId: string;
   variables: TemplateVariables["emergency"];
-  /** Language of the building's manager, because those of the recipients are unknown. */
+  /** The language of the building's manager, which is used because the recipients' languages are unknown. */
   locale: string;
 }
 interface ContactMail extends EmergencyData {
   address: string;
 }
 
-export const emergencyJob = (data: EmergencyData): NewJob => ({
-  kind: LIST,
+export const buildEmergencyJob = (data: EmergencyData): NewJob => ({
+  kind: LIST_JOB_KIND,
   key: data.eventId,
   data,
   lane: LANE,
 });
 
-/** Creates one job per contact, so that each is retried separately. */
+/** Fetches the contacts' addresses and schedules one job per address, so that each e-mail is retried separately. */
 export const listContacts: JobKind<"notifications", EmergencyData> = {
-  kind: LIST,
+  kind: LIST_JOB_KIND,
   async run({ data }, { call }) {
     const { emails } = await call("residency.unclaimedContacts", {
       buildingId: data.buildingId,
@@ -47,8 +51,8 @@ export const listContacts: JobKind<"notifications", EmergencyData> = {
     const mails = emails.map((address) => {
       const mail: ContactMail = { ...data, address };
       return {
-        kind: MAIL,
-        key: `${data.eventId}/${hashOf(address)}`,
+        kind: MAIL_JOB_KIND,
+        key: `${data.eventId}/${hashAddress(address)}`,
         data: mail,
         lane: LANE,
       };
@@ -56,27 +60,29 @@ export const listContacts: JobKind<"notifications", EmergencyData> = {
     return (tx) => tx.schedule(...mails);
   },
   ...untilDone,
-  // The same pauses as for residents.
-  retryAfter: soon,
+  // Retries after short pauses, like the job that notifies residents of the emergency.
+  retryAfter: shortBackOff,
 };
 
 export const mailContact: JobKind<"notifications", ContactMail> = {
-  kind: MAIL,
+  kind: MAIL_JOB_KIND,
   async run({ data, attempts, dueAt }, { deps: { senders, read, firm } }) {
-    const house = await houseOf(read, data.buildingId);
+    const brand = await loadBuildingBrand(read, data.buildingId);
     const { title, body: text } = render(
       "emergency",
       "email",
       data.variables,
       data.locale,
     );
-    const body = framed("emergency", text, catalogueOf(data.locale), { name: "" });
+    const body = addGreetingAndLinks("emergency", text, getCatalogue(data.locale), {
+      name: "",
+    });
     const sending = senders.email.send({
-      notificationId: `${data.eventId}-${hashOf(data.address)}`,
+      notificationId: `${data.eventId}-${hashAddress(data.address)}`,
       userId: "",
       address: { to: data.address },
       ...brandMail(
-        { subject: title, text: body, locale: data.locale, house },
+        { subject: title, text: body, locale: data.locale, house: brand },
         await firm(),
         [],
       ),
@@ -95,5 +101,5 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
   giveUp: (job, error) => letterFailed(job, error, "emergency"),
 };
 
-const hashOf = (address: string): string =>
+const hashAddress = (address: string): string =>
   createHash("sha256").update(address).digest("base64url").slice(0, 22);

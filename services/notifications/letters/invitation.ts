@@ -1,37 +1,39 @@
 /**
- * Sends an invitation by e-mail to somebody who may have no account. Address, names and token are requested when it is
- * sent, and not stored here.
+ * Sends an invitation by e-mail to somebody who may have no account. The address, the names and the token are fetched
+ * when the e-mail is sent, so that this service doesn't store them.
  */
 import type { JobKind, NewJob } from "#backbone";
 import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
 import { render } from "../templates/render.ts";
-import { type Letter, sendLetter } from "./letter.ts";
+import { type DirectMail, sendDirectMail } from "./letter.ts";
 
-const INVITE = "mail-invitation";
+const JOB_KIND = "mail-invitation";
 export const INVITATION_LANE = "email:invitations";
 
 interface InvitationData {
   eventId: string;
   invitationId: string;
   locale: string;
-  /** For staff invitations: data about the building. Absent: the invitation is for a resident. */
+  /** The building in which the invited person will work as staff or manager. It is absent if a resident is invited. */
   work?: { building: string; timeZone: string };
 }
 
-/** Low priority, because a whole building may be invited at once. */
-export const invitationJob = (data: InvitationData): NewJob<InvitationData> => ({
-  kind: INVITE,
+/** Returns the job that sends an invitation. It has low priority, because a whole building may be invited at once. */
+export const buildInvitationJob = (data: InvitationData): NewJob<InvitationData> => ({
+  kind: JOB_KIND,
   key: data.eventId,
   data,
   lane: INVITATION_LANE,
 });
 
-/** @returns undefined if the invitation was withdrawn or accepted */
-async function letterOf(
+/**
+ * Fetches the invitation and renders its e-mail. Returns undefined if the invitation was withdrawn or already accepted.
+ */
+async function loadInvitationMail(
   { eventId, invitationId: id, locale, work }: InvitationData,
   { call, deps: { links } }: DeliverTools,
-): Promise<Letter | undefined> {
+): Promise<DirectMail | undefined> {
   const { invitation } = work
     ? await call("iam.staffInvitation", { id })
     : await call("residency.showInvitation", { id });
@@ -39,28 +41,28 @@ async function letterOf(
     return undefined;
   const { email, expiresAt } = invitation;
   const { token } = await call("iam.invitationToken", { id });
-  const link = { link: links.join(token), expiresAt };
-  const head = { id: eventId, email, locale };
+  const linkVariables = { link: links.join(token), expiresAt };
+  const mailFields = { id: eventId, email, locale };
   if (work && "role" in invitation) {
     const template = "staff_invitation";
-    const variables = { ...work, role: invitation.role, ...link };
-    return { ...head, template, ...render(template, "email", variables, locale) };
+    const variables = { ...work, role: invitation.role, ...linkVariables };
+    return { ...mailFields, template, ...render(template, "email", variables, locale) };
   }
   if (!("unitName" in invitation)) return undefined;
   const template = "invitation";
   const { unitName: unit, buildingName: building, timeZone } = invitation;
   return {
-    ...head,
+    ...mailFields,
     template,
-    ...render(template, "email", { building, unit, timeZone, ...link }, locale),
+    ...render(template, "email", { building, unit, timeZone, ...linkVariables }, locale),
   };
 }
 
 export const mailInvitation: JobKind<"notifications", InvitationData> = {
-  kind: INVITE,
+  kind: JOB_KIND,
   async run(job, tools) {
-    const letter = await letterOf(job.data, tools);
-    if (letter) await sendLetter(tools, letter, job);
+    const mail = await loadInvitationMail(job.data, tools);
+    if (mail) await sendDirectMail(tools, mail, job);
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>

@@ -1,44 +1,47 @@
 /**
- * Sends an invoice, a credit note or a reminder by e-mail to a payer without a login. Address and name are requested when
- * it is sent, and not stored here.
+ * Sends an invoice, a credit note or a reminder by e-mail to a payer who has no user account. The payer's address and
+ * name are fetched when the e-mail is sent, so that this service doesn't store them.
  */
 import type { JobKind, NewJob } from "#backbone";
 import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
-import { houseOf } from "../mail/building-brand.ts";
-import { detailsOf, isSettled } from "../mail/details.ts";
+import { loadBuildingBrand } from "../mail/building-brand.ts";
+import { isDebtPaid, loadDetails } from "../mail/details.ts";
 import { laneName } from "../planning/plan.ts";
-import { framed } from "../templates/mail/compose.ts";
-import { catalogueOf, render } from "../templates/render.ts";
+import { addGreetingAndLinks } from "../templates/mail/compose.ts";
+import { getCatalogue, render } from "../templates/render.ts";
 import type { TemplateVariables } from "../templates/templates.ts";
-import { type Letter, sendLetter } from "./letter.ts";
+import { type DirectMail, sendDirectMail } from "./letter.ts";
 
-const KIND = "mail-invoice";
+const JOB_KIND = "mail-invoice";
 
 type InvoiceTemplate = "invoice_issued" | "invoice_overdue" | "account_overdue";
 
 export interface InvoiceMail {
   eventId: string;
-  /** Absent in the reminder of a whole account. */
+  /** Absent if the e-mail is a reminder of all the payer's debts instead of one invoice. */
   invoiceId?: string;
   buildingId: string;
   template: InvoiceTemplate;
   variables: TemplateVariables[InvoiceTemplate];
 }
 
-/** Low priority, because a whole building is charged at once. */
-export const invoiceMailJob = (data: InvoiceMail): NewJob<InvoiceMail> => ({
-  kind: KIND,
+/** Returns the job that sends the e-mail. It has low priority, because a whole building is charged at once. */
+export const buildInvoiceMailJob = (data: InvoiceMail): NewJob<InvoiceMail> => ({
+  kind: JOB_KIND,
   key: data.eventId,
   data,
   lane: laneName("email", "bulk"),
 });
 
-/** @returns undefined if no address is known, or a reminder has come too late */
-async function letterOf(
+/**
+ * Fetches the payer's address and renders the e-mail. Returns undefined if no address is known, or if the e-mail is a
+ * reminder of a debt that has been paid meanwhile.
+ */
+async function loadInvoiceMail(
   { eventId, invoiceId: id, buildingId, template, variables }: InvoiceMail,
   tools: DeliverTools,
-): Promise<Letter | undefined> {
+): Promise<DirectMail | undefined> {
   const { addressee } =
     "accountId" in variables
       ? await tools.call("billing.reminderNotice", {
@@ -49,13 +52,13 @@ async function letterOf(
   if (!addressee) return undefined;
   const { email, name, language: locale } = addressee;
   const subject = id ? { type: "invoice", id } : null;
-  const { details } = await detailsOf(tools, {
+  const { details } = await loadDetails(tools, {
     template,
     subject,
     variables,
     houseId: buildingId,
   });
-  if (isSettled(template, details)) return undefined;
+  if (isDebtPaid(template, details)) return undefined;
   const { title, body } = render(template, "email", variables, locale, "UTC", details);
   return {
     id: eventId,
@@ -63,16 +66,16 @@ async function letterOf(
     email,
     locale,
     title,
-    body: framed(template, body, catalogueOf(locale), { name }),
-    house: await houseOf(tools.deps.read, buildingId),
+    body: addGreetingAndLinks(template, body, getCatalogue(locale), { name }),
+    house: await loadBuildingBrand(tools.deps.read, buildingId),
   };
 }
 
 export const mailInvoice: JobKind<"notifications", InvoiceMail> = {
-  kind: KIND,
+  kind: JOB_KIND,
   async run(job, tools) {
-    const letter = await letterOf(job.data, tools);
-    if (letter) await sendLetter(tools, letter, job);
+    const mail = await loadInvoiceMail(job.data, tools);
+    if (mail) await sendDirectMail(tools, mail, job);
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>

@@ -1,4 +1,7 @@
-/** An e-mail to an address that does not belong to a person in the directory. The address exists only in the job. */
+/**
+ * Sends an e-mail directly to an address that is not in a user's profile, such as that of an invited person. No
+ * notification is stored for such an e-mail.
+ */
 
 import type { House } from "../channels/channel.ts";
 import type { DeliverTools } from "../delivery/deliver.ts";
@@ -6,21 +9,21 @@ import { SEND_DEADLINE_MS, within } from "../delivery/send-to-addresses.ts";
 import { brandMail } from "../mail/branding.ts";
 import type { Template } from "../templates/templates.ts";
 
-export interface Letter {
-  /** Distinguishes a repeated attempt from another e-mail. */
+export interface DirectMail {
+  /** The same for every attempt to send this e-mail, so that a repeated attempt can be told from a new e-mail. */
   id: string;
   template: Template;
   email: string;
   title: string;
   body: string;
   locale: string;
-  /** The building in whose name it is sent. */
+  /** The name and logo of the building in whose name the e-mail is sent. */
   house?: House | null;
 }
 
-export async function sendLetter(
+export async function sendDirectMail(
   { deps: { senders, links, firm } }: Pick<DeliverTools, "deps">,
-  { id, template, email, title, body, locale, house = null }: Letter,
+  { id, template, email, title, body, locale, house = null }: DirectMail,
   { attempts, dueAt }: { attempts: number; dueAt: Date },
 ): Promise<void> {
   const sending = senders.email.send({

@@ -6,8 +6,11 @@ import { declareCollection } from "#shared/mongo/collection";
 export const appearances = declareCollection<AppearanceDoc>("appearances");
 
 export interface AppearanceDoc extends ResourceDoc {
-  /** The `_id` is that of the building. */
+  /**
+   * The sender name of the building's e-mails, or null for the platform's name. The document's `_id` is the building's
+   * id.
+   */
   senderName: string | null;
-  /** PNG. */
+  /** The logo as a PNG file. */
   logo?: Binary;
 }

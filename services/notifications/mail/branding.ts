@@ -1,24 +1,28 @@
-/** Gives an e-mail the head of its building and the footer of the firm. Pure. */
+/** Adds the building's name and logo to an e-mail, and a footer with the firm's name and legal links. */
 import type { Firm } from "#shared/firm";
 import { messages } from "#shared/messages";
 import { escapeHtml } from "#shared/text/html";
 import type { House, Message } from "../channels/channel.ts";
-import { localeShown } from "../templates/render.ts";
-import { lines } from "../templates/words.ts";
-import { htmlOf } from "./html.ts";
+import { resolveLanguage } from "../templates/render.ts";
+import { joinParagraphs } from "../templates/words.ts";
+import { renderHtml } from "./html.ts";
 
-interface Mail {
+interface UnbrandedMail {
   subject: string;
   text: string;
   locale: string;
   house: House | null;
 }
 
-/** @param bases of our own links; other addresses in the text do not become links */
+/**
+ * Returns the e-mail's text with the footer, and its HTML part. If the building has no name or logo, the firm's is
+ * used.
+ * @param linkPrefixes the prefixes of our own URLs. Other URLs in the text do not become links.
+ */
 export function brandMail(
-  { subject, text, locale, house: building }: Mail,
+  { subject, text, locale, house: building }: UnbrandedMail,
   firm: Firm,
-  bases: readonly string[],
+  linkPrefixes: readonly string[],
 ): Required<Pick<Message, "subject" | "text" | "html" | "house">> {
   const name = building?.name ?? firm.name;
   const logo = building?.logo ?? firm.logo?.png ?? null;
@@ -26,14 +30,14 @@ export function brandMail(
   const footer = renderFooter(firm, locale);
   return {
     subject,
-    text: lines(text, footer.text),
-    html: htmlOf(subject, text, locale, bases, house, footer.html),
+    text: joinParagraphs(text, footer.text),
+    html: renderHtml(subject, text, locale, linkPrefixes, house, footer.html),
     house,
   };
 }
 
 function renderFooter(firm: Firm, locale: string): { text: string; html: string } {
-  const { imprint, privacy } = messages(localeShown(locale)).mail;
+  const { imprint, privacy } = messages(resolveLanguage(locale)).mail;
   const names = firm.name ? [firm.name] : [];
   const links = [
     { label: imprint, url: firm.imprintUrl },

@@ -1,7 +1,7 @@
 /** The branding of the building in whose name an e-mail is sent: name, logo and sender. */
 
 import type { House } from "../channels/channel.ts";
-import type { Reads } from "../repository.ts";
+import type { BatchedReads } from "../repository.ts";
 import type { AppearanceDoc } from "./appearance.ts";
 
 export const viewAppearance = (buildingId: string, doc: AppearanceDoc | null) => ({
@@ -11,9 +11,12 @@ export const viewAppearance = (buildingId: string, doc: AppearanceDoc | null) =>
   version: doc?.version ?? 0,
 });
 
-/** null: no building, or its name is unknown. */
-export async function houseOf(
-  read: Reads,
+/**
+ * Loads the name, sender name and logo for a building's e-mails. Returns null if no building is given or its name is
+ * unknown.
+ */
+export async function loadBuildingBrand(
+  read: BatchedReads,
   buildingId: string | undefined,
 ): Promise<House | null> {
   if (buildingId === undefined) return null;

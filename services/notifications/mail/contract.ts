@@ -17,7 +17,7 @@ const AppearanceSchema = Type.Object({
 });
 const path = "/buildings/{id}/mail-appearance";
 
-export const houseActions = {
+export const mailActions = {
   getAppearance: action({
     summary: "Show the sender name and logo of a building's e-mails",
     access: "manager",

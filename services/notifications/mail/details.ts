@@ -1,57 +1,77 @@
 /**
- * Looks up what an e-mail says about its building, ticket or invoice. It is asked for at sending, so it is current, and
- * no copy of people's texts waits here.
+ * Loads the details that an e-mail gives about its building, ticket or invoice. They are loaded when the e-mail is
+ * sent, so that they are current, and so that queued e-mails hold no copy of people's texts.
  */
 import type { JobTools } from "#backbone";
 import { excerpt } from "#backbone/basics";
 import { getErrorCode } from "#backbone/support";
-import type { NotificationDoc, Subject } from "../model.ts";
-import type { Details } from "../templates/mail/details.ts";
+import type { NotificationDoc, NotificationSubject } from "../model.ts";
+import type { MailDetails } from "../templates/mail/details.ts";
 import type { Template, TemplateVariables } from "../templates/templates.ts";
 
 type Tools = JobTools<"notifications">;
-type About = Pick<NotificationDoc, "template" | "subject" | "variables" | "houseId"> & {
+type MailSource = Pick<
+  NotificationDoc,
+  "template" | "subject" | "variables" | "houseId"
+> & {
   userId?: string;
 };
 
-export interface Found {
-  details: Details;
-  /** Whose text is quoted. A stored copy of the e-mail is deleted with their account. */
+export interface LoadedDetails {
+  details: MailDetails;
+  /**
+   * The author of the text that the e-mail quotes. If they delete their account, any stored copy of the e-mail is
+   * deleted.
+   */
   quotedId?: string;
 }
 
-const QUOTE_LENGTH = 1_000;
-const DESCRIBED: readonly Template[] = [
+const MAX_QUOTE_LENGTH = 1_000;
+const TEMPLATES_QUOTING_DESCRIPTION: readonly Template[] = [
   "ticket_created",
   "ticket_reported",
   "ticket_assigned",
   "danger_alert",
 ];
 
-export async function detailsOf(tools: Tools, doc: About): Promise<Found> {
-  const [building, found] = await Promise.all([
+export async function loadDetails(tools: Tools, doc: MailSource): Promise<LoadedDetails> {
+  const [building, subjectDetails] = await Promise.all([
     doc.houseId === undefined ? null : tools.deps.read.building(doc.houseId),
-    aboutSubject(tools, doc),
+    loadSubjectDetails(tools, doc),
   ]);
-  if (!building?.name) return found;
+  if (!building?.name) return subjectDetails;
   const { name, address, timeZone = "UTC" } = building;
-  return { ...found, details: { ...found.details, house: { name, address, timeZone } } };
+  return {
+    ...subjectDetails,
+    details: { ...subjectDetails.details, house: { name, address, timeZone } },
+  };
 }
 
-/** Whether what a reminder asks for was paid while it waited, as after an outage. */
-export const isSettled = (template: Template, { arrears, invoice }: Details): boolean =>
-  arrears === null || (template === "invoice_overdue" && invoice?.rest === 0);
+/**
+ * Returns true if the e-mail is a reminder of a debt that was paid while the e-mail waited, for example during an
+ * outage.
+ */
+export const isDebtPaid = (
+  template: Template,
+  { arrears, invoice }: MailDetails,
+): boolean => arrears === null || (template === "invoice_overdue" && invoice?.rest === 0);
 
-/** An e-mail without these details is better than one that waits for another service. */
-const ifAvailable = <T>({ logger }: Tools, answer: Promise<T>): Promise<T | undefined> =>
-  answer.catch((error: unknown) => {
+/**
+ * Returns undefined if the request fails. The e-mail is then sent without these details, instead of waiting for the
+ * other service.
+ */
+const ignoreFailure = <T>(
+  { logger }: Tools,
+  request: Promise<T>,
+): Promise<T | undefined> =>
+  request.catch((error: unknown) => {
     logger.debug(`An e-mail goes out without its details: ${getErrorCode(error)}`);
     return undefined;
   });
 
-async function aboutSubject(tools: Tools, doc: About): Promise<Found> {
+async function loadSubjectDetails(tools: Tools, doc: MailSource): Promise<LoadedDetails> {
   const { subject, variables = {} } = doc;
-  if (subject?.type === "ticket") return aboutTicket(tools, doc, subject.id);
+  if (subject?.type === "ticket") return loadTicketDetails(tools, doc, subject.id);
   if (doc.template === "account_overdue") {
     const { accountId: id, overdue } = variables as TemplateVariables["account_overdue"];
     const { notice } = await tools.call("billing.reminderNotice", {
@@ -60,48 +80,54 @@ async function aboutSubject(tools: Tools, doc: About): Promise<Found> {
     });
     return { details: { arrears: notice } };
   }
-  const { paidFor } = variables as { paidFor?: Subject };
+  const { paidFor } = variables as { paidFor?: NotificationSubject };
   if (subject?.type === "invoice") {
-    // The link to the PDF is the point of this e-mail, so it waits for billing.
-    const invoice = await aboutInvoice(tools, subject.id, doc.userId);
+    // The e-mail is useless without the link to the PDF, so a failure of this call is not ignored, and the e-mail is
+    // retried.
+    const invoice = await loadInvoiceDetails(tools, subject.id, doc.userId);
     return {
-      details: { ...invoice, ...(await ifAvailable(tools, aboutSale(tools, paidFor))) },
+      details: {
+        ...invoice,
+        ...(await ignoreFailure(tools, loadPurchaseDetails(tools, paidFor))),
+      },
     };
   }
-  const about =
+  const detailsRequest =
     paidFor?.type === "invoice"
-      ? aboutInvoice(tools, paidFor.id, doc.userId)
-      : aboutSale(tools, paidFor);
-  return { details: { ...(await ifAvailable(tools, about)) } };
+      ? loadInvoiceDetails(tools, paidFor.id, doc.userId)
+      : loadPurchaseDetails(tools, paidFor);
+  return { details: { ...(await ignoreFailure(tools, detailsRequest)) } };
 }
 
-async function aboutTicket(
+async function loadTicketDetails(
   tools: Tools,
-  { template, variables = {} }: About,
+  { template, variables = {} }: MailSource,
   id: string,
-): Promise<Found> {
+): Promise<LoadedDetails> {
   const { commentId } = variables as { commentId?: string };
-  const asked = { id, ...(commentId !== undefined && { commentId }) };
-  const brief = await ifAvailable(tools, tools.call("tickets.brief", asked));
+  const params = { id, ...(commentId !== undefined && { commentId }) };
+  const brief = await ignoreFailure(tools, tools.call("tickets.brief", params));
   if (!brief) return { details: {} };
   const { description, comment, ...ticket } = brief;
-  const said = DESCRIBED.includes(template) ? description : comment;
-  if (!said) return { details: { ticket } };
-  const quote = excerpt(said.text, QUOTE_LENGTH);
-  return { details: { ticket: { ...ticket, quote } }, quotedId: said.authorId };
+  const quotedText = TEMPLATES_QUOTING_DESCRIPTION.includes(template)
+    ? description
+    : comment;
+  if (!quotedText) return { details: { ticket } };
+  const quote = excerpt(quotedText.text, MAX_QUOTE_LENGTH);
+  return { details: { ticket: { ...ticket, quote } }, quotedId: quotedText.authorId };
 }
 
-async function aboutInvoice(
+async function loadInvoiceDetails(
   { call, deps }: Tools,
   id: string,
   userId: string | undefined,
-): Promise<Details> {
+): Promise<MailDetails> {
   const { token, invoice } = await call("billing.invoiceLink", {
     id,
     ...(userId && { userId }),
   });
-  // A node of an earlier release answers with the token alone.
-  const unknown = {
+  // A billing node of an earlier release returns only the token, so empty values replace the invoice's details.
+  const emptyInvoice = {
     number: null,
     purpose: "",
     period: null,
@@ -109,13 +135,16 @@ async function aboutInvoice(
     iban: null,
     reference: null,
   };
-  return { invoice: { ...(invoice ?? unknown), link: deps.links.invoice(token) } };
+  return { invoice: { ...(invoice ?? emptyInvoice), link: deps.links.invoice(token) } };
 }
 
-async function aboutSale({ call }: Tools, sale: Subject | undefined): Promise<Details> {
-  if (sale?.type === "booking")
-    return { booking: await call("booking.receipt", { id: sale.id }) };
-  if (sale?.type !== "quote") return {};
-  const { isCancelled } = await call("marketplace.receipt", { id: sale.id });
+async function loadPurchaseDetails(
+  { call }: Tools,
+  purchase: NotificationSubject | undefined,
+): Promise<MailDetails> {
+  if (purchase?.type === "booking")
+    return { booking: await call("booking.receipt", { id: purchase.id }) };
+  if (purchase?.type !== "quote") return {};
+  const { isCancelled } = await call("marketplace.receipt", { id: purchase.id });
   return { job: { isCancelled } };
 }

@@ -1,7 +1,7 @@
-/** The targets of links in e-mails. */
-import type { Subject } from "../model.ts";
+/** Builds the URLs that e-mails link to. */
+import type { NotificationSubject } from "../model.ts";
 
-const PATHS: Readonly<Record<string, string>> = {
+const PATH_BY_SUBJECT_TYPE: Readonly<Record<string, string>> = {
   ticket: "tickets",
   post: "posts",
   document: "documents",
@@ -19,39 +19,46 @@ const PATHS: Readonly<Record<string, string>> = {
 };
 
 export interface Links {
-  /** Prefixes of all our links. */
+  /** Every URL that this object returns starts with one of these prefixes. */
   bases: readonly string[];
   verifyEmail(token: string): string;
   resetPassword(token: string): string;
-  /** Confirms a change of the address. */
+  /** Returns the link that confirms a change of the e-mail address. */
   confirmEmail(token: string): string;
-  /** Accepts an invitation. */
+  /** Returns the link that accepts an invitation. */
   join(token: string): string;
-  /** Downloads the PDF from this server. */
+  /** Returns the link that downloads an invoice's PDF from this server. */
   invoice(token: string): string;
-  /** undefined: it has no page. */
-  subject(subject: Subject | null | undefined): string | undefined;
-  /** The app's first page, for whatever has no page of its own. */
+  /**
+   * Returns the link to the app's page for a notification's subject, such as a ticket, or undefined if there is no such
+   * page.
+   */
+  subject(subject: NotificationSubject | null | undefined): string | undefined;
+  /** The app's start page. An e-mail links to it if its subject has no page of its own. */
   app: string;
 }
 
-/** @param base address of the app @param home address of this server */
-export function linksOf(base: string, home: string): Links {
+/**
+ * Creates the link builders.
+ * @param appUrl the URL of the app that users open
+ * @param serverUrl the public URL of this server
+ */
+export function createLinks(appUrl: string, serverUrl: string): Links {
   const withToken = (path: string, token: string): string =>
-    `${base}/${path}#token=${encodeURIComponent(token)}`;
+    `${appUrl}/${path}#token=${encodeURIComponent(token)}`;
   return {
-    bases: [`${base}/`, `${home}/`],
-    app: `${base}/`,
+    bases: [`${appUrl}/`, `${serverUrl}/`],
+    app: `${appUrl}/`,
     verifyEmail: (token) => withToken("verify-email", token),
     resetPassword: (token) => withToken("reset-password", token),
     confirmEmail: (token) => withToken("confirm-email", token),
     join: (token) => withToken("join", token),
     invoice: (token) =>
-      `${home}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
+      `${serverUrl}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
     subject: (subject) => {
-      if (subject?.type === "payer_account") return `${base}/invoices`;
-      const path = subject ? PATHS[subject.type] : undefined;
-      return subject && path ? `${base}/${path}/${subject.id}` : undefined;
+      if (subject?.type === "payer_account") return `${appUrl}/invoices`;
+      const path = subject ? PATH_BY_SUBJECT_TYPE[subject.type] : undefined;
+      return subject && path ? `${appUrl}/${path}/${subject.id}` : undefined;
     },
   };
 }

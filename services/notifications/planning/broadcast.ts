@@ -1,7 +1,7 @@
 /**
- * Notifications for everybody in a building. The event's transaction stores the recipients in portions, each with its
- * own job and transaction. Therefore transactions do not grow with the building, portions run in parallel, and an
- * interrupted one is repeated completely.
+ * Notifies everybody in a building. The event's handler only splits the recipients into chunks, and schedules one job
+ * per chunk. Each job has its own transaction, so transactions don't grow with the building, and chunks run in
+ * parallel. An interrupted chunk is repeated as a whole.
  */
 import {
   type BackgroundStore,
@@ -13,17 +13,20 @@ import {
 import { backOff } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { CHANNELS } from "../channels/schemas.ts";
-import { belonging } from "../directory/directory.ts";
-import { notificationKey } from "../model.ts";
+import { loadMembershipCheck } from "../directory/directory.ts";
+import { buildNotificationKey } from "../model.ts";
 import { notifications } from "../repository.ts";
 import { isEmergency } from "../templates/templates.ts";
-import { gatheredSince } from "./gather.ts";
+import { getGatherStart } from "./gather.ts";
 import { type Notice, notify } from "./notify.ts";
 
-export const BROADCAST = "broadcast";
-/** Number of people per transaction. */
-export const PORTION = 100;
-/** Emergencies first. */
+export const BROADCAST_JOB_KIND = "broadcast";
+/** The number of recipients that one job notifies in one transaction. */
+export const CHUNK_SIZE = 100;
+/**
+ * The weights of the job lanes (waiting lines) for broadcasts. Emergencies get eight times the share of other
+ * broadcasts.
+ */
 export const BROADCAST_LANES = {
   "broadcast:emergency": 8,
   "broadcast:normal": 1,
@@ -32,7 +35,7 @@ export const BROADCAST_LANES = {
 export interface BroadcastData {
   eventId: string;
   userIds: string[];
-  /** Stored jobs have this field name. */
+  /** The notification to create. The field keeps the name `news`, because stored jobs use it. */
   news: Notice;
 }
 
@@ -43,83 +46,103 @@ export async function broadcast(
   notice: Notice,
 ): Promise<void> {
   const { eventId } = event;
-  const since = gatheredSince(event);
+  const actionTime = getGatherStart(event);
   const lane = `broadcast:${isEmergency(notice.template) ? "emergency" : "normal"}`;
-  const portions = Array.from(
-    { length: Math.ceil(userIds.length / PORTION) },
-    (_, index) => userIds.slice(index * PORTION, (index + 1) * PORTION),
+  const chunks = Array.from(
+    { length: Math.ceil(userIds.length / CHUNK_SIZE) },
+    (_, index) => userIds.slice(index * CHUNK_SIZE, (index + 1) * CHUNK_SIZE),
   );
   await tx.schedule(
-    ...portions.map((portion, index) => {
+    ...chunks.map((chunk, index) => {
       const data: BroadcastData = {
         eventId,
-        userIds: [...portion],
-        news: { ...notice, toMany: true, ...(since && { gatheredSince: since }) },
+        userIds: [...chunk],
+        news: {
+          ...notice,
+          toMany: true,
+          ...(actionTime && { gatheredSince: actionTime }),
+        },
       };
-      return { kind: BROADCAST, key: `${eventId}/${index}`, data, lane };
+      return { kind: BROADCAST_JOB_KIND, key: `${eventId}/${index}`, data, lane };
     }),
   );
 }
 
-/** Shorter pauses than usual, because it may be an emergency. */
-export const soon = (failures: number): number => backOff(failures, 250, 60_000);
+/**
+ * Returns the pause before a retry, in milliseconds. It is shorter than usual, because the broadcast may be an
+ * emergency.
+ */
+export const shortBackOff = (failures: number): number => backOff(failures, 250, 60_000);
 
-/** People who were notified by another event of the batch, because they belong to several buildings. */
-async function toldOf(
+/**
+ * Returns the users who already have a notification with this `batchId`. An announcement to several buildings has one
+ * event per building, all with the same `batchId`, and a member of two buildings must be notified only once.
+ */
+async function findAlreadyNotified(
   tx: Tx<"notifications">,
   batchId: string | undefined,
   userIds: readonly string[],
 ): Promise<Set<string>> {
   if (batchId === undefined) return new Set();
   const keys = userIds.flatMap((userId) =>
-    CHANNELS.map((channel) => notificationKey(batchId, userId, channel)),
+    CHANNELS.map((channel) => buildNotificationKey(batchId, userId, channel)),
   );
-  const found = await notifications(tx)
+  const docs = await notifications(tx)
     .find({ key: { $in: keys } }, { projection: { userId: 1 } })
     .toArray();
-  return new Set(found.map(({ userId }) => userId));
+  return new Set(docs.map(({ userId }) => userId));
 }
 
-async function tell(
+async function notifyChunk(
   tx: Tx<"notifications">,
   { eventId, userIds, news: notice }: BroadcastData,
 ): Promise<void> {
   const { buildingId } = notice;
-  const belongs =
-    buildingId === undefined ? () => true : await belonging(tx, userIds, [buildingId]);
-  const told = await toldOf(tx, notice.batchId, userIds);
-  const there = userIds.filter(
+  const isMember =
+    buildingId === undefined
+      ? () => true
+      : await loadMembershipCheck(tx, userIds, [buildingId]);
+  const notifiedIds = await findAlreadyNotified(tx, notice.batchId, userIds);
+  const recipientIds = userIds.filter(
     (userId) =>
-      !told.has(userId) &&
-      belongs(userId, buildingId ?? "", isEmergency(notice.template)),
+      !notifiedIds.has(userId) &&
+      isMember(userId, buildingId ?? "", isEmergency(notice.template)),
   );
-  await notify(tx, { eventId }, { ...notice, to: there });
+  await notify(tx, { eventId }, { ...notice, to: recipientIds });
 }
 
-/** After every failed attempt, another building of the batch has notified somebody. */
-const TRIES = 20;
+/**
+ * Limits the attempts after duplicate-key errors. Each such error means that the job of another building has just
+ * notified one of the same people, whom the next attempt skips.
+ */
+const MAX_CONFLICT_ATTEMPTS = 20;
 
-/** The buildings of a batch may notify the same person at the same moment. The later one must not wait for a retry. */
-async function tellInBatch(
+/**
+ * Notifies a chunk of an announcement that goes to several buildings. Two buildings' jobs may notify the same person at
+ * once, and one then fails with a duplicate key. That transaction is repeated immediately, instead of waiting for the
+ * job's retry.
+ */
+async function notifyChunkWithRetries(
   store: BackgroundStore<"notifications">,
   data: BroadcastData,
 ): Promise<void> {
   for (let attempt = 1; ; attempt++)
     try {
-      return await store.inTransaction((tx) => tell(tx, data));
+      return await store.inTransaction((tx) => notifyChunk(tx, data));
     } catch (error) {
-      if (!isDuplicateKey(error) || attempt === TRIES) throw error;
+      if (!isDuplicateKey(error) || attempt === MAX_CONFLICT_ATTEMPTS) throw error;
     }
 }
 
-export const tellPortion: JobKind<"notifications", BroadcastData> = {
-  kind: BROADCAST,
+export const broadcastChunk: JobKind<"notifications", BroadcastData> = {
+  kind: BROADCAST_JOB_KIND,
   async run({ data }, { store }): Promise<Settle<"notifications">> {
-    if (data.news.batchId === undefined) return (tx) => tell(tx, data);
-    // If the process dies now, the next run skips those who have been notified.
-    await tellInBatch(store, data);
+    if (data.news.batchId === undefined) return (tx) => notifyChunk(tx, data);
+    // This commits before the job is marked as done. If the process dies in between, the next run skips the people who
+    // were notified.
+    await notifyChunkWithRetries(store, data);
     return async () => {};
   },
   ...untilDone,
-  retryAfter: soon,
+  retryAfter: shortBackOff,
 };

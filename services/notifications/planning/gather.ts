@@ -1,48 +1,62 @@
 /**
- * One action, one e-mail. The e-mails of an action with several effects wait for each other, and a reader who has several
- * gets them in one (`digest.ts`). Nothing is looked up for that, and no e-mail of another event waits.
+ * Delays the e-mails of an action that causes several events, so that each reader gets them combined into one e-mail (a
+ * digest). The event alone decides whether its e-mails wait, so no database query is needed and other e-mails aren't
+ * delayed.
  */
 import type { IncomingEvent } from "#backbone";
 import type { EventName } from "#shared/contract";
-import type { Planned } from "./plan.ts";
+import type { ChannelPlan } from "./plan.ts";
 
-/** The time for the events of one action to arrive. Milliseconds. */
-export const GATHER_MS = 30_000;
+/** The minimum time for which an e-mail waits for the other events of the same action. */
+export const GATHER_WINDOW_MS = 30_000;
 
-/** When an event may have company. So has every event that says `isBulk`. */
-const HAS_COMPANY: { readonly [E in EventName]?: (event: IncomingEvent<E>) => boolean } =
-  {
-    // Its tickets are resolved with it.
-    "incident.status_changed": () => true,
-    // It follows a job.
-    "ticket.status_changed": ({ meta }) => meta.causationId !== undefined,
-    // The end of a job brings its invoice, and moves its ticket.
-    "job.status_changed": ({ payload: { from, to, ticketId } }) =>
-      from === "disputed" ||
-      (ticketId !== null && (to === "completed" || to === "cancelled")),
-    "invoice.created": ({ payload }) =>
-      payload.subject?.type === "quote" || payload.isReminderFee === true,
-    "invoice.overdue": ({ payload }) => (payload.fee ?? 0) > 0,
-    "payer_account.reminded": ({ payload }) => payload.fee > 0,
-    // A corrected time zone moves all bookings, and a move may change the status.
-    "booking.moved": () => true,
-  };
+/**
+ * For each event type, a test whether the action behind an event may have caused other events too. Events with `isBulk`
+ * in their payload always count as such, and need no entry here.
+ */
+const HAS_RELATED_EVENTS: {
+  readonly [E in EventName]?: (event: IncomingEvent<E>) => boolean;
+} = {
+  // Resolving an incident also resolves its tickets.
+  "incident.status_changed": () => true,
+  // A status change with a `causationId` was caused by another event, such as the end of a marketplace job.
+  "ticket.status_changed": ({ meta }) => meta.causationId !== undefined,
+  // The end of a marketplace job also issues the job's invoice and changes the status of the job's ticket.
+  "job.status_changed": ({ payload: { from, to, ticketId } }) =>
+    from === "disputed" ||
+    (ticketId !== null && (to === "completed" || to === "cancelled")),
+  "invoice.created": ({ payload }) =>
+    payload.subject?.type === "quote" || payload.isReminderFee === true,
+  "invoice.overdue": ({ payload }) => (payload.fee ?? 0) > 0,
+  "payer_account.reminded": ({ payload }) => payload.fee > 0,
+  // Correcting a building's time zone moves all its bookings, and a move may also change a booking's status.
+  "booking.moved": () => true,
+};
 
-/** @returns the time of the action, if the e-mails of this event are to wait for others */
-export function gatheredSince(cause: object): Date | undefined {
+/** Returns the event's time if its e-mails should wait for other e-mails of the same action, and otherwise undefined. */
+export function getGatherStart(cause: object): Date | undefined {
   if (!("eventType" in cause)) return undefined;
   const event = cause as IncomingEvent;
   const { isBulk = false } = event.payload as { isBulk?: boolean };
-  const hasCompany =
-    isBulk || HAS_COMPANY[event.eventType as EventName]?.(event as never);
-  return hasCompany ? event.timestamp : undefined;
+  const hasRelatedEvents =
+    isBulk || HAS_RELATED_EVENTS[event.eventType as EventName]?.(event as never);
+  return hasRelatedEvents ? event.timestamp : undefined;
 }
 
-/** E-mails with the same time go out as one. Those held by quiet hours share their end already. */
-export function gathered(planned: Planned, since: Date | undefined, now: Date): Planned {
-  if (!since || planned.channel !== "email" || planned.digest) return planned;
-  // Events of the same half minute share a time. Those of one action may fall into two, and then make two e-mails.
-  const steps = Math.ceil(since.getTime() / GATHER_MS) + 1;
-  const dueAt = planned.dueAt > now ? planned.dueAt : new Date(steps * GATHER_MS);
-  return { ...planned, dueAt, digest: true };
+/**
+ * Delays an e-mail and marks it for a digest, which combines a reader's e-mails that have the same due time. An e-mail
+ * that already waits for the end of quiet hours keeps its due time, because the reader's other e-mails wait for the
+ * same time.
+ */
+export function delayForGathering(
+  plan: ChannelPlan,
+  actionTime: Date | undefined,
+  now: Date,
+): ChannelPlan {
+  if (!actionTime || plan.channel !== "email" || plan.digest) return plan;
+  // Rounds up to a half minute and adds 30 seconds, so events at 10:00:05 and 10:00:25 are both due at 10:01:00. If the
+  // events of one action fall into different half minutes, the reader gets two e-mails.
+  const windowIndex = Math.ceil(actionTime.getTime() / GATHER_WINDOW_MS) + 1;
+  const dueAt = plan.dueAt > now ? plan.dueAt : new Date(windowIndex * GATHER_WINDOW_MS);
+  return { ...plan, dueAt, digest: true };
 }

@@ -7,8 +7,12 @@ import { DELIVER, type DeliverData } from "../delivery/deliver.ts";
 import { digestJob } from "../delivery/digest.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import { publishSent } from "../events.ts";
-import { type NotificationDoc, notificationKey, type Subject } from "../model.ts";
-import { type PreferencesDoc, wants } from "../preferences/preferences.ts";
+import {
+  buildNotificationKey,
+  type NotificationDoc,
+  type NotificationSubject,
+} from "../model.ts";
+import { isChannelEnabled, type PreferencesDoc } from "../preferences/preferences.ts";
 import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
 import { notifications, PEOPLE, PREFERENCES, SUBSCRIPTIONS } from "../repository.ts";
 import {
@@ -16,167 +20,199 @@ import {
   type Template,
   type TemplateVariables,
 } from "../templates/templates.ts";
-import { hiddenOf } from "../withdrawal/hidden-content.ts";
+import { findAboutHiddenContent } from "../withdrawal/hidden-content.ts";
 import type { SubjectType } from "../withdrawal/subject-access.ts";
-import { checkJob } from "../withdrawal/withdraw.ts";
-import { gathered, gatheredSince } from "./gather.ts";
-import { laneName, laneOf, type Planned, planFor, type Recipient } from "./plan.ts";
+import { buildAccessCheckJob } from "../withdrawal/withdraw.ts";
+import { delayForGathering, getGatherStart } from "./gather.ts";
+import {
+  type ChannelPlan,
+  chooseLane,
+  laneName,
+  planChannels,
+  type Recipient,
+} from "./plan.ts";
 
-interface NoticeOf<T extends Template> {
+interface TemplateNotice<T extends Template> {
   template: T;
   variables: TemplateVariables[T];
-  /** The object that a client opens. */
-  subject?: Subject & { type: SubjectType };
-  /** Another person named in the variables, as `name`. */
+  /**
+   * The object that the notification is about, such as a ticket. A client opens it when the user selects the
+   * notification.
+   */
+  subject?: NotificationSubject & { type: SubjectType };
+  /** The id of another user whose name or text is in `variables`. These are erased if that user deletes their account. */
   namedId?: string;
-  /** The comment it is about. */
+  /** The id of the comment that the notification is about. */
   commentId?: string;
-  /** The message it is about. */
+  /** The id of the chat message that the notification is about. */
   messageId?: string;
-  /** People who no longer belong to this building when it is sent do not receive it. */
+  /**
+   * If set, the notification is sent only to recipients who still live or work in this building at the time of sending.
+   */
   buildingId?: string;
-  /** External messages are not sent before this time, because the cause may be withdrawn. */
+  /**
+   * E-mail, SMS and push wait until this time, because the cause may still be undone, such as a post that its author
+   * withdraws.
+   */
   notBefore?: Date;
-  /** Sent to everybody in a building, so individual notifications take precedence. */
+  /** True for a broadcast to a building. Its messages get a lower priority than those to individual people. */
   toMany?: boolean;
-  /** Events with the same id notify each person once. Default: that of the event. */
+  /** Events that share this id notify each person only once. The default is the event's own id. */
   batchId?: string;
-  /** For a notice that is written after its event has been handled: see `gatheredSince`. */
+  /**
+   * The event's time, if the e-mails wait to be combined with others of the same action. Only a broadcast sets it,
+   * because its notifications are created later, by a job that doesn't have the event.
+   */
   gatheredSince?: Date;
 }
 
 export type Notice<T extends Template = Template> = T extends Template
-  ? NoticeOf<T>
+  ? TemplateNotice<T>
   : never;
 
-/** The event that caused the notification. Its payload contains the building in whose name it is sent. */
-export interface Occasion {
+/** The event that caused a notification. If its payload has a `buildingId`, e-mails are sent in that building's name. */
+export interface CausingEvent {
   eventId: string;
   payload?: unknown;
 }
 
 /** A notification with its recipients. */
 export type AddressedNotice = Notice & {
-  /** null: the person has left. */
+  /**
+   * The recipients' user ids. Null and undefined are skipped, and stand for a user who has deleted their account, for
+   * example.
+   */
   to: readonly (string | null | undefined)[];
-  /** The person who did it, and needs no notification. */
+  /** A user who is not notified even if listed in `to`, usually the one who caused the event. */
   except?: string | null;
   /**
-   * The same action causes this other notification, whose e-mail says it all. Whoever gets that e-mail gets none for this
-   * notice. The other channels are not affected.
+   * The template of another notification that the same action causes, and whose e-mail makes this e-mail unnecessary.
+   * Recipients who have e-mails enabled for that template's topic get no e-mail for this notice. Other channels are not
+   * affected.
    */
   coveredBy?: Template | false;
-  /** The recipients for whom `coveredBy` holds. Default: all. */
+  /** Limits `coveredBy` to these recipients. By default it applies to all recipients. */
   coveredFor?: readonly (string | null)[];
 };
 
-const peopleOf = ({ to, except }: AddressedNotice): string[] =>
+const listRecipientIds = ({ to, except }: AddressedNotice): string[] =>
   [...new Set(to)].flatMap((userId) => (userId === except ? [] : (userId ?? [])));
 
-/** All notifications of one event, in its transaction. */
-export interface Announcement {
+/** The notices that one event causes, with the transaction in which the event is handled. */
+export interface EventNotices {
   tx: Tx<"notifications">;
-  event: Occasion;
+  event: CausingEvent;
   notices: readonly AddressedNotice[];
 }
 
-/** Notifies each person once. The same event never creates a second notification for a person and channel. */
+/**
+ * Creates the notifications for an event's notices. An event never creates a second notification for the same person
+ * and channel.
+ */
 export const notify = (
-  tx: Announcement["tx"],
-  event: Announcement["event"],
+  tx: EventNotices["tx"],
+  event: EventNotices["event"],
   ...notices: readonly AddressedNotice[]
 ): Promise<void> => notifyAll([{ tx, event, notices }]);
 
-/** For several events in one transaction, with as few operations as for one. */
-export async function notifyAll(announcements: readonly Announcement[]): Promise<void> {
-  const [first] = announcements;
+/**
+ * Creates the notifications of several events that share a transaction, with as few database operations as for one
+ * event.
+ */
+export async function notifyAll(eventNotices: readonly EventNotices[]): Promise<void> {
+  const [first] = eventNotices;
   if (!first) return;
   const { tx } = first;
-  const given = announcements.flatMap(({ notices }) => notices);
-  const people = given.flatMap(peopleOf);
-  if (people.length === 0) return;
-  // Texts that were hidden or removed, possibly before this event arrived.
-  const hidden = await hiddenOf(tx, given);
-  const recipients = await recipientsOf(tx, people);
-  const created = announcements.flatMap(({ tx: source, event, notices }) =>
+  const allNotices = eventNotices.flatMap(({ notices }) => notices);
+  const userIds = allNotices.flatMap(listRecipientIds);
+  if (userIds.length === 0) return;
+  // Notices about a hidden or removed text are skipped. The text may have been hidden before this event arrived.
+  const hiddenNotices = await findAboutHiddenContent(tx, allNotices);
+  const getRecipient = await loadRecipients(tx, userIds);
+  const newNotifications = eventNotices.flatMap(({ tx: eventTx, event, notices }) =>
     notices
-      .filter((one) => !hidden.has(one))
-      .flatMap((one) => written(event, one, recipients, tx.now))
-      .map(({ doc, job }) => ({ source, doc, job })),
+      .filter((notice) => !hiddenNotices.has(notice))
+      .flatMap((notice) => buildNotifications(event, notice, getRecipient, tx.now))
+      .map(({ doc, job }) => ({ source: eventTx, doc, job })),
   );
-  if (created.length === 0) return;
-  for (const { source, doc } of created)
-    if (doc.status === "sent") publishSent(source, doc);
-  const docs = created.map(({ doc }) => doc);
+  if (newNotifications.length === 0) return;
+  for (const { source: eventTx, doc } of newNotifications)
+    if (doc.status === "sent") publishSent(eventTx, doc);
+  const docs = newNotifications.map(({ doc }) => doc);
   notifications(tx).later.insertMany(docs);
-  const jobs = created.flatMap(({ source, job }) =>
-    job ? [{ ...job, cause: source.cause }] : [],
+  const jobs = newNotifications.flatMap(({ source: eventTx, job }) =>
+    job ? [{ ...job, cause: eventTx.cause }] : [],
   );
   await tx.schedule(...jobs);
 }
 
-/** Creates the notifications, and the jobs for external channels. */
-function written(
-  event: Occasion,
+/** Builds a notice's documents, one per recipient and channel, each with the job that it needs, if any. */
+function buildNotifications(
+  event: CausingEvent,
   notice: AddressedNotice,
-  recipients: (userId: string) => Recipient,
+  getRecipient: (userId: string) => Recipient,
   now: Date,
 ): { doc: NotificationDoc; job: NewJob | undefined }[] {
-  const since = notice.gatheredSince ?? gatheredSince(event);
-  return peopleOf(notice).flatMap((userId) =>
-    planFor(recipients(userId), notice.template, now).flatMap((plan) => {
-      if (plan.channel === "email" && isCovered(notice, recipients(userId))) return [];
-      const planned = held(gathered(plan, since, now), notice.notBefore);
-      const doc = notificationOf(userId, planned, event, notice, now);
-      // The other channels are checked when they are sent.
-      const isDoubtful =
-        plan.channel === "in_app" && recipients(userId).person?.hasLostRights;
+  const actionTime = notice.gatheredSince ?? getGatherStart(event);
+  return listRecipientIds(notice).flatMap((userId) =>
+    planChannels(getRecipient(userId), notice.template, now).flatMap((plan) => {
+      if (plan.channel === "email" && isCoveredByOtherEmail(notice, getRecipient(userId)))
+        return [];
+      const delayedPlan = applyNotBefore(
+        delayForGathering(plan, actionTime, now),
+        notice.notBefore,
+      );
+      const doc = buildNotificationDoc(userId, delayedPlan, event, notice, now);
+      // If the recipient has ever lost a right, a job checks whether they may read the subject of an in-app
+      // notification. The other channels need no such job, because the same check runs before they send.
+      const needsAccessCheck =
+        plan.channel === "in_app" && getRecipient(userId).person?.hasLostRights;
       const job =
-        isDoubtful && doc.subject
-          ? checkJob({ _id: doc._id }, now)
-          : jobOf(doc, planned, notice);
+        needsAccessCheck && doc.subject
+          ? buildAccessCheckJob({ _id: doc._id }, now)
+          : buildSendJob(doc, delayedPlan, notice);
       return { doc, job };
     }),
   );
 }
 
-const isCovered = (
+const isCoveredByOtherEmail = (
   { coveredBy, coveredFor }: AddressedNotice,
   { userId, preferences }: Recipient,
 ): boolean =>
   !!coveredBy &&
   (coveredFor?.includes(userId) ?? true) &&
-  wants(preferences, TEMPLATES[coveredBy].topic, "email");
+  isChannelEnabled(preferences, TEMPLATES[coveredBy].topic, "email");
 
-const held = (planned: Planned, notBefore: Date | undefined): Planned =>
-  notBefore && planned.dueAt < notBefore && !planned.digest
-    ? { ...planned, dueAt: notBefore }
-    : planned;
+const applyNotBefore = (plan: ChannelPlan, notBefore: Date | undefined): ChannelPlan =>
+  notBefore && plan.dueAt < notBefore && !plan.digest
+    ? { ...plan, dueAt: notBefore }
+    : plan;
 
-function jobOf(
+function buildSendJob(
   doc: NotificationDoc,
-  planned: Planned,
+  plan: ChannelPlan,
   notice: Notice,
 ): NewJob | undefined {
-  if (planned.digest) return digestJob(doc.userId, planned.dueAt);
-  return planned.channel === "in_app" ? undefined : deliverJob(doc, planned, notice);
+  if (plan.digest) return digestJob(doc.userId, plan.dueAt);
+  return plan.channel === "in_app" ? undefined : buildDeliverJob(doc, plan, notice);
 }
 
-function notificationOf(
+function buildNotificationDoc(
   userId: string,
-  { channel, dueAt, digest }: Planned,
-  { eventId, payload }: Occasion,
+  { channel, dueAt, digest }: ChannelPlan,
+  { eventId, payload }: CausingEvent,
   notice: Notice,
   now: Date,
 ): NotificationDoc {
   const { template, variables, subject, namedId, buildingId, commentId, messageId } =
     notice;
-  const atOnce = channel === "in_app";
+  const isInApp = channel === "in_app";
   const houseId =
     buildingId ?? (payload as { buildingId?: unknown } | undefined)?.buildingId;
   return {
     _id: newId(),
-    key: notificationKey(notice.batchId ?? eventId, userId, channel),
+    key: buildNotificationKey(notice.batchId ?? eventId, userId, channel),
     userId,
     channel,
     template,
@@ -188,23 +224,23 @@ function notificationOf(
     ...(commentId !== undefined && { commentId }),
     ...(messageId !== undefined && { messageId }),
     causeEventId: eventId,
-    status: atOnce ? "sent" : "queued",
+    status: isInApp ? "sent" : "queued",
     ...(digest && { digestAt: dueAt }),
     readAt: null,
     createdAt: now,
-    ...(atOnce && { updatedAt: now }),
-    settledAt: atOnce ? now : null,
+    ...(isInApp && { updatedAt: now }),
+    settledAt: isInApp ? now : null,
   };
 }
 
-function deliverJob(
+function buildDeliverJob(
   { _id }: NotificationDoc,
-  planned: Planned,
+  plan: ChannelPlan,
   { template, toMany = false }: Notice,
 ): NewJob<DeliverData> {
-  const { channel, dueAt } = planned;
+  const { channel, dueAt } = plan;
   if (channel === "in_app") throw new Error("In-app notifications need no delivery.");
-  const lane = laneName(channel, laneOf(template, toMany));
+  const lane = laneName(channel, chooseLane(template, toMany));
   return {
     kind: DELIVER,
     key: _id,
@@ -215,8 +251,10 @@ function deliverJob(
   };
 }
 
-/** Loads the recipients' data with one command, whatever their number. */
-async function recipientsOf(
+/**
+ * Loads the profiles, preferences and push devices of all recipients with one command, and returns a lookup by user id.
+ */
+async function loadRecipients(
   tx: Tx<"notifications">,
   userIds: readonly string[],
 ): Promise<(userId: string) => Recipient> {
@@ -231,15 +269,15 @@ async function recipientsOf(
       { userId: 1 },
     ),
   });
-  const [known, chosen] = [
-    new Map(people.map((one) => [one._id, one])),
-    new Map(preferences.map((one) => [one._id, one])),
+  const [peopleById, preferencesById] = [
+    new Map(people.map((person) => [person._id, person])),
+    new Map(preferences.map((doc) => [doc._id, doc])),
   ];
-  const reachable = new Set(devices.map(({ userId }) => userId));
+  const usersWithDevice = new Set(devices.map(({ userId }) => userId));
   return (userId) => ({
     userId,
-    person: known.get(userId),
-    preferences: chosen.get(userId),
-    push: reachable.has(userId),
+    person: peopleById.get(userId),
+    preferences: preferencesById.get(userId),
+    push: usersWithDevice.has(userId),
   });
 }

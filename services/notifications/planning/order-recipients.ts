@@ -1,14 +1,18 @@
 import type { Tx } from "#backbone";
 import type { Order } from "#shared/access/rights";
-import { managersOf } from "../directory/directory.ts";
+import { findManagers } from "../directory/directory.ts";
 
-/** Who hears of a quote or job as its customer. If whoever placed it has left, the check of lost rights drops theirs. */
+/**
+ * Returns the users who are notified as the customer of a quote or job: the person who placed the order and, if it is a
+ * building's order, the managers. That person is included even if they have left the building, because a later access
+ * check drops notifications about things that the recipient may no longer read.
+ */
 export async function findCustomers(
   tx: Tx<"notifications">,
   order: Order & { providerUserId: string | null },
 ): Promise<string[]> {
   const { buildingId, customerId, forBuilding, providerUserId } = order;
-  const managers = forBuilding ? await managersOf(tx, buildingId) : [];
+  const managers = forBuilding ? await findManagers(tx, buildingId) : [];
   return [...new Set([customerId ?? [], managers].flat())].filter(
     (id) => id !== providerUserId,
   );

@@ -1,11 +1,11 @@
 /** Decides on which channels and when people are notified. */
 import { typedKeys } from "#backbone/basics";
 import { type Channel, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
-import { addressOf, type PersonDoc } from "../directory/people.ts";
+import { getUsableAddress, type PersonDoc } from "../directory/people.ts";
 import {
   DEFAULT_DIGEST_AT,
+  isChannelEnabled,
   type PreferencesDoc,
-  wants,
 } from "../preferences/preferences.ts";
 import { afterQuietHours, nextLocalTime } from "../preferences/quiet-hours.ts";
 import { TEMPLATES, type Template } from "../templates/templates.ts";
@@ -13,75 +13,90 @@ import { isCritical, TOPICS } from "../topics.ts";
 
 export interface Recipient {
   userId: string;
-  /** undefined: user.created has not arrived yet. */
+  /** Undefined if the event `user.created` has not arrived yet. */
   person: PersonDoc | undefined;
   preferences: PreferencesDoc | undefined;
-  /** The person has a device for push messages. */
+  /** True if the person has registered a device for push messages. */
   push: boolean;
 }
 
-export interface Planned {
+export interface ChannelPlan {
   channel: Channel;
-  /** Earliest time for external channels. */
+  /** The earliest time at which an e-mail, SMS or push message may be sent. */
   dueAt: Date;
-  /** It waits for the next digest. */
+  /** True if the e-mail is sent as part of a digest, which combines several e-mails into one. */
   digest: boolean;
 }
 
-export function planFor(recipient: Recipient, template: Template, now: Date): Planned[] {
+export function planChannels(
+  recipient: Recipient,
+  template: Template,
+  now: Date,
+): ChannelPlan[] {
   if (recipient.person?.deleted) return [];
   const { topic, channels } = TEMPLATES[template];
   return channels
     .filter(
       (channel) =>
-        wants(recipient.preferences, topic, channel) && isReachable(recipient, channel),
+        isChannelEnabled(recipient.preferences, topic, channel) &&
+        isReachable(recipient, channel),
     )
     .map((channel) =>
       channel === "in_app"
         ? { channel, dueAt: now, digest: false }
-        : outside(recipient, template, channel, now),
+        : planExternalChannel(recipient, template, channel, now),
     );
 }
 
-function isReachable({ person, push }: Recipient, channel: Channel): boolean {
+function isReachable(
+  { person, push: hasPushDevice }: Recipient,
+  channel: Channel,
+): boolean {
   if (channel === "in_app") return true;
-  if (!isPersonal(channel)) return push;
-  // For new people, the e-mail address will arrive shortly; a phone number would come later.
+  if (!isPersonal(channel)) return hasPushDevice;
+  // The profile of a new user may not have arrived yet. It will contain an e-mail address, so e-mail counts as
+  // reachable. SMS does not, because users add a phone number only later.
   if (!person || person.email === "") return channel === "email";
-  return addressOf(person, channel) !== undefined;
+  return getUsableAddress(person, channel) !== undefined;
 }
 
-function outside(
+function planExternalChannel(
   { person, preferences }: Recipient,
   template: Template,
   channel: OutsideChannel,
   now: Date,
-): Planned {
+): ChannelPlan {
   const { topic } = TEMPLATES[template];
   if (isCritical(topic)) return { channel, dueAt: now, digest: false };
   const zone = person?.timeZone ?? "UTC";
   const digestAt = preferences ? preferences.digestAt : DEFAULT_DIGEST_AT;
   const digest =
     channel === "email" && TOPICS[topic].urgency === "low" && digestAt !== null;
-  const wanted = digest ? nextLocalTime(now, digestAt, zone) : now;
+  const preferredTime = digest ? nextLocalTime(now, digestAt, zone) : now;
   return {
     channel,
-    dueAt: afterQuietHours(wanted, preferences?.quietHours ?? null, zone),
+    dueAt: afterQuietHours(preferredTime, preferences?.quietHours ?? null, zone),
     digest,
   };
 }
 
-/** Lanes of each external channel. The weight is the share of the provider's rate. */
+/**
+ * The job lanes (waiting lines) that each external channel has. A lane's weight sets its share of the provider's rate
+ * limit.
+ */
 export const LANE_WEIGHTS = { urgent: 8, emergency: 4, normal: 4, bulk: 1 } as const;
 export type Lane = keyof typeof LANE_WEIGHTS;
 export const LANES = typedKeys(LANE_WEIGHTS);
 
-/** Individual notifications have priority over those for everybody. */
-export function laneOf(template: Template, toMany: boolean): Lane {
+/**
+ * Returns the job lane for a message. Messages about the account come first, and broadcasts other than emergencies come
+ * last.
+ */
+export function chooseLane(template: Template, isBroadcast: boolean): Lane {
   const { topic } = TEMPLATES[template];
   if (topic === "account") return "urgent";
   if (topic === "emergencies") return "emergency";
-  return toMany ? "bulk" : "normal";
+  return isBroadcast ? "bulk" : "normal";
 }
 
 export const laneName = (channel: OutsideChannel, lane: Lane): string =>

@@ -1,50 +1,56 @@
-/** Who hears of a new ticket, and who has reported it. */
+/** Loads the people who are notified of new tickets, and the names of the tickets' reporters. */
 import type { Tx } from "#backbone";
 import { matching, readTogether } from "#backbone/support";
 import type { PayloadOf } from "#shared/contract";
 import {
   BUILDINGS,
   type BuildingDoc,
-  managersAmong,
+  buildManagerLookup,
   ROLES,
   type RoleDoc,
 } from "../directory/directory.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import { PEOPLE } from "../repository.ts";
 
-type Created = Pick<PayloadOf<"ticket.created">, "buildingId" | "teamId" | "reporterId">;
+type NewTicket = Pick<
+  PayloadOf<"ticket.created">,
+  "buildingId" | "teamId" | "reporterId"
+>;
 
-export interface PeopleOfTickets {
+export interface TicketPeople {
   managersOf(buildingId: string): string[];
-  /** The staff of the building, if no team is responsible. Events of earlier versions do not name the team. */
-  caretakersOf(ticket: Created): string[];
-  /** Of a reporter. null: unknown, or the account was deleted. */
+  /**
+   * Returns all staff of the building if no team is responsible for the ticket (`teamId` is null), and otherwise
+   * nobody. Events of earlier releases have no `teamId`, and also yield nobody.
+   */
+  caretakersOf(ticket: NewTicket): string[];
+  /** Returns a reporter's name, or null if the user is unknown or has deleted their account. */
   nameOf(userId: string): string | null;
 }
 
-/** With one command for all tickets. */
-export async function peopleOfTickets(
+/** Loads the managers, staff and reporters of all given tickets with one database command. */
+export async function loadTicketPeople(
   tx: Tx<"notifications">,
-  tickets: readonly Created[],
-): Promise<PeopleOfTickets> {
-  const among = (field: "buildingId" | "reporterId") => ({
+  tickets: readonly NewTicket[],
+): Promise<TicketPeople> {
+  const matchAnyTicket = (field: "buildingId" | "reporterId") => ({
     $in: [...new Set(tickets.map((ticket) => ticket[field]))],
   });
   const { roles, buildings, reporters } = await readTogether(tx, {
     roles: matching<RoleDoc>(ROLES, {
-      buildingId: among("buildingId"),
+      buildingId: matchAnyTicket("buildingId"),
       role: { $in: ["manager", "staff"] },
     }),
-    buildings: matching<BuildingDoc>(BUILDINGS, { _id: among("buildingId") }),
+    buildings: matching<BuildingDoc>(BUILDINGS, { _id: matchAnyTicket("buildingId") }),
     reporters: matching<PersonDoc>(
       PEOPLE,
-      { _id: among("reporterId") },
+      { _id: matchAnyTicket("reporterId") },
       { displayName: 1 },
     ),
   });
   const staff = roles.filter(({ role, held }) => role === "staff" && held);
   return {
-    managersOf: managersAmong({ buildings, roles }),
+    managersOf: buildManagerLookup({ buildings, roles }),
     caretakersOf: ({ teamId, buildingId }) =>
       staff
         .filter((role) => teamId === null && role.buildingId === buildingId)

@@ -12,13 +12,16 @@ import {
 import type { QuietHours } from "./quiet-hours.ts";
 
 export interface PreferencesDoc {
-  /** userId */
+  /** The id of the user. */
   _id: string;
-  /** Only differences from the topic's defaults. */
+  /**
+   * For each topic, the channels that the user has turned on or off. The topic's defaults apply to all other channels.
+   */
   types: Partial<Record<OptionalTopic, Partial<ChannelChoice>>>;
   quietHours: QuietHours | null;
   /**
-   * `HH:MM` in the person's time zone, when low-priority e-mails are sent together. null: they are sent individually.
+   * The time of the daily digest, which combines low-priority e-mails, as `HH:MM` in the person's time zone. If it is
+   * null, these e-mails are sent individually.
    */
   digestAt: string | null;
   version: number;
@@ -36,8 +39,8 @@ export const defaultPreferences = (userId: string, now: Date): PreferencesDoc =>
   updatedAt: now,
 });
 
-/** Whether the person wants notifications of this topic on this channel. Critical ones can't be disabled. */
-export function wants(
+/** Returns true if the person wants notifications of this topic on this channel. Critical topics can't be disabled. */
+export function isChannelEnabled(
   preferences: PreferencesDoc | undefined,
   topic: Topic,
   channel: Channel,
@@ -46,8 +49,8 @@ export function wants(
   return preferences?.types[topic]?.[channel] ?? TOPICS[topic].defaults[channel];
 }
 
-/** All choices including the defaults. */
-export const choicesOf = (preferences: PreferencesDoc | undefined) =>
+/** Returns the setting of every channel for every optional topic: the person's own choice, or else the default. */
+export const resolveChoices = (preferences: PreferencesDoc | undefined) =>
   buildRecord(
     OPTIONAL_TOPICS,
     (topic): ChannelChoice => ({

@@ -7,47 +7,56 @@ import { SubscriptionSchema } from "../schemas.ts";
 export interface SubscriptionDoc {
   _id: string;
   userId: string;
-  /** URL at the push service, which can't read our messages. Unique, because a browser has one owner. */
+  /**
+   * The URL at the browser's push service to which the encrypted messages are posted. It is unique, because a browser
+   * belongs to one user at a time.
+   */
   endpoint: string;
   keys: { p256dh: string; auth: string };
   createdAt: Date;
 }
 
-/** If there are more, the oldest one is deleted. */
+/** The maximum number of push subscriptions per user. If a user adds another, their oldest one is deleted. */
 export const MAX_SUBSCRIPTIONS = 10;
 
 /**
- * Users choose the URL that the server calls, so only push services permitted by the operator are accepted
- * (`PUSH_HOSTS`: a host, or `*.` and a domain), with TLS. Plain connections are allowed only on this machine, for
- * trials.
+ * Returns true if the endpoint uses HTTPS and its host is listed in the setting `PUSH_HOSTS`, either exactly or as
+ * `*.domain`. The check is needed because users choose this URL and the server calls it. Plain HTTP is accepted only
+ * for a listed 127.0.0.1, for local tests.
  */
 export function isTrusted(endpoint: string, hosts: readonly string[]): boolean {
   if (!URL.canParse(endpoint)) return false;
   const { protocol, hostname, username } = new URL(endpoint);
-  const known = hosts.some((host) =>
+  const isPermittedHost = hosts.some((host) =>
     host.startsWith("*.") ? hostname.endsWith(host.slice(1)) : hostname === host,
   );
   return (
-    known &&
+    isPermittedHost &&
     username === "" &&
     (protocol === "https:" || (protocol === "http:" && hostname === "127.0.0.1"))
   );
 }
 
-/** @throws PushEndpointError */
+/**
+ * Checks that the endpoint belongs to a permitted push service.
+ * @throws PushEndpointError if it does not
+ */
 export function checkEndpoint(endpoint: string, hosts: readonly string[]): void {
   if (!isTrusted(endpoint, hosts)) throw new PushEndpointError();
 }
 
-/** @throws PushKeysError unless p256dh is a point on P-256 and auth has 16 bytes (RFC 8291) */
+/**
+ * Checks that `p256dh` is a point on the curve P-256 and that `auth` has 16 bytes, as RFC 8291 requires.
+ * @throws PushKeysError if a key is invalid
+ */
 export function checkKeys({ p256dh, auth }: SubscriptionDoc["keys"]): void {
   if (Buffer.from(auth, "base64url").length !== 16) throw new PushKeysError("auth");
   try {
-    const probe = createECDH("prime256v1");
-    probe.generateKeys();
+    const ecdh = createECDH("prime256v1");
+    ecdh.generateKeys();
     const point = Buffer.from(p256dh, "base64url");
     if (point.length !== 65) throw new PushKeysError("p256dh");
-    probe.computeSecret(point);
+    ecdh.computeSecret(point);
   } catch {
     throw new PushKeysError("p256dh");
   }

@@ -1,65 +1,89 @@
-/** Calculates local times: the end of quiet hours and the next digest, also on days of 23 and 25 hours. */
+/**
+ * Calculates the end of quiet hours and the time of the next digest in a person's time zone, also on days when the
+ * clocks change.
+ */
 import { DateTime } from "luxon";
 import { QuietHoursError } from "../errors.ts";
 
 /**
- * Local times `HH:MM` in the person's time zone. If `from` is later than `to`, they continue after midnight. Equal:
- * never.
+ * The daily period in which a person gets only critical messages, as `HH:MM` in their time zone. It may span midnight,
+ * such as from 22:00 to 07:00. If both times are equal, there are no quiet hours.
  */
 export interface QuietHours {
   from: string;
   to: string;
 }
 
-const DAY_MIN = 24 * 60;
-/** Clock changes happen at multiples of 15 minutes. */
-const STEP_MIN = 15;
+const MINUTES_PER_DAY = 24 * 60;
+/**
+ * The longest step in the search for the end of quiet hours. Daylight saving time starts and ends only at multiples of
+ * 15 minutes.
+ */
+const STEP_MINUTES = 15;
 
-const minutesOf = (time: string): number => {
+const parseMinuteOfDay = (time: string): number => {
   const [hour = 0, minute = 0] = time.split(":").map(Number);
   return hour * 60 + minute;
 };
 
-const wallMinutes = (at: DateTime): number => at.hour * 60 + at.minute;
+const getMinuteOfDay = (localTime: DateTime): number =>
+  localTime.hour * 60 + localTime.minute;
 
 function isQuiet(minute: number, { from, to }: QuietHours): boolean {
-  const [start, end] = [minutesOf(from), minutesOf(to)];
+  const [start, end] = [parseMinuteOfDay(from), parseMinuteOfDay(to)];
   return start <= end ? minute >= start && minute < end : minute >= start || minute < end;
 }
 
 /** Returns `now`, or the end of the quiet hours if they are in progress. */
-export function afterQuietHours(now: Date, quiet: QuietHours | null, zone: string): Date {
-  if (!quiet) return now;
-  let at = DateTime.fromJSDate(now, { zone });
-  if (!isQuiet(wallMinutes(at), quiet)) return now;
-  at = at.startOf("minute");
-  // Uses small steps, so that skipped and repeated hours are handled correctly.
-  for (let walked = 0; walked <= 2 * DAY_MIN; ) {
-    const left = (minutesOf(quiet.to) - wallMinutes(at) + DAY_MIN) % DAY_MIN;
-    const step = Math.min(left || STEP_MIN, STEP_MIN - (at.minute % STEP_MIN));
-    at = at.plus({ minutes: step });
-    walked += step;
-    if (!isQuiet(wallMinutes(at), quiet)) return at.toJSDate();
+export function afterQuietHours(
+  now: Date,
+  quietHours: QuietHours | null,
+  zone: string,
+): Date {
+  if (!quietHours) return now;
+  let localTime = DateTime.fromJSDate(now, { zone });
+  if (!isQuiet(getMinuteOfDay(localTime), quietHours)) return now;
+  localTime = localTime.startOf("minute");
+  // Advances in small steps, so that an hour that daylight saving time skips or repeats is handled correctly.
+  for (let elapsedMinutes = 0; elapsedMinutes <= 2 * MINUTES_PER_DAY; ) {
+    const minutesLeft =
+      (parseMinuteOfDay(quietHours.to) - getMinuteOfDay(localTime) + MINUTES_PER_DAY) %
+      MINUTES_PER_DAY;
+    const step = Math.min(
+      minutesLeft || STEP_MINUTES,
+      STEP_MINUTES - (localTime.minute % STEP_MINUTES),
+    );
+    localTime = localTime.plus({ minutes: step });
+    elapsedMinutes += step;
+    if (!isQuiet(getMinuteOfDay(localTime), quietHours)) return localTime.toJSDate();
   }
   return now;
 }
 
-/** Quiet hours may have begun, or been set, since the message was planned. @throws QuietHoursError */
-export function keepQuiet(quiet: QuietHours | null, zone: string, now: Date): void {
-  const until = afterQuietHours(now, quiet, zone);
+/**
+ * Checks the quiet hours again just before sending, because they may have begun or been changed since the message was
+ * planned.
+ * @throws QuietHoursError if the person is in their quiet hours now
+ */
+export function assertNotQuietHours(
+  quietHours: QuietHours | null,
+  zone: string,
+  now: Date,
+): void {
+  const until = afterQuietHours(now, quietHours, zone);
   if (until > now) throw new QuietHoursError(until);
 }
 
 /**
- * The next time at which the local clock shows `time`. If daylight saving time skips it, the result is later by the
- * same amount.
+ * Returns the next moment at which the local clock shows `time`. If the clocks jump from 02:00 to 03:00 on that day,
+ * 02:30 becomes 03:30.
  */
 export function nextLocalTime(now: Date, time: string, zone: string): Date {
   const [hour = 0, minute = 0] = time.split(":").map(Number);
   const today = DateTime.fromJSDate(now, { zone }).startOf("day");
   for (const days of [0, 1, 2]) {
-    const at = today.plus({ days }).set({ hour, minute });
-    if (at.toMillis() > now.getTime()) return at.toJSDate();
+    const candidate = today.plus({ days }).set({ hour, minute });
+    if (candidate.toMillis() > now.getTime()) return candidate.toJSDate();
   }
   return now;
 }

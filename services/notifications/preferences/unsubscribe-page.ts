@@ -1,9 +1,12 @@
-/** The pages for unsubscribing: the question and the confirmation, without scripts. */
+/**
+ * Renders the two pages behind an unsubscribe link: one asks for confirmation, and one reports success. They use no
+ * scripts.
+ */
 import { escapeHtml } from "#shared/text/html";
 import type { Catalogue } from "../templates/templates.ts";
 import type { OptionalTopic } from "../topics.ts";
 
-const page = (locale: string, content: string): string =>
+const renderPage = (locale: string, content: string): string =>
   `<!doctype html>
 <html lang="${escapeHtml(locale)}">
 <head>
@@ -17,23 +20,23 @@ const page = (locale: string, content: string): string =>
 </html>
 `;
 
-export const askPage = (
-  words: Catalogue["page"],
+export const renderQuestionPage = (
+  texts: Catalogue["page"],
   topic: OptionalTopic,
   token: string,
   locale: string,
 ): string =>
-  page(
+  renderPage(
     locale,
-    `<p>${escapeHtml(words.ask(words.topics[topic]))}</p>
+    `<p>${escapeHtml(texts.ask(texts.topics[topic]))}</p>
 <form method="post" action="?token=${escapeHtml(encodeURIComponent(token))}">
 <input type="hidden" name="List-Unsubscribe" value="One-Click">
-<button>${escapeHtml(words.button)}</button>
+<button>${escapeHtml(texts.button)}</button>
 </form>`,
   );
 
-export const donePage = (
-  words: Catalogue["page"],
+export const renderDonePage = (
+  texts: Catalogue["page"],
   topic: OptionalTopic,
   locale: string,
-): string => page(locale, `<p>${escapeHtml(words.done(words.topics[topic]))}</p>`);
+): string => renderPage(locale, `<p>${escapeHtml(texts.done(texts.topics[topic]))}</p>`);

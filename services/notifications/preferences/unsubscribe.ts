@@ -1,6 +1,7 @@
 /**
- * Links for unsubscribing from a kind of e-mail without logging in. The token contains person and topic, and is signed.
- * It never expires, because old e-mails must work too, and it permits nothing else.
+ * Tokens for the links that turn off the e-mails of one topic without a login. A token contains the user's id and the
+ * topic, and is signed. It never expires, because the links in old e-mails must keep working, and it permits nothing
+ * else.
  */
 import type { Db } from "mongodb";
 import { isId } from "#backbone/basics";
@@ -19,14 +20,20 @@ export interface Unsubscription {
 export const loadSecret = async (db: Db): Promise<Buffer> =>
   Buffer.from(await loadOrCreateSecret(db, "unsubscribe"), "base64");
 
-/** `{userId}.{topic}.{signature}` */
-export const unsubscribeToken = (secret: Buffer, userId: string, topic: Topic): string =>
-  signToken(secret, "unsubscribe", `${userId}.${topic}`);
+/** Returns a token of the form `{userId}.{topic}.{signature}`. */
+export const createUnsubscribeToken = (
+  secret: Buffer,
+  userId: string,
+  topic: Topic,
+): string => signToken(secret, "unsubscribe", `${userId}.${topic}`);
 
-/** @throws UnsubscribeTokenError */
-export function readToken(secret: Buffer, token: string): Unsubscription {
+/**
+ * Verifies a token, and returns its user id and topic.
+ * @throws UnsubscribeTokenError if the signature is wrong, or the topic can't be turned off
+ */
+export function parseUnsubscribeToken(secret: Buffer, token: string): Unsubscription {
   const [userId, name] = parseSignedToken(secret, "unsubscribe", token);
-  const topic = OPTIONAL_TOPICS.find((known) => known === name);
+  const topic = OPTIONAL_TOPICS.find((candidate) => candidate === name);
   if (!topic || !isId(userId)) throw new UnsubscribeTokenError();
   return { userId, topic };
 }

@@ -1,35 +1,38 @@
 import type { Db } from "mongodb";
 import { buildRecord } from "#backbone/basics";
 import { PERSONAL } from "../channels/schemas.ts";
-import { addressState, type PersonDoc } from "../directory/people.ts";
-import { people, subscriptionsOf } from "../repository.ts";
-import { choicesOf, DEFAULT_DIGEST_AT, type PreferencesDoc } from "./preferences.ts";
+import { type PersonDoc, viewAddress } from "../directory/people.ts";
+import { people, pushSubscriptions } from "../repository.ts";
+import { DEFAULT_DIGEST_AT, type PreferencesDoc, resolveChoices } from "./preferences.ts";
 
-/** Additional data shown with the preferences. */
-export interface Reach {
+/**
+ * How a user can be reached: their profile with its addresses, and their number of push devices. The API shows both
+ * with the preferences.
+ */
+export interface Reachability {
   person: PersonDoc | null;
   devices: number;
 }
 
-export async function reachOf(db: Db, userId: string): Promise<Reach> {
-  const [person, devices] = await Promise.all([
+export async function loadReachability(db: Db, userId: string): Promise<Reachability> {
+  const [person, deviceCount] = await Promise.all([
     people(db).findOne({ _id: userId }),
-    subscriptionsOf(db).countDocuments({ userId }),
+    pushSubscriptions(db).countDocuments({ userId }),
   ]);
-  return { person, devices };
+  return { person, devices: deviceCount };
 }
 
 export const viewPreferences = (
   doc: PreferencesDoc | null,
-  { person, devices }: Reach,
+  { person, devices: deviceCount }: Reachability,
 ) => ({
   version: doc?.version ?? 0,
-  types: choicesOf(doc ?? undefined),
+  types: resolveChoices(doc ?? undefined),
   quietHours: doc?.quietHours ?? null,
   digestAt: doc ? doc.digestAt : DEFAULT_DIGEST_AT,
   addresses: {
-    ...buildRecord(PERSONAL, (channel) => addressState(person, channel)),
-    push: devices,
+    ...buildRecord(PERSONAL, (channel) => viewAddress(person, channel)),
+    push: deviceCount,
   },
   updatedAt: doc?.updatedAt.toISOString() ?? null,
 });

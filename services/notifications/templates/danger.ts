@@ -1,11 +1,14 @@
-/** The templates for a report of danger. They ignore preferences and quiet hours. */
+/**
+ * The templates for a report of danger, such as a smell of gas. They are sent regardless of preferences and quiet
+ * hours.
+ */
 import type { Danger } from "#shared/danger/kinds";
 import { CHANNELS } from "../channels/schemas.ts";
 import type { TemplateDef } from "./template.ts";
 
 export interface DangerVariables {
   danger_advice: { number: number; reason: Danger };
-  /** `place`: the building and the unit. */
+  /** `place` names the building and the unit, such as "Rose House, B 2.01". */
   danger_alert: { number: number; reason: Danger; title: string; place: string };
 }
 type DangerTemplate = keyof DangerVariables;

@@ -1,12 +1,12 @@
-/** Generates the page /docs/mails, which shows every template. Pure. */
+/** Generates the page /docs/mails, which shows every template with sample values. */
 import { escapeHtml } from "#shared/text/html";
-import { PREVIEW_LOCALES, previewsOf } from "./preview.ts";
+import { PREVIEW_LOCALES, renderPreviews } from "./preview.ts";
 import { TEMPLATE_NAMES } from "./templates.ts";
 
-export function previewHtml(locale: string): string {
-  const languages = PREVIEW_LOCALES.map((one) => {
-    const current = one === locale ? ' aria-current="page"' : "";
-    return `<a href="/docs/mails?locale=${one}" hreflang="${one}"${current}>${one}</a>`;
+export function renderPreviewHtml(locale: string): string {
+  const languages = PREVIEW_LOCALES.map((code) => {
+    const current = code === locale ? ' aria-current="page"' : "";
+    return `<a href="/docs/mails?locale=${code}" hreflang="${code}"${current}>${code}</a>`;
   });
   return `<!doctype html>
 <html lang="en">
@@ -22,22 +22,25 @@ export function previewHtml(locale: string): string {
 <main class="events">
 <h1>What people read</h1>
 <p>Every message with sample data, by channel. Language: ${languages.join(" ")}</p>
-${TEMPLATE_NAMES.map((template) => section(template, locale)).join("\n")}
+${TEMPLATE_NAMES.map((template) => renderSection(template, locale)).join("\n")}
 </main>
 </body>
 </html>
 `;
 }
 
-function section(template: (typeof TEMPLATE_NAMES)[number], locale: string): string {
-  const { topic, texts } = previewsOf(template, locale);
-  const shown = texts.map(
+function renderSection(
+  template: (typeof TEMPLATE_NAMES)[number],
+  locale: string,
+): string {
+  const { topic, texts } = renderPreviews(template, locale);
+  const textBlocks = texts.map(
     ({ text, channels }) =>
       `<p>${channels.join(", ")}</p>\n<pre lang="${locale}">${escapeHtml(text)}</pre>`,
   );
   return `<section id="${template}">
 <h2><code>${template}</code></h2>
 <p>Kind: ${topic}.</p>
-${shown.join("\n")}
+${textBlocks.join("\n")}
 </section>`;
 }

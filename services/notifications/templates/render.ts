@@ -1,42 +1,50 @@
-/** Renders a template for a channel and language. The result is plain text, so variables can't contain markup. Pure. */
+/** Renders a template for a channel and language. The result is plain text, so markup in a variable has no effect. */
 
 import { excerpt } from "#backbone/basics";
 import { findLanguage, type Language } from "#shared/languages";
 import { translateReason } from "#shared/reasons";
 import type { Channel } from "../channels/schemas.ts";
 import { createCatalogue } from "./catalogue.ts";
-import { compose } from "./mail/compose.ts";
-import type { Details } from "./mail/details.ts";
-import type { Catalogue, Template, TemplateVariables, Text } from "./templates.ts";
-import { sentence } from "./words.ts";
+import { composeMail } from "./mail/compose.ts";
+import type { MailDetails } from "./mail/details.ts";
+import type {
+  Catalogue,
+  Template,
+  TemplateText,
+  TemplateVariables,
+} from "./templates.ts";
+import { toSentence } from "./words.ts";
 
-export interface Rendered {
+export interface RenderedMessage {
   title: string;
   body: string;
 }
 
-/** The person's language (`de` for `de-AT`) if it is supported, otherwise English. */
-export const localeShown = (locale: string): Language => findLanguage(locale) ?? "en";
-export const catalogueOf = (locale: string): Catalogue =>
-  createCatalogue(localeShown(locale));
-
-/** Text messages are charged per part. This is two parts, or five in scripts that need more bytes. */
-const SMS_LENGTH = 320;
-/** Push services accept 4 kB of encrypted data. */
-const PUSH_LENGTH = 500;
+/** Returns the language of a locale, such as `de` for `de-AT`. Returns English if that language is not supported. */
+export const resolveLanguage = (locale: string): Language => findLanguage(locale) ?? "en";
+export const getCatalogue = (locale: string): Catalogue =>
+  createCatalogue(resolveLanguage(locale));
 
 /**
- * Times are shown in the reader's time zone, and times of bookings also in the building's. Accounts without a time zone
- * have UTC.
+ * Limits the cost of a text message, which is charged per part. 320 characters are about two parts, or five in scripts
+ * such as Cyrillic.
  */
-function onTheirClock<V extends object>(variables: V, readerZone: string): V {
+const MAX_SMS_LENGTH = 320;
+/** Keeps a push message below the 4 kB of encrypted data that push services accept. */
+const MAX_PUSH_LENGTH = 500;
+
+/**
+ * Returns the variables so that times are shown in the reader's time zone. A period such as a booking is shown in both
+ * the building's and the reader's zone. "UTC" is the default of accounts that have set no zone, so it changes nothing.
+ */
+function applyReaderZone<V extends object>(variables: V, readerZone: string): V {
   if (readerZone === "UTC" || !("timeZone" in variables)) return variables;
   return "startsAt" in variables
     ? { ...variables, readerZone }
     : { ...variables, timeZone: readerZone };
 }
 
-const inTheirLanguage = <V extends object>(variables: V, locale: string): V =>
+const withTranslatedReason = <V extends object>(variables: V, locale: string): V =>
   "reason" in variables && typeof variables.reason === "string"
     ? { ...variables, reason: translateReason(variables.reason, locale) }
     : variables;
@@ -47,19 +55,32 @@ export function render<T extends Template>(
   variables: TemplateVariables[T],
   locale: string,
   readerZone = "UTC",
-  details: Details = {},
-): Rendered {
-  const catalogue = catalogueOf(locale);
-  const timed = onTheirClock(inTheirLanguage(variables, locale), readerZone);
-  const text = catalogue.write(template, timed);
+  details: MailDetails = {},
+): RenderedMessage {
+  const catalogue = getCatalogue(locale);
+  const localizedVariables = applyReaderZone(
+    withTranslatedReason(variables, locale),
+    readerZone,
+  );
+  const text = catalogue.write(template, localizedVariables);
   if (channel === "email")
-    return compose(template, timed, text, catalogue, details, readerZone);
-  return { title: text.title, body: BODIES[channel](text) };
+    return composeMail(
+      template,
+      localizedVariables,
+      text,
+      catalogue,
+      details,
+      readerZone,
+    );
+  return { title: text.title, body: BODY_BUILDERS[channel](text) };
 }
 
-/** The longest text for each channel. */
-const BODIES: Readonly<Record<Exclude<Channel, "email">, (text: Text) => string>> = {
+/** For each channel except e-mail, builds the message's body and shortens it to the channel's limit, if there is one. */
+const BODY_BUILDERS: Readonly<
+  Record<Exclude<Channel, "email">, (text: TemplateText) => string>
+> = {
   in_app: ({ body }) => body,
-  sms: ({ title, body, sms }) => excerpt(sms ?? `${sentence(title)} ${body}`, SMS_LENGTH),
-  push: ({ body }) => excerpt(body, PUSH_LENGTH),
+  sms: ({ title, body, sms }) =>
+    excerpt(sms ?? `${toSentence(title)} ${body}`, MAX_SMS_LENGTH),
+  push: ({ body }) => excerpt(body, MAX_PUSH_LENGTH),
 };

@@ -10,8 +10,8 @@ const slot = {
   endsAt: "2030-03-02T19:00:00.000Z",
   timeZone: "Europe/Berlin",
 };
-const expires = { expiresAt: "2030-03-01T12:00:00.000Z", timeZone: "Europe/Kyiv" };
-const water = "The water is turned off until noon. Please close your taps.";
+const expiry = { expiresAt: "2030-03-01T12:00:00.000Z", timeZone: "Europe/Kyiv" };
+const waterNotice = "The water is turned off until noon. Please close your taps.";
 
 export const SAMPLES: TemplateVariables = {
   ...DANGER_SAMPLES,
@@ -22,24 +22,24 @@ export const SAMPLES: TemplateVariables = {
     displayName: "Olga",
     link: "https://app.example.com/verify-email#token=TOKEN",
     token: "TOKEN",
-    ...expires,
+    ...expiry,
   },
   reset_password: {
     displayName: "Olga",
     link: "https://app.example.com/reset-password#token=TOKEN",
     token: "TOKEN",
-    ...expires,
+    ...expiry,
   },
   email_change_old: {
     displayName: "Olga",
     email: "olga@example.org",
     link: "https://app.example.com/confirm-email#token=TOKEN",
-    ...expires,
+    ...expiry,
   },
   email_change_new: {
     displayName: "Olga",
     link: "https://app.example.com/confirm-email#token=TOKEN",
-    ...expires,
+    ...expiry,
   },
   second_factor_changed: { change: "enabled" },
   webhook_disabled: { host: "hooks.example.com", reason: "failing" },
@@ -48,13 +48,13 @@ export const SAMPLES: TemplateVariables = {
     building: "Rose House",
     unit: "B 2.01",
     link: "https://app.example.com/join#token=TOKEN",
-    ...expires,
+    ...expiry,
   },
   staff_invitation: {
     building: "Rose House",
     role: "staff",
     link: "https://app.example.com/join#token=TOKEN",
-    ...expires,
+    ...expiry,
   },
   address_dead: { channel: "sms", address: "+4930123456" },
   building_assigned: { building: "Rose House" },
@@ -98,8 +98,8 @@ export const SAMPLES: TemplateVariables = {
   ticket_merged: { number: 7, title: "Leaking tap", into: 5 },
   ticket_duplicate_added: { number: 7, title: "Leaking tap", into: 5 },
   incident_resolved: { title: "Lift stands still", text: "The motor was replaced." },
-  emergency: { building: "Rose House", title: "Burst pipe", text: water },
-  announcement: { building: "Rose House", title: "Water turned off", text: water },
+  emergency: { building: "Rose House", title: "Burst pipe", text: waterNotice },
+  announcement: { building: "Rose House", title: "Water turned off", text: waterNotice },
   document_published: {
     building: "Rose House",
     title: "House rules",

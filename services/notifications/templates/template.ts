@@ -1,20 +1,23 @@
-/** What a template consists of. */
+/** The types that define a template and its rendered text. */
 import type { Channel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 
 export interface TemplateDef {
   readonly topic: Topic;
   readonly channels: readonly Channel[];
-  /** Its body is a whole e-mail, with the greeting. */
+  /** Set if the template's body is a complete e-mail, so that no greeting is added. */
   readonly greets?: true;
 }
 
-/** The text of a template in a language. */
-export interface Text {
+/** A template's text, rendered in one language. */
+export interface TemplateText {
   title: string;
   body: string;
-  /** Replaces title and body in the text of e-mails. Greeting and link are added. */
+  /**
+   * If set, an e-mail uses this text instead of a body composed from `title` and `body`. The greeting and the link are
+   * still added.
+   */
   email?: string;
-  /** Replaces title and body in text messages if these are too long. */
+  /** If set, an SMS uses this shorter text instead of `title` and `body`. */
   sms?: string;
 }

@@ -5,15 +5,18 @@ import type { Money } from "#shared/money";
 import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 import { DANGER_TEMPLATES, type DangerVariables } from "./danger.ts";
-import type { MailWords } from "./mail/words.ts";
+import type { MailTexts } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
-import type { TemplateDef, Text } from "./template.ts";
+import type { TemplateDef, TemplateText } from "./template.ts";
 import { type TicketName, VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
-import type { Span } from "./words.ts";
+import type { TimeSpan } from "./words.ts";
 
-export type { Text } from "./template.ts";
+export type { TemplateText } from "./template.ts";
 
-/** Names are null after the person has left. Notifications from earlier releases may have fewer variables. */
+/**
+ * The variables of each template. A person's `name` is null if they have deleted their account. Notifications that
+ * earlier releases stored may lack some variables.
+ */
 export interface TemplateVariables
   extends MarketVariables,
     VisitVariables,
@@ -36,7 +39,10 @@ export interface TemplateVariables
   email_change_old: {
     displayName: string;
     email: string;
-    /** null: an administrator has confirmed the change for somebody without access to the old address. */
+    /**
+     * The confirmation link. It is null if an administrator has confirmed the change, because the user can't access the
+     * old address.
+     */
     link: string | null;
     expiresAt: string;
     timeZone: string;
@@ -48,7 +54,7 @@ export interface TemplateVariables
     timeZone: string;
   };
   second_factor_changed: { change: string };
-  /** `host`: the server of the endpoint. */
+  /** `host` is the host name in the webhook's URL. */
   webhook_disabled: { host: string; reason: string };
   already_registered: { displayName: string };
   invitation: {
@@ -82,9 +88,9 @@ export interface TemplateVariables
   resident_unverified: {
     reason: string;
     unit?: string | null;
-    /** The manager's explanation. */
+    /** The reason that the manager gave, in their own words. */
     explanation?: string | null;
-    /** They live in another unit of the building. */
+    /** True if the person still lives in another unit of the building. */
     stays?: boolean;
   };
   ticket_created: { number: number; title: string };
@@ -113,7 +119,7 @@ export interface TemplateVariables
     text: string;
     expiresAt?: string;
   };
-  /** `text`: the manager's description. */
+  /** `text` is the description that the manager gave the document. */
   document_published: {
     building: string | null;
     title: string;
@@ -143,7 +149,7 @@ export interface TemplateVariables
     number: string;
     total: Money;
     status: "paid" | "due" | "credit_note" | "credit";
-    /** null: there is nothing to pay. */
+    /** The due date, or null if there is nothing to pay. */
     dueAt: string | null;
     timeZone: string;
     paidFor?: PaidFor;
@@ -151,7 +157,7 @@ export interface TemplateVariables
   invoice_overdue: {
     number: string;
     rest: Money;
-    /** Fee for the reminder. null: there is none. */
+    /** The fee that is charged for this reminder, or null if there is none. */
     fee: Money | null;
     dueAt: string;
     timeZone: string;
@@ -163,7 +169,7 @@ export interface TemplateVariables
     invoices: number;
     total: Money;
     isIssued: boolean;
-    /** Number of units with days for which no payer is known. */
+    /** The number of units that have days for which no payer is known. */
     open: number;
   };
   login_deleted: { unit: string; withoutFees?: boolean };
@@ -178,13 +184,13 @@ export interface TemplateVariables
   resident_payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
   payment_reinstated: { paid: Money; paidFor?: PaidFor };
 }
-/** A booking, quote or invoice. */
+/** The booking, quote or invoice that a payment is for. */
 interface PaidFor {
   type: string;
   id: string;
 }
-/** A booking. */
-export interface Slot extends Span {
+/** The period of a booking, and the name of the booked resource. */
+export interface Slot extends TimeSpan {
   resource: string;
 }
 export type Template = keyof TemplateVariables;
@@ -265,14 +271,14 @@ export interface Catalogue {
   readonly write: <T extends Template>(
     template: T,
     variables: TemplateVariables[T],
-  ) => Text;
-  readonly mail: MailWords;
-  /** The text of the link in an e-mail. */
+  ) => TemplateText;
+  readonly mail: MailTexts;
+  /** The sentence that precedes the link to the app in an e-mail. */
   readonly open: string;
-  /** The end of e-mails that have an unsubscribe link. */
+  /** Returns the last line of an e-mail, which contains the unsubscribe link. */
   readonly unsubscribe: (url: string) => string;
   readonly digest: (count: number) => { title: string; intro: string };
-  /** The page opened by the unsubscribe link. */
+  /** The texts of the page that the unsubscribe link opens. */
   readonly page: {
     readonly topics: Readonly<Record<Topic, string>>;
     readonly ask: (topic: string) => string;

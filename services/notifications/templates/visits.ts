@@ -1,4 +1,4 @@
-/** Who comes for a ticket, and when: variables, channels and examples. */
+/** The templates that announce a visit to fix a ticket's problem, with their variables, channels and sample values. */
 import { CHANNELS } from "../channels/schemas.ts";
 import type { TemplateDef } from "./template.ts";
 
@@ -8,11 +8,14 @@ export interface TicketName {
 }
 
 export interface Visit extends TicketName {
-  /** The building's own staff come, and no provider. Such a visit has no length, so `endsAt` equals `startsAt`. */
+  /**
+   * True if the building's own staff make the visit instead of a provider. Such a visit has no duration, so `endsAt`
+   * equals `startsAt`.
+   */
   isByStaff?: boolean;
-  /** The reader is the member of staff who makes the visit. */
+  /** True if the recipient is the member of staff who makes the visit. */
   isForVisitor?: boolean;
-  /** The provider's. null: they have deleted their account. */
+  /** The provider's name. It is null if staff make the visit, or if the provider has deleted their account. */
   name: string | null;
   startsAt: string;
   endsAt: string;
@@ -25,11 +28,11 @@ export interface VisitVariables {
 }
 export type VisitTemplate = keyof VisitVariables;
 
-const told: TemplateDef = { topic: "tickets", channels: CHANNELS };
+const VISIT_TEMPLATE: TemplateDef = { topic: "tickets", channels: CHANNELS };
 export const VISIT_TEMPLATES: Readonly<Record<VisitTemplate, TemplateDef>> = {
-  visit_booked: told,
-  visit_moved: told,
-  visit_cancelled: told,
+  visit_booked: VISIT_TEMPLATE,
+  visit_moved: VISIT_TEMPLATE,
+  visit_cancelled: VISIT_TEMPLATE,
 };
 
 const sample: Visit = {

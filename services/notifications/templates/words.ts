@@ -1,32 +1,35 @@
-/** Formats words, times and amounts in a language. Pure. */
+/** Formats paragraphs, times and amounts for a language. */
 import { DateTime } from "luxon";
 import { formatCurrency, type Money } from "#shared/money";
 
 /** Joins paragraphs, omitting empty ones. */
-export const lines = (...parts: (string | false | null | undefined)[]): string =>
+export const joinParagraphs = (...parts: (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join("\n\n");
 
-export const sentence = (title: string): string =>
+export const toSentence = (title: string): string =>
   /[.!?…]$/.test(title) ? title : `${title}.`;
 
-/** Formats a time in the person's time zone. */
-export const moment =
-  (locale: string, day: string) =>
+/**
+ * Returns a function that formats an ISO time as date and time in a given time zone. An invalid time is returned
+ * unchanged.
+ */
+export const createTimeFormatter =
+  (locale: string, dayFormat: string) =>
   (time: string, timeZone: string): string => {
-    const at = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
-    return at.isValid ? at.toFormat(`${day}, HH:mm`) : time;
+    const localTime = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
+    return localTime.isValid ? localTime.toFormat(`${dayFormat}, HH:mm`) : time;
   };
 
-/** Formats a date of the building's calendar. */
-export const date =
-  (locale: string, day: string) =>
+/** Returns a function that formats an ISO time as a date in a given time zone. An invalid time is returned unchanged. */
+export const createDateFormatter =
+  (locale: string, dayFormat: string) =>
   (time: string, timeZone: string): string => {
-    const at = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
-    return at.isValid ? at.toFormat(day) : time;
+    const localTime = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
+    return localTime.isValid ? localTime.toFormat(dayFormat) : time;
   };
 
-/** In ISO 8601, shown in the building's time zone. */
-export interface Span {
+/** A period of time. `startsAt` and `endsAt` are in ISO 8601, and are shown in `timeZone`, the building's time zone. */
+export interface TimeSpan {
   startsAt: string;
   endsAt: string;
   timeZone: string;
@@ -35,28 +38,37 @@ export interface Span {
 }
 
 /**
- * Formats a period in the building's time zone, and in the reader's if it differs there. The second date appears only
- * if it differs from the first.
- * @param yours "your time"
+ * Returns a function that formats a period in the building's time zone. If the reader's clock shows other times, these
+ * follow in brackets. The end's date appears only if it differs from the start's.
+ * @param yourTimeLabel the translation of "your time"
  */
-export const slot = (locale: string, day: string, yours: string) => {
-  const on = ({ startsAt, endsAt }: Span, zone: string): string => {
+export const createPeriodFormatter = (
+  locale: string,
+  dayFormat: string,
+  yourTimeLabel: string,
+) => {
+  const formatInZone = ({ startsAt, endsAt }: TimeSpan, zone: string): string => {
     const [from, to] = [startsAt, endsAt].map((time) =>
       DateTime.fromISO(time, { zone }).setLocale(locale),
     );
     if (!from?.isValid || !to?.isValid) return `${startsAt} – ${endsAt}`;
-    if (to.equals(from)) return from.toFormat(`${day}, HH:mm`);
-    const end = to.hasSame(from, "day") ? "HH:mm" : `${day}, HH:mm`;
-    return `${from.toFormat(`${day}, HH:mm`)} – ${to.toFormat(end)}`;
+    if (to.equals(from)) return from.toFormat(`${dayFormat}, HH:mm`);
+    const endFormat = to.hasSame(from, "day") ? "HH:mm" : `${dayFormat}, HH:mm`;
+    return `${from.toFormat(`${dayFormat}, HH:mm`)} – ${to.toFormat(endFormat)}`;
   };
-  return (span: Span): string => {
-    const house = on(span, span.timeZone);
-    const own = span.readerZone === undefined ? house : on(span, span.readerZone);
-    return own === house ? house : `${house} (${yours}: ${own})`;
+  return (span: TimeSpan): string => {
+    const buildingPeriod = formatInZone(span, span.timeZone);
+    const readerPeriod =
+      span.readerZone === undefined
+        ? buildingPeriod
+        : formatInZone(span, span.readerZone);
+    return readerPeriod === buildingPeriod
+      ? buildingPeriod
+      : `${buildingPeriod} (${yourTimeLabel}: ${readerPeriod})`;
   };
 };
 
-export const money =
+export const createMoneyFormatter =
   (locale: string) =>
   (sum: Money): string =>
     formatCurrency(locale, sum);

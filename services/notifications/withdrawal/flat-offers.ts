@@ -1,22 +1,29 @@
-/** A flat is offered to whoever verifies an address on the manager's list, also while they accept an invitation to it. */
+/**
+ * Withdraws needless offers to join a flat. A user gets such an offer when they verify an e-mail address that is on the
+ * flat's contact list. This also happens while they accept an invitation to the same flat, which makes the offer
+ * needless.
+ */
 
 import type { Tx } from "#backbone";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { residents } from "../directory/directory.ts";
 import { notifications } from "../repository.ts";
 
-/** How long e-mails and pushes about an offer wait for the person to join. Milliseconds. */
-export const OFFER_WAITS_MS = 10_000;
+/**
+ * How long the external messages about an offer are delayed. If the person joins the flat in that time, they are not
+ * sent.
+ */
+export const OFFER_DELAY_MS = 10_000;
 
-export async function hasClaimed(
+export async function hasResidency(
   reader: DbOrTx,
   userId: string,
   unitId: string,
 ): Promise<boolean> {
-  const found = await residents(reader)
+  const residencies = await residents(reader)
     .find({ userId, unitId, $or: [{ verified: true }, { pending: true }] })
     .toArray();
-  return found.length > 0;
+  return residencies.length > 0;
 }
 
 /** Hides the offer in the app, and keeps it from being sent. */
@@ -24,6 +31,10 @@ export async function withdrawOffer(
   tx: Tx<"notifications">,
   { userId, unitId }: { userId: string; unitId: string },
 ): Promise<void> {
-  const offers: object = { userId, template: "residency_offered", "subject.id": unitId };
-  await notifications(tx).updateMany(offers, { $set: { blank: true } });
+  const offerFilter: object = {
+    userId,
+    template: "residency_offered",
+    "subject.id": unitId,
+  };
+  await notifications(tx).updateMany(offerFilter, { $set: { blank: true } });
 }

@@ -1,44 +1,46 @@
 /**
- * Finds notifications that are no longer needed when they are due: the person may no longer read their subject, the text
- * was hidden, or the offered flat is theirs already.
+ * Finds the notifications that should not be sent any more when they are due. For example, the recipient may no longer
+ * read the subject, the text was hidden, or the recipient has already joined the flat that is offered.
  */
 
 import type { JobTools } from "#backbone";
 import type { DbOrTx } from "#shared/mongo/collection";
-import { belonging } from "../directory/directory.ts";
+import { loadMembershipCheck } from "../directory/directory.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import type { NotificationDoc } from "../model.ts";
 import { isEmergency } from "../templates/templates.ts";
-import { hasClaimed } from "./flat-offers.ts";
-import { hiddenOf } from "./hidden-content.ts";
+import { hasResidency } from "./flat-offers.ts";
+import { findAboutHiddenContent } from "./hidden-content.ts";
 import { createAccessCheck } from "./subject-access.ts";
 
-export async function obsoleteOf(
+export async function findObsolete(
   tools: JobTools<"notifications">,
   person: PersonDoc | null,
   docs: readonly NotificationDoc[],
   now: Date,
 ): Promise<Set<NotificationDoc>> {
   const reader: DbOrTx = tools.store.db;
-  const obsolete = await hiddenOf(reader, docs);
-  for (const doc of docs) if (hasLapsed(doc, now)) obsolete.add(doc);
-  const ofHouses = docs.filter(({ buildingId }) => buildingId !== undefined);
-  const belongs = await belonging(
+  const obsolete = await findAboutHiddenContent(reader, docs);
+  for (const doc of docs) if (hasExpired(doc, now)) obsolete.add(doc);
+  const broadcasts = docs.filter(({ buildingId }) => buildingId !== undefined);
+  const isMember = await loadMembershipCheck(
     reader,
-    ofHouses.map(({ userId }) => userId),
-    ofHouses.map(({ buildingId }) => buildingId as string),
+    broadcasts.map(({ userId }) => userId),
+    broadcasts.map(({ buildingId }) => buildingId as string),
   );
-  for (const doc of ofHouses)
-    if (!belongs(doc.userId, doc.buildingId as string, isEmergency(doc.template)))
+  for (const doc of broadcasts)
+    if (!isMember(doc.userId, doc.buildingId as string, isEmergency(doc.template)))
       obsolete.add(doc);
   for (const doc of docs)
     if (
       doc.template === "residency_offered" &&
-      (doc.blank || (await hasClaimed(reader, doc.userId, doc.subject?.id ?? "")))
+      (doc.blank || (await hasResidency(reader, doc.userId, doc.subject?.id ?? "")))
     )
       obsolete.add(doc);
-  const left = person?.hasLostRights ? docs.filter((doc) => !obsolete.has(doc)) : [];
-  return new Set([...obsolete, ...(await findUnreadable(tools, left))]);
+  const docsToCheck = person?.hasLostRights
+    ? docs.filter((doc) => !obsolete.has(doc))
+    : [];
+  return new Set([...obsolete, ...(await findUnreadable(tools, docsToCheck))]);
 }
 
 async function findUnreadable(
@@ -46,7 +48,8 @@ async function findUnreadable(
   docs: readonly NotificationDoc[],
 ): Promise<NotificationDoc[]> {
   const mayRead = createAccessCheck(tools);
-  // An emergency goes out if no answer comes. One to the whole building has been checked by the directory.
+  // An emergency is sent even if the access check fails with an error. An emergency broadcast to a building needs no
+  // check, because the caller has already verified that the recipient belongs to the building.
   const isAllowed = (doc: NotificationDoc): boolean | Promise<boolean> =>
     isEmergency(doc.template)
       ? doc.buildingId !== undefined || mayRead(doc).catch(() => true)
@@ -56,8 +59,11 @@ async function findUnreadable(
   return unreadable;
 }
 
-/** A message may have waited through quiet hours or an outage. */
-function hasLapsed(
+/**
+ * Returns true if the post or the offered booking has expired while the message waited, for example during quiet hours
+ * or an outage.
+ */
+function hasExpired(
   { template, subject, variables = {} }: NotificationDoc,
   now: Date,
 ): boolean {

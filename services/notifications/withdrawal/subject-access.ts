@@ -1,14 +1,17 @@
-/** Whether somebody may read what a notification is about. The service that owns the subject decides. */
+/** Checks whether a user may read the subject of a notification, by asking the service that owns the subject. */
 
 import type { JobTools } from "#backbone";
 import { listBuildings } from "#shared/access/rights";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import type { NotificationDoc, Subject } from "../model.ts";
+import type { NotificationDoc, NotificationSubject } from "../model.ts";
 import type { Template } from "../templates/templates.ts";
 
-/** The action that reads each type of subject. null: the notification is about the reader, and tells nothing of others. */
-const READS = {
+/**
+ * For each type of subject, the action that reads it. A user has access if that action succeeds for them. Null means
+ * that no such check is needed, because the notification only concerns its recipient.
+ */
+const READ_ACTIONS = {
   booking: "booking.get",
   booking_series: "booking.getSeries",
   building: null,
@@ -31,11 +34,14 @@ const READS = {
   webhook_endpoint: null,
 } as const;
 
-/** A new type of subject compiles once `READS` says who may read it. */
-export type SubjectType = keyof typeof READS;
+/**
+ * The types of subject that a notice may have. A new type must be added to `READ_ACTIONS`, so that its access check
+ * isn't forgotten.
+ */
+export type SubjectType = keyof typeof READ_ACTIONS;
 
-/** These are for managers, although others may read their subject too. */
-const FOR_MANAGERS: readonly Template[] = [
+/** The templates that only managers may see, although other users may read their subject too. */
+const MANAGER_TEMPLATES: readonly Template[] = [
   "fees_blocked",
   "fees_charged",
   "fees_outdated",
@@ -47,30 +53,34 @@ const FOR_MANAGERS: readonly Template[] = [
 ];
 
 type Tools = Pick<JobTools<"notifications">, "call" | "deps">;
-type About = Pick<NotificationDoc, "userId" | "template" | "subject">;
+type AccessQuery = Pick<NotificationDoc, "userId" | "template" | "subject">;
 
-/** @returns a check that asks once for each person, and once for each of their subjects */
-export function createAccessCheck(tools: Tools): (doc: About) => Promise<boolean> {
+/**
+ * Returns a function that tells whether a notification's recipient may read its subject. The function caches its
+ * results, so it loads each user once, and asks once per user and subject.
+ */
+export function createAccessCheck(tools: Tools): (doc: AccessQuery) => Promise<boolean> {
   const actors = new Map<string, Actor | undefined>();
-  const known = new Map<string, boolean>();
+  const cachedResults = new Map<string, boolean>();
   return async ({ userId, template, subject }) => {
-    const read = subject && READS[subject.type as SubjectType];
-    const isForManagers = FOR_MANAGERS.includes(template);
-    if (!subject || !(read || isForManagers)) return true;
+    const readAction = subject && READ_ACTIONS[subject.type as SubjectType];
+    const isForManagers = MANAGER_TEMPLATES.includes(template);
+    if (!subject || !(readAction || isForManagers)) return true;
     if (!actors.has(userId)) actors.set(userId, await loadActor(tools, userId));
     const actor = actors.get(userId);
     if (!actor) return false;
-    if (!read) return manages(actor, subject);
+    if (!readAction) return isManagerFor(actor, subject);
     const { id } = subject;
     const key = `${userId}/${id}`;
     const mayRead =
-      known.get(key) ?? (await isAllowed(tools.deps.callAs(actor)(read, { id })));
-    known.set(key, mayRead);
+      cachedResults.get(key) ??
+      (await isAllowed(tools.deps.callAs(actor)(readAction, { id })));
+    cachedResults.set(key, mayRead);
     return mayRead;
   };
 }
 
-const manages = (actor: Actor, { type, id }: Subject): boolean =>
+const isManagerFor = (actor: Actor, { type, id }: NotificationSubject): boolean =>
   type === "building"
     ? isManagerOf(actor, id)
     : isAdmin(actor) || listBuildings(actor, "manage").length > 0;
@@ -80,9 +90,9 @@ async function loadActor({ call }: Tools, userId: string): Promise<Actor | undef
   return exists ? call("iam.getActor", { userId }) : undefined;
 }
 
-async function isAllowed(read: Promise<unknown>): Promise<boolean> {
+async function isAllowed(request: Promise<unknown>): Promise<boolean> {
   try {
-    await read;
+    await request;
     return true;
   } catch (error) {
     if (isAppError(error) && [403, 404].includes(error.status)) return false;

@@ -1,39 +1,49 @@
-/** When a right ends, this job withdraws the notifications about what their readers may no longer read. */
+/**
+ * The job that runs after a user has lost a right. It withdraws the notifications about things that their recipient may
+ * no longer read.
+ */
 import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { isInfrastructureFailure, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { residents, roles } from "../directory/directory.ts";
-import type { NotificationDoc, Subject } from "../model.ts";
+import type { NotificationDoc, NotificationSubject } from "../model.ts";
 import { deliveries, notifications, people } from "../repository.ts";
 import { createAccessCheck } from "./subject-access.ts";
 
-const WITHDRAW = "withdraw";
-/** Number of notifications per transaction. */
-const PORTION = 100;
+const WITHDRAW_JOB_KIND = "withdraw";
+/** The number of notifications, or of users, that one transaction handles. */
+const BATCH_SIZE = 100;
 
-/** The notifications to check: those of a person, those about a subject, or one. */
+/** Selects the notifications to check: those of one user, those about one subject, or a single notification. */
 type Scope =
-  | { userId: string; subject?: Subject }
-  | { subject: Subject }
+  | { userId: string; subject?: NotificationSubject }
+  | { subject: NotificationSubject }
   | { _id: string };
 
-export const checkJob = (data: Scope, dueAt: Date): NewJob<Scope> => ({
-  kind: WITHDRAW,
+export const buildAccessCheckJob = (data: Scope, dueAt: Date): NewJob<Scope> => ({
+  kind: WITHDRAW_JOB_KIND,
   key: newId(),
   data,
   dueAt,
 });
 
-/** Call it for every event that can end a right. The second run finds what was being written during the first. */
-export async function rightsEnded(tx: Tx<"notifications">, scope: Scope): Promise<void> {
+/**
+ * Schedules two jobs that withdraw notifications whose subject the recipient may no longer read. Call it for every
+ * event that can end a right. The second, delayed job finds notifications that were still being written during the
+ * first.
+ */
+export async function scheduleAccessChecks(
+  tx: Tx<"notifications">,
+  scope: Scope,
+): Promise<void> {
   if ("userId" in scope)
     await people(tx).updateOne(
       { _id: scope.userId, deleted: false },
       { $set: { hasLostRights: true } },
     );
   await tx.schedule(
-    checkJob(scope, tx.now),
-    checkJob(scope, later(tx.now, SECOND_ERASURE_DELAY_MS)),
+    buildAccessCheckJob(scope, tx.now),
+    buildAccessCheckJob(scope, later(tx.now, SECOND_ERASURE_DELAY_MS)),
   );
 }
 
@@ -42,81 +52,92 @@ const NOT_WITHDRAWN = {
 };
 
 export const withdrawUnreadable: JobKind<"notifications", Scope> = {
-  kind: WITHDRAW,
+  kind: WITHDRAW_JOB_KIND,
   async run({ data }, tools) {
     const { store } = tools;
-    const { subject, ...whose } = { subject: undefined, ...data };
-    const about = subject && { "subject.type": subject.type, "subject.id": subject.id };
-    const filter = { ...whose, ...about, ...NOT_WITHDRAWN };
+    const { subject, ...scopeFilter } = { subject: undefined, ...data };
+    const subjectFilter = subject && {
+      "subject.type": subject.type,
+      "subject.id": subject.id,
+    };
+    const filter = { ...scopeFilter, ...subjectFilter, ...NOT_WITHDRAWN };
     const mayRead = createAccessCheck(tools);
-    const lost: NotificationDoc[] = [];
-    // A service that is away holds up only the notifications about its own subjects.
+    const unreadableDocs: NotificationDoc[] = [];
+    // If a service is down, the notifications about its type of subject are skipped and the others are still checked.
+    // The job then fails at the end, so that it is retried.
     const outages = new Map<string | undefined, unknown>();
     for await (const doc of notifications(store.db).find(filter, {
-      batchSize: PORTION,
+      batchSize: BATCH_SIZE,
     })) {
       if (outages.has(doc.subject?.type)) continue;
       try {
-        if (!(await mayRead(doc))) lost.push(doc);
+        if (!(await mayRead(doc))) unreadableDocs.push(doc);
       } catch (error) {
         if (!isInfrastructureFailure(error)) throw error;
         outages.set(doc.subject?.type, error);
       }
-      if (lost.length < PORTION) continue;
-      const portion = lost.splice(0);
-      await store.inTransaction((tx) => withdraw(tx, portion));
+      if (unreadableDocs.length < BATCH_SIZE) continue;
+      const batch = unreadableDocs.splice(0);
+      await store.inTransaction((tx) => withdraw(tx, batch));
     }
-    if (outages.size === 0) return (tx) => withdraw(tx, lost);
-    await store.inTransaction((tx) => withdraw(tx, lost));
+    if (outages.size === 0) return (tx) => withdraw(tx, unreadableDocs);
+    await store.inTransaction((tx) => withdraw(tx, unreadableDocs));
     throw [...outages.values()][0];
   },
   ...untilDone,
 };
 
-/** The rows stay without their texts, because their keys keep a replayed event from notifying again. */
+/**
+ * Hides the notifications and erases their texts. The documents are not deleted, because their unique keys keep a
+ * replayed event from notifying the same people again.
+ */
 async function withdraw(
   tx: Tx<"notifications">,
   docs: readonly NotificationDoc[],
 ): Promise<void> {
   if (docs.length === 0) return;
   const ids = { $in: docs.map(({ _id }) => _id) };
-  const stored = notifications(tx);
-  await stored.updateMany(
+  const collection = notifications(tx);
+  await collection.updateMany(
     { _id: ids, status: "queued" },
     { $set: { status: "dropped", settledAt: tx.now } },
   );
-  await stored.updateMany(
+  await collection.updateMany(
     { _id: ids },
     { $set: { blank: true }, $unset: { variables: 1, title: 1, body: 1, reached: 1 } },
   );
-  const copies = deliveries(tx);
-  await copies.deleteMany({ notificationId: ids });
-  // The copy of a digest does not say which notifications it contains.
+  const storedDeliveries = deliveries(tx);
+  await storedDeliveries.deleteMany({ notificationId: ids });
+  // A stored digest doesn't record which notifications it contains, so all stored digests of these users are deleted.
   const userIds = docs.flatMap(({ digestAt, userId }) => (digestAt ? userId : []));
   if (userIds.length > 0)
-    await copies.deleteMany({ userId: { $in: userIds }, notificationId: /^digest-/ });
+    await storedDeliveries.deleteMany({
+      userId: { $in: userIds },
+      notificationId: /^digest-/,
+    });
 }
 
 /**
- * Covers the rights that ended under earlier releases, which also counted tradespeople as neighbours. It is no migration,
- * because those can't schedule jobs.
+ * Schedules access checks for users whose rights ended under an earlier release. Providers are checked too, because
+ * earlier releases notified them as if they were residents. This runs at startup and not as a migration, because
+ * migrations can't schedule jobs.
  */
-export async function planMissedWithdrawals(backbone: Backbone): Promise<void> {
+export async function scheduleMissedWithdrawals(backbone: Backbone): Promise<void> {
   const cause = { correlationId: newId(), actorId: "system:notifications" };
   const store = backbone.store("notifications", cause);
   const { db } = store;
-  const concerned = await Promise.all([
+  const candidateIds = await Promise.all([
     roles(db).distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
     residents(db).distinct("userId", { verified: false, pending: { $ne: true } }),
   ]);
-  const missed = await people(db).distinct("_id", {
-    _id: { $in: concerned.flat() },
+  const uncheckedIds = await people(db).distinct("_id", {
+    _id: { $in: candidateIds.flat() },
     deleted: false,
     hasLostRights: { $exists: false },
   });
-  for (let at = 0; at < missed.length; at += PORTION)
+  for (let offset = 0; offset < uncheckedIds.length; offset += BATCH_SIZE)
     await store.inTransaction(async (tx) => {
-      for (const userId of missed.slice(at, at + PORTION))
-        await rightsEnded(tx, { userId });
+      for (const userId of uncheckedIds.slice(offset, offset + BATCH_SIZE))
+        await scheduleAccessChecks(tx, { userId });
     });
 }

@@ -19,7 +19,7 @@ import {
   ThrottledError,
   UnconfirmedError,
 } from "../../../services/notifications/errors.ts";
-import { htmlOf } from "../../../services/notifications/mail/html.ts";
+import { renderHtml } from "../../../services/notifications/mail/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
 import { message } from "../../support/fixtures/channels.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -89,11 +89,14 @@ describe("e-mail by SMTP", () => {
       "Hello <b>Ned</b> & co\n\nhttps://evil.example/\nhttps://app.example.com/tickets/1";
     const ours = ["https://app.example.com/"];
     await sender.send(
-      message("hal@example.com", { text, html: htmlOf("A <title>", text, "de", ours) }),
+      message("hal@example.com", {
+        text,
+        html: renderHtml("A <title>", text, "de", ours),
+      }),
     );
     const [{ raw }] = peer.to("hal@example.com") as [Mail];
     expect(raw).toMatch(/^Content-Type: multipart\/alternative/m);
-    const html = htmlOf("A <title>", text, "de", ours);
+    const html = renderHtml("A <title>", text, "de", ours);
     expect(html).not.toContain('href="https://evil');
     expect(html).toContain("Hello &lt;b&gt;Ned&lt;/b&gt; &amp; co");
     expect(html).toContain('<a href="https://app.example.com/tickets/1">');

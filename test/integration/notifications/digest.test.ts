@@ -12,17 +12,17 @@ import { contracts } from "../../../services/contracts.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import { digest } from "../../../services/notifications/delivery/digest.ts";
 import type { NotificationDeps } from "../../../services/notifications/deps.ts";
-import { forgotten } from "../../../services/notifications/directory/people.ts";
-import { linksOf } from "../../../services/notifications/mail/links.ts";
+import { createTombstone } from "../../../services/notifications/directory/people.ts";
+import { createLinks } from "../../../services/notifications/mail/links.ts";
 import { notify } from "../../../services/notifications/planning/notify.ts";
 import { defaultPreferences } from "../../../services/notifications/preferences/preferences.ts";
 import {
+  createBatchedReads,
   deliveries,
   ensureIndexes,
   notifications,
   people,
-  preferencesOf,
-  readsOf,
+  userPreferences,
 } from "../../../services/notifications/repository.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
@@ -54,7 +54,7 @@ describe("the digest", () => {
     const pools = [{ concurrency: 1, lanes: { "email:bulk": 1 } }];
     const userId = newId();
     await people(db()).insertOne({
-      ...forgotten(userId, 1),
+      ...createTombstone(userId, 1),
       email: "ann@example.com",
       deleted: false,
     });
@@ -80,11 +80,11 @@ describe("the digest", () => {
     const [sms, push] = [embeddedSender(db(), "sms"), embeddedSender(db(), "push")];
     const deps: NotificationDeps = {
       senders: { email: slow, sms, push },
-      read: readsOf(db()),
+      read: createBatchedReads(db()),
       clock: backbone.clock,
       secret: async () => Buffer.alloc(32),
       unsubscribeUrl: async () => "https://example.com/end",
-      links: linksOf("https://example.com/app", "https://example.com"),
+      links: createLinks("https://example.com/app", "https://example.com"),
       firm: () => loadFirm(backbone.env),
       pushKey: "",
       pushHosts: [],
@@ -101,7 +101,7 @@ describe("the digest", () => {
     await tell("A drill");
     // Quiet hours set after planning still delay the digest, until they end or are removed.
     const quietHours = { from: "17:30", to: "18:30" };
-    await preferencesOf(db()).insertOne({
+    await userPreferences(db()).insertOne({
       ...defaultPreferences(userId, time.now),
       quietHours,
     });
@@ -112,7 +112,7 @@ describe("the digest", () => {
       attempts: 0,
     };
     await waitFor(() => db().collection(JOBS).findOne(waits), { message: "the wait" });
-    await preferencesOf(db()).deleteOne({ _id: userId });
+    await userPreferences(db()).deleteOne({ _id: userId });
     await db()
       .collection(JOBS)
       .updateOne(waits, { $set: { dueAt: BEFORE } });

@@ -11,7 +11,7 @@ import {
 } from "../../../proof/world/crowd.ts";
 import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
 import {
-  BROADCAST,
+  BROADCAST_JOB_KIND,
   type BroadcastData,
 } from "../../../services/notifications/planning/broadcast.ts";
 import {
@@ -271,7 +271,7 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
     .store("notifications", {})
     .inTransaction(async (tx) =>
       insertJobs(tx as never, [
-        { kind: BROADCAST, key: `${eventId}/0`, data, lane: "broadcast:normal" },
+        { kind: BROADCAST_JOB_KIND, key: `${eventId}/0`, data, lane: "broadcast:normal" },
       ]),
     );
   await world.settled();

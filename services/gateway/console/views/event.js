@@ -1,6 +1,6 @@
 /** The complete history of an event. */
 import { api } from "../api.js";
-import { guideToEvent } from "../demo.js";
+import { renderDemoGuide } from "../demo.js";
 import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
@@ -124,7 +124,7 @@ function nextOf({ published, consumers }) {
 export async function event({ id, pause, reload }) {
   const told = await api("GET", `/ops/events/${encodeURIComponent(id)}`);
   const moments = momentsOf(told);
-  const guide = await guideToEvent(told);
+  const guide = await renderDemoGuide(told);
   if (moments.some(({ at }) => at && Date.now() - Date.parse(at) < LIVE_MS))
     void pause(LOOK_AGAIN_MS).then((isHere) => (isHere ? reload() : undefined));
   return html`${guide} <h1>${told.eventType} <small>${told.version}</small></h1>

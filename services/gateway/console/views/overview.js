@@ -2,8 +2,8 @@
 import { ApiError } from "../api.js";
 import { connection } from "../connection.js";
 import { html } from "../lit-html.js";
-import { follow } from "../live.js";
-import { drawMinutes } from "../minutes.js";
+import { followStream } from "../live.js";
+import { renderCharts } from "../minutes.js";
 import { section } from "../parts.js";
 import { drawFlow } from "../picture.js";
 import { drawGroups, drawHealth, drawOutbox, tile } from "../sections.js";
@@ -45,7 +45,7 @@ const SECTIONS = [
     draw: drawWaiting,
   },
   { title: "Dead letters by cause", parts: ["deadLetters"], draw: drawGroups },
-  { title: "The last hour", parts: ["metrics"], draw: drawMinutes },
+  { title: "The last hour", parts: ["metrics"], draw: renderCharts },
   { title: "Outboxes", parts: ["relays"], draw: drawOutbox },
 ];
 
@@ -106,6 +106,6 @@ export async function overview(visit) {
     if (value?.dependencies) hear("health", { value });
     else visit.show(page());
   };
-  void follow(visit, `/ops/overview?parts=${ASKED.join(",")}`, { hear, refused });
+  void followStream(visit, `/ops/overview?parts=${ASKED.join(",")}`, { hear, refused });
   return page();
 }

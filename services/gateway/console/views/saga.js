@@ -1,6 +1,6 @@
 /** Everything caused by a request, and the booking, job or house fee it belongs to. */
 import { api, command, mayChange } from "../api.js";
-import { flow } from "../flow.js";
+import { renderFlow } from "../flow.js";
 import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
@@ -84,7 +84,7 @@ export async function saga(visit) {
       : nothing
   }
     ${story ? nothing : html`<h1>Request ${drawId(id)}</h1>`}
-    ${story && items.length === 0 ? nothing : html`<h2>Events caused by the request</h2> ${flow(items)}`}
+    ${story && items.length === 0 ? nothing : html`<h2>Events caused by the request</h2> ${renderFlow(items)}`}
     ${truncated ? html`<p class="notice">More events exist.</p>` : nothing}`;
 }
 

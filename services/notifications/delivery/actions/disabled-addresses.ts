@@ -3,7 +3,7 @@ import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { fieldOf } from "../../channels/schemas.ts";
-import type { Dead, PersonDoc } from "../../directory/people.ts";
+import type { DisabledAddress, PersonDoc } from "../../directory/people.ts";
 import { people } from "../../repository.ts";
 
 const selected = ({
@@ -20,7 +20,7 @@ export const listDisabledAddresses = implement(
   ({ params, store }) =>
     findPage(people(store.db), selected(params), params, (person) => {
       const dead = person.dead?.[params.channel];
-      const { reason, at } = dead as Dead;
+      const { reason, at } = dead as DisabledAddress;
       const address = person[fieldOf(params.channel)] ?? "";
       return { userId: person._id, address, reason, disabledAt: at.toISOString() };
     }),

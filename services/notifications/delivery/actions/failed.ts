@@ -4,7 +4,7 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
 import { viewOf } from "#shared/view";
-import { laneName, laneOf } from "../../planning/plan.ts";
+import { chooseLane, laneName } from "../../planning/plan.ts";
 import { notifications } from "../../repository.ts";
 import { DELIVER, type DeliverData } from "../deliver.ts";
 import { type FailureDoc, failures } from "../failures.ts";
@@ -51,6 +51,6 @@ async function queueAgain(
     kind: DELIVER,
     key: _id,
     data: { notificationId: _id, since: tx.now },
-    lane: laneName(channel, laneOf(doc.template, false)),
+    lane: laneName(channel, chooseLane(doc.template, false)),
   };
 }

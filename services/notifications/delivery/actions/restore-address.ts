@@ -1,21 +1,21 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { AddressNotDeadError } from "../../errors.ts";
-import { reachOf, viewPreferences } from "../../preferences/view.ts";
-import { people, preferencesOf } from "../../repository.ts";
+import { loadReachability, viewPreferences } from "../../preferences/view.ts";
+import { people, userPreferences } from "../../repository.ts";
 
 export const restoreAddress = implement(
   "notifications.restoreAddress",
   async ({ params, actor, ifMatch, store }) => {
     const dead = `dead.${params.channel}`;
-    const { devices } = await reachOf(store.db, actor.userId);
+    const { devices } = await loadReachability(store.db, actor.userId);
     return store.inTransaction(async (tx) => {
       const person = await people(tx).findOneAndUpdate(
         { _id: actor.userId, [dead]: { $exists: true } },
         { $unset: { [dead]: 1 as const } },
       );
       if (!person) throw new AddressNotDeadError();
-      const doc = await preferencesOf(tx).findOne({ _id: actor.userId });
+      const doc = await userPreferences(tx).findOne({ _id: actor.userId });
       checkVersion(doc ?? { version: 0 }, ifMatch);
       return viewPreferences(doc, { person, devices });
     });

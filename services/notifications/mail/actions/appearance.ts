@@ -1,4 +1,4 @@
-/** The branding of a building's e-mails, set by its managers. */
+/** The actions with which managers set the sender name and logo of their building's e-mails. */
 import { Binary } from "mongodb";
 import { checkVersion, MalformedUploadError, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
@@ -20,23 +20,35 @@ const checkManager = ({
   if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
 };
 
-function change(context: Context, decide: (old: AppearanceDoc) => AppearanceDoc) {
+function updateAppearance(
+  context: Context,
+  applyChange: (current: AppearanceDoc) => AppearanceDoc,
+) {
   checkManager(context);
   const { params, store, ifMatch } = context;
   return store.inTransaction(async (tx) => {
-    const fresh = {
+    const defaultAppearance = {
       _id: params.id,
       senderName: null,
       version: 0,
       createdAt: tx.now,
       updatedAt: tx.now,
     };
-    const old = (await appearances(tx).findOne({ _id: params.id })) ?? fresh;
-    checkVersion(old, ifMatch);
-    const next = { ...decide(old), version: old.version + 1, updatedAt: tx.now };
+    const current =
+      (await appearances(tx).findOne({ _id: params.id })) ?? defaultAppearance;
+    checkVersion(current, ifMatch);
+    const next = {
+      ...applyChange(current),
+      version: current.version + 1,
+      updatedAt: tx.now,
+    };
     const { _id, ...fields } = next;
-    const gone = next.logo === undefined && { $unset: { logo: "" as const } };
-    await appearances(tx).updateOne({ _id }, { $set: fields, ...gone }, { upsert: true });
+    const unsetLogo = next.logo === undefined && { $unset: { logo: "" as const } };
+    await appearances(tx).updateOne(
+      { _id },
+      { $set: fields, ...unsetLogo },
+      { upsert: true },
+    );
     return viewAppearance(_id, next);
   });
 }
@@ -48,7 +60,10 @@ export const getAppearance = implement("notifications.getAppearance", async (con
 });
 
 export const putAppearance = implement("notifications.putAppearance", (context) =>
-  change(context, (old) => ({ ...old, senderName: context.params.senderName })),
+  updateAppearance(context, (current) => ({
+    ...current,
+    senderName: context.params.senderName,
+  })),
 );
 
 export const putLogo = implement("notifications.putLogo", async (context) => {
@@ -57,10 +72,10 @@ export const putLogo = implement("notifications.putLogo", async (context) => {
   const logo = new Binary(
     await resizePicture(await readAll(context.upload), LOGO_BOX, "png"),
   );
-  return change(context, (old) => ({ ...old, logo }));
+  return updateAppearance(context, (current) => ({ ...current, logo }));
 });
 
 export const deleteLogo = implement("notifications.deleteLogo", async (context) => {
-  await change(context, ({ logo, ...rest }) => rest);
+  await updateAppearance(context, ({ logo, ...rest }) => rest);
   return {};
 });

@@ -1,9 +1,9 @@
 import { implement } from "#shared/domain/implement";
-import { previewHtml } from "../../templates/preview-html.ts";
+import { renderPreviewHtml } from "../../templates/preview-html.ts";
 
 export const showPreviews = implement(
   "notifications.showPreviews",
   async ({ params: { locale } }) => ({
-    html: previewHtml(locale),
+    html: renderPreviewHtml(locale),
   }),
 );

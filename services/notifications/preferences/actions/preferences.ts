@@ -1,17 +1,17 @@
 import { implement } from "#shared/domain/implement";
-import { changePreferences, preferencesOf } from "../../repository.ts";
+import { changePreferences, userPreferences } from "../../repository.ts";
 import { DEFAULT_DIGEST_AT } from "../preferences.ts";
-import { reachOf, viewPreferences } from "../view.ts";
+import { loadReachability, viewPreferences } from "../view.ts";
 
 export const getPreferences = implement(
   "notifications.getPreferences",
   async ({ actor, store: { db } }) => {
     const { userId } = actor;
-    const [doc, reach] = await Promise.all([
-      preferencesOf(db).findOne({ _id: userId }),
-      reachOf(db, userId),
+    const [doc, reachability] = await Promise.all([
+      userPreferences(db).findOne({ _id: userId }),
+      loadReachability(db, userId),
     ]);
-    return viewPreferences(doc, reach);
+    return viewPreferences(doc, reachability);
   },
 );
 
@@ -19,7 +19,7 @@ export const putPreferences = implement(
   "notifications.putPreferences",
   async ({ params, actor, ifMatch, store }) => {
     const { types = {}, quietHours = null, digestAt = DEFAULT_DIGEST_AT } = params;
-    const reach = await reachOf(store.db, actor.userId);
+    const reachability = await loadReachability(store.db, actor.userId);
     return store.inTransaction(async (tx) => {
       const doc = await changePreferences(
         tx,
@@ -27,7 +27,7 @@ export const putPreferences = implement(
         () => ({ types, quietHours, digestAt }),
         ifMatch,
       );
-      return viewPreferences(doc, reach);
+      return viewPreferences(doc, reachability);
     });
   },
 );

@@ -1,7 +1,7 @@
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { SUBSCRIPTIONS, subscriptionsOf } from "../../repository.ts";
+import { pushSubscriptions, SUBSCRIPTIONS } from "../../repository.ts";
 import {
   checkEndpoint,
   checkKeys,
@@ -17,7 +17,10 @@ export const pushKey = implement(
   }),
 );
 
-/** A browser that subscribes again keeps its id; if another person uses it, they become its owner. */
+/**
+ * Registers a browser for push messages. If the same user subscribes it again, the subscription keeps its id. If
+ * another user subscribes it, the first user's subscription is deleted.
+ */
 export const createPushSubscription = implement(
   "notifications.createPushSubscription",
   ({ params: { endpoint, keys }, actor: { userId }, store, deps }) => {
@@ -25,23 +28,27 @@ export const createPushSubscription = implement(
     checkKeys(keys);
     return store.inTransaction(async (tx) => {
       await tx.lock(`${SUBSCRIPTIONS}/${userId}`);
-      const collection = subscriptionsOf(tx);
-      const known = await collection.findOne({ endpoint });
-      if (known && known.userId !== userId)
-        await collection.deleteOne({ _id: known._id });
-      const same = known?.userId === userId ? known : undefined;
+      const collection = pushSubscriptions(tx);
+      const existing = await collection.findOne({ endpoint });
+      if (existing && existing.userId !== userId)
+        await collection.deleteOne({ _id: existing._id });
+      const ownExisting = existing?.userId === userId ? existing : undefined;
       const doc: SubscriptionDoc = {
-        _id: same?._id ?? newId(),
+        _id: ownExisting?._id ?? newId(),
         userId,
         endpoint,
         keys,
-        createdAt: same?.createdAt ?? tx.now,
+        createdAt: ownExisting?.createdAt ?? tx.now,
       };
       const { _id, ...fields } = doc;
       await collection.updateOne({ _id }, { $set: fields }, { upsert: true });
-      const all = await collection.find({ userId }, { sort: { _id: -1 } }).toArray();
-      const old = all.slice(MAX_SUBSCRIPTIONS).map((one) => one._id);
-      if (old.length > 0) await collection.deleteMany({ _id: { $in: old } });
+      const userSubscriptions = await collection
+        .find({ userId }, { sort: { _id: -1 } })
+        .toArray();
+      const excessIds = userSubscriptions
+        .slice(MAX_SUBSCRIPTIONS)
+        .map((subscription) => subscription._id);
+      if (excessIds.length > 0) await collection.deleteMany({ _id: { $in: excessIds } });
       return viewSubscription(doc);
     });
   },
@@ -51,7 +58,7 @@ export const listPushSubscriptions = implement(
   "notifications.listPushSubscriptions",
   ({ params, actor, store }) =>
     findPage(
-      subscriptionsOf(store.db),
+      pushSubscriptions(store.db),
       { userId: actor.userId },
       params,
       viewSubscription,
@@ -62,8 +69,8 @@ export const deletePushSubscription = implement(
   "notifications.deletePushSubscription",
   ({ params, actor, store }) =>
     store.inTransaction(async (tx) => {
-      const own = { _id: params.id, userId: actor.userId };
-      const { deletedCount } = await subscriptionsOf(tx).deleteOne(own);
+      const ownFilter = { _id: params.id, userId: actor.userId };
+      const { deletedCount } = await pushSubscriptions(tx).deleteOne(ownFilter);
       if (deletedCount === 0) throw new NotFoundError("The push subscription");
       return {};
     }),

@@ -1,24 +1,27 @@
 import { implement } from "#shared/domain/implement";
-import { changePreferences, people, readingOf } from "../../repository.ts";
-import { catalogueOf } from "../../templates/render.ts";
-import { readToken } from "../unsubscribe.ts";
-import { askPage, donePage } from "../unsubscribe-page.ts";
+import { changePreferences, loadReaderLocale, people } from "../../repository.ts";
+import { getCatalogue } from "../../templates/render.ts";
+import { parseUnsubscribeToken } from "../unsubscribe.ts";
+import { renderDonePage, renderQuestionPage } from "../unsubscribe-page.ts";
 
-/** Mail scanners follow every link, so opening it changes nothing. */
+/** Shows a page that asks for confirmation. It changes nothing, because mail scanners open every link in an e-mail. */
 export const showUnsubscribe = implement(
   "notifications.showUnsubscribe",
   async ({ deps: { secret }, params: { token }, store }) => {
-    const { userId, topic } = readToken(await secret(), token);
-    const { locale } = await readingOf(store.db, userId);
-    return { html: askPage(catalogueOf(locale).page, topic, token, locale) };
+    const { userId, topic } = parseUnsubscribeToken(await secret(), token);
+    const { locale } = await loadReaderLocale(store.db, userId);
+    return { html: renderQuestionPage(getCatalogue(locale).page, topic, token, locale) };
   },
 );
 
-/** The e-mail is sufficient authorisation. For deleted accounts nothing is stored. */
+/**
+ * Turns off e-mails for the token's topic. No login is needed, because the signed token from the e-mail identifies the
+ * user. Nothing is stored for a deleted account.
+ */
 export const unsubscribe = implement(
   "notifications.unsubscribe",
   async ({ deps: { secret }, params: { token }, store }) => {
-    const { userId, topic } = readToken(await secret(), token);
+    const { userId, topic } = parseUnsubscribeToken(await secret(), token);
     const locale = await store.inTransaction(async (tx) => {
       const person = await people(tx).findOne({ _id: userId });
       if (person && !person.deleted)
@@ -29,6 +32,6 @@ export const unsubscribe = implement(
         }));
       return person?.locale ?? "en";
     });
-    return { html: donePage(catalogueOf(locale).page, topic, locale) };
+    return { html: renderDonePage(getCatalogue(locale).page, topic, locale) };
   },
 );

@@ -1,62 +1,70 @@
-/** Writes an e-mail: greeting, what has happened, where, what to do, and the link. Pure. */
-import type { Catalogue, Template, Text } from "../templates.ts";
+/** Composes the text of an e-mail: a greeting, what has happened, where, what to do, and a link. */
+import type { Catalogue, Template, TemplateText } from "../templates.ts";
 import { TEMPLATES } from "../templates.ts";
-import { lines, sentence } from "../words.ts";
-import type { Details } from "./details.ts";
-import { type Facts, PARTS, type Parts } from "./parts.ts";
+import { joinParagraphs, toSentence } from "../words.ts";
+import type { MailDetails } from "./details.ts";
+import { type Facts, MAIL_PARTS_BY_TEMPLATE, type MailParts } from "./parts.ts";
 import type { Label } from "./words.ts";
 
-/** @param text of the template, made from the same variables @returns the subject, and the text without its frame */
-export function compose(
+/**
+ * Returns an e-mail's subject (`title`) and its body, still without the greeting and the links.
+ * @param text the template's short text, rendered from the same variables
+ */
+export function composeMail(
   template: Template,
   variables: object,
-  text: Text,
-  { mail: words, write }: Catalogue,
-  details: Details,
+  text: TemplateText,
+  { mail: mailTexts, write }: Catalogue,
+  details: MailDetails,
   readerZone: string,
 ): { title: string; body: string } {
   const { title, body, email } = text;
   if (email !== undefined || TEMPLATES[template].greets)
     return { title, body: email ?? body };
-  const { house, ticket } = details;
-  const own = "timeZone" in variables ? String(variables.timeZone) : "UTC";
-  const zone = readerZone === "UTC" ? (house?.timeZone ?? own) : readerZone;
-  const writing = { ...words, ...details, text, write, zone };
-  const parts: Parts = PARTS[template]?.(variables as never, writing) ?? {};
+  const { house: building, ticket } = details;
+  const variablesZone = "timeZone" in variables ? String(variables.timeZone) : "UTC";
+  const zone = readerZone === "UTC" ? (building?.timeZone ?? variablesZone) : readerZone;
+  const context = { ...mailTexts, ...details, text, write, zone };
+  const parts: MailParts =
+    MAIL_PARTS_BY_TEMPLATE[template]?.(variables as never, context) ?? {};
   const facts: Facts = {
     ticket: ticket?.title,
-    building: house && [house.name, house.address].filter(Boolean).join(", "),
+    building: building && [building.name, building.address].filter(Boolean).join(", "),
     place: ticket?.place,
     ...parts.facts,
   };
   const table = Object.entries(facts)
     .flatMap(([label, value]) =>
-      value ? `${words.labels[label as Label]}: ${value}` : [],
+      value ? `${mailTexts.labels[label as Label]}: ${value}` : [],
     )
     .join("\n");
   return {
     title: parts.subject ?? title,
-    body: lines(parts.lead ?? sentence(title), table, ...(parts.rest ?? [body])),
+    body: joinParagraphs(
+      parts.lead ?? toSentence(title),
+      table,
+      ...(parts.rest ?? [body]),
+    ),
   };
 }
 
-export interface Frame {
-  /** Of the reader. Empty: unknown. */
+export interface FrameOptions {
+  /** The reader's name for the greeting. It is empty if the name is unknown. */
   name: string;
   link?: string | undefined;
   unsubscribeUrl?: string | null;
 }
 
-export function framed(
+export function addGreetingAndLinks(
   template: Template,
   body: string,
-  { mail, open, unsubscribe }: Catalogue,
-  { name, link, unsubscribeUrl }: Frame,
+  { mail, open: openLinkLabel, unsubscribe }: Catalogue,
+  { name, link, unsubscribeUrl }: FrameOptions,
 ): string {
-  return lines(
+  return joinParagraphs(
     !TEMPLATES[template].greets && mail.greeting(name),
     body,
-    link && `${open}\n${link}`,
+    link && `${openLinkLabel}\n${link}`,
     unsubscribeUrl && `-- \n${unsubscribe(unsubscribeUrl)}`,
   );
 }

@@ -1,17 +1,20 @@
-/** What an e-mail says beyond its stored variables. It is looked up at sending, and each part may be missing. */
+/**
+ * The details that an e-mail gives in addition to its stored variables. They are loaded at sending, and each part may
+ * be missing.
+ */
 import type { ResultOf } from "#shared/contract";
 
-export interface Details {
+export interface MailDetails {
   house?: { name: string; address?: string | undefined; timeZone: string };
   ticket?: {
     title: string;
-    /** The flat or common area. Empty: unknown. */
+    /** The flat or common area that the ticket is about. It is empty if unknown. */
     place: string;
     priority: string;
     solveBy: string;
     deferUntil: string | null;
     closesAt: string | null;
-    /** The description or the comment. */
+    /** The text that the e-mail quotes: the ticket's description or the new comment. */
     quote?: string;
   };
   invoice?: {
@@ -21,15 +24,17 @@ export interface Details {
     payee: string;
     iban: string | null;
     reference: string | null;
-    /** What is left to pay, in minor units. */
+    /** The amount that is still to be paid, in minor units such as cents. */
     rest?: number;
-    /** Of the PDF. */
+    /** The link to the invoice's PDF. */
     link: string;
   };
-  /** What a reminder of a whole account lists. null: all is paid by now. */
+  /**
+   * The overdue debts that a reminder of all the payer's debts lists. It is null if everything has been paid meanwhile.
+   */
   arrears?: ResultOf<"billing.reminderNotice">["notice"];
   /** The booking that an invoice or payment is for. */
   booking?: { resourceName: string; from: string; to: string; status?: string };
-  /** The job that an invoice is for. */
+  /** The marketplace job that an invoice is for. */
   job?: { isCancelled: boolean };
 }

@@ -1,260 +1,349 @@
-/** What each e-mail says in place of the short text, in any language. Templates without an entry use title and body. */
+/**
+ * Defines the parts of each template's e-mail, for all languages. A template without an entry uses its short title and
+ * body.
+ */
 import type { Money } from "#shared/money";
-import type { Catalogue, Slot, Template, TemplateVariables, Text } from "../templates.ts";
-import type { Details } from "./details.ts";
-import type { Label, MailWords } from "./words.ts";
+import type {
+  Catalogue,
+  Slot,
+  Template,
+  TemplateText,
+  TemplateVariables,
+} from "../templates.ts";
+import type { MailDetails } from "./details.ts";
+import type { Label, MailTexts } from "./words.ts";
 
-type Maybe = string | false | null | undefined;
-export type Facts = Partial<Record<Label, Maybe>>;
+type OptionalText = string | false | null | undefined;
+export type Facts = Partial<Record<Label, OptionalText>>;
 
-export interface Parts {
-  /** Default: the title. */
+export interface MailParts {
+  /** The e-mail's subject. The default is the template's title. */
   subject?: string;
-  /** What has happened. Default: the title. */
+  /** The first paragraph, which says what has happened. The default is the template's title. */
   lead?: string;
+  /** Labelled values that are listed after the first paragraph, such as "Building: Rose House". */
   facts?: Facts;
-  /** The paragraphs after the facts: details, what to do, and by when. Default: the body. */
-  rest?: Maybe[];
+  /**
+   * The paragraphs after the facts, which give details and say what to do by when. The default is the template's body.
+   */
+  rest?: OptionalText[];
 }
 
-export interface Writing extends MailWords, Details {
-  text: Text;
+export interface MailContext extends MailTexts, MailDetails {
+  text: TemplateText;
   write: Catalogue["write"];
   /** The reader's time zone, or else the building's. */
   zone: string;
 }
 
-const sentences = (...parts: Maybe[]): string => parts.filter(Boolean).join(" ");
-const named = (name: string | null) => ({ name: name ?? "", hasName: Boolean(name) });
-const inFours = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
-const quoted = (text: Maybe): Maybe => text && `> ${text.replaceAll("\n", "\n> ")}`;
+const joinSentences = (...parts: OptionalText[]): string =>
+  parts.filter(Boolean).join(" ");
+const toNameValues = (name: string | null) => ({
+  name: name ?? "",
+  hasName: Boolean(name),
+});
+const groupByFour = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
+const formatQuote = (text: OptionalText): OptionalText =>
+  text && `> ${text.replaceAll("\n", "\n> ")}`;
 
-const forStaff = ({ ticket, priority, at, zone }: Writing): Facts => ({
+const buildStaffFacts = ({
+  ticket,
+  priority,
+  at: formatTime,
+  zone,
+}: MailContext): Facts => ({
   priority: ticket && priority(ticket.priority),
-  solveBy: ticket && at(ticket.solveBy, zone),
+  solveBy: ticket && formatTime(ticket.solveBy, zone),
 });
 
-const refundOf = (refund: Money | null | undefined, { say, sum }: Writing): Maybe =>
-  refund && sentences(say.refund({ sum: sum(refund) }), say.creditNoteFollows);
+const describeRefund = (
+  refund: Money | null | undefined,
+  { say: sentences, sum: formatMoney }: MailContext,
+): OptionalText =>
+  refund &&
+  joinSentences(
+    sentences.refund({ sum: formatMoney(refund) }),
+    sentences.creditNoteFollows,
+  );
 
-function afterBooking(status: string, { say }: Writing): Maybe {
-  if (status === "confirmed") return say.cancelIfAway;
-  if (status === "pending_approval") return say.awaitApproval;
-  return ["rejected", "expired", "no_show"].includes(status) && say.bookAgain;
+function describeNextStep(status: string, { say: sentences }: MailContext): OptionalText {
+  if (status === "confirmed") return sentences.cancelIfAway;
+  if (status === "pending_approval") return sentences.awaitApproval;
+  return ["rejected", "expired", "no_show"].includes(status) && sentences.bookAgain;
 }
 
-const invoiceFacts = ({ invoice, booking, on }: Writing): Facts => ({
+const buildInvoiceFacts = ({ invoice, booking, on: formatDate }: MailContext): Facts => ({
   purpose: invoice?.purpose ?? booking?.resourceName,
   period:
     invoice?.period &&
     [...new Set([invoice.period.from, invoice.period.to])]
-      .map((day) => on(day, "UTC"))
+      .map((day) => formatDate(day, "UTC"))
       .join(" – "),
 });
 
-/** @returns undefined if the seller has no bank account */
-const bankFacts = ({ invoice }: Writing): Facts | undefined =>
+/** Returns the payee, IBAN and payment reference for a bank transfer, or undefined if the invoice has no IBAN. */
+const buildBankFacts = ({ invoice }: MailContext): Facts | undefined =>
   invoice?.iban
     ? {
         payee: invoice.payee,
-        iban: inFours(invoice.iban),
-        reference: invoice.reference ? inFours(invoice.reference) : invoice.number,
+        iban: groupByFour(invoice.iban),
+        reference: invoice.reference ? groupByFour(invoice.reference) : invoice.number,
       }
     : undefined;
 
-const pdfOf = ({ invoice, say }: Writing): Maybe =>
-  invoice && `${say.pdf}\n${invoice.link}`;
+const formatPdfLink = ({ invoice, say: sentences }: MailContext): OptionalText =>
+  invoice && `${sentences.pdf}\n${invoice.link}`;
 
-/** The only e-mail after a payment, so it also says what became of the booking or job. */
-function paidInvoice(
+/**
+ * Returns the parts of the e-mail for a paid invoice. The payer gets no other e-mail about the purchase, so this one
+ * also gives the status of the booking or job.
+ */
+function buildPaidInvoiceParts(
   { number, total }: TemplateVariables["invoice_issued"],
-  w: Writing,
-): Parts {
-  const { booking, job, say } = w;
-  const paid = { amount: w.sum(total), invoice: number };
+  context: MailContext,
+): MailParts {
+  const { booking, job, say: sentences } = context;
+  const paymentFacts = { amount: context.sum(total), invoice: number };
   if (booking?.status !== "confirmed" && booking?.status !== "pending_approval") {
-    const end = job && (job.isCancelled ? say.jobCancelledWithFee : say.jobInvoiced);
+    const jobOutcome =
+      job && (job.isCancelled ? sentences.jobCancelledWithFee : sentences.jobInvoiced);
     return {
-      lead: sentences(end, !job?.isCancelled && say.invoiceIsPaid),
-      facts: { ...invoiceFacts(w), ...paid },
-      rest: [pdfOf(w)],
+      lead: joinSentences(jobOutcome, !job?.isCancelled && sentences.invoiceIsPaid),
+      facts: { ...buildInvoiceFacts(context), ...paymentFacts },
+      rest: [formatPdfLink(context)],
     };
   }
   const { resourceName: resource, from: startsAt, to: endsAt, status } = booking;
-  const timeZone = w.house?.timeZone ?? w.zone;
-  const slot: Slot = { resource, startsAt, endsAt, timeZone, readerZone: w.zone };
-  const { title } = w.write("booking_created", { ...slot, status });
+  const timeZone = context.house?.timeZone ?? context.zone;
+  const slot: Slot = { resource, startsAt, endsAt, timeZone, readerZone: context.zone };
+  const { title } = context.write("booking_created", { ...slot, status });
   return {
-    subject: `${title} (${w.labels.invoice} ${number})`,
-    lead: `${title}. ${say.invoiceIsPaid}`,
-    facts: { time: w.when(slot), ...paid },
-    rest: [afterBooking(status, w), pdfOf(w)],
+    subject: `${title} (${context.labels.invoice} ${number})`,
+    lead: `${title}. ${sentences.invoiceIsPaid}`,
+    facts: { time: context.when(slot), ...paymentFacts },
+    rest: [describeNextStep(status, context), formatPdfLink(context)],
   };
 }
 
-export const PARTS: {
-  readonly [T in Template]?: (variables: TemplateVariables[T], w: Writing) => Parts;
+export const MAIL_PARTS_BY_TEMPLATE: {
+  readonly [T in Template]?: (
+    variables: TemplateVariables[T],
+    context: MailContext,
+  ) => MailParts;
 } = {
-  ticket_created: ({ title }, { say, ticket }) => ({
-    lead: say.thanksForReport,
+  ticket_created: ({ title }, { say: sentences, ticket }) => ({
+    lead: sentences.thanksForReport,
     facts: { ticket: title },
-    rest: [quoted(ticket?.quote)],
+    rest: [formatQuote(ticket?.quote)],
   }),
-  ticket_reported: ({ name, title, priority }, w) => ({
-    lead: w.say.reported(named(name)),
+  ticket_reported: ({ name, title, priority }, context) => ({
+    lead: context.say.reported(toNameValues(name)),
     facts: {
       ticket: title,
-      ...forStaff(w),
-      priority: w.priority(w.ticket?.priority ?? priority),
+      ...buildStaffFacts(context),
+      priority: context.priority(context.ticket?.priority ?? priority),
     },
-    rest: [quoted(w.ticket?.quote), w.say.assignIt],
+    rest: [formatQuote(context.ticket?.quote), context.say.assignIt],
   }),
-  danger_alert: (_, { text, ticket }) => ({ rest: [text.body, quoted(ticket?.quote)] }),
-  ticket_assigned: (_, w) => ({
-    facts: forStaff(w),
-    rest: [quoted(w.ticket?.quote), w.say.answerReporter],
+  danger_alert: (_, { text, ticket }) => ({
+    rest: [text.body, formatQuote(ticket?.quote)],
   }),
-  ticket_unassigned: (_, w) => ({ facts: forStaff(w) }),
-  ticket_overdue: (_, { text, say }) => ({ rest: [text.body, say.catchUp] }),
-  ticket_commented: ({ name }, { say, ticket }) => ({
-    lead: say.commented(named(name)),
-    rest: [quoted(ticket?.quote), say.answerInTicket],
+  ticket_assigned: (_, context) => ({
+    facts: buildStaffFacts(context),
+    rest: [formatQuote(context.ticket?.quote), context.say.answerReporter],
+  }),
+  ticket_unassigned: (_, context) => ({ facts: buildStaffFacts(context) }),
+  ticket_overdue: (_, { text, say: sentences }) => ({
+    rest: [text.body, sentences.catchUp],
+  }),
+  ticket_commented: ({ name }, { say: sentences, ticket }) => ({
+    lead: sentences.commented(toNameValues(name)),
+    rest: [formatQuote(ticket?.quote), sentences.answerInTicket],
   }),
   ticket_status_changed: (
     { to, reason, resolution },
-    { ticket, text, say, at, zone },
+    { ticket, text, say: sentences, at: formatTime, zone },
   ) => ({
     facts: {
       deferredUntil:
-        to === "deferred" && ticket?.deferUntil && at(ticket.deferUntil, zone),
+        to === "deferred" && ticket?.deferUntil && formatTime(ticket.deferUntil, zone),
     },
     rest: [
       (reason || resolution) && text.body,
       to === "resolved" &&
         ticket?.closesAt &&
-        say.reopenBy({ time: at(ticket.closesAt, zone) }),
+        sentences.reopenBy({ time: formatTime(ticket.closesAt, zone) }),
     ],
   }),
-  moderation_case_created: (_, { text, say }) => ({
-    rest: [sentences(text.body, say.decideCase)],
+  moderation_case_created: (_, { text, say: sentences }) => ({
+    rest: [joinSentences(text.body, sentences.decideCase)],
   }),
-  comment_created: ({ text }) => ({ rest: [quoted(text)] }),
-  message_sent: ({ text }) => ({ rest: [quoted(text)] }),
-  booking_created: ({ status, price, payBy, ...slot }, w) => ({
-    facts: { time: w.when(slot), price: price && w.sum(price) },
+  comment_created: ({ text }) => ({ rest: [formatQuote(text)] }),
+  message_sent: ({ text }) => ({ rest: [formatQuote(text)] }),
+  booking_created: ({ status, price, payBy, ...slot }, context) => ({
+    facts: { time: context.when(slot), price: price && context.sum(price) },
     rest: [
       status === "pending_payment" && price && payBy
-        ? w.say.payBooking({ sum: w.sum(price), time: w.at(payBy, w.zone) })
-        : afterBooking(status, w),
+        ? context.say.payBooking({
+            sum: context.sum(price),
+            time: context.at(payBy, context.zone),
+          })
+        : describeNextStep(status, context),
     ],
   }),
-  booking_to_approve: (slot, { when, say, at, zone }) => ({
-    facts: { time: when(slot) },
-    rest: [say.approveBefore({ time: at(slot.startsAt, zone) })],
+  booking_to_approve: (
+    slot,
+    { when: formatPeriod, say: sentences, at: formatTime, zone },
+  ) => ({
+    facts: { time: formatPeriod(slot) },
+    rest: [sentences.approveBefore({ time: formatTime(slot.startsAt, zone) })],
   }),
-  booking_series_created: ({ status }, w) => ({
-    rest: [w.text.body, afterBooking(status, w)],
+  booking_series_created: ({ status }, context) => ({
+    rest: [context.text.body, describeNextStep(status, context)],
   }),
-  booking_status_changed: ({ status, reason, refund, ...slot }, w) => ({
-    facts: { time: w.when(slot), reason },
-    rest: [refundOf(refund, w), afterBooking(status, w)],
+  booking_status_changed: ({ status, reason, refund, ...slot }, context) => ({
+    facts: { time: context.when(slot), reason },
+    rest: [describeRefund(refund, context), describeNextStep(status, context)],
   }),
-  booking_moved: (_, { text, say }) => ({ rest: [text.body, say.cancelIfAway] }),
-  booking_cancelled: ({ reason, refund, ...slot }, w) => ({
-    facts: { time: w.when(slot), reason },
-    rest: [refundOf(refund, w), w.say.bookAgain],
+  booking_moved: (_, { text, say: sentences }) => ({
+    rest: [text.body, sentences.cancelIfAway],
   }),
-  invoice_issued: (variables, w) => {
+  booking_cancelled: ({ reason, refund, ...slot }, context) => ({
+    facts: { time: context.when(slot), reason },
+    rest: [describeRefund(refund, context), context.say.bookAgain],
+  }),
+  invoice_issued: (variables, context) => {
     const { status, total, dueAt, timeZone } = variables;
-    if (status === "paid") return paidInvoice(variables, w);
+    if (status === "paid") return buildPaidInvoiceParts(variables, context);
     if (status !== "due")
-      return { lead: w.text.body, facts: invoiceFacts(w), rest: [pdfOf(w)] };
-    const bank = bankFacts(w);
-    const left = w.invoice?.rest ?? 0;
-    const amount = left > 0 ? left : total.amount;
-    const settled = { ...total, amount: total.amount - amount };
+      return {
+        lead: context.text.body,
+        facts: buildInvoiceFacts(context),
+        rest: [formatPdfLink(context)],
+      };
+    const bankFacts = buildBankFacts(context);
+    const unpaidAmount = context.invoice?.rest ?? 0;
+    const amount = unpaidAmount > 0 ? unpaidAmount : total.amount;
+    const paidPart = { ...total, amount: total.amount - amount };
     return {
-      lead: sentences(
-        w.say.invoiceIsDue,
-        settled.amount > 0 && w.say.partlySettled({ sum: w.sum(settled) }),
+      lead: joinSentences(
+        context.say.invoiceIsDue,
+        paidPart.amount > 0 && context.say.partlySettled({ sum: context.sum(paidPart) }),
       ),
-      facts: { ...invoiceFacts(w), amount: w.sum({ ...total, amount }), ...bank },
+      facts: {
+        ...buildInvoiceFacts(context),
+        amount: context.sum({ ...total, amount }),
+        ...bankFacts,
+      },
       rest: [
-        bank && dueAt ? w.say.transfer({ date: w.on(dueAt, timeZone) }) : w.text.body,
-        pdfOf(w),
+        bankFacts && dueAt
+          ? context.say.transfer({ date: context.on(dueAt, timeZone) })
+          : context.text.body,
+        formatPdfLink(context),
       ],
     };
   },
-  invoice_overdue: ({ rest }, w) => ({
-    lead: w.text.body,
-    facts: { ...invoiceFacts(w), amount: w.sum(rest), ...bankFacts(w) },
-    rest: [bankFacts(w) && w.say.transferNow, pdfOf(w)],
+  invoice_overdue: ({ rest }, context) => ({
+    lead: context.text.body,
+    facts: {
+      ...buildInvoiceFacts(context),
+      amount: context.sum(rest),
+      ...buildBankFacts(context),
+    },
+    rest: [buildBankFacts(context) && context.say.transferNow, formatPdfLink(context)],
   }),
-  account_overdue: (variables, { arrears, text, write, say, sum, on, debtKinds }) => {
+  account_overdue: (
+    variables,
+    { arrears, text, write, say: sentences, sum: formatMoney, on: formatDate, debtKinds },
+  ) => {
     if (!arrears) return { lead: text.body, rest: [] };
     const { currency, debts, payee, iban, reference } = arrears;
     const overdue = { amount: arrears.total, currency };
     const { title, body } = write("account_overdue", { ...variables, overdue });
-    const list = debts.map(({ kind, number, text, dueOn, rest: amount }) => {
+    const debtLines = debts.map(({ kind, number, text, dueOn, rest: amount }) => {
       const what = [number ?? debtKinds[kind], text].filter(Boolean).join(", ");
-      return `* ${say.dueDebt({ what, date: on(dueOn, "UTC"), sum: sum({ amount, currency }) })}`;
+      return `* ${sentences.dueDebt({ what, date: formatDate(dueOn, "UTC"), sum: formatMoney({ amount, currency }) })}`;
     });
-    const isCode = /^RF\d\d\w+$/.test(reference);
+    const isCreditorReference = /^RF\d\d\w+$/.test(reference);
     return {
       subject: title,
-      lead: `${body}\n\n${list.join("\n")}`,
+      lead: `${body}\n\n${debtLines.join("\n")}`,
       facts: {
-        amount: sum(overdue),
+        amount: formatMoney(overdue),
         ...(iban && {
           payee,
-          iban: inFours(iban),
-          reference: isCode ? inFours(reference) : reference,
+          iban: groupByFour(iban),
+          reference: isCreditorReference ? groupByFour(reference) : reference,
         }),
       },
-      rest: [iban && say.transferNow],
+      rest: [iban && sentences.transferNow],
     };
   },
-  payment_succeeded: (_, w) => ({
-    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
+  payment_succeeded: (_, context) => ({
+    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
   }),
-  payment_failed: (_, w) => ({
-    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
-    rest: [w.text.body, w.say.payAgain],
+  payment_failed: (_, context) => ({
+    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
+    rest: [context.text.body, context.say.payAgain],
   }),
-  payment_returned: (_, w) => ({
-    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
-    rest: [w.text.body],
+  payment_returned: (_, context) => ({
+    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
+    rest: [context.text.body],
   }),
-  resident_payment_returned: (_, w) => ({
-    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
-    rest: [w.text.body],
+  resident_payment_returned: (_, context) => ({
+    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
+    rest: [context.text.body],
   }),
-  refund_issued: (_, w) => ({
-    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
-    rest: [sentences(w.text.body, w.say.creditNoteFollows)],
+  refund_issued: (_, context) => ({
+    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
+    rest: [joinSentences(context.text.body, context.say.creditNoteFollows)],
   }),
-  quote_requested: ({ text }, { say }) => ({ rest: [quoted(text), say.makeOffer] }),
-  quote_offered: ({ work, until }, { text, say, when, at, zone }) => ({
-    facts: { time: work && when({ ...work, readerZone: zone }) },
-    rest: [sentences(text.body, until && say.offerEnds({ time: at(until, zone) }))],
+  quote_requested: ({ text }, { say: sentences }) => ({
+    rest: [formatQuote(text), sentences.makeOffer],
   }),
-  quote_accepted: ({ work, price, payBy }, { text, say, when, sum, at, zone }) => ({
-    facts: {
-      time: work && when({ ...work, readerZone: zone }),
-      price: price && sum(price),
-    },
-    rest: [sentences(text.body, payBy && say.customerPaysBy({ time: at(payBy, zone) }))],
-  }),
-  job_booked: ({ price, onAccount, ...work }, { say, when, sum }) => ({
-    facts: { time: when(work), price: price && sum(price) },
-    rest: [onAccount ? say.jobOnAccount : say.jobIsPaid],
-  }),
-  job_moved: (work, { when }) => ({ facts: { time: when(work) }, rest: [] }),
-  job_status_changed: ({ reason, refund, acceptBy, ...work }, w) => ({
-    facts: { time: w.when(work), reason },
+  quote_offered: (
+    { work, until },
+    { text, say: sentences, when: formatPeriod, at: formatTime, zone },
+  ) => ({
+    facts: { time: work && formatPeriod({ ...work, readerZone: zone }) },
     rest: [
-      acceptBy && w.say.acceptBy({ time: w.at(acceptBy, w.zone) }),
-      refundOf(refund, w),
+      joinSentences(
+        text.body,
+        until && sentences.offerEnds({ time: formatTime(until, zone) }),
+      ),
+    ],
+  }),
+  quote_accepted: (
+    { work, price, payBy },
+    { text, say: sentences, when: formatPeriod, sum: formatMoney, at: formatTime, zone },
+  ) => ({
+    facts: {
+      time: work && formatPeriod({ ...work, readerZone: zone }),
+      price: price && formatMoney(price),
+    },
+    rest: [
+      joinSentences(
+        text.body,
+        payBy && sentences.customerPaysBy({ time: formatTime(payBy, zone) }),
+      ),
+    ],
+  }),
+  job_booked: (
+    { price, onAccount, ...work },
+    { say: sentences, when: formatPeriod, sum: formatMoney },
+  ) => ({
+    facts: { time: formatPeriod(work), price: price && formatMoney(price) },
+    rest: [onAccount ? sentences.jobOnAccount : sentences.jobIsPaid],
+  }),
+  job_moved: (work, { when: formatPeriod }) => ({
+    facts: { time: formatPeriod(work) },
+    rest: [],
+  }),
+  job_status_changed: ({ reason, refund, acceptBy, ...work }, context) => ({
+    facts: { time: context.when(work), reason },
+    rest: [
+      acceptBy && context.say.acceptBy({ time: context.at(acceptBy, context.zone) }),
+      describeRefund(refund, context),
     ],
   }),
 };

@@ -1,8 +1,12 @@
-/** Examples of what is looked up for an e-mail, for previews and tests. */
+/** Sample values for the details that are loaded for an e-mail, for previews and tests. */
 import { TEMPLATES, type Template } from "../templates.ts";
-import type { Details } from "./details.ts";
+import type { MailDetails } from "./details.ts";
 
-const house = { name: "Rose House", address: "Rose Street 4", timeZone: "Europe/Berlin" };
+const building = {
+  name: "Rose House",
+  address: "Rose Street 4",
+  timeZone: "Europe/Berlin",
+};
 const ticket = {
   title: "Leaking tap",
   place: "B 2.01",
@@ -22,7 +26,7 @@ const invoice = {
   link: "https://app.example.com/api/v1/invoices/document?token=TOKEN",
 };
 
-const arrears: NonNullable<Details["arrears"]> = {
+const arrears: NonNullable<MailDetails["arrears"]> = {
   currency: "EUR",
   total: 31_250,
   debts: [
@@ -45,10 +49,12 @@ const arrears: NonNullable<Details["arrears"]> = {
   ...invoice,
 };
 
-export function sampleDetails(template: Template): Details {
+export function sampleDetails(template: Template): MailDetails {
   const { topic } = TEMPLATES[template];
   if (topic === "account") return {};
-  if (topic === "tickets") return { house, ticket };
-  if (template === "account_overdue") return { house, arrears };
-  return /^(invoice|payment)_/.test(template) ? { house, invoice } : { house };
+  if (topic === "tickets") return { house: building, ticket };
+  if (template === "account_overdue") return { house: building, arrears };
+  return /^(invoice|payment)_/.test(template)
+    ? { house: building, invoice }
+    : { house: building };
 }

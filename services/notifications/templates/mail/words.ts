@@ -1,36 +1,41 @@
-/** What e-mails need of a language, in addition to the short texts of the templates. */
+/** The translated texts and the formatters that e-mails need, in addition to the short texts of the templates. */
 import type { Language } from "#shared/languages";
 import { type Messages, messages } from "#shared/messages";
-import { date, moment, money, slot } from "../words.ts";
+import {
+  createDateFormatter,
+  createMoneyFormatter,
+  createPeriodFormatter,
+  createTimeFormatter,
+} from "../words.ts";
 
 export type Label = keyof Messages["mail/labels"];
 
-export interface MailWords {
-  /** @param name empty: unknown */
+export interface MailTexts {
+  /** Returns the greeting for a reader. Pass an empty name if it is unknown. */
   readonly greeting: (name: string) => string;
   readonly labels: Messages["mail/labels"];
   readonly debtKinds: Messages["statement/kinds"];
   readonly priority: (priority: string) => string;
-  readonly when: ReturnType<typeof slot>;
-  readonly at: ReturnType<typeof moment>;
-  readonly on: ReturnType<typeof date>;
-  readonly sum: ReturnType<typeof money>;
-  /** Their values are formatted already. */
+  readonly when: ReturnType<typeof createPeriodFormatter>;
+  readonly at: ReturnType<typeof createTimeFormatter>;
+  readonly on: ReturnType<typeof createDateFormatter>;
+  readonly sum: ReturnType<typeof createMoneyFormatter>;
+  /** The translated sentences. Times and amounts must be formatted before they are passed to a sentence. */
   readonly say: Messages["mail/sentences"];
 }
 
-export function mailWords(language: Language): MailWords {
-  const all = messages(language);
-  const { day, yourTime } = all.formats;
+export function createMailTexts(language: Language): MailTexts {
+  const translations = messages(language);
+  const { day, yourTime } = translations.formats;
   return {
-    greeting: (name) => all.mail.greeting({ name, hasName: Boolean(name) }),
-    labels: all["mail/labels"],
-    debtKinds: all["statement/kinds"],
-    priority: (priority) => all.mail.priority({ priority }),
-    when: slot(language, day, yourTime),
-    at: moment(language, day),
-    on: date(language, day),
-    sum: money(language),
-    say: all["mail/sentences"],
+    greeting: (name) => translations.mail.greeting({ name, hasName: Boolean(name) }),
+    labels: translations["mail/labels"],
+    debtKinds: translations["statement/kinds"],
+    priority: (priority) => translations.mail.priority({ priority }),
+    when: createPeriodFormatter(language, day, yourTime),
+    at: createTimeFormatter(language, day),
+    on: createDateFormatter(language, day),
+    sum: createMoneyFormatter(language),
+    say: translations["mail/sentences"],
   };
 }

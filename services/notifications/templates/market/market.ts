@@ -4,7 +4,7 @@ import type { Money } from "#shared/money";
 import { CHANNELS } from "../../channels/schemas.ts";
 import type { TemplateDef } from "../template.ts";
 
-/** `title` is that of the listing. */
+/** The variables of each marketplace template. `title` is the title of the provider's listing. */
 export interface MarketVariables {
   provider_to_review: { name: string | null };
   provider_status_changed: { status: string; reason: string | null };
@@ -31,7 +31,10 @@ export interface MarketVariables {
   review_status_changed: { title: string; to: string };
   payout_created: { paid: Money; jobs: number };
 }
-/** Working hours in ISO 8601, shown in the building's time zone. */
+/**
+ * A job's title and the period of the work. The times are in ISO 8601, and are shown in `timeZone`, the building's time
+ * zone.
+ */
 export interface WorkTime {
   title: string;
   startsAt: string;
@@ -40,28 +43,28 @@ export interface WorkTime {
 }
 export type MarketTemplate = keyof MarketVariables;
 
-const told: TemplateDef = { topic: "marketplace", channels: CHANNELS };
+const MARKET_TEMPLATE: TemplateDef = { topic: "marketplace", channels: CHANNELS };
 
 export const MARKET_TEMPLATES: Readonly<Record<MarketTemplate, TemplateDef>> = {
-  provider_to_review: told,
-  provider_status_changed: told,
-  document_expiring: told,
-  quote_requested: told,
-  quote_offered: told,
-  quote_countered: told,
-  quote_accepted: told,
-  quote_status_changed: told,
-  job_booked: told,
-  job_move_proposed: told,
-  job_moved: told,
-  job_status_changed: told,
-  job_to_decide: told,
-  review_waiting: told,
-  listing_to_review: told,
-  listing_status_changed: told,
-  review_to_check: told,
-  review_status_changed: told,
-  payout_created: told,
+  provider_to_review: MARKET_TEMPLATE,
+  provider_status_changed: MARKET_TEMPLATE,
+  document_expiring: MARKET_TEMPLATE,
+  quote_requested: MARKET_TEMPLATE,
+  quote_offered: MARKET_TEMPLATE,
+  quote_countered: MARKET_TEMPLATE,
+  quote_accepted: MARKET_TEMPLATE,
+  quote_status_changed: MARKET_TEMPLATE,
+  job_booked: MARKET_TEMPLATE,
+  job_move_proposed: MARKET_TEMPLATE,
+  job_moved: MARKET_TEMPLATE,
+  job_status_changed: MARKET_TEMPLATE,
+  job_to_decide: MARKET_TEMPLATE,
+  review_waiting: MARKET_TEMPLATE,
+  listing_to_review: MARKET_TEMPLATE,
+  listing_status_changed: MARKET_TEMPLATE,
+  review_to_check: MARKET_TEMPLATE,
+  review_status_changed: MARKET_TEMPLATE,
+  payout_created: MARKET_TEMPLATE,
 };
 
 const work = {
