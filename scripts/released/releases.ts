@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
 import { findSurfaceBreaks } from "./breaks.ts";
@@ -13,6 +14,9 @@ import type { Files, Surface } from "./surface.ts";
 
 const FROZEN_DIR = join(ROOT, "test/released/programs");
 
+const readCompressed = (file: string): string =>
+  gunzipSync(readFileSync(file)).toString();
+
 export const listReleases = (folder = FROZEN_DIR): string[] =>
   existsSync(folder)
     ? readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
@@ -21,7 +25,7 @@ export const listReleases = (folder = FROZEN_DIR): string[] =>
     : [];
 
 export const readFrozenSurface = (release: string, folder = FROZEN_DIR): Surface =>
-  unpackSurface(readFileSync(join(folder, release, "surface.json"), "utf8"));
+  unpackSurface(readCompressed(join(folder, release, "surface.json.gz")));
 
 export const readFrozenDomain = (release: string, folder = FROZEN_DIR): Files =>
   JSON.parse(readFileSync(join(folder, release, "domain.json"), "utf8"));
@@ -29,8 +33,8 @@ export const readFrozenDomain = (release: string, folder = FROZEN_DIR): Files =>
 /** Returns the snapshot of the library for each release that has one. Releases before 1.0.0 had no library. */
 export const readFrozenLibraries = (folder = FROZEN_DIR): [string, FrozenLibrary][] =>
   listReleases(folder).flatMap((release) => {
-    const file = join(folder, release, "library.json");
-    return existsSync(file) ? [[release, JSON.parse(readFileSync(file, "utf8"))]] : [];
+    const file = join(folder, release, "library.json.gz");
+    return existsSync(file) ? [[release, JSON.parse(readCompressed(file))]] : [];
   });
 
 /**
@@ -60,12 +64,11 @@ export async function freeze(
       `${breaks.join("\n")}\nNothing was written`,
       "keep the old form beside the new one",
     );
-  const parts = await makeParts();
+  const { domain, library } = await makeParts();
+  const write = (name: string, content: string | Buffer): void =>
+    writeFileSync(join(folder, release, name), content);
   mkdirSync(join(folder, release), { recursive: true });
-  writeFileSync(join(folder, release, "surface.json"), packSurface(surface));
-  for (const [name, part] of Object.entries(parts))
-    writeFileSync(
-      join(folder, release, `${name}.json`),
-      `${JSON.stringify(part, null, 1)}\n`,
-    );
+  write("surface.json.gz", gzipSync(packSurface(surface)));
+  write("domain.json", `${JSON.stringify(domain, null, 1)}\n`);
+  if (library) write("library.json.gz", gzipSync(JSON.stringify(library, null, 1)));
 }
