@@ -1,5 +1,5 @@
 /**
- * Trains the built-in classifier that finds a ticket's category and danger, and writes its weights to a source file.
+ * Trains the built-in classifier that finds a ticket's category and danger, and writes its weights to a data file.
  * With `--validate`, prints its accuracy on examples that it was not trained on instead.
  */
 import { writeFileSync } from "node:fs";
@@ -16,13 +16,11 @@ function printScore(
   console.log(`${label}: ${results.filter(isRight).length} of ${results.length}`);
 }
 
-function writeTable(file: string, comment: string, table: string): void {
-  const name = file.toUpperCase().replace("-", "_");
+const writeDangerFile = (name: string, content: string): void =>
   writeFileSync(
-    new URL(import.meta.resolve(`#shared/danger/${file}`)),
-    `/** ${comment} */\nexport const ${name}: string = \`\n${table}\n\`;\n`,
+    new URL(`../../services/shared/danger/${name}`, import.meta.url),
+    content,
   );
-}
 
 const { values: options } = parseArgs({
   options: { validate: { type: "boolean" }, words: { type: "string", multiple: true } },
@@ -47,14 +45,12 @@ if (options.validate) {
   );
   printScore("Other reports not raised", otherReports, ({ found }) => !isDanger(found));
 } else if (options.words)
-  writeTable(
-    "real-words",
-    "Written by `npm run triage:train -- --words`: beginnings of real words that look like a typing error. A full stop ends a whole word.",
-    findRealWords(options.words),
+  writeDangerFile(
+    "real-words.ts",
+    `/**
+ * The beginnings of real words that look like a typing error of a danger word. A full stop ends a whole word.
+ * \`npm run triage:train -- --words\` writes this file.
+ */
+export const REAL_WORDS: string = \`\n${findRealWords(options.words)}\n\`;\n`,
   );
-else
-  writeTable(
-    "weights",
-    "Written by `npm run triage:train`. `model.ts` explains the numbers.",
-    train(readReports()),
-  );
+else writeDangerFile("weights.txt", `${train(readReports())}\n`);

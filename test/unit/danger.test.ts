@@ -4,9 +4,8 @@ import { describe, expect, it } from "@jest/globals";
 import { getDangerAdvice } from "#shared/danger/advice";
 import { AMBIGUOUS_ENTRIES, CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
-import { recogniseDangers } from "#shared/danger/recognise";
+import { recogniseDangers, WEIGHTS_TABLE } from "#shared/danger/recognise";
 import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "#shared/danger/signs";
-import { WEIGHTS } from "#shared/danger/weights";
 import {
   createPhraseFinder,
   getOriginalText,
@@ -498,7 +497,7 @@ describe("danger", () => {
     ).toEqual(["gas", "entrance"]));
 
   it("is weighed as the examples say: run `npm run triage:train`", () => {
-    expect(WEIGHTS.trim() === train(readReports())).toBe(true);
+    expect(WEIGHTS_TABLE.trim() === train(readReports())).toBe(true);
   });
 
   it("is raised for every example of one", () => {

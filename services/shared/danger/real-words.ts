@@ -1,4 +1,7 @@
-/** Written by `npm run triage:train -- --words`: beginnings of real words that look like a typing error. A full stop ends a whole word. */
+/**
+ * The beginnings of real words that look like a typing error of a danger word. A full stop ends a whole word.
+ * `npm run triage:train -- --words` writes this file.
+ */
 export const REAL_WORDS: string = `
 abfaell abfluess ablae abschiess abstechern abstehen abwaesser adder. aesen almight alright anfrass annal
 annul annula antennae antwortest antwortte anwaelt anwahlt anwer arching arcking asst. aufgeruckt aufgerueckt

@@ -2,7 +2,9 @@
  * Classifies a resident's report: it recognises dangers to people or the building, and finds the report's ordinary
  * category. It has no side effects, and doesn't use an AI provider.
  */
+
 import { hash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import {
   getOriginalText,
   type Span,
@@ -27,7 +29,12 @@ import {
   type Weights,
 } from "./model.ts";
 import { findEscapingSteam } from "./steam.ts";
-import { WEIGHTS } from "./weights.ts";
+
+/** The trained weights as text. `npm run triage:train` writes the file, and `model.ts` explains its numbers. */
+export const WEIGHTS_TABLE = readFileSync(
+  new URL("./weights.txt", import.meta.url),
+  "utf8",
+);
 
 export interface RecognisedDanger extends DetectedDanger {
   kind: (typeof DANGERS)[number];
@@ -90,7 +97,7 @@ let cachedWeights: Weights | undefined;
  * Returns the trained weights. They are parsed for the first report, so that they don't delay the start of the service.
  */
 function getTrainedWeights(): Weights {
-  cachedWeights ??= parseWeights(WEIGHTS);
+  cachedWeights ??= parseWeights(WEIGHTS_TABLE);
   return cachedWeights;
 }
 
