@@ -1,4 +1,4 @@
-/** All domains hold their actions in one way, that of the template. */
+/** Checks that every domain lays out its action files as the template for new domains does. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -6,11 +6,11 @@ import { ROOT } from "../../proof/world/root.ts";
 import { parseImports } from "../../scripts/testing/specifiers.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
-const imports = (from: string, file: string): boolean =>
+const importsFile = (from: string, file: string): boolean =>
   existsSync(join(ROOT, from)) &&
   parseImports(from, read(from)).some(({ to }) => to === file);
-const domainOf = (file: string): string => file.split("/")[1] ?? "";
-const indexOf = (domain: string): string => `services/${domain}/actions/index.ts`;
+const getDomain = (file: string): string => file.split("/")[1] ?? "";
+const getIndexPath = (domain: string): string => `services/${domain}/actions/index.ts`;
 
 const files = readdirSync(join(ROOT, "services"), { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".ts") && !name.startsWith("shared/"))
@@ -20,24 +20,26 @@ const indexes = [...new Set(files.map((file) => join(dirname(file), "index.ts"))
 
 describe("actions", () => {
   it("lie in a folder named actions, whose index names them", () => {
-    const isHeld = (file: string): boolean =>
+    const isIndexed = (file: string): boolean =>
       basename(dirname(file)) === "actions" &&
-      imports(join(dirname(file), "index.ts"), file);
+      importsFile(join(dirname(file), "index.ts"), file);
     expect(files.length).toBeGreaterThan(100);
-    expect(files.filter((file) => !isHeld(file))).toEqual([]);
+    expect(files.filter((file) => !isIndexed(file))).toEqual([]);
   });
 
   it("of a feature are named by the index of their domain", () => {
-    const isNamed = (index: string): boolean =>
-      index === indexOf(domainOf(index)) || imports(indexOf(domainOf(index)), index);
-    expect(indexes.filter((index) => !isNamed(index))).toEqual([]);
+    const isImportedByDomain = (index: string): boolean =>
+      index === getIndexPath(getDomain(index)) ||
+      importsFile(getIndexPath(getDomain(index)), index);
+    expect(indexes.filter((index) => !isImportedByDomain(index))).toEqual([]);
   });
 
   it("reach the service through that index", () => {
-    const domains = [...new Set(files.map(domainOf))];
+    const domains = [...new Set(files.map(getDomain))];
     expect(
       domains.filter(
-        (domain) => !imports(`services/${domain}/${domain}.service.ts`, indexOf(domain)),
+        (domain) =>
+          !importsFile(`services/${domain}/${domain}.service.ts`, getIndexPath(domain)),
       ),
     ).toEqual([]);
   });

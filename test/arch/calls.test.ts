@@ -1,4 +1,4 @@
-/** Who calls whom. The diagram in docs/contributors/architecture.md lists the pairs that are allowed. */
+/** Checks that calls between services match the diagram in docs/contributors/architecture.md. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -12,37 +12,47 @@ const actions = new Set(
   ),
 );
 
-/** The gateway calls all services. The scopes of API keys only name actions. */
-const NO_CALLS = ["services/gateway/**", "services/integrations/contract-scopes.ts"];
+/**
+ * Not scanned for calls: the gateway calls all services, and the API key scopes list action names without calling them.
+ */
+const EXCLUDED_PATHS = [
+  "services/gateway/**",
+  "services/integrations/contract-scopes.ts",
+];
 
 /** A service calls another if its code names one of that service's actions. */
-const inCode = new Set(
-  globSync("services/*/**/*.ts", { cwd: ROOT, exclude: NO_CALLS }).flatMap((file) => {
-    const caller = file.split("/")[1];
-    const code = read(file).replace(/^ *(\/\*|\*|\/\/).*/gm, "");
-    return [...code.matchAll(/"((\w+)\.\w+)"/g)]
-      .filter(([, action]) => actions.has(action))
-      .filter(([, , called]) => ![caller, "iam", "residency"].includes(called))
-      .map(([, , called]) => `${caller} calls ${called}`);
-  }),
+const callsInCode = new Set(
+  globSync("services/*/**/*.ts", { cwd: ROOT, exclude: EXCLUDED_PATHS }).flatMap(
+    (file) => {
+      const caller = file.split("/")[1];
+      const code = read(file).replace(/^ *(\/\*|\*|\/\/).*/gm, "");
+      return [...code.matchAll(/"((\w+)\.\w+)"/g)]
+        .filter(([, action]) => actions.has(action))
+        .filter(([, , callee]) => ![caller, "iam", "residency"].includes(callee))
+        .map(([, , callee]) => `${caller} calls ${callee}`);
+    },
+  ),
 );
 
 const [, section] = read("docs/contributors/architecture.md").split("## Who calls whom");
-const drawn = [...section.split("```")[1].matchAll(/(\w+) (-->|-\.->) (.+)/g)].flatMap(
-  ([, caller, arrow, all]) =>
-    all.split(" & ").map((called) => ({ caller, arrow, called })),
+const callsInDiagram = [
+  ...section.split("```")[1].matchAll(/(\w+) (-->|-\.->) (.+)/g),
+].flatMap(([, caller, arrow, callees]) =>
+  callees.split(" & ").map((callee) => ({ caller, arrow, called: callee })),
 );
 
 it("a new pair of caller and called service needs its arrow in docs/contributors/architecture.md", () => {
-  const pairs = drawn.map(({ caller, called }) => `${caller} calls ${called}`);
-  expect([...inCode].sort()).toEqual(pairs.sort());
+  const pairs = callsInDiagram.map(
+    ({ caller, called: callee }) => `${caller} calls ${callee}`,
+  );
+  expect([...callsInCode].sort()).toEqual(pairs.sort());
 });
 
 it("no core service needs a later one", () => {
   const core = ["iam", "residency", "community", "tickets", "booking", "notifications"];
-  const needed = drawn.filter(
-    ({ caller, arrow, called }) =>
-      arrow === "-->" && core.includes(caller) && !core.includes(called),
+  const forbiddenCalls = callsInDiagram.filter(
+    ({ caller, arrow, called: callee }) =>
+      arrow === "-->" && core.includes(caller) && !core.includes(callee),
   );
-  expect(needed).toEqual([]);
+  expect(forbiddenCalls).toEqual([]);
 });

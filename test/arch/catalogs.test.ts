@@ -1,4 +1,4 @@
-/** The catalogues of all languages agree with each other, and with the code (docs/contributors/translating.md). */
+/** Checks that the translation catalogues agree with each other and with the code (docs/contributors/translating.md). */
 import { globSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -19,12 +19,13 @@ const readSources = (pattern: string) =>
     .filter((file) => !file.endsWith(".d.ts"))
     .map((file) => ({ file, text: read(file) }));
 const listMessages = (folder: string, language = "en") =>
-  Object.entries(readCatalog(join(ROOT, folder), language)).flatMap(([section, all]) =>
-    Object.entries(all).map(([key, text]) => ({
-      section,
-      key,
-      names: [...findPlaceholders(parseMessage(text)).keys()].sort(),
-    })),
+  Object.entries(readCatalog(join(ROOT, folder), language)).flatMap(
+    ([section, messages]) =>
+      Object.entries(messages).map(([key, text]) => ({
+        section,
+        key,
+        names: [...findPlaceholders(parseMessage(text)).keys()].sort(),
+      })),
   );
 
 const portal = readSources("portal/**/*.{ts,tsx}");
@@ -36,7 +37,10 @@ const words = new Set(
 );
 const isInSource = (key: string) => key.split(/\W/).every((word) => words.has(word));
 
-/** The keys that the portal reads from a section. `*`: it also reads it by a variable, or as a whole. */
+/**
+ * Returns the keys that the portal reads from a catalogue section. `*` in the result means that the portal also reads
+ * the section with a computed key, or as a whole.
+ */
 function findReads(section: string): string[] {
   return portal
     .filter(({ text }) => text.includes(`texts("${section}")`))
@@ -58,13 +62,15 @@ function findReads(section: string): string[] {
 
 const IMPORTS = /^import \{([^}]+)\} from "([^"]+)";/gm;
 
-/** @returns the name under which the file has imported it */
+/** Returns the local name under which `file` imports the export `name` of the file `from`. */
 const findImport = (file: string, text: string, from: string, name: string) =>
   [...text.matchAll(IMPORTS)]
     .filter(
       ([, , path]) => path.endsWith(basename(from)) && join(dirname(file), path) === from,
     )
-    .flatMap(([, names]) => names.split(",").map((one) => one.trim().split(" as ")))
+    .flatMap(([, names]) =>
+      names.split(",").map((specifier) => specifier.trim().split(" as ")),
+    )
     .find(([imported]) => imported === name)
     ?.at(-1);
 
@@ -83,9 +89,9 @@ describe.each([PORTAL, SERVICES])("%s", (folder) => {
 
 it("the portal uses every message", () => {
   const unused = Object.entries(readCatalog(join(ROOT, PORTAL), "en")).flatMap(
-    ([section, all]) => {
+    ([section, messages]) => {
       const reads = findReads(section);
-      return Object.keys(all)
+      return Object.keys(messages)
         .filter(
           (key) => !reads.includes(key) && !(reads.includes("*") && isInSource(key)),
         )
@@ -96,24 +102,30 @@ it("the portal uses every message", () => {
 });
 
 describe("the messages of the services", () => {
-  const all = listMessages(SERVICES);
+  const messages = listMessages(SERVICES);
 
   it("have no section or key that the code does not name", () => {
-    expect(all.filter(({ section, key }) => !isInSource(`${section}/${key}`))).toEqual(
-      [],
-    );
+    expect(
+      messages.filter(({ section, key }) => !isInSource(`${section}/${key}`)),
+    ).toEqual([]);
   });
 
   it("give each template a title and a body, which use only the values that it has", () => {
-    const faults = TEMPLATE_NAMES.flatMap((template) => {
-      const own = all.filter(({ section }) => section === `notifications/${template}`);
+    const problems = TEMPLATE_NAMES.flatMap((template) => {
+      const templateMessages = messages.filter(
+        ({ section }) => section === `notifications/${template}`,
+      );
       const values = toMessageValues(template, SAMPLES[template], "en");
       return [
-        ...["title", "body"].filter((needed) => !own.some(({ key }) => key === needed)),
-        ...own.flatMap(({ names }) => names).filter((name) => !(name in values)),
+        ...["title", "body"].filter(
+          (needed) => !templateMessages.some(({ key }) => key === needed),
+        ),
+        ...templateMessages
+          .flatMap(({ names }) => names)
+          .filter((name) => !(name in values)),
       ].map((name) => `${template} lacks ${name}`);
     });
-    expect(faults).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   it("translate every reason for a booking or a job: add a sentence to #shared/reasons", () => {

@@ -1,4 +1,4 @@
-/** Which service runs where: Compose, the Kubernetes manifests and their autoscaler must agree with the code. */
+/** Checks that Compose, the Kubernetes manifests and the autoscaler match the services in the code. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -9,18 +9,20 @@ import { ROOT } from "../../proof/world/root.ts";
 import { DEPLOYMENT_EDITS } from "../../scripts/new-domain/create-domain.ts";
 import { contracts } from "../../services/contracts.ts";
 
-const today = (file) => readFileSync(join(ROOT, file), "utf8");
-const withMeters = (file) =>
-  DEPLOYMENT_EDITS[file]?.(today(file), { plural: "meters", singular: "meter" }) ??
-  today(file);
+const readCurrent = (file) => readFileSync(join(ROOT, file), "utf8");
+const readWithNewDomain = (file) =>
+  DEPLOYMENT_EDITS[file]?.(readCurrent(file), { plural: "meters", singular: "meter" }) ??
+  readCurrent(file);
 const consumers = contracts.filter(({ consumes }) => consumes.length > 0);
 
 describe.each([
-  ["today", today, []],
-  ["after `npm run new:domain`", withMeters, ["meters"]],
-])("%s", (_, read, added) => {
+  ["today", readCurrent, []],
+  ["after `npm run new:domain`", readWithNewDomain, ["meters"]],
+])("%s", (_, read, addedServices) => {
   const manifests = (file) =>
-    parseAllDocuments(read(`deploy/kubernetes/${file}.yaml`)).map((one) => one.toJS());
+    parseAllDocuments(read(`deploy/kubernetes/${file}.yaml`)).map((document) =>
+      document.toJS(),
+    );
   const nodes = Object.fromEntries(
     Object.entries(parse(read("docker-compose.yml"), { merge: true }).services)
       .filter(([, { environment }]) => environment?.SERVICES)
@@ -29,7 +31,7 @@ describe.each([
 
   it("each service runs on one kind of node in Compose", () => {
     expect(Object.values(nodes).flat().sort()).toEqual(
-      [...listServiceNames(ROOT), ...added].sort(),
+      [...listServiceNames(ROOT), ...addedServices].sort(),
     );
   });
 
@@ -46,7 +48,7 @@ describe.each([
       const { triggers } = manifests("production/scaling").find(
         ({ metadata }) => metadata.name === node,
       ).spec;
-      const queues = [...consumers.map(({ service }) => service), ...added]
+      const queues = [...consumers.map(({ service }) => service), ...addedServices]
         .filter((name) => nodes[node].includes(name) && !OPTIONAL_SERVICES.includes(name))
         .map((name) => `${name}.q`);
       expect(
@@ -58,7 +60,9 @@ describe.each([
 
 it("no pod takes settings from the Services of its namespace", () => {
   for (const file of ["base/node", "base/setup", "production/backup"]) {
-    const { spec } = parseAllDocuments(today(`deploy/kubernetes/${file}.yaml`))[0].toJS();
+    const { spec } = parseAllDocuments(
+      readCurrent(`deploy/kubernetes/${file}.yaml`),
+    )[0].toJS();
     expect((spec.jobTemplate?.spec ?? spec).template.spec.enableServiceLinks).toBe(false);
   }
 });

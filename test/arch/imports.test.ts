@@ -1,36 +1,39 @@
-/** Who may import whom. The folders are those of docs/contributors/architecture.md. */
+/** Checks the rules for imports between the folders that docs/contributors/architecture.md describes. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
 import { type Import, parseImports } from "../../scripts/testing/specifiers.ts";
 
-function sourcesIn(folder: string): string[] {
+function listSources(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".ts") && !/^(dist|node_modules)\//.test(name))
     .map((name) => join(folder, name));
 }
 
-const importsIn = (...folders: string[]): Import[] =>
+const loadImports = (...folders: string[]): Import[] =>
   folders
-    .flatMap(sourcesIn)
+    .flatMap(listSources)
     .flatMap((file) => parseImports(file, readFileSync(join(ROOT, file), "utf8")));
 
-/** Re-exports for the domains of earlier releases, which the library leaves out. */
+/** Matches the re-exports for domains written for earlier releases. These files are not part of the library. */
 const isOldPath = (file: string): boolean =>
   /^mixins\/(kit\/|domain\/|outbox\/transaction\.ts)/.test(file);
 const isLibrary = (file: string): boolean =>
   file.startsWith("mixins/") && !isOldPath(file);
 const isShared = (file: string): boolean => file.startsWith("services/shared/");
 
-const imports = importsIn("services", "mixins", "repl").filter(
+const imports = loadImports("services", "mixins", "repl").filter(
   ({ from }) => !isOldPath(from),
 );
 
-/** `tickets` of `services/tickets/actions/create.ts`; undefined outside of any domain (`services/contracts.ts`). */
-const domainOf = (file: string): string | undefined =>
+/**
+ * Returns a file's domain, such as `tickets` for `services/tickets/actions/create.ts`, or undefined for a file outside
+ * all domains, such as `services/contracts.ts`.
+ */
+const getDomain = (file: string): string | undefined =>
   /^services\/(?!shared\/)([^/]+)\//.exec(file)?.[1];
-/** Pure data that a contract is made of; a large domain's is put together from those of its parts. */
+/** Matches the data-only files that a contract may import, including the contracts of a large domain's features. */
 const isPartOfContract = (file: string): boolean =>
   /^services\/[^/]+\/((schemas|states|topics|contract-[a-z-]+)|[^/]+\/(contract|schemas|states|money))\.ts$/.test(
     file,
@@ -38,81 +41,92 @@ const isPartOfContract = (file: string): boolean =>
 const isContract = (file: string): boolean =>
   /^services\/[^/]+\/contract\.ts$/.test(file);
 
-/** Imports of another domain's inside. */
-const crossDomain = (all: readonly Import[]): Import[] =>
-  all.filter(
+/** Returns the imports that reach into another domain's files other than its contract.ts. */
+const findCrossDomainImports = (candidates: readonly Import[]): Import[] =>
+  candidates.filter(
     ({ from, to }) =>
-      domainOf(to) !== undefined && domainOf(from) !== domainOf(to) && !isContract(to),
+      getDomain(to) !== undefined && getDomain(from) !== getDomain(to) && !isContract(to),
   );
 
-/** The library's rooms, from the bottom. */
-const ROOMS =
+/** The library's layers, from bottom to top. */
+const LIBRARY_LAYERS =
   `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
   jobs dead-letters consumer relay health service db operations testing compat index.ts entries internal`.split(
     /\s+/,
   );
-/** The mixins and the middleware rank with their parts in `service/`, and `restore-input/` with the transactions that call it. */
-const levelOf = (file: string): number =>
-  ROOMS.indexOf(
+/**
+ * Returns a library file's index in `LIBRARY_LAYERS`. Mixin and middleware files count as `service`.
+ * `compat/restore-input/` counts as `outbox`, because the transactions call it.
+ */
+const getLibraryLayer = (file: string): number =>
+  LIBRARY_LAYERS.indexOf(
     file
       .replace("/compat/restore-input/", "/outbox/")
       .split("/")[1]
       .replace(/^\w+\.(mixin|middleware)\.ts$/, "service"),
   );
 
-/** A circle of places that import each other, as text; undefined: none. */
-function circleOf(
-  all: readonly Import[],
-  placeOf: (file: string) => string | undefined,
+/** Returns an import cycle as text, such as "a -> b -> a", or undefined if there is none. */
+function findCycle(
+  candidates: readonly Import[],
+  toGraphNode: (file: string) => string | undefined,
 ): string | undefined {
   const edges = new Map<string, Set<string>>();
-  for (const { from, to } of all) {
-    const [a, b] = [placeOf(from), placeOf(to)];
+  for (const { from, to } of candidates) {
+    const [a, b] = [toGraphNode(from), toGraphNode(to)];
     if (a && b && a !== b) edges.set(a, (edges.get(a) ?? new Set()).add(b));
   }
-  /** Places that lead to no circle. Without them, every path among a thousand files would be walked. */
-  const cleared = new Set<string>();
-  const walk = (place: string, path: readonly string[]): string | undefined => {
-    if (cleared.has(place)) return undefined;
-    if (path.includes(place))
-      return [...path.slice(path.indexOf(place)), place].join(" -> ");
-    for (const next of edges.get(place) ?? []) {
-      const found = walk(next, [...path, place]);
+  /** The vertices from which no cycle is reachable. Remembering them avoids walking every path among a thousand files. */
+  const acyclicVertices = new Set<string>();
+  const walk = (vertex: string, path: readonly string[]): string | undefined => {
+    if (acyclicVertices.has(vertex)) return undefined;
+    if (path.includes(vertex))
+      return [...path.slice(path.indexOf(vertex)), vertex].join(" -> ");
+    for (const next of edges.get(vertex) ?? []) {
+      const found = walk(next, [...path, vertex]);
       if (found) return found;
     }
-    cleared.add(place);
+    acyclicVertices.add(vertex);
     return undefined;
   };
-  for (const place of edges.keys()) {
-    const found = walk(place, []);
+  for (const vertex of edges.keys()) {
+    const found = walk(vertex, []);
     if (found) return found;
   }
   return undefined;
 }
 
-/** What proves the product stands above it; each house of `proof/` stands on the world that they share, on no other house. */
-const FLOORS = [/^(?!test\/|proof\/)/, /^proof\/world\//, /^proof\//, /^test\//];
-const floorOf = (file: string): number => FLOORS.findIndex((floor) => floor.test(file));
-const houseOf = (file: string): string | undefined => /^proof\/([^/]+)/.exec(file)?.[1];
+/**
+ * The repository's layers from bottom to top: the product, `proof/world`, the other suites in `proof/`, and the tests.
+ * A suite in `proof/` may import `proof/world`, but no other suite.
+ */
+const REPO_LAYERS = [/^(?!test\/|proof\/)/, /^proof\/world\//, /^proof\//, /^test\//];
+const getRepoLayer = (file: string): number =>
+  REPO_LAYERS.findIndex((layer) => layer.test(file));
+const getProofSuite = (file: string): string | undefined =>
+  /^proof\/([^/]+)/.exec(file)?.[1];
 
-const upwards = (all: readonly Import[]): Import[] =>
-  all.filter(({ from, to }) => {
-    const [above, below] = [floorOf(from), floorOf(to)];
-    const isNextDoor = above === 2 && below === 2 && houseOf(from) !== houseOf(to);
-    return above < below || isNextDoor;
+const findLayerViolations = (candidates: readonly Import[]): Import[] =>
+  candidates.filter(({ from, to }) => {
+    const [importerLayer, importedLayer] = [getRepoLayer(from), getRepoLayer(to)];
+    const isOtherSuite =
+      importerLayer === 2 &&
+      importedLayer === 2 &&
+      getProofSuite(from) !== getProofSuite(to);
+    return importerLayer < importedLayer || isOtherSuite;
   });
 
-const told = (found: readonly Import[]): string[] =>
+const formatImports = (found: readonly Import[]): string[] =>
   found.map(({ from, to }) => `${from} imports ${to}`);
 
 describe("imports", () => {
   it("other folders import only a domain's contract.ts", () => {
-    expect(told(crossDomain(imports))).toEqual([]);
+    expect(formatImports(findCrossDomainImports(imports))).toEqual([]);
   });
 
   it("the library imports nothing but itself", () => {
     expect(
-      told(imports.filter(({ from, to }) => isLibrary(from) && !isLibrary(to))),
+      formatImports(imports.filter(({ from, to }) => isLibrary(from) && !isLibrary(to))),
     ).toEqual([]);
   });
 
@@ -122,13 +136,15 @@ describe("imports", () => {
         ? !isLibrary(from) && !specifier.startsWith("#")
         : isShared(to) && !isShared(from) && !specifier.startsWith("#");
     expect(
-      told([...imports, ...importsIn("cli", "scripts", "sandbox")].filter(isDeep)),
+      formatImports(
+        [...imports, ...loadImports("cli", "scripts", "sandbox")].filter(isDeep),
+      ),
     ).toEqual([]);
   });
 
   it("what the domains share knows no domain", () => {
     expect(
-      told(
+      formatImports(
         imports.filter(
           ({ from, to }) => isShared(from) && to.startsWith("services/") && !isShared(to),
         ),
@@ -139,7 +155,7 @@ describe("imports", () => {
   it("the library has no word of the application, and does not read the environment", () => {
     const words =
       /building|\broles?\b|\biam\b|\bops\b|(?<!@)resident|ticket|process\.env/i;
-    const found = sourcesIn("mixins")
+    const found = listSources("mixins")
       .filter(isLibrary)
       .flatMap((file) =>
         readFileSync(join(ROOT, file), "utf8")
@@ -151,12 +167,13 @@ describe("imports", () => {
 
   it("no import in the library runs upwards", () => {
     const isWrong = ({ from, to }) =>
-      isLibrary(from) && (levelOf(to) < 0 || levelOf(from) < levelOf(to));
-    expect(told(imports.filter(isWrong))).toEqual([]);
+      isLibrary(from) &&
+      (getLibraryLayer(to) < 0 || getLibraryLayer(from) < getLibraryLayer(to));
+    expect(formatImports(imports.filter(isWrong))).toEqual([]);
   });
 
   it("domains form no circle", () => {
-    expect(circleOf(imports, domainOf)).toBeUndefined();
+    expect(findCycle(imports, getDomain)).toBeUndefined();
   });
 
   it("a contract, and what it is made of, imports shared schemas and other contracts, nothing that runs", () => {
@@ -167,17 +184,22 @@ describe("imports", () => {
         !/^services\/shared\/(domain|node|mongo|documents|tracing|workers)\//.test(
           to.replace(/domain\/(or-stored|refusal)/, ""),
         )) ||
-      (isPartOfContract(to) && domainOf(from) === domainOf(to));
-    const running = imports.filter(
-      (one) => (isContract(one.from) || isPartOfContract(one.from)) && !isData(one),
+      (isPartOfContract(to) && getDomain(from) === getDomain(to));
+    const runtimeImports = imports.filter(
+      (entry) =>
+        (isContract(entry.from) || isPartOfContract(entry.from)) && !isData(entry),
     );
-    expect(told(running)).toEqual([]);
+    expect(formatImports(runtimeImports)).toEqual([]);
   });
 
   it("services import no command, and the product imports no tool of contributors", () => {
-    expect(told(imports.filter(({ to }) => /^(cli|scripts)\//.test(to)))).toEqual([]);
-    const ofCommands = importsIn("cli", "sandbox");
-    expect(told(ofCommands.filter(({ to }) => to.startsWith("scripts/")))).toEqual([]);
+    expect(
+      formatImports(imports.filter(({ to }) => /^(cli|scripts)\//.test(to))),
+    ).toEqual([]);
+    const commandImports = loadImports("cli", "sandbox");
+    expect(
+      formatImports(commandImports.filter(({ to }) => to.startsWith("scripts/"))),
+    ).toEqual([]);
   });
 
   it("no import in cli/ runs upwards", () => {
@@ -186,7 +208,7 @@ describe("imports", () => {
     const rank = (file: string) => order.split(" ").indexOf(file.split("/")[1]);
     const isWrong = ({ from, to }) =>
       to.startsWith("cli/") && (rank(to) < 0 || rank(from) < rank(to));
-    expect(told(importsIn("cli").filter(isWrong))).toEqual([]);
+    expect(formatImports(loadImports("cli").filter(isWrong))).toEqual([]);
   });
 
   it("each command is also in scripts/, where units and jobs name it", () => {
@@ -197,20 +219,26 @@ describe("imports", () => {
   });
 
   it("tests stand on proof, proof on its world, the world on the product, never the other way", () => {
-    const all = [...imports, ...importsIn("cli", "scripts", "sandbox", "proof", "test")];
-    expect(told(upwards(all))).toEqual([]);
+    const allImports = [
+      ...imports,
+      ...loadImports("cli", "scripts", "sandbox", "proof", "test"),
+    ];
+    expect(formatImports(findLayerViolations(allImports))).toEqual([]);
   });
 
   it("every import names a file that exists, with its extension", () => {
-    // No compiler reads the tests. They also hold samples of code, so only imports at the start of a line count.
-    const ofTests = sourcesIn("test")
+    // The tests are not type-checked, so their imports are checked here too. Tests also contain code samples in
+    // strings, so only imports at the start of a line count.
+    const testImports = listSources("test")
       .filter((file) => !file.startsWith("test/support/earlier-version/"))
       .flatMap((file) => {
         const lines = readFileSync(join(ROOT, file), "utf8").match(/^(import|}) .*/gm);
         return parseImports(file, lines?.join("\n") ?? "");
       });
-    const lost = [...imports, ...ofTests].filter(({ to }) => !existsSync(join(ROOT, to)));
-    expect(told(lost)).toEqual([]);
+    const brokenImports = [...imports, ...testImports].filter(
+      ({ to }) => !existsSync(join(ROOT, to)),
+    );
+    expect(formatImports(brokenImports)).toEqual([]);
   });
 });
 
@@ -228,7 +256,7 @@ describe("the check itself", () => {
   });
 
   it("sees an import that goes up, or next door", () => {
-    const some = [
+    const sampleImports = [
       ...parseImports("services/a/x.ts", 'import "../../proof/world/waits.ts";'),
       ...parseImports("proof/world/x.ts", 'import "../bench/run.ts"; import "./y.ts";'),
       ...parseImports(
@@ -237,7 +265,7 @@ describe("the check itself", () => {
       ),
       ...parseImports("test/unit/x.ts", 'import "../../proof/bench/run.ts";'),
     ];
-    expect(told(upwards(some))).toEqual([
+    expect(formatImports(findLayerViolations(sampleImports))).toEqual([
       "services/a/x.ts imports proof/world/waits.ts",
       "proof/world/x.ts imports proof/bench/run.ts",
       "proof/fuzz/x.ts imports proof/bench/run.ts",
@@ -245,38 +273,38 @@ describe("the check itself", () => {
   });
 
   it("sees a foreign inside and a circle", () => {
-    const inside = parseImports(
+    const internalImports = parseImports(
       "services/search/model.ts",
       'import { x } from "../tickets/model.ts";',
     );
-    expect(told(crossDomain(inside))).toEqual([
+    expect(formatImports(findCrossDomainImports(internalImports))).toEqual([
       "services/search/model.ts imports services/tickets/model.ts",
     ]);
-    const circle = [
+    const cycle = [
       ...parseImports("services/a/x.ts", 'import "../b/contract.ts";'),
       ...parseImports("services/b/x.ts", 'import "../a/contract.ts";'),
     ];
-    expect(crossDomain(circle)).toEqual([]);
-    expect(circleOf(circle, domainOf)).toBe("a -> b -> a");
+    expect(findCrossDomainImports(cycle)).toEqual([]);
+    expect(findCycle(cycle, getDomain)).toBe("a -> b -> a");
   });
 });
 
 describe("circles of files, in which imports of types count too", () => {
   const FOLDERS = ["services", "mixins"];
-  const itself = (file: string): string => file;
+  const identity = (file: string): string => file;
 
   it.each(FOLDERS)("%s has none", (folder) => {
-    expect(circleOf(importsIn(folder), itself)).toBeUndefined();
+    expect(findCycle(loadImports(folder), identity)).toBeUndefined();
   });
 
   it("are found through types and re-exports, and two ways to one file are none", () => {
-    const twoWays = [
+    const twoPaths = [
       ...parseImports("x/a.ts", 'import "./b.ts"; import "./c.ts";'),
       ...parseImports("x/b.ts", 'export * from "./c.ts";'),
     ];
-    expect(circleOf(twoWays, itself)).toBeUndefined();
-    const back = parseImports("x/c.ts", 'import type { A } from "./a.ts";');
-    expect(circleOf([...twoWays, ...back], itself)).toBe(
+    expect(findCycle(twoPaths, identity)).toBeUndefined();
+    const backImport = parseImports("x/c.ts", 'import type { A } from "./a.ts";');
+    expect(findCycle([...twoPaths, ...backImport], identity)).toBe(
       "x/a.ts -> x/b.ts -> x/c.ts -> x/a.ts",
     );
   });

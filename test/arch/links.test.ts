@@ -1,4 +1,4 @@
-/** Whatever a Markdown page points at is there: files, headings, and npm commands. */
+/** Checks that the files, headings and npm commands mentioned in Markdown pages exist. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -7,55 +7,63 @@ import { anchorsOf, codeSpansOf, linksOf } from "../support/markdown.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 
-/** Installed or built, so a new checkout lacks them. */
-const MADE = /^(node_modules|dist|release|coverage|\.git|\.data|\.scratch)$/;
+/** Folders that are installed or generated. They are skipped, because a fresh checkout doesn't have them. */
+const GENERATED_FOLDERS = /^(node_modules|dist|release|coverage|\.git|\.data|\.scratch)$/;
 
-const pathsIn = (folder: string): string[] =>
+const listPaths = (folder: string): string[] =>
   readdirSync(join(ROOT, folder), { withFileTypes: true })
-    .filter(({ name }) => !MADE.test(name))
+    .filter(({ name }) => !GENERATED_FOLDERS.test(name))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      return entry.isDirectory() ? [path, ...pathsIn(path)] : [path];
+      return entry.isDirectory() ? [path, ...listPaths(path)] : [path];
     });
 
-const paths = pathsIn(".");
-const known = new Set([".", ...paths]);
+const paths = listPaths(".");
+const knownPaths = new Set([".", ...paths]);
 const pages = paths.filter((path) => path.endsWith(".md"));
 const withoutSlash = (path: string): string => path.replace(/\/$/, "");
 
-/** `page: item` for each item of each page that is not good. */
-const wrong = (
-  itemsOf: (text: string) => string[],
-  isGood: (item: string, page: string) => boolean,
+/** Checks the items of all Markdown pages, and returns `page: item` for each invalid item. */
+const findInvalid = (
+  extractItems: (text: string) => string[],
+  isValid: (item: string, page: string) => boolean,
 ): string[] =>
   pages.flatMap((page) =>
-    itemsOf(read(page))
-      .filter((item) => !isGood(item, page))
+    extractItems(read(page))
+      .filter((item) => !isValid(item, page))
       .map((item) => `${page}: ${item}`),
   );
 
-function leadsSomewhere(link: string, page: string): boolean {
+function isValidLink(link: string, page: string): boolean {
   const [path = "", anchor] = decodeURI(link).split("#");
   const file = path === "" ? page : withoutSlash(join(dirname(page), path));
-  if (!known.has(file)) return false;
+  if (!knownPaths.has(file)) return false;
   return (
     anchor === undefined ||
     (file.endsWith(".md") && anchorsOf(read(file)).includes(anchor))
   );
 }
 
-/** Without a known first folder, only source files count: `run.json` or `text/csv` is not in the repository. */
+/**
+ * Decides whether a code span is a repository path: it must start with an existing top-level folder, or name a source
+ * file. This excludes spans such as `run.json` and `text/csv`.
+ */
 function isPath(span: string): boolean {
   const [first = "", ...rest] = span.split("/");
-  if (!/^[\w.*/-]+$/.test(span) || first === "" || MADE.test(first)) return false;
-  return (rest.length > 0 && known.has(first)) || /\w\.(ts|mjs|py|md|ya?ml)$/.test(span);
+  if (!/^[\w.*/-]+$/.test(span) || first === "" || GENERATED_FOLDERS.test(first))
+    return false;
+  return (
+    (rest.length > 0 && knownPaths.has(first)) || /\w\.(ts|mjs|py|md|ya?ml)$/.test(span)
+  );
 }
 
-/** A page may leave out the first folders (`consumer/work-item.ts`), and use `*` within a name. */
+/**
+ * Checks whether a path exists. The path may omit leading folders (`consumer/work-item.ts`) and use `*` within a name.
+ */
 function exists(path: string): boolean {
   const parts = withoutSlash(path).split("*").map(RegExp.escape);
   const pattern = new RegExp(`(^|/)${parts.join("[^/]*")}$`);
-  return paths.some((one) => pattern.test(one));
+  return paths.some((candidate) => pattern.test(candidate));
 }
 
 describe("every Markdown page", () => {
@@ -69,18 +77,18 @@ describe("every Markdown page", () => {
     ));
 
   it("links to files and headings that exist", () =>
-    expect(wrong(linksOf, leadsSomewhere)).toEqual([]));
+    expect(findInvalid(linksOf, isValidLink)).toEqual([]));
 
   it("names paths that exist", () =>
-    expect(wrong((text) => codeSpansOf(text).filter(isPath), exists)).toEqual([]));
+    expect(findInvalid((text) => codeSpansOf(text).filter(isPath), exists)).toEqual([]));
 
   it("names npm commands that exist", () => {
     const scripts = paths
       .filter((path) => /(^|\/)package\.json$/.test(path))
       .flatMap((path) => Object.keys(JSON.parse(read(path)).scripts ?? {}));
-    const named = (text: string): string[] =>
+    const extractScriptNames = (text: string): string[] =>
       [...text.matchAll(/npm run ([a-z:]+)/g)].map(([, name = ""]) => name);
-    expect(wrong(named, (name) => scripts.includes(name))).toEqual([]);
+    expect(findInvalid(extractScriptNames, (name) => scripts.includes(name))).toEqual([]);
   });
 });
 
@@ -89,14 +97,14 @@ it.each([".", "mixins"])(
   (folder) => {
     const { files } = JSON.parse(read(join(folder, "package.json")));
     const isPacked = (path: string): boolean =>
-      [...files, "README.md"].some((one) =>
-        `${path}/`.startsWith(`${join(folder, one)}/`),
+      [...files, "README.md"].some((entry) =>
+        `${path}/`.startsWith(`${join(folder, entry)}/`),
       );
-    const isThere = (link: string, page: string): boolean => {
+    const isLinkPacked = (link: string, page: string): boolean => {
       const [path = ""] = link.split("#");
       return !isPacked(page) || path === "" || isPacked(join(dirname(page), path));
     };
-    expect(wrong(linksOf, isThere)).toEqual([]);
+    expect(findInvalid(linksOf, isLinkPacked)).toEqual([]);
   },
 );
 
@@ -125,7 +133,7 @@ describe("the check", () => {
 
   it.each(["gone.md", "testing.md#gone", "#gone", "README.md", "../../../README.md"])(
     "refuses the link %s",
-    (link) => expect(leadsSomewhere(link, "docs/contributors/testing.md")).toBe(false),
+    (link) => expect(isValidLink(link, "docs/contributors/testing.md")).toBe(false),
   );
 
   it.each(["mixins/gone", "gone.ts", "test/arch/gone*.test.ts", "inks.test.ts"])(

@@ -1,4 +1,4 @@
-/** The manual's routes, examples, labels and connection settings agree with the product. */
+/** Checks that the manual's routes, examples, labels and connection settings agree with the product. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
@@ -19,7 +19,7 @@ api.paths["/health/proxy"] = { get: {} };
 
 const texts = collectTexts(JSON.parse(read("portal/locales/en.json")));
 
-/** Bold words in the managers' pages that are not on the screen. */
+/** Bold words in the managers' pages that are only emphasis, so they are not looked up in the portal's texts. */
 const NOT_LABELS = [
   "bold",
   "Anybody",
@@ -67,9 +67,9 @@ it("production accepts every example of AMQP_URL in the deployment guide", () =>
     )
     .filter(({ AMQP_URL }) => AMQP_URL);
   expect(examples.length).toBeGreaterThan(1);
-  const given = { NODE_ENV: "production", MONGO_URL: "mongodb://127.0.0.1" };
+  const baseEnv = { NODE_ENV: "production", MONGO_URL: "mongodb://127.0.0.1" };
   for (const example of examples)
-    expect(() => readEnv({ ...given, ...example })).not.toThrow();
+    expect(() => readEnv({ ...baseEnv, ...example })).not.toThrow();
 });
 
 const renderExample = (request: string, response?: string): string =>

@@ -1,4 +1,7 @@
-/** What a new domain is taught is current. test/system/processes/new-domain.test.ts shows that it works. */
+/**
+ * Checks that the recipes and the template for new domains use no deprecated API.
+ * test/system/processes/new-domain.test.ts tests that they work.
+ */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -16,12 +19,16 @@ const deprecated = new Set(
   ),
 );
 
-/** Counts by name, because `#backbone` and `#shared` pass the library's exports on without their marks. */
+/**
+ * Returns the deprecated names and old paths in a text. It compares names, because `#backbone` and `#shared` re-export
+ * the library without its deprecation tags.
+ */
 function findDeprecated(text: string): string[] {
   const names = [
     ...capture(text, /import (?:type )?\{([^}]*)\} from "#/g),
     ...capture(text, /interface (\w+) extends/g),
-    // In a sentence, a plain word such as `when` may be an option, and not the export of that name.
+    // In prose, only names with a capital letter count, because a plain word such as `when` may be an option and not
+    // the export of that name.
     ...codeSpansOf(text).flatMap((span) => /^\w*[A-Z]\w*/.exec(span) ?? []),
   ].flatMap((list) => list.split(",").map((name) => name.replace("type ", "").trim()));
   const oldPaths = capture(text, /\b(mixins\/(?:kit|domain)\/)/g);

@@ -1,4 +1,4 @@
-/** Which command runs which test file. */
+/** Checks how test files are assigned to tiers, npm commands and CI shards. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -43,13 +43,13 @@ it.each([
 
 const read = (file) => readFileSync(join(ROOT, file), "utf8");
 const { jobs } = parse(read(".github/workflows/tests.yml"));
-const commandsOf = (job) => jobs[job].strategy.matrix.command;
+const getJobCommands = (job) => jobs[job].strategy.matrix.command;
 
 it.each([
   ["tiers-1-and-2", "test:extended", "--extended", [2]],
   ["tier-3", "test:all", "--all", [1, 2, 3]],
 ])("the shards of the workflow's job %s are exactly %s", (job, script, flag, tiers) => {
-  const parts = commandsOf(job)
+  const parts = getJobCommands(job)
     .filter((command) => command.startsWith(`npm run ${script} `))
     .map((command) => planTestRun(SUITES.get(flag), command.split(" -- --shard=")[1]));
   expect(parts.flatMap(({ files }) => files).sort()).toEqual(
@@ -60,7 +60,9 @@ it.each([
 });
 
 it("the workflow calls the same commands as .ci/run", () => {
-  const commands = commandsOf("tiers-1-and-2").map((one) => one.split(" -- ")[0]);
+  const commands = getJobCommands("tiers-1-and-2").map(
+    (command) => command.split(" -- ")[0],
+  );
   expect([...new Set(commands)]).toEqual(read(".ci/run").match(/(?<=^suite )npm .*/gm));
 });
 

@@ -1,4 +1,4 @@
-/** Where tracing is off, nothing of OpenTelemetry is loaded. */
+/** Checks that OpenTelemetry is not loaded when tracing is off. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -9,17 +9,19 @@ const sources = ["services", "mixins", "repl", "cli", "scripts"].flatMap((folder
     .filter((name) => name.endsWith(".ts"))
     .map((name) => join(folder, name)),
 );
-/** Those with a static import of it. */
-const importing = (pattern: RegExp): string[] =>
+/** Returns the source files whose text matches the pattern. */
+const findSourcesMatching = (pattern: RegExp): string[] =>
   sources.filter((file) => pattern.test(readFileSync(join(ROOT, file), "utf8")));
 
 it("only files that are loaded on demand import OpenTelemetry", () => {
-  const heavy = importing(/from "@opentelemetry\//);
-  expect(heavy.sort()).toEqual([
+  const otelImporters = findSourcesMatching(/from "@opentelemetry\//);
+  expect(otelImporters.sort()).toEqual([
     "services/shared/tracing/open-telemetry.ts",
     "services/shared/tracing/otel-span.ts",
     "services/shared/tracing/sampler.ts",
   ]);
-  const users = importing(/from "[^"]*\/(open-telemetry|otel-span|sampler)\.ts"/);
-  expect(users).toEqual(["services/shared/tracing/open-telemetry.ts"]);
+  const indirectImporters = findSourcesMatching(
+    /from "[^"]*\/(open-telemetry|otel-span|sampler)\.ts"/,
+  );
+  expect(indirectImporters).toEqual(["services/shared/tracing/open-telemetry.ts"]);
 });

@@ -1,10 +1,10 @@
-/** The backbone's decisions in a simulated world; the full size is `npm run simulate`. */
+/** Runs a short simulation of event delivery under random faults. `npm run simulate` runs the full size. */
 import { describe, expect, it } from "@jest/globals";
 import { mutants } from "../../proof/simulation/parts.ts";
 import { simulate } from "../../proof/simulation/simulate.ts";
 
 const SEED = 6;
-/** With these the mutants are caught early. */
+/** A seed that exposes the mutants (deliberately injected bugs) within few runs. */
 const MUTANT_SEED = 6;
 const TIMEOUT_MS = 240_000;
 
@@ -15,7 +15,7 @@ describe("the simulated backbone", () => {
       const report = simulate({ runs: 300, seed: SEED });
       expect(report.failure).toBeUndefined();
       expect(report.runs).toBe(300);
-      // Everything that can go wrong has gone wrong.
+      // Each of these faults must have occurred at least once.
       const faults = [
         "kill one",
         "stop two",
@@ -53,13 +53,13 @@ describe("the simulated backbone", () => {
   );
 
   it("tells the same story for the same seed", () => {
-    const once = () =>
+    const runSimulation = () =>
       simulate({
         runs: 200,
         seed: 5,
         parts: mutants["no mandatory"] ?? {},
         shrink: false,
       });
-    expect(once()).toEqual(once());
+    expect(runSimulation()).toEqual(runSimulation());
   });
 });

@@ -1,4 +1,4 @@
-/** The adapters fit where a typed project has moleculer-db's own, and keep their exact results. */
+/** Checks that the outbox adapters satisfy moleculer-db's `DbAdapter` type and keep their precise result types. */
 import type { DbAdapter } from "moleculer-db";
 import type { Document } from "mongodb";
 import { OutboxAdapter } from "#backbone/db";
@@ -12,9 +12,9 @@ new MongooseOutboxAdapter() satisfies DbAdapter;
 // @ts-expect-error: it may be null
 (await adapter.findById("1")).name;
 
-class Undeleted extends OutboxAdapter {
+class SoftDeleteAdapter extends OutboxAdapter {
   override findOne(query: Document): Promise<Document | null> {
     return super.findOne({ ...query, deletedAt: null });
   }
 }
-new Undeleted() satisfies OutboxAdapter;
+new SoftDeleteAdapter() satisfies OutboxAdapter;

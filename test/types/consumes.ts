@@ -1,12 +1,15 @@
-/** A program may write an entry of `consumes` in each form, and may call the `handle` of one that it reads. */
+/** Checks that every form of a `consumes` entry compiles, and that an application can call an entry's `handle`. */
 import type { Consumes } from "../../mixins/index.ts";
 
 const consumes: Consumes<{ name: string }> = {
   "a.*": (event) => event.eventId,
   "b.*": { handle: (event, tx) => [event.eventId, tx.now], batch: false },
   "c.*": { handleAll: ([{ event }]) => event.eventId, lingerMs: 10 },
-  "d.*": { handle: (event) => event.eventId, handleAll: (all) => all.length },
-  "g.*": { handle: undefined, handleAll: (all) => all.length },
+  "d.*": {
+    handle: (event) => event.eventId,
+    handleAll: (deliveries) => deliveries.length,
+  },
+  "g.*": { handle: undefined, handleAll: (deliveries) => deliveries.length },
   // @ts-expect-error: an event has no such field
   "h.*": { handle: (event) => event.nothing },
   // @ts-expect-error: it is no function
@@ -17,7 +20,7 @@ const consumes: Consumes<{ name: string }> = {
   "f.*": { handleAll() {}, linger: 10 },
 };
 
-export const logged: Consumes<{ name: string }> = {
+export const wrappedConsumes: Consumes<{ name: string }> = {
   "b.*"(event, tx, tools) {
     const entry = consumes["b.*"];
     if (!entry) return;

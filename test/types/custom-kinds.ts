@@ -1,7 +1,7 @@
 /**
- * Kinds that operators bring, with the fields that deploy/kubernetes uses. Checked against their own definitions (strict):
- * RabbitMQ Cluster Operator of 2026-08-06, MongoDB Community Operator of 2025-05-23, KEDA of 2026-08-20. A field that is
- * new here is to be looked up there.
+ * Types for the Kubernetes custom resources in deploy/kubernetes, limited to the fields that the manifests use. They
+ * were checked strictly against the operators' own definitions: RabbitMQ Cluster Operator of 2026-08-06, MongoDB
+ * Community Operator of 2025-05-23, KEDA of 2026-08-20. Look up any field that you add in those definitions.
  */
 
 import type { StatefulSetSpec } from "kubernetes-types/apps/v1.js";
@@ -33,11 +33,11 @@ export type RabbitmqCluster = Kind<
   }
 >;
 
-/** The operator lays it over its own; so everything in it may be left out. */
-type PartOf<T> = T extends (infer I)[]
-  ? PartOf<I>[]
+/** Makes all nested fields optional, for a spec that the Kubernetes operator merges over its own defaults. */
+type DeepPartial<T> = T extends (infer I)[]
+  ? DeepPartial<I>[]
   : T extends object
-    ? { [K in keyof T]?: PartOf<T[K]> }
+    ? { [K in keyof T]?: DeepPartial<T[K]> }
     : T;
 
 export type MongoDBCommunity = Kind<
@@ -72,7 +72,7 @@ export type MongoDBCommunity = Kind<
       scramCredentialsSecretName: string;
       roles: { name: string; db: string }[];
     }[];
-    statefulSet?: { spec: PartOf<StatefulSetSpec> };
+    statefulSet?: { spec: DeepPartial<StatefulSetSpec> };
   }
 >;
 

@@ -1,4 +1,7 @@
-/** Two contracts for the type tests. Excluded from the product's program, so that its registries stay clean. */
+/**
+ * Sample contracts for the type tests. They are excluded from the product's compilation, so that their events and
+ * actions don't enter its type registries.
+ */
 import Type from "typebox";
 import {
   type ActionsOf,
@@ -37,8 +40,8 @@ export const rival = defineContract({
   actions: {},
 });
 
-/** A typo in what it consumes. */
-export const forgetful = defineContract({
+/** A contract with a typo in the name of the event that it consumes. */
+export const contractWithTypo = defineContract({
   service: "forgetful",
   summary: "Consumes what nobody publishes.",
   events: {},

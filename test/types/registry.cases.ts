@@ -1,14 +1,11 @@
-/**
- * What must not compile. Each line after `@ts-expect-error` has to fail with the code that is named there
- * (registry.test.ts checks both); everything else has to compile. Never run.
- */
+/** Code that must not compile. Each line after `@ts-expect-error` must fail with the error code named there, and everything else must compile. registry.test.ts checks both. This file is never run. */
 import type { Call, HandlersOf, Tx } from "#backbone";
 import { domain } from "#shared/domain/domain";
 import type { ActionContext } from "#shared/domain/implement";
 import { implement } from "#shared/domain/implement";
-import { forgetful, probe, rival } from "./probe.ts";
+import { contractWithTypo, probe, rival } from "./probe.ts";
 
-export function publishing(tx: Tx<"probe">): void {
+export function publishCases(tx: Tx<"probe">): void {
   tx.publish("probe.made", { probeId: "p", size: 1 });
   tx.publish(
     "probe.made",
@@ -27,7 +24,7 @@ export function publishing(tx: Tx<"probe">): void {
   tx.publish("probe.made", { probeId: "p", size: 1, colour: "red" });
 }
 
-export const handled = {
+export const handlers = {
   "probe.made": async (event, tx) => {
     const size: number = event.payload.size;
     const note: string | undefined = event.payload.note;
@@ -41,12 +38,12 @@ export const handled = {
   },
 } satisfies HandlersOf<"rival">;
 
-export const lost = {
+export const unknownEventHandlers = {
   // @ts-expect-error TS2353 no such event
   "probe.mad": async () => {},
 } satisfies HandlersOf<"rival">;
 
-export async function asking(call: Call): Promise<string> {
+export async function callCases(call: Call): Promise<string> {
   // @ts-expect-error TS2345 no such action
   await call("probe.mak", { size: 1 });
   // @ts-expect-error TS2741 a param is missing
@@ -55,13 +52,13 @@ export async function asking(call: Call): Promise<string> {
   await call("probe.make", { size: "1" });
   // @ts-expect-error TS2353 a param that the action does not have
   await call("probe.make", { size: 1, colour: "red" });
-  const made = await call("probe.make", { size: 1 });
+  const result = await call("probe.make", { size: 1 });
   // @ts-expect-error TS2339 the result has no such field
-  made.name;
-  return made.id;
+  result.name;
+  return result.id;
 }
 
-export const made = implement("probe.make", async ({ params, store }) => {
+export const makeAction = implement("probe.make", async ({ params, store }) => {
   const size: number = params.size;
   return store.inTransaction(async (tx) => ({
     id: tx.publish("probe.made", { probeId: "p", size }),
@@ -69,34 +66,36 @@ export const made = implement("probe.make", async ({ params, store }) => {
 });
 
 // @ts-expect-error TS2345 no such action
-export const nowhere = implement("probe.mak", async () => ({ id: "p" }));
+export const unknownAction = implement("probe.mak", async () => ({ id: "p" }));
 // @ts-expect-error TS2322 another result than the contract's
-export const wrong = implement("probe.make", async () => ({ name: "p" }));
+export const wrongResult = implement("probe.make", async () => ({ name: "p" }));
 
 export function foreignStore({ store }: ActionContext<"probe.make">): Promise<string> {
   // @ts-expect-error TS2345 an action's store publishes its own service's events only
   return store.inTransaction(async (tx) => tx.publish("rival.made", { rivalId: "r" }));
 }
 
-export const whole = domain(probe, { actions: { make: made } });
+export const completeDomain = domain(probe, { actions: { make: makeAction } });
 // @ts-expect-error TS2741 an action is missing
-export const idle = domain(probe, { actions: {} });
+export const missingAction = domain(probe, { actions: {} });
 // @ts-expect-error TS2561 an action that the contract does not have
-export const busy = domain(probe, { actions: { make: made, unmake: made } });
+export const extraAction = domain(probe, {
+  actions: { make: makeAction, unmake: makeAction },
+});
 
-export const listening = domain(rival, {
+export const consumingDomain = domain(rival, {
   actions: {},
-  handlers: handled,
+  handlers,
 });
 // @ts-expect-error TS2322 a handler is missing
-export const deaf = domain(rival, { actions: {}, handlers: {} });
-export const nosy = domain(rival, {
+export const missingHandler = domain(rival, { actions: {}, handlers: {} });
+export const extraHandler = domain(rival, {
   actions: {},
   // @ts-expect-error TS2353 a handler of what is not bound
-  handlers: { ...handled, "rival.made": handled["probe.made"] },
+  handlers: { ...handlers, "rival.made": handlers["probe.made"] },
 });
 // @ts-expect-error TS2379 it consumes what nobody publishes
-export const mistaken = domain(forgetful, {
+export const consumesUnknownEvent = domain(contractWithTypo, {
   actions: {},
-  handlers: { "probe.mad": handled["probe.made"] },
+  handlers: { "probe.mad": handlers["probe.made"] },
 });

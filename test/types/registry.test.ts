@@ -1,4 +1,4 @@
-/** The registries of events and actions, checked by the compiler itself. */
+/** Runs the compiler to check the type registries of events and actions. */
 import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "@jest/globals";

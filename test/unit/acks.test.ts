@@ -1,19 +1,23 @@
+/** Tests how AckBatcher combines the acknowledgements of RabbitMQ messages. */
 import { expect, it } from "@jest/globals";
 import type { Message } from "amqplib";
 import fc from "fast-check";
 import { AckBatcher } from "../../mixins/amqp/acks.ts";
 
-/** A channel that has delivered `count` messages, and settles them by the rules of AMQP. */
-function delivered(count: number) {
+/**
+ * Creates an AckBatcher on a fake channel that has delivered `count` messages. `fates` records how AMQP would settle
+ * each message, and `frames` records what was sent.
+ */
+function createFakeChannel(count: number) {
   const messages = Array.from({ length: count }, () => ({}) as Message);
   const fates = messages.map(() => "open");
   const frames: string[] = [];
-  const settle = (fate: string, message: Message, multiple = false): void => {
+  const settle = (outcome: string, message: Message, multiple = false): void => {
     const tag = messages.indexOf(message);
-    frames.push(`${fate} ${multiple ? "up to " : ""}${tag}`);
-    fates[tag] = fates[tag] === "open" ? fate : "settled twice";
+    frames.push(`${outcome} ${multiple ? "up to " : ""}${tag}`);
+    fates[tag] = fates[tag] === "open" ? outcome : "settled twice";
     for (let earlier = 0; multiple && earlier < tag; earlier++)
-      if (fates[earlier] === "open") fates[earlier] = fate;
+      if (fates[earlier] === "open") fates[earlier] = outcome;
   };
   const acks = new AckBatcher({
     ack: (message, multiple) => settle("ack", message, multiple),
@@ -25,7 +29,7 @@ function delivered(count: number) {
 }
 
 it("acks travel as one up to the first message that is still being handled", async () => {
-  const { acks, frames, at } = delivered(7);
+  const { acks, frames, at } = createFakeChannel(7);
   acks.nack(at(1));
   acks.reject(at(2));
   for (const tag of [3, 0, 5]) acks.ack(at(tag));
@@ -43,16 +47,16 @@ it("every message ends as its consumer has decided, in any order", async () => {
   });
   const decisions = fc.uniqueArray(decision, { selector: ({ tag }) => tag });
   await fc.assert(
-    fc.asyncProperty(decisions, async (all) => {
-      const { acks, fates, at } = delivered(12);
-      const wanted = [...fates];
-      for (const { tag, fate, waits } of all) {
+    fc.asyncProperty(decisions, async (decisionList) => {
+      const { acks, fates, at } = createFakeChannel(12);
+      const expected = [...fates];
+      for (const { tag, fate, waits } of decisionList) {
         acks[fate](at(tag));
-        wanted[tag] = fate;
+        expected[tag] = fate;
         if (waits) await Promise.resolve();
       }
       await Promise.resolve();
-      expect(fates).toEqual(wanted);
+      expect(fates).toEqual(expected);
     }),
     { numRuns: 1_000 },
   );

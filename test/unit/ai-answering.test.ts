@@ -1,4 +1,4 @@
-/** When the rules decline to answer, and how the search in other words ends. */
+/** Tests when the built-in AI declines to answer, and the timeout for rephrasing a question. */
 import { expect, it } from "@jest/globals";
 import { type AnswerContext, answerQuestion } from "../../services/ai/answering.ts";
 import { answer } from "../../services/ai/local/answer.ts";
@@ -47,15 +47,15 @@ it("a question for a price is answered only with one", () => {
 });
 
 it("a provider that is slow to rephrase is not waited for, and nothing is searched afterwards", async () => {
-  const patience = new AbortController();
-  const late = Promise.withResolvers<string[]>();
+  const timeout = new AbortController();
+  const slowRephrasing = Promise.withResolvers<string[]>();
   const searches: string[] = [];
-  const asking: AnswerContext = {
+  const context: AnswerContext = {
     ai: {
       ...localProvider,
       rephrase: () => {
-        queueMicrotask(() => patience.abort());
-        return late.promise;
+        queueMicrotask(() => timeout.abort());
+        return slowRephrasing.promise;
       },
     },
     search: async (question) => {
@@ -64,10 +64,10 @@ it("a provider that is slow to rephrase is not waited for, and nothing is search
     },
     known: () => ({ names: async () => [] }),
     logger: console,
-    patience: patience.signal,
+    patience: timeout.signal,
   };
-  expect((await answerQuestion(asking, "Why?")).answer).toBeNull();
-  late.resolve(["Wherefore?"]);
+  expect((await answerQuestion(context, "Why?")).answer).toBeNull();
+  slowRephrasing.resolve(["Wherefore?"]);
   await new Promise(setImmediate);
   expect(searches).toEqual(["Why?"]);
 });

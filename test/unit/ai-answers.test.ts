@@ -1,4 +1,4 @@
-/** Summaries, answers with their sources, and what is masked for an external provider. */
+/** Tests AI summaries, answers with their sources, and the masking of personal data for external providers. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
@@ -11,7 +11,7 @@ import { listParts } from "../../services/ai/model.ts";
 
 describe("summaries", () => {
   const post = { type: "post", id: newId() } as const;
-  const about = { revision: 1, buildingId: newId(), authorId: null, people: [] };
+  const threadFields = { revision: 1, buildingId: newId(), authorId: null, people: [] };
 
   it("are of long texts, in their own words, and of short ones not at all", () => {
     expect(summarise([{ source: post, text: "The tap drips." }])).toBeNull();
@@ -49,7 +49,13 @@ describe("summaries", () => {
       "Thanks, I hope that it is not cancelled.",
     ].map((text) => ({ id: newId(), authorId: null, text }));
     const text = "Dear neighbours,\nHe comes on 2 March. Please be at home.";
-    const thread = { ...about, subject: post, title: "Chimney sweep", text, comments };
+    const thread = {
+      ...threadFields,
+      subject: post,
+      title: "Chimney sweep",
+      text,
+      comments,
+    };
     expect(summarise(listParts(thread))).toEqual({
       text: `Chimney sweep. He comes on 2 March.\n${outcome}`,
       sources: [post, { type: "comment", id: comments[1]?.id }],
@@ -79,7 +85,7 @@ describe("summaries", () => {
           : `Yes, number ${n} agrees with that, thank you all very much.`,
     }));
     const thread = {
-      ...about,
+      ...threadFields,
       subject: post,
       title: "Heating",
       text: "The heating in the cellar is broken.",
@@ -95,9 +101,9 @@ describe("summaries", () => {
 
 describe("answers", () => {
   const passage = (question: string, title: string, text: string) => {
-    const own = extractWords(`${title} ${text}`);
+    const textWords = extractWords(`${title} ${text}`);
     const matches = parseQueryWords(question).flatMap(({ word: asked }) => {
-      const words = own.filter((word) => word.startsWith(asked.slice(0, 5)));
+      const words = textWords.filter((word) => word.startsWith(asked.slice(0, 5)));
       return words.length > 0 ? [{ asked, words }] : [];
     });
     return { title, text, matches };
@@ -110,7 +116,7 @@ describe("answers", () => {
     });
 
   it("are sentences of the text that is about it, with where they are from", () => {
-    const found = ask(
+    const result = ask(
       "When is the heating repaired?",
       ["Barbecue", "We meet on Sunday. Bring salad."],
       [
@@ -118,18 +124,18 @@ describe("answers", () => {
         "The heating in the cellar is repaired on Monday. Bring blankets until then.",
       ],
     );
-    expect(found).toEqual({
+    expect(result).toEqual({
       text: "The heating in the cellar is repaired on Monday.",
       sources: [1],
     });
   });
 
   it("a question for a time is answered by the sentence that tells one", () => {
-    const found = ask("When is the water turned off?", [
+    const result = ask("When is the water turned off?", [
       "Water",
       "The water is turned off in the whole building. It begins on Tuesday at 9:00. Store some.",
     ]);
-    expect(found?.text).toBe(
+    expect(result?.text).toBe(
       "The water is turned off in the whole building. It begins on Tuesday at 9:00.",
     );
   });
@@ -188,17 +194,20 @@ describe("answers", () => {
       ["Heating", "Please tell me when the heating is repaired."],
     ] as [string, string][])
       expect([title, text, ask(question, [title, text])]).toEqual([title, text, null]);
-    const told = ask(
+    const fromNotice = ask(
       question,
       [question, question],
       ["Notice", "The heating is repaired on Monday."],
     );
-    expect(told).toEqual({ text: "The heating is repaired on Monday.", sources: [1] });
-    const both = ask(question, [
+    expect(fromNotice).toEqual({
+      text: "The heating is repaired on Monday.",
+      sources: [1],
+    });
+    const fromSameText = ask(question, [
       question,
       "When? The heating is repaired on Tuesday at 9:00.",
     ]);
-    expect(both?.text).toBe("The heating is repaired on Tuesday at 9:00.");
+    expect(fromSameText?.text).toBe("The heating is repaired on Tuesday at 9:00.");
   });
 
   it.each([
@@ -211,7 +220,7 @@ describe("answers", () => {
     ["Wann die Heizung ausfällt, ist unklar.", false],
     ["The heating is repaired on Monday.", false],
     ["Опалення полагодять у понеділок.", false],
-  ])("%s asks: %s", (sentence, wanted) => expect(isQuestion(sentence)).toBe(wanted));
+  ])("%s asks: %s", (sentence, expected) => expect(isQuestion(sentence)).toBe(expected));
 
   it("a text that only asks is known, whatever courtesy is around it", () => {
     expect(
@@ -252,8 +261,8 @@ describe("masking", () => {
       "or Smith",
     ])
       expect(hidden).not.toContain(secret);
-    for (const kept of ["Annabel", "12 Rose Street", "2019"])
-      expect(hidden).toContain(kept);
+    for (const visibleText of ["Annabel", "12 Rose Street", "2019"])
+      expect(hidden).toContain(visibleText);
     expect(mask.hide(text)).toBe(hidden);
     expect(mask.show(hidden)).toBe(text);
   });

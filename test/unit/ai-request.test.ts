@@ -1,4 +1,4 @@
-/** What a resident wants of a provider: sorted by what is to be done, then by what it is about. */
+/** Tests how the built-in AI classifies a resident's request for a marketplace service. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { detectLanguage, propose } from "../../services/ai/local/request.ts";

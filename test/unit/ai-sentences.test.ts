@@ -1,4 +1,4 @@
-/** Where the sentences end that answers and summaries quote. */
+/** Tests how texts are split into sentences for AI answers and summaries. */
 import { expect, it } from "@jest/globals";
 import { splitSentences } from "../../services/ai/local/sentences.ts";
 

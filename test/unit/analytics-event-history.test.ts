@@ -1,3 +1,4 @@
+/** Tests how analytics builds an event's delivery history and the daily event counts. */
 import { describe, expect, it } from "@jest/globals";
 import type { EventTrace } from "#backbone/operations";
 import { type Contract, defineContract, event } from "#shared/contract";
@@ -18,14 +19,14 @@ const contracts = [
   service("notifications", ["*.created"]),
   service("billing", ["booking.created"]),
 ];
-const trace = (name: string, share: Partial<EventTrace> = {}): EventTrace => ({
+const trace = (name: string, overrides: Partial<EventTrace> = {}): EventTrace => ({
   service: name,
   outbox: [],
   inbox: null,
   failures: [],
   deadLetter: null,
   audit: [],
-  ...share,
+  ...overrides,
 });
 const row = (extra: object = {}): EventTrace["outbox"][number] => ({
   _id: ID,
@@ -56,7 +57,7 @@ const failure = (attempt: number) => ({
   code: "BOOM",
   message: "boom",
 });
-const letter = (status: string): NonNullable<EventTrace["deadLetter"]> =>
+const deadLetter = (status: string): NonNullable<EventTrace["deadLetter"]> =>
   ({
     _id: `ai:${ID}`,
     status,
@@ -79,17 +80,17 @@ const audit = (id: string, step: string, actorId: string): EventTrace["audit"][n
     detail: { x: 1 },
   }) as EventTrace["audit"][number];
 
-const told = (known: Partial<EventRecords>) =>
+const buildHistory = (records: Partial<EventRecords>) =>
   buildEventHistory(
-    { eventId: ID, logged: null, traces: [], unavailable: [], ...known },
+    { eventId: ID, logged: null, traces: [], unavailable: [], ...records },
     contracts,
   );
-const stateIn = (known: Partial<EventRecords>, name: string) =>
-  told(known)?.consumers.find((consumer) => consumer.service === name)?.state;
+const getConsumerState = (records: Partial<EventRecords>, name: string) =>
+  buildHistory(records)?.consumers.find((consumer) => consumer.service === name)?.state;
 
 describe("the history of an event", () => {
   it("tells committed, published and each consumer's outcome", () => {
-    const way = told({
+    const history = buildHistory({
       traces: [
         trace("tickets", { outbox: [row()] }),
         trace("search", {
@@ -100,7 +101,7 @@ describe("the history of an event", () => {
         trace("ai"),
       ],
     });
-    expect(way).toMatchObject({
+    expect(history).toMatchObject({
       eventType: "ticket.created",
       actorId: "u",
       payload: { ticketId: "t" },
@@ -108,7 +109,7 @@ describe("the history of an event", () => {
       published: { state: "published", at: "2026-01-31T09:30:01.000Z" },
     });
     expect(
-      way?.consumers.map((consumer) => [
+      history?.consumers.map((consumer) => [
         consumer.service,
         consumer.state,
         consumer.attempt,
@@ -130,7 +131,8 @@ describe("the history of an event", () => {
     ["failed", { publishedAt: null, failed: { at: at(1), reason: "too big" } }],
   ])("says when it is %s", (state, extra) => {
     expect(
-      told({ traces: [trace("tickets", { outbox: [row(extra)] })] })?.published.state,
+      buildHistory({ traces: [trace("tickets", { outbox: [row(extra)] })] })?.published
+        .state,
     ).toBe(state);
   });
 
@@ -141,11 +143,11 @@ describe("the history of an event", () => {
     ["done", "resolved"],
   ])("a consumer is %s while its dead letter is %s", (state, status) => {
     expect(
-      stateIn(
+      getConsumerState(
         {
           traces: [
             trace("tickets", { outbox: [row()] }),
-            trace("ai", { deadLetter: letter(status), failures: [failure(1)] }),
+            trace("ai", { deadLetter: deadLetter(status), failures: [failure(1)] }),
           ],
         },
         "ai",
@@ -155,7 +157,7 @@ describe("the history of an event", () => {
 
   it("a consumer with failures and no outcome is retrying", () => {
     expect(
-      stateIn(
+      getConsumerState(
         {
           traces: [
             trace("tickets", { outbox: [row()] }),
@@ -168,12 +170,12 @@ describe("the history of an event", () => {
   });
 
   it("a service that does not answer is named and its state unknown, not waiting", () => {
-    const known = {
+    const records = {
       traces: [trace("tickets", { outbox: [row()] })],
       unavailable: ["ai"],
     };
-    expect(stateIn(known, "ai")).toBe("unknown");
-    expect(told(known)?.unavailable).toEqual(["ai"]);
+    expect(getConsumerState(records, "ai")).toBe("unknown");
+    expect(buildHistory(records)?.unavailable).toEqual(["ai"]);
   });
 
   it("tells edits and replays in order, by whom", () => {
@@ -182,43 +184,46 @@ describe("the history of an event", () => {
       target: { queue: "ai.q", headers: {} },
       publishedAt: at(31),
     });
-    const way = told({
+    const history = buildHistory({
       traces: [
         trace("tickets", { outbox: [row()] }),
         trace("ai", {
           outbox: [replay],
-          deadLetter: letter("replaying"),
+          deadLetter: deadLetter("replaying"),
           audit: [audit("b", "replayed", "op-2"), audit("a", "edited", "op-1")],
         }),
       ],
     });
     expect(
-      way?.history.map(({ step, actorId, service: where }) => [where, step, actorId]),
+      history?.history.map(({ step, actorId, service: where }) => [where, step, actorId]),
     ).toEqual([
       ["ai", "edited", "op-1"],
       ["ai", "replayed", "op-2"],
     ]);
-    expect(way?.replays).toEqual([
+    expect(history?.replays).toEqual([
       { service: "ai", publishedAt: "2026-01-31T09:30:31.000Z" },
     ]);
-    expect(way?.committed?.service).toBe("tickets");
+    expect(history?.committed?.service).toBe("tickets");
   });
 
   it("tells who had it sent again, in the order of time", () => {
-    const sent = row({ publishedAt: null, republish: { at: at(59), by: "op-3" } });
-    const way = told({
+    const republishedRow = row({
+      publishedAt: null,
+      republish: { at: at(59), by: "op-3" },
+    });
+    const history = buildHistory({
       traces: [
-        trace("tickets", { outbox: [sent] }),
+        trace("tickets", { outbox: [republishedRow] }),
         trace("ai", { audit: [audit("a", "archived", "system:ai")] }),
       ],
     });
     expect(
-      way?.history.map(({ step, actorId, service: where }) => [where, step, actorId]),
+      history?.history.map(({ step, actorId, service: where }) => [where, step, actorId]),
     ).toEqual([
       ["ai", "archived", "system:ai"],
       ["tickets", "republished", "op-3"],
     ]);
-    expect(way?.published.state).toBe("pending");
+    expect(history?.published.state).toBe("pending");
   });
 
   it("rests on the log once the outbox row has expired", () => {
@@ -234,7 +239,7 @@ describe("the history of an event", () => {
       event({}),
       at(2),
     );
-    expect(told({ logged })).toMatchObject({
+    expect(buildHistory({ logged })).toMatchObject({
       committed: { service: "tickets" },
       published: { state: "published", at: null },
       payload: { ticketId: "t" },
@@ -249,14 +254,14 @@ describe("the history of an event", () => {
       ]),
     ) as EventTrace[];
     expect(
-      told({ traces: remote })?.consumers.find(
+      buildHistory({ traces: remote })?.consumers.find(
         (consumer) => consumer.service === "search",
       )?.handledAt,
     ).toBe("2026-01-31T09:30:02.000Z");
   });
 
   it("is null when nobody knows the event", () => {
-    expect(told({ traces: [trace("tickets"), trace("ai")] })).toBeNull();
+    expect(buildHistory({ traces: [trace("tickets"), trace("ai")] })).toBeNull();
   });
 });
 

@@ -1,4 +1,4 @@
-/** The scopes that the product's routes require of an API key. */
+/** Tests which scopes an API key needs for the product's routes. */
 import { expect, it } from "@jest/globals";
 import { contracts } from "../../services/contracts.ts";
 import { buildRoutes } from "../../services/gateway/routes.ts";
@@ -6,7 +6,7 @@ import { scopeOf, scopesFor } from "../../services/integrations/contract.ts";
 import { SCOPES } from "../../services/integrations/contract-scopes.ts";
 
 const routes = buildRoutes(contracts);
-const scopesOf = (request: string): string[] | undefined => {
+const findScopes = (request: string): string[] | undefined => {
   const route = routes.find(({ method, path }) => `${method} ${path}` === request);
   return route && scopesFor(route);
 };
@@ -21,15 +21,19 @@ it.each([
   ["GET /invoices", []],
   ["POST /deputies", []],
 ])("%s takes one of %j", (request, scopes) => {
-  expect(scopesOf(request)).toEqual(scopes);
+  expect(findScopes(request)).toEqual(scopes);
 });
 
 it("only personal routes are closed to the scope that their path names", () => {
-  const closed = routes.filter((route) => {
-    const named = scopeOf(route.method, route.path);
-    return SCOPES.some((scope) => scope === named) && !scopesFor(route).includes(named);
+  const excludedRoutes = routes.filter((route) => {
+    const pathScope = scopeOf(route.method, route.path);
+    return (
+      SCOPES.some((scope) => scope === pathScope) && !scopesFor(route).includes(pathScope)
+    );
   });
-  expect(closed.map(({ method, path }) => `${method} ${path}`).toSorted()).toEqual([
+  expect(
+    excludedRoutes.map(({ method, path }) => `${method} ${path}`).toSorted(),
+  ).toEqual([
     "GET /residencies/offers",
     "POST /posts/{id}/read",
     "POST /residencies",

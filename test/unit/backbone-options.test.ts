@@ -1,3 +1,4 @@
+/** Tests the options that a node passes to the library. */
 import { expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneOptions } from "#shared/node/backbone";
@@ -6,9 +7,12 @@ import { readEnv } from "../../services/settings.ts";
 
 it("a node restores the input of calls only if a domain of an earlier release may rely on that", () => {
   const env = readEnv({ NODE_ENV: "test" });
-  const restores = (all) =>
-    backboneOptions({ env, registry: createRegistry(all) }).restoreInput;
-  const current = contracts.filter((one) => "restoreInput" in one);
-  const earlier = { service: "parcels", events: {}, actions: {}, consumes: [] };
-  expect([restores(current), restores([...current, earlier])]).toEqual([false, true]);
+  const isRestoreEnabled = (nodeContracts) =>
+    backboneOptions({ env, registry: createRegistry(nodeContracts) }).restoreInput;
+  const current = contracts.filter((contract) => "restoreInput" in contract);
+  const legacyContract = { service: "parcels", events: {}, actions: {}, consumes: [] };
+  expect([
+    isRestoreEnabled(current),
+    isRestoreEnabled([...current, legacyContract]),
+  ]).toEqual([false, true]);
 });

@@ -1,4 +1,4 @@
-/** BackgroundSlots of a node's consumers. */
+/** Tests BackgroundSlots, which limits the concurrent background work of a node's consumers. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
@@ -8,10 +8,10 @@ const NEVER_MS = 2_147_483_647;
 describe("slots", () => {
   it("come in the order of those who wait, as many at a time as were agreed", () => {
     const slots = new BackgroundSlots(2, NEVER_MS);
-    const began: string[] = [];
+    const started: string[] = [];
     const ends: (() => void)[] = [];
     const begin = (name: string): void => {
-      began.push(name);
+      started.push(name);
       ends.push(slots.begin());
     };
     begin("a");
@@ -20,31 +20,31 @@ describe("slots", () => {
     expect(slots.taken).toBe(true);
     for (const name of ["c", "d", "e"]) slots.wait(() => begin(name));
     ends[0]?.();
-    expect(began).toEqual(["a", "b", "c"]);
+    expect(started).toEqual(["a", "b", "c"]);
     ends[1]?.();
     ends[2]?.();
-    expect(began).toEqual(["a", "b", "c", "d", "e"]);
+    expect(started).toEqual(["a", "b", "c", "d", "e"]);
     for (const end of ends.slice(3)) end();
     expect(slots.taken).toBe(false);
   });
 
   it("pass by whoever wants none any more, or has to wait for something else", () => {
     const slots = new BackgroundSlots(1, 0);
-    const asked: string[] = [];
+    const calledWaiters: string[] = [];
     const end = slots.begin();
-    slots.wait(() => asked.push("nothing to do"));
-    const again = (): void => {
-      asked.push("waits for itself");
-      if (asked.length < 4) slots.wait(again);
+    slots.wait(() => calledWaiters.push("nothing to do"));
+    const requeue = (): void => {
+      calledWaiters.push("waits for itself");
+      if (calledWaiters.length < 4) slots.wait(requeue);
     };
-    slots.wait(again);
-    slots.wait(again);
+    slots.wait(requeue);
+    slots.wait(requeue);
     slots.wait(() => {
-      asked.push("takes it");
+      calledWaiters.push("takes it");
       slots.begin();
     });
     end();
-    expect(asked).toEqual(["nothing to do", "waits for itself", "takes it"]);
+    expect(calledWaiters).toEqual(["nothing to do", "waits for itself", "takes it"]);
     expect(slots.taken).toBe(true);
   });
 
@@ -52,15 +52,15 @@ describe("slots", () => {
     const slots = new BackgroundSlots(1, NEVER_MS);
     const end = await slots.take();
     const order: string[] = [];
-    const all = ["a", "b"].map(async (name) => {
-      const ended = await slots.take();
+    const tasks = ["a", "b"].map(async (name) => {
+      const release = await slots.take();
       order.push(`${name} begins`);
       await delay(5);
       order.push(`${name} ends`);
-      ended();
+      release();
     });
     end();
-    await Promise.all(all);
+    await Promise.all(tasks);
     expect(order).toEqual(["a begins", "a ends", "b begins", "b ends"]);
     expect(slots.taken).toBe(false);
   });
@@ -71,7 +71,7 @@ describe("slots", () => {
     const overdue = await new Promise<boolean>((resolve) => slots.wait(resolve));
     expect([overdue, slots.taken]).toEqual([true, true]);
     const calls: boolean[] = [];
-    slots.wait((late) => calls.push(late));
+    slots.wait((isOverdue) => calls.push(isOverdue));
     await delay(60);
     expect(calls).toEqual([true]);
   });

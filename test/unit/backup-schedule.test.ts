@@ -1,3 +1,4 @@
+/** Tests when the daily backup is due. */
 import { expect, it } from "@jest/globals";
 import { toBackupName } from "../../cli/backup/choose.ts";
 import { isBackupDue } from "../../cli/backup/schedule.ts";

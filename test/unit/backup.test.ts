@@ -1,3 +1,4 @@
+/** Tests choosing and reading backups, the advice after a restore, and freeing disk space for a backup. */
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -34,26 +35,29 @@ describe("backups", () => {
       bytes.writeInt32LE(size);
       return bytes;
     };
-    const all = [5, 400, 6, 1_000, 5].map(document);
-    const bytes = Buffer.concat(all);
-    async function* cutAt(step: number) {
-      for (let at = 0; at < bytes.length; at += step) yield bytes.subarray(at, at + step);
+    const documents = [5, 400, 6, 1_000, 5].map(document);
+    const bytes = Buffer.concat(documents);
+    async function* splitIntoChunks(step: number) {
+      for (let offset = 0; offset < bytes.length; offset += step)
+        yield bytes.subarray(offset, offset + step);
     }
     for (const step of [1, 3, 7, 500, 5_000]) {
-      const found = (await Array.fromAsync(readBatches(cutAt(step), 100))).flat();
-      expect(found).toEqual(all);
+      const found = (
+        await Array.fromAsync(readBatches(splitIntoChunks(step), 100))
+      ).flat();
+      expect(found).toEqual(documents);
     }
-    const cut = Array.fromAsync(readBatches([bytes.subarray(0, -1)] as never));
-    await expect(cut).rejects.toThrow("incomplete document (4 bytes)");
+    const truncatedRead = Array.fromAsync(readBatches([bytes.subarray(0, -1)] as never));
+    await expect(truncatedRead).rejects.toThrow("incomplete document (4 bytes)");
   });
 });
 
 describe("after a restore", () => {
-  const at = new Date("2026-12-01T12:00:00Z");
+  const backupTime = new Date("2026-12-01T12:00:00Z");
   const stepsAfter = (days: number, services?: string[]): string =>
     buildNextSteps({
-      at,
-      now: new Date(at.getTime() + days * 24 * 3_600_000),
+      at: backupTime,
+      now: new Date(backupTime.getTime() + days * 24 * 3_600_000),
       services,
       outboxDays: 7,
       inboxDays: 30,
@@ -76,21 +80,24 @@ describe("after a restore", () => {
 describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () => {
   const defer = deferPerTest();
 
-  /** Four backups of 100 bytes exist. @returns the days of those that remain, and whether it goes on */
-  function write({ free, written, mayDelete = true }) {
-    const to = newFolder(defer);
+  /**
+   * Creates backups of 100 bytes for the days 1 to 4, and calls `ensureFreeSpace`. Returns the days of the remaining
+   * backups, such as "234", followed by the error message if it throws.
+   */
+  function checkSpace({ free, written, mayDelete = true }) {
+    const backupFolder = newFolder(defer);
     const names = [1, 2, 3, 4].map((day) => `2026-12-0${day}T04-15-00Z`);
     for (const name of [...names, "unfinished"]) {
-      mkdirSync(join(to, name, "iam"), { recursive: true });
+      mkdirSync(join(backupFolder, name, "iam"), { recursive: true });
       const bytes = Buffer.alloc(name === "unfinished" ? written : 100);
-      writeFileSync(join(to, name, "iam/users.1.bson.gz"), bytes);
+      writeFileSync(join(backupFolder, name, "iam/users.1.bson.gz"), bytes);
     }
     const days = () =>
-      readdirSync(to)
+      readdirSync(backupFolder)
         .flatMap((name) => /0(\d)T/.exec(name)?.[1] ?? [])
         .join("");
     try {
-      ensureFreeSpace(to, join(to, "unfinished"), mayDelete, () => ({
+      ensureFreeSpace(backupFolder, join(backupFolder, "unfinished"), mayDelete, () => ({
         bavail: free,
         blocks: 4_000,
         bsize: 1,
@@ -111,5 +118,5 @@ describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () 
       { free: 990, written: 50, mayDelete: false },
       "1234: Not enough space for the backup",
     ],
-  ])("with %o leaves %s", (disk, expected) => expect(write(disk)).toBe(expected));
+  ])("with %o leaves %s", (disk, expected) => expect(checkSpace(disk)).toBe(expected));
 });

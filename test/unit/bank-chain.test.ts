@@ -1,3 +1,4 @@
+/** Tests the daily balances from bank statements, and the detection of gaps between them. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -11,7 +12,7 @@ import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { balance, entry, message, mt940 } from "../support/bank-files.ts";
 
 const day = "2026-03-02";
-const part = (opening: number, closing: number, entries = 1): BankDay => ({
+const bankDay = (opening: number, closing: number, entries = 1): BankDay => ({
   day,
   opening,
   closing,
@@ -22,17 +23,21 @@ const read = async (file: string): Promise<BankDay[]> =>
 
 describe("the bank's balances of a day", () => {
   it.each([
-    ["pages", [part(0, 5), part(5, 9, 3), part(9, 2)], part(0, 2, 5)],
-    ["exports of noon and evening", [part(0, 5), part(0, 9, 2)], part(0, 9, 2)],
-    ["exports of a payment and its return", [part(0, 5), part(0, 0, 2)], part(0, 0, 2)],
-    ["two copies", [part(0, 5), part(0, 5)], part(0, 5)],
-  ])("follow from %s in either order", (_, parts, whole) => {
-    expect(mergeBankDays(parts)).toEqual([whole]);
-    expect(mergeBankDays(parts.toReversed())).toEqual([whole]);
+    ["pages", [bankDay(0, 5), bankDay(5, 9, 3), bankDay(9, 2)], bankDay(0, 2, 5)],
+    ["exports of noon and evening", [bankDay(0, 5), bankDay(0, 9, 2)], bankDay(0, 9, 2)],
+    [
+      "exports of a payment and its return",
+      [bankDay(0, 5), bankDay(0, 0, 2)],
+      bankDay(0, 0, 2),
+    ],
+    ["two copies", [bankDay(0, 5), bankDay(0, 5)], bankDay(0, 5)],
+  ])("follow from %s in either order", (_, parts, merged) => {
+    expect(mergeBankDays(parts)).toEqual([merged]);
+    expect(mergeBankDays(parts.toReversed())).toEqual([merged]);
   });
 
   it("follow from a statement without entries", async () => {
-    expect(await read(mt940(7, [], 7))).toEqual([part(700, 700, 0)]);
+    expect(await read(mt940(7, [], 7))).toEqual([bankDay(700, 700, 0)]);
   });
 
   it("follow from a closing balance alone", async () => {
@@ -40,7 +45,7 @@ describe("the bank's balances of a day", () => {
       "</Bal>",
       `<Dt><Dt>${day}</Dt></Dt></Bal>`,
     );
-    expect(await read(message(53, [closing, entry(2)]))).toEqual([part(700, 900)]);
+    expect(await read(message(53, [closing, entry(2)]))).toEqual([bankDay(700, 900)]);
   });
 
   it("are known only at the ends of a statement that does not add up", async () => {
@@ -48,9 +53,9 @@ describe("the bank's balances of a day", () => {
     const file = message(53, [
       balance("OPBD", 0),
       balance("CLBD", 10),
-      ...days.map((on) => entry(1, { day: on })),
+      ...days.map((date) => entry(1, { day: date })),
     ]);
-    const transfers = days.map((on) => ({ day: on, amount: 100 }));
+    const transfers = days.map((date) => ({ day: date, amount: 100 }));
     expect(findChainBreaks(await read(file), transfers, undefined)).toEqual([
       { kind: "gap", from: day, to: "2026-03-04", amount: 700 },
     ]);
@@ -70,30 +75,31 @@ describe("the breaks of a chain", () => {
   it("add up to the difference on every day, and each contains a day that is missing or booked twice", () => {
     fc.assert(
       fc.property(history, (steps) => {
-        const days = steps.map((step, at) => {
-          const opening = 100 + sumAmounts(steps.slice(0, at));
+        const days = steps.map((step, index) => {
+          const opening = 100 + sumAmounts(steps.slice(0, index));
           return {
             ...step,
-            ...part(opening, opening + step.amount),
-            day: `2026-03-${10 + at}`,
+            ...bankDay(opening, opening + step.amount),
+            day: `2026-03-${10 + index}`,
           };
         });
-        const known = days.filter(({ hasBalance }) => hasBalance);
-        const transfers = days.map((one) => ({
-          day: one.day,
-          amount: one.amount * one.booked,
+        const daysWithBalance = days.filter(({ hasBalance }) => hasBalance);
+        const transfers = days.map((entry) => ({
+          day: entry.day,
+          amount: entry.amount * entry.booked,
         }));
-        const breaks = findChainBreaks(known, transfers, { day, amount: 100 });
-        for (const bank of known)
+        const breaks = findChainBreaks(daysWithBalance, transfers, { day, amount: 100 });
+        for (const bank of daysWithBalance)
           expect(sumAmounts(breaks.filter(({ to }) => to <= bank.day))).toBe(
             bank.closing -
               100 -
-              sumAmounts(transfers.filter((one) => one.day <= bank.day)),
+              sumAmounts(transfers.filter((entry) => entry.day <= bank.day)),
           );
         for (const { from, to } of breaks)
           expect(
             days.some(
-              (one) => one.booked !== 1 && one.day >= (from ?? "") && one.day <= to,
+              (entry) =>
+                entry.booked !== 1 && entry.day >= (from ?? "") && entry.day <= to,
             ),
           ).toBe(true);
       }),

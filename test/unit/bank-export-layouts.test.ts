@@ -1,4 +1,4 @@
-/** What a bank's file says beside its payments (account, balances), and exports whose headings or rows mislead. */
+/** Tests reading the account and balances from bank exports, and exports with misleading headings or rows. */
 import { describe, expect, it } from "@jest/globals";
 import type { Statement } from "../../services/billing/bank-files/parsed-statement.ts";
 import { readStatements } from "../../services/billing/bank-files/read.ts";
@@ -137,9 +137,9 @@ describe("an export", () => {
         {},
       ],
     ),
-  ])("is read: %s, %s", async (header, row, more) => {
+  ])("is read: %s, %s", async (header, row, expectedFields) => {
     expect((await read([header, row])).entries).toMatchObject([
-      { day: "2026-03-02", amount: 500, ...more },
+      { day: "2026-03-02", amount: 500, ...expectedFields },
     ]);
   });
 

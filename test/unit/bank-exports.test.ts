@@ -1,4 +1,4 @@
-/** Banks' exports as CSV and .xlsx: their layouts, what is asked, and what is remembered. */
+/** Tests importing bank exports in CSV and .xlsx: known layouts, ambiguous columns and saved column mappings. */
 import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
 import { transfersInFile } from "../../services/billing/bank-files/import-file.ts";
@@ -11,24 +11,24 @@ import { workbook } from "../support/xlsx.ts";
 
 const now = new Date("2026-04-01");
 type File = string[] | Buffer;
-const bytesOf = (file: File): Buffer =>
+const toBuffer = (file: File): Buffer =>
   Array.isArray(file) ? Buffer.from(file.join("\r\n")) : file;
 
 async function read(file: File, setting: Partial<ExportSettings> = {}) {
-  const all = { own: IBAN, now, currency: "EUR", ...setting };
-  const { statements, table } = await readStatements(bytesOf(file), all);
+  const settings = { own: IBAN, now, currency: "EUR", ...setting };
+  const { statements, table } = await readStatements(toBuffer(file), settings);
   const entries = statements.flatMap((statement) => statement.entries);
   return { ...table, entries, amounts: entries.map(({ amount }) => amount) };
 }
-async function imported(file: File, own = IBAN, currency = "EUR") {
-  const about = { _id: "s", buildingId: "b", createdAt: now };
-  const { transfers, ...rest } = await transfersInFile(bytesOf(file), own, about, {
+async function importFile(file: File, own = IBAN, currency = "EUR") {
+  const statement = { _id: "s", buildingId: "b", createdAt: now };
+  const { transfers, ...rest } = await transfersInFile(toBuffer(file), own, statement, {
     currency,
   });
   return { ...rest, transfers: await unpack(transfers) };
 }
-const keysOf = async (file: File): Promise<string[]> =>
-  (await imported(file)).transfers.map(({ key }) => key);
+const readTransferKeys = async (file: File): Promise<string[]> =>
+  (await importFile(file)).transfers.map(({ key }) => key);
 const columns = (text: string) => ({ options: { columns: text } });
 
 describe("the export of a bank", () => {
@@ -44,7 +44,7 @@ describe("the export of a bank", () => {
         { day: "2026-03-02", amount: 125_050, currency, text, reversal: false, ...payer },
         { day: "2026-03-03", amount: -8_000, currency, reversal: false },
       ]);
-      expect((await imported(lines, own, currency)).reading).toMatchObject({
+      expect((await importFile(lines, own, currency)).reading).toMatchObject({
         pending,
         balanced,
       });
@@ -57,23 +57,23 @@ describe("the export of a bank", () => {
     const sheet = workbook({
       rows: [head, [[46_083, "dd.mm.yyyy"], "Müller", ANN, "Fee 3", 1250.5]],
     });
-    const keys = await keysOf(csv);
+    const keys = await readTransferKeys(csv);
     expect(keys).toHaveLength(1);
-    expect(await keysOf(Buffer.from(csv.join("\n"), "latin1"))).toEqual(keys);
-    expect(await keysOf(sheet)).toEqual(keys);
+    expect(await readTransferKeys(Buffer.from(csv.join("\n"), "latin1"))).toEqual(keys);
+    expect(await readTransferKeys(sheet)).toEqual(keys);
   });
 
   it("has equal rows as two payments, under the same keys in a longer export", async () => {
     const [head, row] = ["Datum;Text;Betrag", "02.03.2026;Fee;5,00"];
-    const keys = await keysOf([head, row, row]);
+    const keys = await readTransferKeys([head, row, row]);
     expect(new Set(keys).size).toBe(2);
-    expect((await keysOf([head, "03.03.2026;Fee;5,00", row, row])).slice(1)).toEqual(
-      keys,
-    );
+    expect(
+      (await readTransferKeys([head, "03.03.2026;Fee;5,00", row, row])).slice(1),
+    ).toEqual(keys);
   });
 
   it.each(["0226-03-02", "2036-03-02"])("is refused with an entry of %s", async (day) => {
-    await expect(imported(["Date,Amount", `${day},5.00`])).rejects.toThrow(
+    await expect(importFile(["Date,Amount", `${day},5.00`])).rejects.toThrow(
       `dated ${day}`,
     );
   });
@@ -92,7 +92,7 @@ describe("the export of a bank", () => {
   });
 
   it("says which rows are no payments, and that rows are missing", async () => {
-    const { leftOut, reading } = await imported([
+    const { leftOut, reading } = await importFile([
       "Date,Description,Amount,Balance,Status",
       "2026-03-01,Opening balance,100.00,100.00,",
       "2026-03-02,Fee,5.00,105.00,completed",
@@ -109,7 +109,7 @@ describe("the export of a bank", () => {
   it.each(["Sparkasse", "DKB", "ING Germany", "Postbank"] as const)(
     "is refused for another account: %s",
     async (bank) => {
-      await expect(imported(EXPORTS[bank].lines, ANN)).rejects.toMatchObject({
+      await expect(importFile(EXPORTS[bank].lines, ANN)).rejects.toMatchObject({
         code: "STATEMENT_OTHER_ACCOUNT",
       });
     },
@@ -182,10 +182,10 @@ describe("what an export leaves open", () => {
   });
 
   it("is remembered for a file without headings, but not applied to one that has them", async () => {
-    const bare = ["02.03.2026;Fee;5,00"];
+    const headerless = ["02.03.2026;Fee;5,00"];
     const options = { headerLine: 0, columns: "day:A,text:B,amount:C" };
-    const { mapping: remembered } = await read(bare, { options });
-    expect((await read(bare, { remembered })).amounts).toEqual([500]);
+    const { mapping: remembered } = await read(headerless, { options });
+    expect((await read(headerless, { remembered })).amounts).toEqual([500]);
     expect(
       (await read(["Datum;Betrag;Saldo", "2.3.26;6,00;9,00"], { remembered })).amounts,
     ).toEqual([600]);

@@ -1,4 +1,4 @@
-/** Bank files as banks write them: their kinds, dialects, accounts, archives and overlaps. */
+/** Tests reading CAMT and MT940 files: bank dialects, accounts, ZIP archives and overlapping statements. */
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
@@ -24,15 +24,19 @@ import {
 } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 
-const about = { _id: "s", buildingId: "b", createdAt: new Date("2026-12-31") };
+const statementFields = { _id: "s", buildingId: "b", createdAt: new Date("2026-12-31") };
 async function read(file: string | Buffer) {
-  const { transfers, ...rest } = await transfersInFile(Buffer.from(file), IBAN, about);
+  const { transfers, ...rest } = await transfersInFile(
+    Buffer.from(file),
+    IBAN,
+    statementFields,
+  );
   return { ...rest, transfers: await unpack(transfers) };
 }
-const amounts = async (file: string | Buffer): Promise<number[]> =>
+const readAmounts = async (file: string | Buffer): Promise<number[]> =>
   (await read(file)).transfers.map(({ amount }) => amount / 100);
-const entriesOf = (xml: string) => parseCamt(message(53, [xml]))[0]?.entries ?? [];
-const refused = (text: RegExp, code = "STATEMENT_INVALID") => ({
+const parseEntries = (xml: string) => parseCamt(message(53, [xml]))[0]?.entries ?? [];
+const errorMatching = (text: RegExp, code = "STATEMENT_INVALID") => ({
   code,
   message: expect.stringMatching(text),
 });
@@ -71,7 +75,7 @@ describe("a CAMT entry", () => {
     ],
     ["the total repeated in each payment", batch(35, [35, 35]), [3_500]],
   ])("adds up to what the bank has booked: %s", (_, xml, parts) => {
-    expect(entriesOf(xml).map(({ amount }) => amount)).toEqual(parts);
+    expect(parseEntries(xml).map(({ amount }) => amount)).toEqual(parts);
   });
 
   it("waits for a person if it is a batch without amounts, a reversal, or reversed", async () => {
@@ -107,16 +111,16 @@ describe("a CAMT entry", () => {
       payments: [payment({ more })],
       more: "<AddtlNtryInf>March</AddtlNtryInf>",
     });
-    expect(entriesOf(xml)).toMatchObject([{ name: "Water", text: "March" }]);
+    expect(parseEntries(xml)).toMatchObject([{ name: "Water", text: "March" }]);
   });
 
   it("has a day that exists, or is refused", () => {
     const valued = "<ValDt><Dt>2026-04-01</Dt></ValDt>";
-    expect(entriesOf(entry(1, { day: "2028-02-30" }))[0]?.day).toBe("2028-02-29");
-    expect(entriesOf(entry(1, { day: "2026-13-01", more: valued }))[0]?.day).toBe(
+    expect(parseEntries(entry(1, { day: "2028-02-30" }))[0]?.day).toBe("2028-02-29");
+    expect(parseEntries(entry(1, { day: "2026-13-01", more: valued }))[0]?.day).toBe(
       "2026-04-01",
     );
-    expect(() => entriesOf(entry(1, { day: "2026-13-01" }))).toThrow("on which day");
+    expect(() => parseEntries(entry(1, { day: "2026-13-01" }))).toThrow("on which day");
   });
 
   it("is checked against the balances", async () => {
@@ -137,7 +141,7 @@ describe("a CAMT entry", () => {
 
 describe("an MT940 entry", () => {
   const PLAIN = ":61:2603020302C5,NTRFNONREF";
-  const entryOf = (...rows: string[]) => parseMt940(mt940(0, rows, 5))[0]?.entries[0];
+  const parseEntry = (...rows: string[]) => parseMt940(mt940(0, rows, 5))[0]?.entries[0];
 
   it.each([
     [
@@ -230,7 +234,7 @@ describe("an MT940 entry", () => {
       "Fee March",
     ],
   ])("has its payer and text: %s", (_, rows, name, iban, text) => {
-    expect(entryOf(...rows)).toMatchObject({
+    expect(parseEntry(...rows)).toMatchObject({
       amount: 500,
       day: "2026-03-02",
       name,
@@ -240,9 +244,9 @@ describe("an MT940 entry", () => {
   });
 
   it("has a day that exists, or is refused", () => {
-    expect(entryOf(":61:260230C5,NINT")?.day).toBe("2026-02-28");
-    expect(entryOf(":61:2603020000C5,NINT")?.day).toBe("2026-03-02");
-    expect(() => entryOf(":61:261302C5,NINT")).toThrow("no possible date");
+    expect(parseEntry(":61:260230C5,NINT")?.day).toBe("2026-02-28");
+    expect(parseEntry(":61:2603020000C5,NINT")?.day).toBe("2026-03-02");
+    expect(() => parseEntry(":61:261302C5,NINT")).toThrow("no possible date");
   });
 
   it("is a debit if it takes back a credit", () => {
@@ -251,13 +255,17 @@ describe("an MT940 entry", () => {
   });
 
   it("may follow the envelope on the same line", async () => {
-    expect(await amounts(`{1:F01X}{2:I940X}{4:${mt940(0, [PLAIN], 5)}`)).toEqual([5]);
+    expect(await readAmounts(`{1:F01X}{2:I940X}{4:${mt940(0, [PLAIN], 5)}`)).toEqual([5]);
   });
 
   it("is refused in a withdrawn currency, unless that is another account's", async () => {
     const marks = mt940(0, [PLAIN], 5).replaceAll("EUR", "DEM");
-    await expect(read(marks)).rejects.toMatchObject(refused(/DEM, which is no currency/));
-    expect(await amounts(marks.replace(IBAN, ANN) + mt940(0, [PLAIN], 5))).toEqual([5]);
+    await expect(read(marks)).rejects.toMatchObject(
+      errorMatching(/DEM, which is no currency/),
+    );
+    expect(await readAmounts(marks.replace(IBAN, ANN) + mt940(0, [PLAIN], 5))).toEqual([
+      5,
+    ]);
   });
 });
 
@@ -304,21 +312,21 @@ describe("the account of a statement", () => {
     ],
     [CH, ["30-12345-6", "9000/300123456"], ["30-12345-7"]],
     ["BE68539007547034", ["539-0075470-34"], ["0075470"]],
-  ])("is %s only if the whole number and the bank fit", (iban, same, others) => {
-    expect([...same, ...others].filter((written) => matchesIban(written, iban))).toEqual(
-      same,
-    );
+  ])("is %s only if the whole number and the bank fit", (iban, matching, others) => {
+    expect(
+      [...matching, ...others].filter((written) => matchesIban(written, iban)),
+    ).toEqual(matching);
   });
 
   it("decides what is imported from a file with several", async () => {
     const reserve = [account(`<IBAN>${ANN}</IBAN>`), entry(9)];
-    const own = [account("<Othr><Id>532013000</Id></Othr>"), entry(1)];
-    expect(await read(message(53, reserve, own))).toMatchObject({
+    const ownAccount = [account("<Othr><Id>532013000</Id></Othr>"), entry(1)];
+    expect(await read(message(53, reserve, ownAccount))).toMatchObject({
       transfers: [{ amount: 100 }],
       reading: { otherAccounts: [ANN] },
     });
     await expect(read(message(53, reserve))).rejects.toMatchObject(
-      refused(new RegExp(ANN), "STATEMENT_OTHER_ACCOUNT"),
+      errorMatching(new RegExp(ANN), "STATEMENT_OTHER_ACCOUNT"),
     );
   });
 });
@@ -342,9 +350,12 @@ describe("a ZIP archive", () => {
   });
 
   it("is refused beyond its limits, before it is unpacked", async () => {
-    const many = Array.from({ length: MAX_ARCHIVE_FILES + 1 }, (_, n) => [`${n}`, ""]);
+    const tooManyFiles = Array.from({ length: MAX_ARCHIVE_FILES + 1 }, (_, n) => [
+      `${n}`,
+      "",
+    ]);
     const size = MAX_UNPACKED_MB * 1024 * 1024 + 1;
-    for (const file of [zip(Object.fromEntries(many)), zip({ day }, { size })])
+    for (const file of [zip(Object.fromEntries(tooManyFiles)), zip({ day }, { size })])
       await expect(read(file)).rejects.toMatchObject({ code: "STATEMENT_TOO_LARGE" });
   });
 });
@@ -367,7 +378,7 @@ describe("a refusal", () => {
     ["an archive in an archive", zip({ inner: zip({ day }) }), /no statement in it/],
     ["both forms", zip({ day, other: mt940(0, [], 0) }), /both CAMT and MT940/],
   ])("names its cause: %s", async (_, file, cause) => {
-    await expect(read(file)).rejects.toMatchObject(refused(cause));
+    await expect(read(file)).rejects.toMatchObject(errorMatching(cause));
   });
 });
 
@@ -377,22 +388,26 @@ describe("a payment counts once", () => {
   it("in statements that overlap, and twice if the balance has grown by both", async () => {
     const first = mt940(0, [row("01", "C1"), row("02")], 6);
     expect(
-      await amounts(first + first + mt940(1, [row("02"), row("03", "C2")], 8)),
+      await readAmounts(first + first + mt940(1, [row("02"), row("03", "C2")], 8)),
     ).toEqual([1, 5, 2]);
-    expect(await amounts(first + mt940(6, [row("02")], 11))).toEqual([1, 5, 5]);
+    expect(await readAmounts(first + mt940(6, [row("02")], 11))).toEqual([1, 5, 5]);
     const swept = [row("01"), row("02", "D5")];
-    const again =
+    const repeatedStatements =
       mt940(0, swept, 0) + mt940(0, swept, 0) + mt940(0, [...swept, row("03", "C2")], 2);
-    expect(await read(again)).toMatchObject({
+    expect(await read(repeatedStatements)).toMatchObject({
       transfers: [{ amount: 500 }, { amount: 200 }],
       debits: 1,
     });
   });
 
   it("in statements without balances, unless one is the next page", async () => {
-    const [one, page] = [entry(5, fee), "<StmtPgntn><PgNb>2</PgNb></StmtPgntn>"];
-    expect(await amounts(message(53, [one], [one, one]))).toEqual([5, 5]);
-    expect(await amounts(message(53, [one], [page, one, one]))).toEqual([5, 5, 5]);
+    const [feeEntry, page] = [entry(5, fee), "<StmtPgntn><PgNb>2</PgNb></StmtPgntn>"];
+    expect(await readAmounts(message(53, [feeEntry], [feeEntry, feeEntry]))).toEqual([
+      5, 5,
+    ]);
+    expect(
+      await readAmounts(message(53, [feeEntry], [page, feeEntry, feeEntry])),
+    ).toEqual([5, 5, 5]);
   });
 
   const parts = [payment({ amount: 2, ...fee }), payment({ amount: 3, iban: BOB })];
@@ -433,22 +448,30 @@ describe("a payment counts once", () => {
       entry(5, { iban: ANN, text: "Key", reference: "B" }),
       [5, 5],
     ],
-  ])("in a notification and a statement: %s", async (_, notified, stated, all) => {
-    expect(
-      await amounts(zip({ a: message(53, [stated]), b: message(54, [notified]) })),
-    ).toEqual(all);
-  });
+  ])(
+    "in a notification and a statement: %s",
+    async (_, notified, stated, expectedAmounts) => {
+      expect(
+        await readAmounts(zip({ a: message(53, [stated]), b: message(54, [notified]) })),
+      ).toEqual(expectedAmounts);
+    },
+  );
 
   it("but twice if a report and a notification give it two references", async () => {
-    const told = (reference: string) => [entry(5, { ...fee, reference })];
+    const entriesWithReference = (reference: string) => [entry(5, { ...fee, reference })];
     expect(
-      await amounts(zip({ a: message(52, told("A")), b: message(54, told("B")) })),
+      await readAmounts(
+        zip({
+          a: message(52, entriesWithReference("A")),
+          b: message(54, entriesWithReference("B")),
+        }),
+      ),
     ).toEqual([5, 5]);
   });
 });
 
 describe("the key of a transfer is what earlier releases stored", () => {
-  const keyOf = (fields: unknown[]): string =>
+  const computeKey = (fields: unknown[]): string =>
     `${createHash("sha256").update(JSON.stringify(fields)).digest("base64url")}/1`;
   const plain = ":61:260302C5,NTRFNONREF";
   const DAY = "2026-03-02";
@@ -501,6 +524,8 @@ describe("the key of a transfer is what earlier releases stored", () => {
       [DAY, 200, "EUR", "A", "Ann", ANN, "Fee"],
     ],
   ])("although more is read of it: %s", async (_, file, fields) => {
-    expect((await read(file)).transfers.map(({ key }) => key)).toEqual([keyOf(fields)]);
+    expect((await read(file)).transfers.map(({ key }) => key)).toEqual([
+      computeKey(fields),
+    ]);
   });
 });

@@ -1,4 +1,4 @@
-/** Bank statements: what is read of them, and what is refused and where. */
+/** Tests parsing CAMT.053 and MT940 statements, and the line numbers in parse errors. */
 import { describe, expect, it } from "@jest/globals";
 import { parseCamt } from "../../services/billing/bank-files/camt.ts";
 import { parseMt940 } from "../../services/billing/bank-files/mt940.ts";
@@ -7,7 +7,7 @@ import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { extractReferences } from "../../services/billing/basics/reference.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
-const refusal = (read: () => unknown) => {
+const catchError = (read: () => unknown) => {
   try {
     read();
   } catch (error) {
@@ -43,11 +43,14 @@ describe("a CAMT.053 file", () => {
   });
 
   it("tells several payments apart that the bank has booked as one entry", () => {
-    const two = ["10.00", "20.00"].map(
+    const details = ["10.00", "20.00"].map(
       (amount) =>
         `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RmtInf><Strd><CdtrRefInf><Ref>RF${amount}</Ref></CdtrRefInf></Strd></RmtInf></TxDtls>`,
     );
-    const xml = camt([{ amount: "30.00" }]).replace(/<TxDtls>.*<\/TxDtls>/, two.join(""));
+    const xml = camt([{ amount: "30.00" }]).replace(
+      /<TxDtls>.*<\/TxDtls>/,
+      details.join(""),
+    );
     const entries = parseCamt(xml)[0]?.entries;
     expect(entries?.map(({ amount, text, day }) => [amount, text, day])).toEqual([
       [1_000, "RF10.00", "2026-12-20"],
@@ -59,40 +62,41 @@ describe("a CAMT.053 file", () => {
     const xml = camt(
       Array.from({ length: 10_000 }, (_, index) => ({ amount: `${index + 1}.00` })),
     );
-    const since = performance.now();
+    const startedAt = performance.now();
     expect(parseCamt(xml)[0]?.entries).toHaveLength(10_000);
-    // A tree of it, or a search from the start for each entry, would take minutes.
-    expect(performance.now() - since).toBeLessThan(20_000);
+    // The limit is generous: it only catches a parser that builds a whole tree or rescans the file for each entry,
+    // which would take minutes.
+    expect(performance.now() - startedAt).toBeLessThan(20_000);
   });
 
   it("is refused where it is something else, with the line that says so", () => {
-    const good = camt([{ amount: "1.00" }, { amount: "2.00" }]);
+    const validXml = camt([{ amount: "1.00" }, { amount: "2.00" }]);
     const cases: [string, number, RegExp][] = [
       ["day;amount\n2026-12-20;1.00", 1, /Line 1/],
       ["<html>\n<p>Log in</p></html>", 1, /begins with html/],
-      [good.replace("camt.053.001.08", "pain.001.001.03"), 2, /pain\.001/],
-      [good.replace("2.00", "2,00"), 5, /2,00 EUR is no amount/],
-      [good.replace("2.00", "2.005"), 5, /no amount/],
-      [good.replace("</Stmt>", ""), 6, /./],
-      [good.slice(0, -20), 6, /./],
+      [validXml.replace("camt.053.001.08", "pain.001.001.03"), 2, /pain\.001/],
+      [validXml.replace("2.00", "2,00"), 5, /2,00 EUR is no amount/],
+      [validXml.replace("2.00", "2.005"), 5, /no amount/],
+      [validXml.replace("</Stmt>", ""), 6, /./],
+      [validXml.slice(0, -20), 6, /./],
     ];
-    for (const [xml, at, text] of cases) {
-      const { code, status, message } = refusal(() => parseCamt(xml));
+    for (const [xml, lineNumber, text] of cases) {
+      const { code, status, message } = catchError(() => parseCamt(xml));
       expect([code, status]).toEqual(["STATEMENT_INVALID", 422]);
-      expect(message).toContain(`Line ${at}:`);
+      expect(message).toContain(`Line ${lineNumber}:`);
       expect(message).toMatch(text);
     }
   });
 
   it("can't declare entities: none that read a file, none that grow", () => {
     const [head = "", ...rest] = camt([{ amount: "1.00", text: "&a;" }]).split("\n");
-    const of = (lines: string[]) => refusal(() => parseCamt(lines.join("\n")));
+    const parseError = (lines: string[]) => catchError(() => parseCamt(lines.join("\n")));
     const external = '<!DOCTYPE d [<!ENTITY a SYSTEM "file:///etc/passwd">]>';
-    const laughs =
+    const expandingEntities =
       '<!DOCTYPE d [<!ENTITY b "ha"><!ENTITY a "&b;&b;&b;&b;&b;&b;&b;&b;&b;&b;">]>';
-    for (const doctype of [external, laughs])
-      expect(of([head, doctype, ...rest]).message).toContain("DOCTYPE");
-    expect(of([head, ...rest]).message).toContain("entity");
+    for (const doctype of [external, expandingEntities])
+      expect(parseError([head, doctype, ...rest]).message).toContain("DOCTYPE");
+    expect(parseError([head, ...rest]).message).toContain("entity");
   });
 
   it("is read by the encoding that it names, and refused when it is a broken archive", async () => {
@@ -107,7 +111,7 @@ describe("a CAMT.053 file", () => {
 });
 
 describe("an MT940 file", () => {
-  /** Lines as banks break them: at 65 signs, and words at 27. */
+  /** A sample with a bank's line breaks: lines wrap at 65 characters and subfields at 27, even within a word. */
   const sparkasse = [
     ":20:STARTUMS",
     ":25:37040044/0532013000",
@@ -211,10 +215,10 @@ describe("an MT940 file", () => {
       ["EUR1000,00", "XXQ1000,00", 4, /no balance/],
       [":60F:", ":60X", 5, /opening balance/],
     ];
-    for (const [from, to, at, text] of cases) {
-      const { code, message } = refusal(() => parseMt940(sparkasse.replace(from, to)));
+    for (const [from, to, lineNumber, text] of cases) {
+      const { code, message } = catchError(() => parseMt940(sparkasse.replace(from, to)));
       expect(code).toBe("STATEMENT_INVALID");
-      expect(message).toContain(`Line ${at}:`);
+      expect(message).toContain(`Line ${lineNumber}:`);
       expect(message).toMatch(text);
     }
   });
@@ -226,8 +230,8 @@ describe("transfers", () => {
 
   it("have the same key in every file that tells of them, and two equal ones of a day have two", async () => {
     const rent = { amount: "5.00", text: "Rent" };
-    const [one, two] = await keys([rent, rent]);
-    expect(one).not.toBe(two);
-    expect((await keys([{ amount: "1.00" }, rent]))[1]).toBe(one);
+    const [firstKey, secondKey] = await keys([rent, rent]);
+    expect(firstKey).not.toBe(secondKey);
+    expect((await keys([{ amount: "1.00" }, rent]))[1]).toBe(firstKey);
   });
 });

@@ -1,3 +1,4 @@
+/** Tests the benchmark tool: its arguments, load generator, statistics and reports. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -26,18 +27,18 @@ import { percentile } from "../../proof/world/figures.ts";
 import { ROOT } from "../../proof/world/root.ts";
 
 const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
-const known = ["B1", "B2"];
+const knownIds = ["B1", "B2"];
 
 describe("what the benchmarks are asked for", () => {
   it("may name a benchmark as an earlier release did, and another commit", () => {
-    const asked = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
+    const options = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
       B5: "tracing",
     });
-    expect(asked).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
+    expect(options).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
   });
 
   it("is everything in full length unless told otherwise", () => {
-    expect(parseArguments([], known)).toEqual({
+    expect(parseArguments([], knownIds)).toEqual({
       ids: [],
       save: false,
       debezium: true,
@@ -47,13 +48,13 @@ describe("what the benchmarks are asked for", () => {
       backlog: [10_000, 100_000, 1_000_000],
       published: 1_000_000,
     });
-    expect(parseArguments(["--save"], known).rounds).toBe(5);
+    expect(parseArguments(["--save"], knownIds).rounds).toBe(5);
   });
 
   it("may be short, and any size may be given on top of that", () => {
     const { ids, rounds, minutes, backlog } = parseArguments(
       ["b2", "--quick", "--backlog", "5000"],
-      known,
+      knownIds,
     );
     expect({ ids, rounds, minutes, backlog }).toEqual({
       ids: ["B2"],
@@ -76,7 +77,7 @@ describe("what the benchmarks are asked for", () => {
     [["--backlog", "10000,"], "--backlog must be a whole number from 1000 to 100000000"],
     [["--fast"], "Unknown option '--fast'"],
   ])("%j is refused with what would be right", (args, message) => {
-    expect(() => parseArguments(args, known)).toThrow(message);
+    expect(() => parseArguments(args, knownIds)).toThrow(message);
   });
 });
 
@@ -123,8 +124,13 @@ describe("the middle of many", () => {
   });
 });
 
-/** Each measurement is one step more than the last. */
-function counter(order: string[], name: string, step: number, before = async () => {}) {
+/** Creates a benchmark variant whose measured rate grows by `step` with each measurement. */
+function createVariant(
+  order: string[],
+  name: string,
+  step: number,
+  before = async () => {},
+) {
   let rate = 0;
   const measure = async () => {
     await before();
@@ -135,7 +141,7 @@ function counter(order: string[], name: string, step: number, before = async () 
   return { name, measure };
 }
 
-function counting(order: string[], beforeB = async () => {}): Bench {
+function createBench(order: string[], beforeB = async () => {}): Bench {
   return {
     id: "B1",
     title: "counts & <compares>",
@@ -154,7 +160,7 @@ function counting(order: string[], beforeB = async () => {}): Bench {
     ],
     limit: "The counting.",
     open: async () => ({
-      variants: [counter(order, "a", 1), counter(order, "b", 10, beforeB)],
+      variants: [createVariant(order, "a", 1), createVariant(order, "b", 10, beforeB)],
       notes: ["c was left out."],
       close: async () => void order.push("closed"),
     }),
@@ -164,7 +170,7 @@ function counting(order: string[], beforeB = async () => {}): Bench {
 describe("a benchmark", () => {
   it("measures in alternation after a round that does not count, and is closed", async () => {
     const order: string[] = [];
-    const result = await new BenchRunner(counting(order)).run(OPTIONS, () => {});
+    const result = await new BenchRunner(createBench(order)).run(OPTIONS, () => {});
     expect(order.join(" ")).toBe("a b a b b a a b closed");
     expect(result.medians).toEqual({ a: { rate: 3 }, b: { rate: 30 } });
     expect(result.verdicts).toEqual([
@@ -175,21 +181,21 @@ describe("a benchmark", () => {
   it("that breaks is closed, and what it had measured can still be had", async () => {
     const order: string[] = [];
     let turns = 0;
-    const breaking = counting(order, async () => {
+    const failingBench = createBench(order, async () => {
       if (++turns === 3) throw new Error("broken");
     });
-    const running = new BenchRunner(breaking);
-    expect(running.result).toBeUndefined();
-    await expect(running.run(OPTIONS, () => {})).rejects.toThrow("broken");
+    const runner = new BenchRunner(failingBench);
+    expect(runner.result).toBeUndefined();
+    await expect(runner.run(OPTIONS, () => {})).rejects.toThrow("broken");
     expect(order.at(-1)).toBe("closed");
-    expect(running.result?.rounds).toEqual([{ a: { rate: 2 }, b: { rate: 20 } }]);
+    expect(runner.result?.rounds).toEqual([{ a: { rate: 2 }, b: { rate: 20 } }]);
   });
 });
 
 describe("the report", () => {
   const result = (): Promise<BenchResult> =>
-    new BenchRunner(counting([])).run(OPTIONS, () => {});
-  const measured = async (): Promise<Report> => ({
+    new BenchRunner(createBench([])).run(OPTIONS, () => {});
+  const createReport = async (): Promise<Report> => ({
     at: "2026-01-02T03:04:05.000Z",
     commit: "abc1234",
     machine: { cpu: "2 x fast", mongodb: "6.0.5" },
@@ -200,7 +206,7 @@ describe("the report", () => {
   });
 
   it("tells figures, ratios, what was left out, what limits, and where, but no goals", async () => {
-    const text = formatAsMarkdown(mergeResults([], await measured(), ["B1"]));
+    const text = formatAsMarkdown(mergeResults([], await createReport(), ["B1"]));
     for (const part of [
       "> The machine was busy.",
       "mongodb 6.0.5",
@@ -216,10 +222,10 @@ describe("the report", () => {
   });
 
   it("of some benchmarks renews these in the reference; the others stay with the run that measured them", async () => {
-    const first = await measured();
+    const first = await createReport();
     const [b1] = first.results as [BenchResult];
     const order = ["B1", "B2", "B10"];
-    const all = mergeResults(
+    const savedResults = mergeResults(
       [],
       {
         ...first,
@@ -228,7 +234,7 @@ describe("the report", () => {
       [...order, "gone"],
     );
     const next = mergeResults(
-      all,
+      savedResults,
       {
         ...first,
         commit: "def5678",
@@ -249,11 +255,11 @@ describe("the report", () => {
     ["abc1234", "79d39ae", "abc1234", "1.4.0"],
     ["0749da82", "2eaa5db9", "1.5.0", "2eaa5db9"],
     ["abc1234", "abc1234", "this commit", "abc1234"],
-  ])("calls %s and %s by the names %s and %s", async (commit, other, ...names) => {
-    const rounds = [{ "this commit": { rate: 1 }, [other]: { rate: 2 } }];
-    const results = [summarizeRounds(counting([]), rounds, [])];
+  ])("calls %s and %s by the names %s and %s", async (commit, otherCommit, ...names) => {
+    const rounds = [{ "this commit": { rate: 1 }, [otherCommit]: { rate: 2 } }];
+    const results = [summarizeRounds(createBench([]), rounds, [])];
     const page = formatAsMarkdown(
-      mergeResults([], { ...(await measured()), commit, results }, ["B1"]),
+      mergeResults([], { ...(await createReport()), commit, results }, ["B1"]),
     );
     expect(page).toContain(`| ${names[0]} | 1.00 |\n| ${names[1]} | 2.00 |`);
   });
@@ -271,21 +277,21 @@ describe("the report", () => {
 
   it("has a breakdown in the terminal only, largest first; a part that a round lacks counts as 0", async () => {
     const rounds = [{ a: { rate: 1, find: 2 } }, { a: { rate: 1, find: 2, insert: 8 } }];
-    const results = [summarizeRounds(counting([]), rounds, [])];
+    const results = [summarizeRounds(createBench([]), rounds, [])];
     expect(results.map(formatAsText).join()).toContain(
       "of which insert 4.00 · find 2.00",
     );
     const page = formatAsMarkdown(
-      mergeResults([], { ...(await measured()), results }, ["B1"]),
+      mergeResults([], { ...(await createReport()), results }, ["B1"]),
     );
     expect(page).not.toContain("insert");
   });
 
   it("has a picture: a bar a variant, a mark a round, nothing that could be taken for markup", async () => {
-    const whole = await result();
-    expect(plot(whole).match(/<rect /g)).toHaveLength(2);
-    expect(plot(whole).match(/<line /g)).toHaveLength(6);
-    expect(plot({ ...whole, medians: { "<a> & b": { rate: 3 } } })).toContain(
+    const benchResult = await result();
+    expect(plot(benchResult).match(/<rect /g)).toHaveLength(2);
+    expect(plot(benchResult).match(/<line /g)).toHaveLength(6);
+    expect(plot({ ...benchResult, medians: { "<a> & b": { rate: 3 } } })).toContain(
       "&lt;a&gt; &amp; b",
     );
   });

@@ -1,4 +1,4 @@
-/** Money is whole minor units: nothing is lost or made by dividing it. */
+/** Tests money arithmetic in whole minor units, such as cents, and the balancing of ledger entries. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
@@ -27,14 +27,14 @@ const rates = fc.integer({ min: 0, max: 10_000 });
 describe("money", () => {
   it("has the digits of its currency: two of EUR, none of JPY, three of KWD", () => {
     expect(["EUR", "JPY", "KWD"].map(getCurrencyDigits)).toEqual([2, 0, 3]);
-    const of = (amount: number, currency: string) =>
+    const format = (amount: number, currency: string) =>
       toDecimalString({ amount, currency });
     expect([
-      of(1250, "EUR"),
-      of(5, "EUR"),
-      of(-5, "EUR"),
-      of(1250, "JPY"),
-      of(1250, "KWD"),
+      format(1250, "EUR"),
+      format(5, "EUR"),
+      format(-5, "EUR"),
+      format(1250, "JPY"),
+      format(1250, "KWD"),
     ]).toEqual(["12.50", "0.05", "-0.05", "1250", "1.250"]);
     expect(() => getCurrencyDigits("XXQ")).toThrow(RangeError);
   });
@@ -69,17 +69,19 @@ describe("money", () => {
     fc.assert(
       fc.property(
         amounts,
-        weights.filter((all) => all.some((one) => one > 0)),
+        weights.filter((weightList) => weightList.some((weight) => weight > 0)),
         (amount, shares) => {
           const parts = splitByWeights(amount, shares);
-          const whole = shares.reduce((sum, one) => sum + one, 0);
+          const totalWeight = shares.reduce((sum, weight) => sum + weight, 0);
           expect(parts.every(Number.isSafeInteger)).toBe(true);
           expect(parts.reduce((sum, part) => sum + part, 0)).toBe(amount);
           parts.forEach((part, index) => {
             const distance =
-              BigInt(part) * BigInt(whole) -
+              BigInt(part) * BigInt(totalWeight) -
               BigInt(amount) * BigInt(shares[index] as number);
-            expect(distance < BigInt(whole) && distance > -BigInt(whole)).toBe(true);
+            expect(
+              distance < BigInt(totalWeight) && distance > -BigInt(totalWeight),
+            ).toBe(true);
           });
         },
       ),
@@ -103,10 +105,13 @@ describe("money", () => {
     fc.assert(
       fc.property(amounts, rates, (amount, rate) => {
         const share = computeShare(amount, rate, 10_000);
-        const twice = 2n * (BigInt(share) * 10_000n - BigInt(amount) * BigInt(rate));
-        expect(Number.isSafeInteger(share) && twice <= 10_000n && twice >= -10_000n).toBe(
-          true,
-        );
+        const doubledError =
+          2n * (BigInt(share) * 10_000n - BigInt(amount) * BigInt(rate));
+        expect(
+          Number.isSafeInteger(share) &&
+            doubledError <= 10_000n &&
+            doubledError >= -10_000n,
+        ).toBe(true);
       }),
     );
   });

@@ -1,4 +1,4 @@
-/** What a payment becomes by what its provider shows, and what a refund may take. Pure. */
+/** Tests how a payment follows the state at its payment provider, and the rules for polling, refunds and disputes. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -35,21 +35,21 @@ const charge = {
   payerId: "ann",
   buildingId: "house",
 };
-const fresh = newPayment(
+const createdPayment = newPayment(
   "p",
   { ...charge, amount: 1_200, currency: "EUR", expiresAt: later(15) },
   null,
   now,
 );
-const begun: PaymentDoc = {
-  ...fresh,
+const startedPayment: PaymentDoc = {
+  ...createdPayment,
   provider: { name: "sandbox", ref: "pay_1" },
   status: "requires_action",
 };
-const paid: PaymentDoc = { ...begun, status: "succeeded", paidAt: now };
-const seen = (
+const paidPayment: PaymentDoc = { ...startedPayment, status: "succeeded", paidAt: now };
+const remotePayment = (
   status: RemotePayment["status"],
-  more: Partial<RemotePayment> = {},
+  overrides: Partial<RemotePayment> = {},
 ): RemotePayment => ({
   ref: "pay_1",
   status,
@@ -63,74 +63,94 @@ const seen = (
   refundedAmount: 0,
   payUrl: null,
   clientSecret: null,
-  ...more,
+  ...overrides,
 });
 
 describe("a payment", () => {
   it("never goes backwards, whatever is shown, and in whatever order", () => {
-    const shown = fc.record({
+    const remoteState = fc.record({
       status: fc.constantFrom("requires_action", "processing", "succeeded", "cancelled"),
       declines: fc.integer({ min: 0, max: 9 }),
       minutes: fc.integer({ min: 0, max: 30 }),
     });
     fc.assert(
-      fc.property(fc.array(shown, { maxLength: 12 }), fc.boolean(), (all, withdrawn) => {
-        let payment: PaymentDoc = withdrawn ? { ...begun, withdrawn } : begun;
-        for (const { status, declines, minutes } of all) {
-          const what = seen(status as RemotePayment["status"], {
-            declines,
-            declined: declines > 0 ? "No." : null,
-          });
-          const end = findCancelReason(payment, what, later(minutes));
-          const last = end ? { ...what, status: "cancelled" as const } : what;
-          const next = applyRemoteState(payment, last, end, later(minutes));
-          if (next.status !== payment.status)
-            expect(paymentStates.steps[payment.status]).toContain(next.status);
-          if (hasFinalStatus(payment)) expect(next).toBe(payment);
-          expect([next.amount, next.currency, next.payerId]).toEqual([
-            1_200,
-            "EUR",
-            "ann",
-          ]);
-          payment = next;
-        }
-      }),
+      fc.property(
+        fc.array(remoteState, { maxLength: 12 }),
+        fc.boolean(),
+        (remoteStates, withdrawn) => {
+          let payment: PaymentDoc = withdrawn
+            ? { ...startedPayment, withdrawn }
+            : startedPayment;
+          for (const { status, declines, minutes } of remoteStates) {
+            const remote = remotePayment(status as RemotePayment["status"], {
+              declines,
+              declined: declines > 0 ? "No." : null,
+            });
+            const cancelReason = findCancelReason(payment, remote, later(minutes));
+            const last = cancelReason
+              ? { ...remote, status: "cancelled" as const }
+              : remote;
+            const next = applyRemoteState(payment, last, cancelReason, later(minutes));
+            if (next.status !== payment.status)
+              expect(paymentStates.steps[payment.status]).toContain(next.status);
+            if (hasFinalStatus(payment)) expect(next).toBe(payment);
+            expect([next.amount, next.currency, next.payerId]).toEqual([
+              1_200,
+              "EUR",
+              "ann",
+            ]);
+            payment = next;
+          }
+        },
+      ),
     );
   });
 
   it("is cancelled at the provider when it has expired, was withdrawn, or was declined too often; else it waits", () => {
-    const waits = seen("requires_action");
-    expect(findCancelReason(begun, waits, later(14))).toBeUndefined();
-    expect(findCancelReason(begun, waits, later(15))).toBe("expired");
-    expect(findCancelReason({ ...begun, withdrawn: true }, waits, now)).toBe("cancelled");
+    const waitingRemote = remotePayment("requires_action");
+    expect(findCancelReason(startedPayment, waitingRemote, later(14))).toBeUndefined();
+    expect(findCancelReason(startedPayment, waitingRemote, later(15))).toBe("expired");
     expect(
-      findCancelReason(begun, { ...waits, declines: MAX_DECLINES - 1 }, now),
+      findCancelReason({ ...startedPayment, withdrawn: true }, waitingRemote, now),
+    ).toBe("cancelled");
+    expect(
+      findCancelReason(
+        startedPayment,
+        { ...waitingRemote, declines: MAX_DECLINES - 1 },
+        now,
+      ),
     ).toBeUndefined();
-    expect(findCancelReason(begun, { ...waits, declines: MAX_DECLINES }, now)).toBe(
-      "declined",
-    );
-    expect(findCancelReason({ ...begun, status: "processing" }, waits, now)).toBe(
-      "declined",
-    );
-    for (const over of ["processing", "succeeded"] as const)
-      expect(findCancelReason(begun, seen(over), later(60))).toBeUndefined();
-    // Who had it cancelled may have died, or another look came first: the reason is found again.
-    const cancelled = seen("cancelled", { declines: MAX_DECLINES });
-    expect(findCancelReason(begun, cancelled, now)).toBe("declined");
-    expect(findCancelReason(begun, seen("cancelled"), now)).toBeUndefined();
+    expect(
+      findCancelReason(startedPayment, { ...waitingRemote, declines: MAX_DECLINES }, now),
+    ).toBe("declined");
+    expect(
+      findCancelReason({ ...startedPayment, status: "processing" }, waitingRemote, now),
+    ).toBe("declined");
+    for (const status of ["processing", "succeeded"] as const)
+      expect(
+        findCancelReason(startedPayment, remotePayment(status), later(60)),
+      ).toBeUndefined();
+    // The process that cancelled it at the provider may have crashed, or another poll may see the cancellation first.
+    // The reason is therefore derived again.
+    const cancelled = remotePayment("cancelled", { declines: MAX_DECLINES });
+    expect(findCancelReason(startedPayment, cancelled, now)).toBe("declined");
+    expect(
+      findCancelReason(startedPayment, remotePayment("cancelled"), now),
+    ).toBeUndefined();
   });
 
   it("that was paid in the moment of its end is paid", () => {
     expect(
-      applyRemoteState(begun, seen("succeeded"), "expired", later(15)),
+      applyRemoteState(startedPayment, remotePayment("succeeded"), "expired", later(15)),
     ).toMatchObject({
       status: "succeeded",
       failure: null,
     });
     expect(
-      applyRemoteState(begun, seen("cancelled"), "expired", later(15)).failure?.code,
+      applyRemoteState(startedPayment, remotePayment("cancelled"), "expired", later(15))
+        .failure?.code,
     ).toBe("expired");
-    expect(endWithoutProvider(fresh, later(15))).toMatchObject({
+    expect(endWithoutProvider(createdPayment, later(15))).toMatchObject({
       status: "cancelled",
       failure: { code: "expired" },
       version: 2,
@@ -138,75 +158,82 @@ describe("a payment", () => {
   });
 
   it("is looked at after 1, 5 and 30 minutes, then hourly, and before and when it expires", () => {
-    const endless = { expiresAt: null };
+    const withoutExpiry = { expiresAt: null };
     expect(
-      [0, 1, 2, 3, 9].map((looks) => computeNextPollTime(endless, looks, now)),
+      [0, 1, 2, 3, 9].map((pollCount) =>
+        computeNextPollTime(withoutExpiry, pollCount, now),
+      ),
     ).toEqual([1, 5, 30, 60, 60].map(later));
-    expect([0, 1, 2].map((looks) => computeNextPollTime(begun, looks, now))).toEqual(
-      [1, 5, 14.5].map(later),
-    );
-    expect(computeNextPollTime(begun, 3, later(14.5))).toEqual(later(15));
-    expect(computeNextPollTime(begun, 0, later(15))).toEqual(later(16));
+    expect(
+      [0, 1, 2].map((pollCount) => computeNextPollTime(startedPayment, pollCount, now)),
+    ).toEqual([1, 5, 14.5].map(later));
+    expect(computeNextPollTime(startedPayment, 3, later(14.5))).toEqual(later(15));
+    expect(computeNextPollTime(startedPayment, 0, later(15))).toEqual(later(16));
   });
 
   it("is looked at after its end as long as a fee or the end of a dispute is to come", () => {
     const [known, unknown] = [{ fee: 12 }, { fee: null }];
-    expect(decideNextPoll(begun, unknown, 0, now)).toEqual(later(1));
-    expect(decideNextPoll(paid, known, 0, now)).toBeUndefined();
-    expect([0, 3, 4].map((looks) => decideNextPoll(paid, unknown, looks, now))).toEqual([
-      later(1),
-      later(60),
-      undefined,
-    ]);
-    expect(decideNextPoll({ ...paid, dispute: "opened" }, known, 9, now)).toEqual(
+    expect(decideNextPoll(startedPayment, unknown, 0, now)).toEqual(later(1));
+    expect(decideNextPoll(paidPayment, known, 0, now)).toBeUndefined();
+    expect(
+      [0, 3, 4].map((pollCount) => decideNextPoll(paidPayment, unknown, pollCount, now)),
+    ).toEqual([later(1), later(60), undefined]);
+    expect(decideNextPoll({ ...paidPayment, dispute: "opened" }, known, 9, now)).toEqual(
       later(24 * 60),
     );
     expect(
-      decideNextPoll({ ...begun, status: "cancelled" }, unknown, 0, now),
+      decideNextPoll({ ...startedPayment, status: "cancelled" }, unknown, 0, now),
     ).toBeUndefined();
   });
 });
 
 describe("polling", () => {
-  const [open, day] = [{ ...begun, expiresAt: null }, 24 * 60];
+  const [open, day] = [{ ...startedPayment, expiresAt: null }, 24 * 60];
 
   it("is daily after the first day, and ends", () => {
-    const onItsWay: PaymentDoc = { ...open, status: "processing" };
-    expect(decideNextPoll(onItsWay, { fee: null }, 27, now)).toEqual(later(day));
-    for (const payment of [onItsWay, { ...paid, dispute: "opened" as const }])
+    const processingPayment: PaymentDoc = { ...open, status: "processing" };
+    expect(decideNextPoll(processingPayment, { fee: null }, 27, now)).toEqual(later(day));
+    for (const payment of [
+      processingPayment,
+      { ...paidPayment, dispute: "opened" as const },
+    ])
       expect(decideNextPoll(payment, { fee: 12 }, MAX_POLLS, now)).toBeUndefined();
   });
 
   it("gives up a payment without a deadline after two weeks, unless it is on its way", () => {
     expect(
-      findCancelReason(open, seen("requires_action"), later(14 * day - 1)),
+      findCancelReason(open, remotePayment("requires_action"), later(14 * day - 1)),
     ).toBeUndefined();
-    expect(findCancelReason(open, seen("requires_action"), later(14 * day))).toBe(
-      "cancelled",
-    );
-    expect(findCancelReason(open, seen("processing"), later(14 * day))).toBeUndefined();
+    expect(
+      findCancelReason(open, remotePayment("requires_action"), later(14 * day)),
+    ).toBe("cancelled");
+    expect(
+      findCancelReason(open, remotePayment("processing"), later(14 * day)),
+    ).toBeUndefined();
   });
 });
 
 describe("a refund", () => {
   it("takes what is left at most, of what was paid", () => {
-    const ask = (payment: PaymentDoc, amount?: number) =>
+    const requestRefund = (payment: PaymentDoc, amount?: number) =>
       newRefund("r", payment, { key: "k", amount, reason: "goodwill" }, now);
-    expect(ask(paid).amount).toBe(1_200);
-    expect(ask({ ...paid, refundedAmount: 900 }, 300)).toMatchObject({
+    expect(requestRefund(paidPayment).amount).toBe(1_200);
+    expect(requestRefund({ ...paidPayment, refundedAmount: 900 }, 300)).toMatchObject({
       amount: 300,
       status: "pending",
       attempt: 1,
     });
     const refusals: [PaymentDoc, number | undefined, string][] = [
-      [{ ...paid, refundedAmount: 900 }, 301, "REFUND_TOO_HIGH"],
-      [{ ...paid, refundedAmount: 1_200 }, undefined, "REFUND_TOO_HIGH"],
-      [begun, 1, "NOTHING_TO_REFUND"],
-      [{ ...paid, dispute: "opened" }, 1, "PAYMENT_DISPUTED"],
+      [{ ...paidPayment, refundedAmount: 900 }, 301, "REFUND_TOO_HIGH"],
+      [{ ...paidPayment, refundedAmount: 1_200 }, undefined, "REFUND_TOO_HIGH"],
+      [startedPayment, 1, "NOTHING_TO_REFUND"],
+      [{ ...paidPayment, dispute: "opened" }, 1, "PAYMENT_DISPUTED"],
     ];
     for (const [payment, amount, code] of refusals)
-      expect(() => ask(payment, amount)).toThrow(expect.objectContaining({ code }));
-    expect(computeRefundableAmount({ ...paid, refundedAmount: 900 })).toBe(300);
+      expect(() => requestRefund(payment, amount)).toThrow(
+        expect.objectContaining({ code }),
+      );
+    expect(computeRefundableAmount({ ...paidPayment, refundedAmount: 900 })).toBe(300);
   });
 });
 
@@ -224,14 +251,19 @@ describe("what a bank keeps", () => {
   it("is divided without loss, and the payer never owes more than was not refunded", () => {
     const sum = fc.integer({ min: 0, max: 1_200 });
     fc.assert(
-      fc.property(sum, sum, (refundedAmount, kept) => {
+      fc.property(sum, sum, (refundedAmount, lostAmount) => {
         const chargeback = { kind: "chargeback" as const, offset: 0, writtenOff: 0 };
-        const after = allocateLostAmount({ ...paid, refundedAmount, chargeback }, kept);
-        expect((after.returnedAmount ?? 0) + after.chargeback.writtenOff).toBe(kept);
-        expect(computeRefundableAmount(after)).toBe(
-          Math.max(0, 1_200 - refundedAmount - kept),
+        const after = allocateLostAmount(
+          { ...paidPayment, refundedAmount, chargeback },
+          lostAmount,
         );
-        expect(allocateLostAmount(after, kept)).toEqual(after);
+        expect((after.returnedAmount ?? 0) + after.chargeback.writtenOff).toBe(
+          lostAmount,
+        );
+        expect(computeRefundableAmount(after)).toBe(
+          Math.max(0, 1_200 - refundedAmount - lostAmount),
+        );
+        expect(allocateLostAmount(after, lostAmount)).toEqual(after);
         expect(allocateLostAmount(after, 0)).toMatchObject({
           returnedAmount: 0,
           chargeback,
@@ -243,9 +275,9 @@ describe("what a bank keeps", () => {
 
 describe("the reconciliation", () => {
   it("names each field that differs, with both values", () => {
-    expect(findDifferences(paid, 0, seen("succeeded"))).toEqual([]);
-    const theirs = seen("requires_action", { amount: 1_300, refundedAmount: 5 });
-    expect(findDifferences(paid, 0, theirs)).toEqual([
+    expect(findDifferences(paidPayment, 0, remotePayment("succeeded"))).toEqual([]);
+    const theirs = remotePayment("requires_action", { amount: 1_300, refundedAmount: 5 });
+    expect(findDifferences(paidPayment, 0, theirs)).toEqual([
       { field: "status", ours: "succeeded", theirs: "requires_action" },
       { field: "amount", ours: "1200", theirs: "1300" },
       { field: "refundedAmount", ours: "0", theirs: "5" },

@@ -1,10 +1,13 @@
-/** Invoices and payout files are written by one function. A strict parser reads back what people wrote. */
+/** Tests XML escaping for invoices and payout files by reading the output back with a strict parser. */
 import { expect, it } from "@jest/globals";
 import sax from "sax";
 import { buildXml } from "../../services/billing/basics/xml.ts";
 
-/** The texts and attribute values. @throws Error if the document is not well-formed */
-function textsOf(xml: string): string[] {
+/**
+ * Returns the texts and attribute values of a document.
+ * @throws Error if the document is not well-formed
+ */
+function parseTexts(xml: string): string[] {
   const texts: string[] = [];
   const parser = sax.parser(true, { trim: true });
   parser.ontext = (text) => texts.push(text);
@@ -24,5 +27,5 @@ it.each([
   const xml = buildXml({
     root: { one: text, many: [{ "@name": text, "#": text }, text] },
   });
-  expect(textsOf(xml)).toEqual([text, text, text, text]);
+  expect(parseTexts(xml)).toEqual([text, text, text, text]);
 });

@@ -1,4 +1,4 @@
-/** Cancelling and moving a booking: what is decided, and what is paid back. */
+/** Tests cancelling and moving a booking, and the refunds that result. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -60,26 +60,26 @@ describe("cancellation", () => {
         fc.integer({ min: 1, max: 72 * 60 }),
         fc.integer({ min: 0, max: 10_000 }),
         (minutes, amount) => {
-          const one = { ...paid, amount };
+          const pricedBooking = { ...paid, amount };
           const moment = new Date(span.from.getTime() - minutes * MINUTE);
-          expect(cancel(one, ann, undefined, moment).refundAmount).toBe(
-            previewCancel(one, ann, moment).refundAmount,
+          expect(cancel(pricedBooking, ann, undefined, moment).refundAmount).toBe(
+            previewCancel(pricedBooking, ann, moment).refundAmount,
           );
         },
       ),
     );
   });
   it("by the house pays back all, and says why", () => {
-    const late = new Date(span.from.getTime() + MINUTE);
-    expect(previewCancel(paid, manager, late)).toMatchObject({
+    const afterStart = new Date(span.from.getTime() + MINUTE);
+    expect(previewCancel(paid, manager, afterStart)).toMatchObject({
       refundPercent: 100,
       refundAmount: 1_001,
       until: null,
     });
-    expect(codeOf(() => cancel(paid, manager, undefined, late))).toBe(
+    expect(codeOf(() => cancel(paid, manager, undefined, afterStart))).toBe(
       "CANCEL_REASON_MISSING",
     );
-    expect(cancel(paid, manager, "A leak.", late)).toMatchObject({
+    expect(cancel(paid, manager, "A leak.", afterStart)).toMatchObject({
       status: "cancelled",
       refundAmount: 1_001,
       reason: "A leak.",
@@ -98,38 +98,38 @@ describe("cancellation", () => {
     );
     fc.assert(
       fc.property(tiers, fc.nat(6_000), fc.nat(100_000), (policy, minutes, amount) => {
-        const falling = policy.map((tier) => ({
+        const decreasingPolicy = policy.map((tier) => ({
           ...tier,
           refundPercent: Math.min(100, tier.hoursBefore),
         }));
         const moment = new Date(span.from.getTime() - minutes * MINUTE);
         const refund = computeRefund(
           amount,
-          findRefundPercent(falling, span.from, moment),
+          findRefundPercent(decreasingPolicy, span.from, moment),
         );
         expect(refund).toBeGreaterThanOrEqual(0);
         expect(refund).toBeLessThanOrEqual(amount);
-        const drop = findNextRefundDrop(falling, span.from, moment);
+        const drop = findNextRefundDrop(decreasingPolicy, span.from, moment);
         if (drop)
           expect(
-            findRefundPercent(falling, span.from, new Date(drop.getTime() + 1)),
-          ).toBeLessThanOrEqual(findRefundPercent(falling, span.from, moment));
+            findRefundPercent(decreasingPolicy, span.from, new Date(drop.getTime() + 1)),
+          ).toBeLessThanOrEqual(findRefundPercent(decreasingPolicy, span.from, moment));
       }),
     );
   });
 });
 
 describe("a move", () => {
-  const other = { from: inMs(72 * HOUR), to: inMs(74 * HOUR), slots: 2 };
+  const newSpan = { from: inMs(72 * HOUR), to: inMs(74 * HOUR), slots: 2 };
   it("keeps the booking, at another time of the same price", () => {
-    const moved = move(booking(), bookable(), other, ann, now);
+    const moved = move(booking(), bookable(), newSpan, ann, now);
     expect(moved).toMatchObject({
-      from: other.from,
-      to: other.to,
+      from: newSpan.from,
+      to: newSpan.to,
       status: "confirmed",
       version: 2,
     });
-    const longer = { ...other, to: inMs(75 * HOUR), slots: 3 };
+    const longer = { ...newSpan, to: inMs(75 * HOUR), slots: 3 };
     expect(
       codeOf(() =>
         move(booking({ amount: 20 }), bookable({ price: 10 }), longer, ann, now),
@@ -137,8 +137,8 @@ describe("a move", () => {
     ).toBe("MOVE_CHANGES_PRICE");
   });
   it.each([0, 20])("keeps the amount %d after the price has changed", (amount) => {
-    const moved = move(booking({ amount }), bookable({ price: 15 }), other, ann, now);
-    expect(moved).toMatchObject({ from: other.from, amount });
+    const moved = move(booking({ amount }), bookable({ price: 15 }), newSpan, ann, now);
+    expect(moved).toMatchObject({ from: newSpan.from, amount });
   });
   it("counts days, which differ in length when the clocks change", () => {
     const flat = bookable({ unit: "day", openingHours: ALWAYS_OPEN, price: 5_000 });
@@ -157,25 +157,30 @@ describe("a move", () => {
     expect(codeOf(() => moveTo("2027-03-30T00:00+02:00"))).toBe("MOVE_CHANGES_PRICE");
   });
   it("of a resident is approved anew, where that is needed", () => {
-    const asks = bookable({ needsApproval: true });
-    expect(move(booking(), asks, other, ann, now).status).toBe("pending_approval");
-    expect(move(booking(), asks, other, manager, now).status).toBe("confirmed");
+    const approvalResource = bookable({ needsApproval: true });
+    expect(move(booking(), approvalResource, newSpan, ann, now).status).toBe(
+      "pending_approval",
+    );
+    expect(move(booking(), approvalResource, newSpan, manager, now).status).toBe(
+      "confirmed",
+    );
   });
   it("of a resident before paying is approved too, although staff have booked it", () => {
-    const asks = bookable({ needsApproval: true });
-    const held = booking({ status: "pending_payment", needsApproval: false });
+    const approvalResource = bookable({ needsApproval: true });
+    const unpaidBooking = booking({ status: "pending_payment", needsApproval: false });
     const statusWhenPaid = (actor) =>
-      applyPayment(move(held, asks, other, actor, now), "p", now).booking.status;
+      applyPayment(move(unpaidBooking, approvalResource, newSpan, actor, now), "p", now)
+        .booking.status;
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });
   it("leaves the refund to the new time, also if it is made late", () => {
     const cancellation = [{ hoursBefore: 48, refundPercent: 100 }];
     const paid = booking({ cancellation, paymentId: "p" });
-    const at = inMs(47 * HOUR);
-    const far = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
-    const refunds = [paid, move(paid, bookable(), far, ann, at)].map(
-      (one) => previewCancel(one, ann, at).refundPercent,
+    const moveTime = inMs(47 * HOUR);
+    const laterSpan = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
+    const refunds = [paid, move(paid, bookable(), laterSpan, ann, moveTime)].map(
+      (candidate) => previewCancel(candidate, ann, moveTime).refundPercent,
     );
     expect(refunds).toEqual([0, 100]);
   });

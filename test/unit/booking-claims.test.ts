@@ -1,4 +1,6 @@
-/** Claims and availability: what they say is the same, and it is what a count by hand says. */
+/**
+ * Tests that claims (five-minute reservations) and the availability view agree with each other and with a simple count.
+ */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -22,29 +24,29 @@ const HOUR = 3_600_000;
 const now = new Date("2027-03-01T09:00:00Z");
 const utc = (text: string) => new Date(`${text}:00Z`);
 
-interface Booked {
+interface ClaimedSpan {
   span: { from: Date; to: Date };
   slots: number[];
 }
-/** Claims them in turn; `undefined` where there is no place. */
+/** Claims the spans in order. The result is `undefined` for each span that has no free place. */
 function book(
   resource: BookableDoc,
   spans: readonly { from: Date; to: Date }[],
-): (Booked | undefined)[] {
-  const made: Booked[] = [];
+): (ClaimedSpan | undefined)[] {
+  const bookings: ClaimedSpan[] = [];
   return spans.map((span) => {
     const slots = chooseFreePlaces(
       addBuffers(resource, span),
       resource.capacity,
-      made.flatMap((one) => one.slots),
+      bookings.flatMap((booking) => booking.slots),
     );
     if (!slots) return undefined;
     const booked = { span, slots };
-    made.push(booked);
+    bookings.push(booked);
     return booked;
   });
 }
-const taken = (
+const toReservations = (
   resource: BookableDoc,
   spans: readonly { from: Date; to: Date }[],
 ): Reservation[] =>
@@ -67,27 +69,29 @@ describe("claims", () => {
     fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 40 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule });
-        const all = book(resource, spans);
-        const made = all.filter((one) => one !== undefined);
-        const slots = made.flatMap((one) => one.slots);
+        const results = book(resource, spans);
+        const bookings = results.filter((booking) => booking !== undefined);
+        const slots = bookings.flatMap((booking) => booking.slots);
         expect(new Set(slots).size).toBe(slots.length);
-        for (const one of made)
-          expect(one.slots).toEqual(one.slots.toSorted((a, b) => a - b));
-        const blocks = made.map(({ span }) => addBuffers(resource, span));
-        const at = (time: number) =>
+        for (const booking of bookings)
+          expect(booking.slots).toEqual(booking.slots.toSorted((a, b) => a - b));
+        const blocks = bookings.map(({ span }) => addBuffers(resource, span));
+        const countActiveAt = (time: number) =>
           blocks.filter(({ from, to }) => +from <= time && time < +to).length;
         for (const { from } of blocks)
-          expect(at(+from)).toBeLessThanOrEqual(rule.capacity);
-        // Who was refused met a moment at which all places are taken.
-        all.forEach((one, index) => {
-          if (one) return;
+          expect(countActiveAt(+from)).toBeLessThanOrEqual(rule.capacity);
+        // Each rejected span must include a moment at which all places are taken.
+        results.forEach((booking, index) => {
+          if (booking) return;
           const block = addBuffers(resource, spans[index] as { from: Date; to: Date });
           const moments = [+block.from, ...blocks.map(({ from }) => +from)];
-          const full = moments.some(
+          const wasFull = moments.some(
             (time) =>
-              +block.from <= time && time < +block.to && at(time) >= rule.capacity,
+              +block.from <= time &&
+              time < +block.to &&
+              countActiveAt(time) >= rule.capacity,
           );
-          expect(full).toBe(true);
+          expect(wasFull).toBe(true);
         });
       }),
       { numRuns: 200 },
@@ -96,12 +100,14 @@ describe("claims", () => {
 
   it("are refused where more are there than now fit", () => {
     const span = { from: utc("2027-03-02T10:00"), to: utc("2027-03-02T11:00") };
-    const three = bookable({ capacity: 3 });
-    const there = book(three, [span, span]).flatMap((one) => one?.slots ?? []);
-    expect(chooseFreePlaces(span, 2, there)).toBeUndefined();
-    expect(chooseFreePlaces(span, 3, there)).toHaveLength(12);
-    // Those who are left sit in the second place: still they are one.
-    const second = there.filter((claim) => claim % 1_024 === 1);
+    const resource = bookable({ capacity: 3 });
+    const claims = book(resource, [span, span]).flatMap(
+      (booking) => booking?.slots ?? [],
+    );
+    expect(chooseFreePlaces(span, 2, claims)).toBeUndefined();
+    expect(chooseFreePlaces(span, 3, claims)).toHaveLength(12);
+    // A booking that holds the second place still counts against a capacity of 1.
+    const second = claims.filter((claim) => claim % 1_024 === 1);
     expect(chooseFreePlaces(span, 1, second)).toBeUndefined();
   });
 
@@ -109,16 +115,16 @@ describe("claims", () => {
     fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 25 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule }, "UTC");
-        const made = book(resource, spans).filter((one) => one !== undefined);
+        const bookings = book(resource, spans).filter((booking) => booking !== undefined);
         const range = { from: +utc("2027-03-02T00:00"), to: +utc("2027-03-05T00:00") };
-        const there = taken(
+        const reservations = toReservations(
           resource,
-          made.map(({ span }) => span),
+          bookings.map(({ span }) => span),
         );
         const days = computeAvailability(resource, {
           ...range,
           now,
-          reservations: there,
+          reservations,
           isQuotaUsed: () => false,
         });
         expect(days.map(({ date }) => date)).toEqual([
@@ -126,13 +132,13 @@ describe("claims", () => {
           "2027-03-03",
           "2027-03-04",
         ]);
-        const claimed = made.flatMap((one) => one.slots);
+        const claimed = bookings.flatMap((booking) => booking.slots);
         for (const slot of days.flatMap((day) => day.slots)) {
           const span = { from: new Date(slot.from), to: new Date(slot.to) };
-          const can =
+          const isClaimable =
             chooseFreePlaces(addBuffers(resource, span), rule.capacity, claimed) !==
             undefined;
-          expect([slot.from, slot.reason === null]).toEqual([slot.from, can]);
+          expect([slot.from, slot.reason === null]).toEqual([slot.from, isClaimable]);
           if (slot.reason !== null) expect(["taken", "buffer"]).toContain(slot.reason);
         }
       }),
@@ -142,25 +148,25 @@ describe("claims", () => {
 });
 
 describe("availability", () => {
-  const told = (
+  const getAvailability = (
     rules: Partial<RulesParams>,
-    asked: { from?: string; to?: string },
+    query: { from?: string; to?: string },
     spans: [string, string][] = [],
   ) => {
     const resource = bookable(rules);
-    const range = parseRange(asked, resource.timeZone, now);
-    const there = taken(
+    const range = parseRange(query, resource.timeZone, now);
+    const reservations = toReservations(
       resource,
       spans.map(([from, to]) => ({ from: utc(from), to: utc(to) })),
     );
     return computeAvailability(resource, {
       ...range,
       now,
-      reservations: there,
+      reservations,
       isQuotaUsed: (time) => time >= +utc("2027-03-07T12:00"),
     });
   };
-  const reasons = (days: ReturnType<typeof told>) =>
+  const reasons = (days: ReturnType<typeof getAvailability>) =>
     days.map(({ slots }) => slots.map(({ reason }) => reason));
   const short = { openingHours: [{ days: [1, 2, 3, 4, 5], from: "08:00", to: "13:00" }] };
 
@@ -173,7 +179,7 @@ describe("availability", () => {
       daysAhead: 8,
     };
     const exceptions = [{ date: "2027-03-03", hours: [], note: "Cleaning" }];
-    const days = told(
+    const days = getAvailability(
       { ...rules, exceptions },
       { from: "2027-03-01", to: "2027-03-10" },
       [["2027-03-02T09:00", "2027-03-02T10:00"]],
@@ -202,7 +208,7 @@ describe("availability", () => {
       null,
       null,
     ]);
-    const soon = told(
+    const soon = getAvailability(
       { ...short, noticeMinutes: 121 },
       { from: "2027-03-01", to: "2027-03-01" },
     );
@@ -210,7 +216,7 @@ describe("availability", () => {
   });
 
   it("counts what is left, and looks over the edge of what was asked", () => {
-    const [day] = told(
+    const [day] = getAvailability(
       { capacity: 3 },
       { from: "2027-03-02T09:00", to: "2027-03-02T11:00" },
       [["2027-03-02T08:00", "2027-03-02T09:00"]],
@@ -220,7 +226,10 @@ describe("availability", () => {
       ["2027-03-02T09:00:00.000Z", 3],
     ]);
     const night = { openingHours: ALWAYS_OPEN, minSlots: 3 };
-    const [last] = told(night, { from: "2027-03-02T22:00", to: "2027-03-03T00:00" });
+    const [last] = getAvailability(night, {
+      from: "2027-03-02T22:00",
+      to: "2027-03-03T00:00",
+    });
     expect(last?.slots.map(({ reason }) => reason)).toEqual([null, null]);
   });
 
@@ -236,20 +245,22 @@ describe("availability", () => {
   });
 
   it("is asked for at most 31 days, from an earlier to a later time", () => {
-    const code = (asked: { from?: string; to?: string }) => {
+    const getErrorCode = (query: { from?: string; to?: string }) => {
       try {
-        parseRange(asked, "Europe/Berlin", now);
+        parseRange(query, "Europe/Berlin", now);
         return "";
       } catch (error) {
         return (error as { code: string }).code;
       }
     };
-    expect(code({})).toBe("");
-    expect(code({ from: "2027-03-01", to: "2027-03-31" })).toBe("");
-    expect(code({ from: "2027-03-01", to: "2027-04-01" })).toBe("RANGE_TOO_LONG");
-    expect(code({ from: "2027-03-02", to: "2027-03-01" })).toBe("END_BEFORE_START");
-    expect(code({ from: "2027-02-30" })).toBe("TIME_INVALID");
-    expect(code({ from: "2027-03-28T02:30" })).toBe("TIME_IN_DST_GAP");
+    expect(getErrorCode({})).toBe("");
+    expect(getErrorCode({ from: "2027-03-01", to: "2027-03-31" })).toBe("");
+    expect(getErrorCode({ from: "2027-03-01", to: "2027-04-01" })).toBe("RANGE_TOO_LONG");
+    expect(getErrorCode({ from: "2027-03-02", to: "2027-03-01" })).toBe(
+      "END_BEFORE_START",
+    );
+    expect(getErrorCode({ from: "2027-02-30" })).toBe("TIME_INVALID");
+    expect(getErrorCode({ from: "2027-03-28T02:30" })).toBe("TIME_IN_DST_GAP");
   });
 
   it("of an inactive resource says so", () => {

@@ -1,4 +1,4 @@
-/** Opening hours: their slots, hours over midnight, and rules that contradict themselves. */
+/** Tests opening hours: their slots, hours past midnight, and contradictory rules. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -52,13 +52,13 @@ describe("slots", () => {
           const start = DateTime.fromISO("2027-03-02", { zone: timeZone }).plus({
             days: ahead,
           });
-          const found = computeDay(resource, start);
+          const computedDay = computeDay(resource, start);
           let last = 0;
-          for (const slot of found.slots) {
+          for (const slot of computedDay.slots) {
             expect(slot.start).toBeGreaterThanOrEqual(last);
             last = slot.end;
             expect(
-              found.windows.some(
+              computedDay.windows.some(
                 (window) => window.start <= slot.start && slot.end <= window.end,
               ),
             ).toBe(true);
@@ -88,13 +88,13 @@ describe("slots", () => {
         const text = DateTime.fromJSDate(date, { zone: "UTC" }).toFormat(
           "yyyy-MM-dd'T'HH:mm",
         );
-        const refused = codeOf(() => {
+        const errorCode = codeOf(() => {
           const read = parseTime(text, timeZone, "from");
           expect(
             DateTime.fromJSDate(read, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm"),
           ).toBe(text);
         });
-        expect(["", "TIME_IN_DST_GAP", "TIME_AMBIGUOUS"]).toContain(refused);
+        expect(["", "TIME_IN_DST_GAP", "TIME_AMBIGUOUS"]).toContain(errorCode);
       }),
     );
   });
@@ -108,16 +108,22 @@ describe("hours over midnight", () => {
       ...rules,
     });
   const closed = { exceptions: [{ date: "2027-03-06", hours: [], note: "Repairs" }] };
-  const alone = { openingHours: [{ days: [5], from: "22:30", to: "01:30" }] };
+  const fridayNightOnly = { openingHours: [{ days: [5], from: "22:30", to: "01:30" }] };
   it.each<[string, Partial<RulesParams>, string, string, string | number]>([
     ["the whole of them", {}, "2027-03-02T22:00", "2027-03-03T02:00", 4],
     ["a part on the next day", {}, "2027-03-03T00:00", "2027-03-03T02:00", 2],
-    ["a slot that midnight lies in", alone, "2027-03-05T23:30", "2027-03-06T00:30", 1],
+    [
+      "a slot that midnight lies in",
+      fridayNightOnly,
+      "2027-03-05T23:30",
+      "2027-03-06T00:30",
+      1,
+    ],
     ["before them", {}, "2027-03-02T21:00", "2027-03-02T23:00", "OUTSIDE_OPENING_HOURS"],
     ["after them", {}, "2027-03-03T01:00", "2027-03-03T03:00", "OUTSIDE_OPENING_HOURS"],
     [
       "on a day that has none of its own",
-      alone,
+      fridayNightOnly,
       "2027-03-06T00:30",
       "2027-03-06T01:30",
       1,
@@ -189,22 +195,25 @@ describe("hours over midnight", () => {
   it("are told by availability on the day on which each slot begins", () => {
     const at = (text: string) =>
       DateTime.fromISO(text, { zone: "Europe/Berlin" }).toMillis();
-    const asked = {
+    const query = {
       from: at("2027-03-06"),
       to: at("2027-03-07"),
       now,
       reservations: [],
       isQuotaUsed: () => false,
     };
-    const [saturday, ...more] = computeAvailability(bookable(alone), asked);
-    expect(more).toEqual([]);
+    const [saturday, ...otherDays] = computeAvailability(
+      bookable(fridayNightOnly),
+      query,
+    );
+    expect(otherDays).toEqual([]);
     expect(saturday).toMatchObject({
       date: "2027-03-06",
       closed: null,
       slots: [{ from: "2027-03-05T23:30:00.000Z" }],
     });
-    const sunday = computeAvailability(bookable(alone), {
-      ...asked,
+    const sunday = computeAvailability(bookable(fridayNightOnly), {
+      ...query,
       from: at("2027-03-07"),
       to: at("2027-03-08"),
     });
@@ -215,37 +224,39 @@ describe("hours over midnight", () => {
 });
 
 describe("rules that contradict themselves", () => {
-  const rule = (rules: Partial<RulesParams>) => codeOf(() => bookable(rules));
+  const getErrorCode = (rules: Partial<RulesParams>) => codeOf(() => bookable(rules));
   const days = [1];
   it("are refused, each with its code", () => {
-    expect(rule({ openingHours: [{ days, from: "10:00", to: "10:00" }] })).toBe(
+    expect(getErrorCode({ openingHours: [{ days, from: "10:00", to: "10:00" }] })).toBe(
       "OPENING_EMPTY",
     );
     const late = { days: [7], from: "22:00", to: "02:00" };
-    expect(rule({ openingHours: [late, { days, from: "01:00", to: "03:00" }] })).toBe(
-      "OPENING_OVERLAPS",
-    );
     expect(
-      rule({ openingHours: [late, { days: [7], from: "23:00", to: "24:00" }] }),
+      getErrorCode({ openingHours: [late, { days, from: "01:00", to: "03:00" }] }),
     ).toBe("OPENING_OVERLAPS");
-    expect(rule({ openingHours: [late, { days, from: "02:00", to: "03:00" }] })).toBe("");
+    expect(
+      getErrorCode({ openingHours: [late, { days: [7], from: "23:00", to: "24:00" }] }),
+    ).toBe("OPENING_OVERLAPS");
+    expect(
+      getErrorCode({ openingHours: [late, { days, from: "02:00", to: "03:00" }] }),
+    ).toBe("");
     const [a, b] = [
       { days, from: "08:00", to: "12:00" },
       { days, from: "11:00", to: "13:00" },
     ];
-    expect(rule({ openingHours: [b, a] })).toBe("OPENING_OVERLAPS");
-    expect(rule({ openingHours: [a, { ...b, from: "12:00" }] })).toBe("");
+    expect(getErrorCode({ openingHours: [b, a] })).toBe("OPENING_OVERLAPS");
+    expect(getErrorCode({ openingHours: [a, { ...b, from: "12:00" }] })).toBe("");
     expect(
-      rule({
+      getErrorCode({
         exceptions: [
           { date: "2027-03-02", hours: [a, b].map(({ from, to }) => ({ from, to })) },
         ],
       }),
     ).toBe("OPENING_OVERLAPS");
     const closed = { date: "2027-03-02", hours: [] };
-    expect(rule({ exceptions: [closed, closed] })).toBe("EXCEPTION_TWICE");
-    expect(rule({ minSlots: 3, maxSlots: 2 })).toBe("LENGTH_RANGE");
-    expect(rule({ unit: "day", maxSlots: 15 })).toBe("LENGTH_RANGE");
-    expect(rule({ unit: "day", maxSlots: 14 })).toBe("");
+    expect(getErrorCode({ exceptions: [closed, closed] })).toBe("EXCEPTION_TWICE");
+    expect(getErrorCode({ minSlots: 3, maxSlots: 2 })).toBe("LENGTH_RANGE");
+    expect(getErrorCode({ unit: "day", maxSlots: 15 })).toBe("LENGTH_RANGE");
+    expect(getErrorCode({ unit: "day", maxSlots: 14 })).toBe("");
   });
 });

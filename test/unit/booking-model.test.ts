@@ -1,4 +1,4 @@
-/** The state machine of bookings: approval, check-in and the calendar file. */
+/** Tests the state machine of bookings, approval, check-in and the calendar file. */
 
 import { describe, expect, it } from "@jest/globals";
 import {
@@ -40,55 +40,62 @@ describe("a new booking", () => {
     expect(status({ price: 500, needsApproval: true })).toBe("pending_payment");
   });
   it("costs what its hours, half-days or days do, and is held for 15 minutes, but not into its own time", () => {
-    const made = (rules: object, one = span) =>
-      newBooking("id", bookable(rules), booker, one, now);
-    expect(made({ price: 999, slotMinutes: 30 }).amount).toBe(999);
-    expect(made({ price: 999, slotMinutes: 20 }).amount).toBe(666);
-    expect(made({ price: 999, unit: "day" }).amount).toBe(1_998);
-    expect(made({ price: 1 }).holdExpiresAt).toEqual(inMs(15 * MINUTE));
-    expect(made({ price: 1 }, { ...span, from: inMs(5 * MINUTE) }).holdExpiresAt).toEqual(
-      inMs(5 * MINUTE),
-    );
-    expect(made({}).holdExpiresAt).toBeNull();
+    const createBooking = (rules: object, bookedSpan = span) =>
+      newBooking("id", bookable(rules), booker, bookedSpan, now);
+    expect(createBooking({ price: 999, slotMinutes: 30 }).amount).toBe(999);
+    expect(createBooking({ price: 999, slotMinutes: 20 }).amount).toBe(666);
+    expect(createBooking({ price: 999, unit: "day" }).amount).toBe(1_998);
+    expect(createBooking({ price: 1 }).holdExpiresAt).toEqual(inMs(15 * MINUTE));
+    expect(
+      createBooking({ price: 1 }, { ...span, from: inMs(5 * MINUTE) }).holdExpiresAt,
+    ).toEqual(inMs(5 * MINUTE));
+    expect(createBooking({}).holdExpiresAt).toBeNull();
   });
 });
 
 describe("the state machine", () => {
-  const all = Object.keys(TRANSITIONS) as BookingStatus[];
+  const statuses = Object.keys(TRANSITIONS) as BookingStatus[];
   it("takes every step of the table, refuses every other one with the legal ones, and ends", () => {
-    for (const from of all)
-      for (const to of all) {
-        const take = () => changeStatus(booking({ status: from }), to, null, now);
+    for (const from of statuses)
+      for (const to of statuses) {
+        const applyTransition = () =>
+          changeStatus(booking({ status: from }), to, null, now);
         if (TRANSITIONS[from].includes(to))
-          expect(take()).toMatchObject({ status: to, version: 2 });
+          expect(applyTransition()).toMatchObject({ status: to, version: 2 });
         else
-          expect(take).toThrow(
+          expect(applyTransition).toThrow(
             expect.objectContaining({
               code: "ILLEGAL_BOOKING_STEP",
               data: { legal: TRANSITIONS[from] },
             }),
           );
       }
-    const final = all.filter((status) => TRANSITIONS[status].length === 0);
-    expect(final).toEqual(["completed", "cancelled", "rejected", "expired", "no_show"]);
-    for (const status of RELEASED_STATUSES) expect(final).toContain(status);
+    const finalStatuses = statuses.filter((status) => TRANSITIONS[status].length === 0);
+    expect(finalStatuses).toEqual([
+      "completed",
+      "cancelled",
+      "rejected",
+      "expired",
+      "no_show",
+    ]);
+    for (const status of RELEASED_STATUSES) expect(finalStatuses).toContain(status);
   });
   it("what goes by itself is a step of the table, and everything that is not final goes by itself", () => {
-    for (const status of all)
+    for (const status of statuses)
       for (const window of [null, { opensAt: now, closesAt: span.to }]) {
-        const due = getNextTransition(booking({ status, checkIn: window }));
-        expect(due !== undefined).toBe(TRANSITIONS[status].length > 0);
-        if (due) expect(TRANSITIONS[status]).toContain(due.to);
+        const transition = getNextTransition(booking({ status, checkIn: window }));
+        expect(transition !== undefined).toBe(TRANSITIONS[status].length > 0);
+        if (transition) expect(TRANSITIONS[status]).toContain(transition.to);
       }
   });
   it("a quota is given back by what did not take place", () => {
-    const counted = (to: BookingStatus, from: BookingStatus) =>
+    const getQuotaAfter = (to: BookingStatus, from: BookingStatus) =>
       changeStatus(booking({ status: from, quota: "q" }), to, null, now).quota;
-    expect(counted("cancelled", "confirmed")).toBeUndefined();
-    expect(counted("rejected", "pending_approval")).toBeUndefined();
-    expect(counted("expired", "pending_payment")).toBeUndefined();
-    expect(counted("no_show", "confirmed")).toBe("q");
-    expect(counted("completed", "checked_in")).toBe("q");
+    expect(getQuotaAfter("cancelled", "confirmed")).toBeUndefined();
+    expect(getQuotaAfter("rejected", "pending_approval")).toBeUndefined();
+    expect(getQuotaAfter("expired", "pending_payment")).toBeUndefined();
+    expect(getQuotaAfter("no_show", "confirmed")).toBe("q");
+    expect(getQuotaAfter("completed", "checked_in")).toBe("q");
     const week = (text: string) =>
       computeQuotaWeek(bookable(), { userId: "ann", unitId: "A1" }, new Date(text));
     const [last, first] = [week("2027-01-03T22:59:00Z"), week("2027-01-03T23:00:00Z")];

@@ -1,4 +1,4 @@
-/** What a payment means for its booking, and whose money goes back at which end. */
+/** Tests how a payment changes its booking, and which endings of a booking cause a refund. */
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
@@ -21,29 +21,35 @@ const span = {
   slots: 1,
 };
 const ann = { userId: "ann", unitId: "unit", staff: false, approved: false };
-const held = (rules: object = {}): BookingDoc =>
+const unpaidBooking = (rules: object = {}): BookingDoc =>
   newBooking("id", bookable({ price: 500, ...rules }), ann, span, now);
-const paid = (status: BookingStatus): BookingDoc => ({
-  ...held(),
+const paidBooking = (status: BookingStatus): BookingDoc => ({
+  ...unpaidBooking(),
   status,
   paymentId: "p",
 });
 
 describe("a payment", () => {
   it("confirms the booking that it was held for, or lets managers decide", () => {
-    expect(applyPayment(held(), "p", now)).toMatchObject({
+    expect(applyPayment(unpaidBooking(), "p", now)).toMatchObject({
       late: false,
       booking: { status: "confirmed", paymentId: "p" },
     });
-    const waits = applyPayment(held({ needsApproval: true }), "p", now);
-    expect(waits).toMatchObject({ late: false, booking: { status: "pending_approval" } });
+    const result = applyPayment(unpaidBooking({ needsApproval: true }), "p", now);
+    expect(result).toMatchObject({
+      late: false,
+      booking: { status: "pending_approval" },
+    });
   });
 
   it("that is handled after a pause confirms only what can still be used", () => {
     const checkIn = { opensMinutesBefore: 10, closesMinutesAfter: 15 };
     const paidAfter = (minutes, rules) =>
-      applyPayment(held(rules), "p", new Date(span.from.getTime() + minutes * 60_000))
-        .booking;
+      applyPayment(
+        unpaidBooking(rules),
+        "p",
+        new Date(span.from.getTime() + minutes * 60_000),
+      ).booking;
     expect(paidAfter(14, { checkIn }).status).toBe("confirmed");
     expect(paidAfter(15, { checkIn })).toMatchObject({
       status: "expired",
@@ -55,32 +61,37 @@ describe("a payment", () => {
 
   it("that comes when the booking has ended is late, and is told once", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
-      const late = applyPayment({ ...held(), status }, "p", now);
-      expect(late).toMatchObject({ late: true, booking: { status, paymentId: "p" } });
-      expect(late && applyPayment(late.booking, "p", now)).toBeUndefined();
+      const lateResult = applyPayment({ ...unpaidBooking(), status }, "p", now);
+      expect(lateResult).toMatchObject({
+        late: true,
+        booking: { status, paymentId: "p" },
+      });
+      expect(lateResult && applyPayment(lateResult.booking, "p", now)).toBeUndefined();
     }
-    expect(applyPayment(paid("confirmed"), "another", now)).toMatchObject({ late: true });
+    expect(applyPayment(paidBooking("confirmed"), "another", now)).toMatchObject({
+      late: true,
+    });
   });
 
   it("that has failed frees the time, unless somebody has paid by then", () => {
-    expect(applyPaymentFailure(held(), "No.", now)).toMatchObject({
+    expect(applyPaymentFailure(unpaidBooking(), "No.", now)).toMatchObject({
       status: "expired",
       reason: "No.",
     });
-    expect(applyPaymentFailure(paid("confirmed"), "No.", now)).toBeUndefined();
+    expect(applyPaymentFailure(paidBooking("confirmed"), "No.", now)).toBeUndefined();
   });
 });
 
 describe("the end of a booking", () => {
-  /** What it tells of money. */
-  const toldBy = (before: BookingDoc, to: BookingStatus): unknown[] => {
-    const told: unknown[] = [];
+  /** Changes the booking's status, and returns the refunds that the published events announce. */
+  const listRefunds = (before: BookingDoc, to: BookingStatus): unknown[] => {
+    const refunds: unknown[] = [];
     const publish = (
       type: string,
       { amount, refundAmount }: { amount?: number; refundAmount?: number },
     ) => {
-      if (type === "booking.refund_due") told.push(["all of it", amount]);
-      if (type === "booking.cancelled") told.push(["by its policy", refundAmount]);
+      if (type === "booking.refund_due") refunds.push(["all of it", amount]);
+      if (type === "booking.cancelled") refunds.push(["by its policy", refundAmount]);
     };
     const after = {
       ...changeStatus(before, to, null, now),
@@ -92,15 +103,21 @@ describe("the end of a booking", () => {
       after,
       "system:booking",
     );
-    return told;
+    return refunds;
   };
 
   it("pays back all where the house is the reason, what the policy says where the booker is, nothing after a no-show", () => {
-    expect(toldBy(paid("pending_approval"), "rejected")).toEqual([["all of it", 500]]);
-    expect(toldBy(paid("pending_approval"), "expired")).toEqual([["all of it", 500]]);
-    expect(toldBy(paid("confirmed"), "cancelled")).toEqual([["by its policy", 250]]);
-    expect(toldBy(paid("confirmed"), "no_show")).toEqual([]);
-    expect(toldBy(paid("confirmed"), "completed")).toEqual([]);
-    expect(toldBy(held(), "expired")).toEqual([]);
+    expect(listRefunds(paidBooking("pending_approval"), "rejected")).toEqual([
+      ["all of it", 500],
+    ]);
+    expect(listRefunds(paidBooking("pending_approval"), "expired")).toEqual([
+      ["all of it", 500],
+    ]);
+    expect(listRefunds(paidBooking("confirmed"), "cancelled")).toEqual([
+      ["by its policy", 250],
+    ]);
+    expect(listRefunds(paidBooking("confirmed"), "no_show")).toEqual([]);
+    expect(listRefunds(paidBooking("confirmed"), "completed")).toEqual([]);
+    expect(listRefunds(unpaidBooking(), "expired")).toEqual([]);
   });
 });

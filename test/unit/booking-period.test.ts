@@ -1,4 +1,4 @@
-/** Times of bookings: every wrong one has its own code, and days of 23 and 25 hours are as long as they are. */
+/** Tests the validation of booking times, including days of 23 and 25 hours. */
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
@@ -191,15 +191,17 @@ describe("a time of a booking", () => {
 });
 
 describe("a day on which the clock changes", () => {
-  const hours = (date: string, rules: Partial<RulesParams> = {}): number => {
+  const countSlots = (date: string, rules: Partial<RulesParams> = {}): number => {
     const start = DateTime.fromISO(date, { zone: "Europe/Berlin" });
     return computeDay(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots
       .length;
   };
   it("has as many slots as hours", () => {
-    expect([hours("2027-03-27"), hours("2027-03-28"), hours("2027-10-31")]).toEqual([
-      24, 23, 25,
-    ]);
+    expect([
+      countSlots("2027-03-27"),
+      countSlots("2027-03-28"),
+      countSlots("2027-10-31"),
+    ]).toEqual([24, 23, 25]);
   });
   it("opens as usual by the clock", () => {
     const open = parseTime("2027-03-28T08:00", "Europe/Berlin", "from");
@@ -210,21 +212,25 @@ describe("a day on which the clock changes", () => {
     const night = (from: string, to: string) => ({
       openingHours: [{ days: [7], from, to }],
     });
-    expect(hours("2027-03-28", night("02:00", "03:00"))).toBe(0);
-    expect(hours("2027-03-28", night("01:00", "04:00"))).toBe(2);
-    expect(hours("2027-10-31", night("01:00", "04:00"))).toBe(4);
+    expect(countSlots("2027-03-28", night("02:00", "03:00"))).toBe(0);
+    expect(countSlots("2027-03-28", night("01:00", "04:00"))).toBe(2);
+    expect(countSlots("2027-10-31", night("01:00", "04:00"))).toBe(4);
   });
   it("the hour that comes twice can be booked twice, by its offset", () => {
-    const always = bookable({ openingHours: ALWAYS_OPEN });
-    expect(verdict(always, "2027-10-31T02:00+02:00", "2027-10-31T02:00+01:00")).toBe(1);
-    expect(verdict(always, "2027-10-31T02:00+01:00", "2027-10-31T03:00+01:00")).toBe(1);
+    const alwaysOpen = bookable({ openingHours: ALWAYS_OPEN });
+    expect(verdict(alwaysOpen, "2027-10-31T02:00+02:00", "2027-10-31T02:00+01:00")).toBe(
+      1,
+    );
+    expect(verdict(alwaysOpen, "2027-10-31T02:00+01:00", "2027-10-31T03:00+01:00")).toBe(
+      1,
+    );
   });
 });
 
 it("the days after one whose midnight the clock skips begin at midnight again", () => {
-  const always = bookable({ openingHours: ALWAYS_OPEN }, "Africa/Cairo");
-  expect(verdict(always, "2027-04-30T01:00", "2027-04-30T02:00")).toBe(1);
-  expect(verdict(always, "2027-05-01T00:00", "2027-05-01T01:00")).toBe(1);
+  const alwaysOpen = bookable({ openingHours: ALWAYS_OPEN }, "Africa/Cairo");
+  expect(verdict(alwaysOpen, "2027-04-30T01:00", "2027-04-30T02:00")).toBe(1);
+  expect(verdict(alwaysOpen, "2027-05-01T00:00", "2027-05-01T01:00")).toBe(1);
   const nights = bookable(
     {
       openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "20:00", to: "02:00" }],
