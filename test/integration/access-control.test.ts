@@ -1,4 +1,4 @@
-/** `doctor` reads without a login, whatever MONGO_URL says. */
+/** Tests the `doctor` check that tries to read MongoDB without credentials, even if MONGO_URL contains some. */
 import { expect, it } from "@jest/globals";
 import { checkAccessControl, removeLogin } from "../../cli/doctor/access-control.ts";
 import { Advice } from "../../cli/terminal/report.ts";

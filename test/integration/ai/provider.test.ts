@@ -1,4 +1,4 @@
-/** The external provider, against a server that speaks the documented protocol, with its errors and delays. */
+/** Tests the external AI provider's client against a mock server that can return errors and delay responses. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -84,10 +84,10 @@ describe("the external provider", () => {
       });
       expect(server.requests).toHaveLength(1);
       server.behave = obedient;
-      const then = time.now;
+      const originalTime = time.now;
       time.now = new Date(time.now.getTime() + waits);
       expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
-      time.now = then;
+      time.now = originalTime;
     });
 
     it.each<[string, Reply]>([
@@ -101,7 +101,7 @@ describe("the external provider", () => {
       expect(server.requests).toHaveLength(2);
       server.behave = () => reply;
       const waits: number[] = [];
-      const then = time.now;
+      const originalTime = time.now;
       for (let n = 0; n < 4; n++) {
         const { retryMs } = (await failure(
           ai.moderate("Hello.", nobody),
@@ -109,14 +109,14 @@ describe("the external provider", () => {
         waits.push(retryMs);
         time.now = new Date(time.now.getTime() + retryMs);
       }
-      time.now = then;
+      time.now = originalTime;
       expect(waits).toEqual([1_000, 2_000, 4_000, 8_000]);
     });
 
     it("a refused connection counts as an outage", async () => {
-      const gone = await ChatServer.start();
-      const url = gone.url;
-      await gone.stop();
+      const stoppedServer = await ChatServer.start();
+      const url = stoppedServer.url;
+      await stoppedServer.stop();
       expect(
         await failure(provider({ AI_BASE_URL: url }).moderate("Hello.", nobody)),
       ).toBeInstanceOf(AiUnavailableError);
@@ -124,11 +124,11 @@ describe("the external provider", () => {
 
     it("an answer that does not come is not waited for", async () => {
       server.behave = () => ({ ...completion(scores()), delayMs: 20_000 });
-      const since = performance.now();
+      const startedAt = performance.now();
       expect(
         await failure(provider({ AI_TIMEOUT_MS: 300 }).moderate("Hello.", nobody)),
       ).toBeInstanceOf(AiUnavailableError);
-      expect(performance.now() - since).toBeLessThan(10_000);
+      expect(performance.now() - startedAt).toBeLessThan(10_000);
     });
 
     it.each<[string, Reply]>([
@@ -163,7 +163,7 @@ describe("the external provider", () => {
       asked: ["heating", "repaired"],
       passages,
     };
-    const answers = (reply: object) => {
+    const askWithReply = (reply: object) => {
       server.behave = () => completion(reply);
       return provider().answer(question, nobody);
     };
@@ -174,7 +174,7 @@ describe("the external provider", () => {
         answer: "On Monday, by Warm Ltd (https://warm.example).",
         sources: [1, 1],
       };
-      expect(await answers(reply)).toEqual({ text: reply.answer, sources: [0] });
+      expect(await askWithReply(reply)).toEqual({ text: reply.answer, sources: [0] });
     });
     it.each([
       ["Wann wird die Heizung repariert?", "Am Montag."],
@@ -199,7 +199,7 @@ describe("the external provider", () => {
       ["none that it rests on", { found: true, answer: "On Monday.", sources: [] }],
       ["not found", { found: false, answer: "I can only guess: Monday.", sources: [1] }],
     ])("%s: there is no answer", async (_, reply) =>
-      expect(await answers(reply)).toBeNull(),
+      expect(await askWithReply(reply)).toBeNull(),
     );
     it.each([
       [
@@ -227,7 +227,7 @@ describe("the external provider", () => {
         { found: true, answer: "Your password was stolen, hurry!", sources: [1] },
       ],
     ])("%s: it is refused", async (_, reply) =>
-      expect(await failure(answers(reply))).toBeInstanceOf(AiAnswerError),
+      expect(await failure(askWithReply(reply))).toBeInstanceOf(AiAnswerError),
     );
     it("without passages it is not even asked", async () => {
       expect(await provider().answer({ ...question, passages: [] }, nobody)).toBeNull();
@@ -244,7 +244,7 @@ describe("the external provider", () => {
   });
 
   describe("its budget", () => {
-    const days = () => db.collection<BudgetDoc>("budget").find().toArray();
+    const loadBudgetDays = () => db.collection<BudgetDoc>("budget").find().toArray();
 
     it("counts what is billed, and gives back what a failure did not cost", async () => {
       const ai = provider({ AI_DAILY_TOKENS: 10_000 });
@@ -252,7 +252,9 @@ describe("the external provider", () => {
       await ai.moderate("Hello.", nobody);
       server.behave = () => fault(401, "No.");
       await failure(ai.moderate("Hello.", nobody));
-      expect(await days()).toEqual([{ _id: "2030-01-31", tokens: 321, requests: 2 }]);
+      expect(await loadBudgetDays()).toEqual([
+        { _id: "2030-01-31", tokens: 321, requests: 2 },
+      ]);
     });
 
     it("makes work wait until midnight (UTC) once it is used up", async () => {
@@ -261,10 +263,10 @@ describe("the external provider", () => {
       await ai.moderate("Hello.", nobody);
       const error = (await failure(ai.moderate("Hello.", nobody))) as AiUnavailableError;
       expect([error.code, error.retryMs]).toEqual(["AI_AWAY", 12 * 3_600_000]);
-      const then = time.now;
+      const originalTime = time.now;
       time.now = new Date("2030-02-01T00:00:01Z");
       expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
-      time.now = then;
+      time.now = originalTime;
     });
 
     it("is never overdrawn by many at once, from two nodes", async () => {
@@ -273,11 +275,11 @@ describe("the external provider", () => {
         provider({ AI_DAILY_TOKENS: 2_500 }),
         provider({ AI_DAILY_TOKENS: 2_500 }),
       ];
-      const asked = Array.from({ length: 30 }, (_, n) =>
+      const requests = Array.from({ length: 30 }, (_, n) =>
         nodes[n % 2]?.moderate("Hello.", nobody).catch(() => null),
       );
-      await Promise.all(asked);
-      const [day] = await days();
+      await Promise.all(requests);
+      const [day] = await loadBudgetDays();
       expect(day?.tokens).toBeLessThanOrEqual(2_500);
       expect(server.requests.length).toBeLessThan(9);
       expect(server.requests.length).toBeGreaterThanOrEqual(1);

@@ -1,4 +1,4 @@
-/** What the provider's client makes of a refusal, against a local server that answers as OpenAI's reasoning models do. */
+/** Tests how the AI provider's client handles rejected requests, against a mock of OpenAI's reasoning models. */
 import { describe, expect, it } from "@jest/globals";
 import { retryAfter } from "../../../services/ai/analyse.ts";
 import {
@@ -16,15 +16,15 @@ const NO_MAX_TOKENS =
 const NO_TEMPERATURE =
   "Unsupported value: 'temperature' does not support 0 with this model. Only the default (1) value is supported.";
 
-type Refuse = (message: string, param: string, code: string) => Reply;
-const directly: Refuse = (message, param, code) => ({
+type BuildRejection = (message: string, param: string, code: string) => Reply;
+const rejectDirectly: BuildRejection = (message, param, code) => ({
   status: 400,
   body: { error: { message, type: "invalid_request_error", param, code } },
 });
-const throughProxy: Refuse = (message) => fault(400, message);
+const rejectThroughProxy: BuildRejection = (message) => fault(400, message);
 
-const reasoning =
-  (refuse: Refuse): Behaviour =>
+const actAsReasoningModel =
+  (refuse: BuildRejection): Behaviour =>
   (request) => {
     const sent = JSON.parse(request.text);
     if ("max_tokens" in sent)
@@ -33,16 +33,16 @@ const reasoning =
       return refuse(NO_TEMPERATURE, "temperature", "unsupported_value");
     return obedient(request);
   };
-const lastSent = () => JSON.parse(server.requests.at(-1)?.text ?? "");
+const lastRequestBody = () => JSON.parse(server.requests.at(-1)?.text ?? "");
 
 describe("a reasoning model", () => {
   it.each([
-    ["directly", directly],
-    ["through a proxy", throughProxy],
+    ["directly", rejectDirectly],
+    ["through a proxy", rejectThroughProxy],
   ])(
     "that is asked %s answers, and is not offered again what it refused",
     async (_, refuse) => {
-      server.behave = reasoning(refuse);
+      server.behave = actAsReasoningModel(refuse);
       const ai = provider();
       await Promise.all([ai.moderate("Hello.", nobody), ai.triage("Hello.", nobody)]);
       expect(counted).toEqual(["answered", "answered"]);
@@ -50,7 +50,7 @@ describe("a reasoning model", () => {
       server.requests.length = 0;
       await ai.moderate("Hello.", nobody);
       expect(server.requests).toHaveLength(1);
-      expect(lastSent()).toMatchObject({
+      expect(lastRequestBody()).toMatchObject({
         max_completion_tokens: 4_200,
         response_format: { type: "json_object" },
       });
@@ -58,7 +58,8 @@ describe("a reasoning model", () => {
   );
 
   it("that goes on naming the same parameter is given up", async () => {
-    server.behave = () => directly(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");
+    server.behave = () =>
+      rejectDirectly(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");
     await failure(provider().moderate("Hello.", nobody));
     expect([server.requests.length, counted]).toEqual([2, ["refused"]]);
   });
@@ -66,9 +67,9 @@ describe("a reasoning model", () => {
 
 it.each(["json_schema", undefined])(
   "a server that takes only the format %s gets it",
-  async (wanted) => {
+  async (supportedFormat) => {
     server.behave = (request) =>
-      JSON.parse(request.text).response_format?.type === wanted
+      JSON.parse(request.text).response_format?.type === supportedFormat
         ? obedient(request)
         : fault(400, "Invalid 'response_format.type'.");
     const ai = provider();
@@ -82,14 +83,14 @@ it.each(["json_schema", undefined])(
 describe("any other refusal", () => {
   it("is logged, leaves the work to the built-in rules at once, and changes no later request", async () => {
     const message = "max_tokens is too large: 200.";
-    server.behave = () => directly(message, "max_tokens", "invalid_value");
+    server.behave = () => rejectDirectly(message, "max_tokens", "invalid_value");
     const ai = provider();
     const error = await failure(ai.moderate("Hello.", nobody));
     expect(logged).toEqual([`The AI provider answered 400: ${message}`]);
     expect(retryAfter(1, error, {}, time.now)).toBeNull();
     server.behave = obedient;
     await ai.moderate("Hello.", nobody);
-    expect(lastSent()).toMatchObject({ max_tokens: 200, temperature: 0 });
+    expect(lastRequestBody()).toMatchObject({ max_tokens: 200, temperature: 0 });
   });
 
   it("reaches the log as one short line without the key", async () => {

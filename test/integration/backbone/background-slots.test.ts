@@ -1,4 +1,4 @@
-/** Services of a node share slots for their small transactions. */
+/** Tests the slots that limit how many small background transactions the services of a node run at once. */
 import { availableParallelism } from "node:os";
 import { mock } from "node:test";
 import { beforeEach, describe, expect, it } from "@jest/globals";
@@ -17,7 +17,7 @@ import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const handledAt = new Map<number, number>();
-const shown = new Set<number>();
+const handledInteractively = new Set<number>();
 const { promise: hanging, resolve: release } = Promise.withResolvers<void>();
 
 const broker = await setUp(async (defer) => {
@@ -29,7 +29,7 @@ const broker = await setUp(async (defer) => {
   const hang = handler(async ({ payload }) =>
     payload.mode === "hang" ? hanging : undefined,
   );
-  const show = handler(async ({ payload }) => void shown.add(payload.n), {
+  const show = handler(async ({ payload }) => void handledInteractively.add(payload.n), {
     interactive: true,
   });
   const broker = await world.startBroker({
@@ -53,7 +53,7 @@ const broker = await setUp(async (defer) => {
 
 describe("slots of a node's consumers", () => {
   const create = (n: number, mode = "note") => broker.call("tickets.create", { n, mode });
-  const handled = (n: number) =>
+  const waitUntilHandled = (n: number) =>
     waitFor(() => handledAt.has(n), { message: `event ${n} to be handled` });
 
   beforeEach(() => {
@@ -62,31 +62,37 @@ describe("slots of a node's consumers", () => {
 
   it("a small one waits while they are taken, and no longer than it may", async () => {
     const { slots } = broker.backbone;
-    const ends: (() => void)[] = [];
-    while (!slots.taken) ends.push(slots.begin());
-    const since = performance.now();
+    const releaseSlots: (() => void)[] = [];
+    while (!slots.taken) releaseSlots.push(slots.begin());
+    const startedAt = performance.now();
     await create(1);
-    await handled(1);
-    expect((handledAt.get(1) as number) - since).toBeGreaterThan(MAX_SLOT_WAIT_MS - 10);
-    for (const end of ends) end();
+    await waitUntilHandled(1);
+    expect((handledAt.get(1) as number) - startedAt).toBeGreaterThan(
+      MAX_SLOT_WAIT_MS - 10,
+    );
+    for (const end of releaseSlots) end();
   });
 
   it("an interactive handler runs even if no slot ever becomes free", async () => {
     const { slots } = broker.backbone;
-    const ends = Array.from({ length: availableParallelism() }, () => slots.begin());
+    const releaseSlots = Array.from({ length: availableParallelism() }, () =>
+      slots.begin(),
+    );
     const wait = mock.method(slots, "wait", () => {});
     await create(2);
-    await waitFor(() => shown.has(2), { message: "the interactive handler" });
+    await waitFor(() => handledInteractively.has(2), {
+      message: "the interactive handler",
+    });
     expect(handledAt.has(2)).toBe(false);
     wait.mock.restore();
-    for (const end of ends) end();
+    for (const end of releaseSlots) end();
   });
 
   it("what hangs in one service does not stop another one", async () => {
     await create(10, "hang");
     for (let n = 11; n < 16; n++) {
       await create(n);
-      await handled(n);
+      await waitUntilHandled(n);
     }
     release();
   });

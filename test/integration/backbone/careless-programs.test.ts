@@ -1,7 +1,7 @@
 /**
- * Random programs on `tx`, with missing awaits, parallel branches, caught errors, conflicts and duplicate keys. Several run
- * at once. Each ends with exactly the effects of its steps in the order of their calls, or with none and a clear error.
- * `CARELESS_RUNS` and `CARELESS_SEED` search further.
+ * Tests transactions with random programs that misuse `tx`: missing awaits, parallel branches, caught errors, conflicts
+ * and duplicate keys. Several programs run at once. Each must either commit the effects of its steps in call order, or
+ * commit nothing and throw a clear error. Set `CARELESS_RUNS` and `CARELESS_SEED` to try more programs.
  */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
@@ -11,9 +11,9 @@ import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const works = new Map();
+const programsByOwner = new Map();
 const service = await setUp(async (defer) => {
-  const handle = ({ payload }, tx) => works.get(payload.owner)(tx);
+  const handle = ({ payload }, tx) => programsByOwner.get(payload.owner)(tx);
   const consumes = { "plain.came": handle, "pure.came": { handle, pure: true } };
   const schema = { name: "shop", mixins: [consumerMixin()], consumes };
   const service = await isolate(schema, { mongoUrl: testServers().mongoUrl });
@@ -23,14 +23,17 @@ const service = await setUp(async (defer) => {
 });
 const { db, inTransaction } = service.broker.backbone.store("shop", {});
 
-const WAYS = {
-  action: (owner) => inTransaction(works.get(owner)),
-  group: (owner) => inTransaction(works.get(owner), { group: "one" }),
+const ENTRY_POINTS = {
+  action: (owner) => inTransaction(programsByOwner.get(owner)),
+  group: (owner) => inTransaction(programsByOwner.get(owner), { group: "one" }),
   handler: (owner) => service.deliver("plain.came", { owner }),
   pure: (owner) => service.deliver("pure.came", { owner }),
 };
 
-/** What each step does to MongoDB, and to the model. Rows are the program's own, and the counter is shared. */
+/**
+ * What each step does to MongoDB (`real`) and to the expected state (`model`). Each program has its own rows, and all
+ * programs share one counter.
+ */
 const STEPS = {
   insert: {
     real: ({ rows, _id, owner }) => rows.insertOne({ _id, owner, n: 0 }),
@@ -73,14 +76,15 @@ const block = fc.record({
   branches: fc.array(branch, { minLength: 1, maxLength: 3 }),
 });
 const program = fc.record({
-  way: fc.constantFrom(...Object.keys(WAYS)),
+  way: fc.constantFrom(...Object.keys(ENTRY_POINTS)),
   blocks: fc.array(block, { minLength: 1, maxLength: 2 }),
 });
 const emptyState = () => ({ rows: {}, counted: 0, published: 0, steps: 0, misread: 0 });
 
 async function runBranch(tx, owner, state, steps, join) {
   for (const { name, key, isLater, style } of steps) {
-    // A branch that nobody awaits is invisible while it waits for something else. Its late use of tx can only throw.
+    // Branches of a `forEach` get no delay. Nobody awaits them, so the transaction can't detect a delayed branch, whose
+    // later use of `tx` could only throw.
     if (style === "slow" && join !== "forEach") await turn();
     const open = (collection) =>
       isLater ? tx.collection(collection).later : tx.collection(collection);
@@ -103,16 +107,16 @@ async function runBranch(tx, owner, state, steps, join) {
 async function runProgram({ way, blocks }, owner) {
   let last = emptyState();
   const running = [];
-  works.set(owner, async (tx) => {
+  programsByOwner.set(owner, async (tx) => {
     const state = emptyState();
     last = state;
     for (const { join, branches } of blocks) {
-      const begun = branches.map((steps) => runBranch(tx, owner, state, steps, join));
-      running.push(Promise.allSettled(begun));
-      if (join !== "forEach") await Promise[join](begun);
+      const promises = branches.map((steps) => runBranch(tx, owner, state, steps, join));
+      running.push(Promise.allSettled(promises));
+      if (join !== "forEach") await Promise[join](promises);
     }
   });
-  const error = await WAYS[way](owner).then(
+  const error = await ENTRY_POINTS[way](owner).then(
     () => undefined,
     (error) => error,
   );
@@ -141,9 +145,9 @@ it("a careless program has exactly its effects, or none and a clear error", asyn
       db.collection("outbox").deleteMany({}),
       db.collection("counters").replaceOne({ _id: "all" }, { n: 0 }, { upsert: true }),
     ]);
-    const begun = programs.map(runProgram);
-    await Promise.allSettled(begun);
-    const states = await Promise.all(begun);
+    const promises = programs.map(runProgram);
+    await Promise.allSettled(promises);
+    const states = await Promise.all(promises);
     const rows = await db.collection("rows").find().toArray();
     expect({
       rows: Object.fromEntries(rows.map(({ _id, n }) => [_id, n])),

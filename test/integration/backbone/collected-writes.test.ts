@@ -1,4 +1,4 @@
-/** Writes whose result nobody reads share a command, and behave as if each had been sent at once. */
+/** Tests that a transaction batches writes whose results nobody reads, and that they behave as if sent immediately. */
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { type Document, MongoClient } from "mongodb";
@@ -50,8 +50,8 @@ async function start(defer: Defer) {
       work,
     );
   };
-  const failingCommits = <T>(how: object, work: () => Promise<T>): Promise<T> => {
-    const data = { ...how, failCommands: ["commitTransaction"], appName };
+  const failingCommits = <T>(failure: object, work: () => Promise<T>): Promise<T> => {
+    const data = { ...failure, failCommands: ["commitTransaction"], appName };
     return withFailCommand(admin, "alwaysOn", data, work);
   };
   return {
@@ -191,17 +191,19 @@ describe("collected writes", () => {
 });
 
 describe("a collected write that fails", () => {
-  const twice = (tx: Tx): void => {
+  const insertDuplicates = (tx: Tx): void => {
     tx.publish("thing.made", {});
     things(tx).later.insertMany(["a", "b"].map((_id) => ({ _id, code: "same" })));
   };
-  const once = async (tx: Tx): Promise<void> => {
+  const incrementAndPublish = async (tx: Tx): Promise<void> => {
     tx.publish("thing.made", {});
     things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
   };
 
   it("ends the transaction with a duplicate key that names its index", async () => {
-    const error = await store.inTransaction(async (tx) => twice(tx)).catch((e) => e);
+    const error = await store
+      .inTransaction(async (tx) => insertDuplicates(tx))
+      .catch((e) => e);
     expect([isDuplicateKey(error), isInfrastructureFailure(error)]).toEqual([
       true,
       false,
@@ -216,17 +218,17 @@ describe("a collected write that fails", () => {
   ])(
     "does so even if the operation that waited for it %s the error",
     async (_, react) => {
-      const ended = store.inTransaction(async (tx) => {
-        twice(tx);
+      const transaction = store.inTransaction(async (tx) => {
+        insertDuplicates(tx);
         await things(tx).insertOne({ _id: "c" }).catch(react);
       });
-      await expect(ended).rejects.toMatchObject({ code: 11_000 });
+      await expect(transaction).rejects.toMatchObject({ code: 11_000 });
       expect(await count("things")).toBe(0);
     },
   );
 
   it("commits nothing if the driver refuses it, which MongoDB does not notice", async () => {
-    const ended = store.inTransaction(async (tx) => {
+    const transaction = store.inTransaction(async (tx) => {
       await things(tx).insertOne({ _id: "a" });
       tx.publish("thing.made", {});
       things(tx).later.updateOne({ _id: "a" }, { n: 1 });
@@ -234,18 +236,22 @@ describe("a collected write that fails", () => {
         .findOne({})
         .catch(() => null);
     });
-    await expect(ended).rejects.toThrow("atomic");
+    await expect(transaction).rejects.toThrow("atomic");
     expect([await count("things"), await count("outbox")]).toEqual([0, 0]);
   });
 
   it("is tried again after a conflict", async () => {
-    await Promise.all(Array.from({ length: 6 }, () => store.inTransaction(once)));
+    await Promise.all(
+      Array.from({ length: 6 }, () => store.inTransaction(incrementAndPublish)),
+    );
     expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 6 }], 6]);
   });
 
   it("is tried again after a step-down, and is an outage on a full disk", async () => {
-    await failing(10_107, () => store.inTransaction(once));
-    const error = await failing(14_031, () => store.inTransaction(once).catch((e) => e));
+    await failing(10_107, () => store.inTransaction(incrementAndPublish));
+    const error = await failing(14_031, () =>
+      store.inTransaction(incrementAndPublish).catch((e) => e),
+    );
     expect([error.code, isInfrastructureFailure(error)]).toEqual([14_031, true]);
     expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 1 }], 1]);
   });
@@ -257,30 +263,33 @@ describe("simultaneous transactions that only collect writes", () => {
       things(tx).later.insertOne(thing);
       return tx.publish("thing.made", thing);
     });
-  const twenty = Array.from({ length: 20 }, (_, n) => ({ _id: `${n}`, code: `${n}` }));
+  const twentyThings = Array.from({ length: 20 }, (_, n) => ({
+    _id: `${n}`,
+    code: `${n}`,
+  }));
   const published = async () =>
     (await service.published()).map(({ payload }) => payload._id).sort();
 
   it("share their commands", async () => {
-    await Promise.all(twenty.map(make));
+    await Promise.all(twentyThings.map(make));
     expect(commands.length).toBeLessThan(20);
-    expect(await published()).toEqual(twenty.map(({ _id }) => _id).sort());
+    expect(await published()).toEqual(twentyThings.map(({ _id }) => _id).sort());
   });
 
   it("stay together if all of them change one counter", async () => {
     const countUp = async (tx) =>
       things(tx).later.updateOne({ _id: "all" }, { $inc: { n: 1 } }, { upsert: true });
-    await Promise.all(twenty.map(() => store.inTransaction(countUp)));
+    await Promise.all(twentyThings.map(() => store.inTransaction(countUp)));
     expect(await stored()).toEqual([{ _id: "all", n: 20 }]);
     expect(commands.length).toBeLessThan(10);
   });
 
   it("fail alone", async () => {
     await make({ _id: "first", code: "7" });
-    const results = await Promise.allSettled(twenty.map(make));
-    expect(results.flatMap((one, n) => (one.status === "rejected" ? [n] : []))).toEqual([
-      7,
-    ]);
+    const results = await Promise.allSettled(twentyThings.map(make));
+    expect(
+      results.flatMap((result, n) => (result.status === "rejected" ? [n] : [])),
+    ).toEqual([7]);
     expect(results[7]).toMatchObject({ reason: { code: 11_000 } });
     expect(await published()).toEqual((await stored()).map(({ _id }) => _id));
     expect(await count("things")).toBe(20);
@@ -290,10 +299,10 @@ describe("simultaneous transactions that only collect writes", () => {
     await using session = db.client.startSession();
     session.startTransaction();
     await db.collection<Thing>("things").insertOne({ _id: "7" }, { session });
-    const all = twenty.map(make);
-    await Promise.all(all.toSpliced(7, 1));
+    const pendingInserts = twentyThings.map(make);
+    await Promise.all(pendingInserts.toSpliced(7, 1));
     await session.abortTransaction();
-    await all[7];
+    await pendingInserts[7];
     expect(await count("things")).toBe(20);
   });
 
@@ -301,40 +310,42 @@ describe("simultaneous transactions that only collect writes", () => {
     const unknown = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
     const results = await failingCommits(unknown, () =>
       Promise.allSettled(
-        twenty.map(() => store.inTransaction(async (tx) => tx.publish("thing.made", {}))),
+        twentyThings.map(() =>
+          store.inTransaction(async (tx) => tx.publish("thing.made", {})),
+        ),
       ),
     );
-    expect(results.map((one) => one.status === "rejected" && one.reason.code)).toEqual(
-      twenty.map(() => "COMMIT_UNKNOWN"),
-    );
+    expect(
+      results.map((result) => result.status === "rejected" && result.reason.code),
+    ).toEqual(twentyThings.map(() => "COMMIT_UNKNOWN"));
     expect(await count("outbox")).toBe(20);
   });
 
   it("do not include one that has used its session", async () => {
     await make({ _id: "first" });
     const own = db.client.db(db.databaseName).collection<Thing>("things");
-    const ended = store.inTransaction(async (tx) => {
+    const transaction = store.inTransaction(async (tx) => {
       await own.insertOne({ _id: "a" }, { session: tx.session });
       things(tx).later.insertOne({ _id: "first" });
     });
-    await expect(ended).rejects.toMatchObject({ code: 11_000 });
+    await expect(transaction).rejects.toMatchObject({ code: 11_000 });
     expect(await stored()).toEqual([{ _id: "first" }]);
   });
 });
 
 describe("awaited inserts", () => {
   it("share a command, and are taken as they are at their call", async () => {
-    const [one, two] = [{ n: 1 }, { n: 2 }];
+    const [firstDoc, secondDoc] = [{ n: 1 }, { n: 2 }];
     const results = await store.inTransaction(async (tx) => {
-      const first = await things(tx).insertOne(one);
-      one.n = 7;
-      return [first, await things(tx).insertMany([two])];
+      const first = await things(tx).insertOne(firstDoc);
+      firstDoc.n = 7;
+      return [first, await things(tx).insertMany([secondDoc])];
     });
     expect(commands).toEqual(["insert"]);
-    expect(await stored()).toEqual([{ _id: one._id, n: 1 }, two]);
+    expect(await stored()).toEqual([{ _id: firstDoc._id, n: 1 }, secondDoc]);
     expect(results).toEqual([
-      { acknowledged: true, insertedId: one._id },
-      { acknowledged: true, insertedCount: 1, insertedIds: { 0: two._id } },
+      { acknowledged: true, insertedId: firstDoc._id },
+      { acknowledged: true, insertedCount: 1, insertedIds: { 0: secondDoc._id } },
     ]);
   });
 
@@ -353,22 +364,22 @@ describe("awaited inserts", () => {
     ["throws", () => Promise.reject(new Error("Something else."))],
   ])("fail at their await, also if the function then %s", async (_, next) => {
     await db.collection("things").insertOne({ _id: "a" });
-    const ended = store.inTransaction(async (tx) => {
+    const transaction = store.inTransaction(async (tx) => {
       await things(tx)
         .insertOne({ _id: "a" })
         .catch(() => Promise.reject(new Error("It is taken.")));
       await next(tx);
     });
-    await expect(ended).rejects.toThrow("It is taken.");
+    await expect(transaction).rejects.toThrow("It is taken.");
   });
 
   it("in code that nobody awaits commit nothing", async () => {
-    const ended = store.inTransaction(async (tx) => {
+    const transaction = store.inTransaction(async (tx) => {
       void things(tx)
         .insertOne({ _id: "a" })
         .then(() => new Promise(() => {}));
     });
-    await expect(ended).rejects.toMatchObject({ code: "TRANSACTION_ENDED" });
+    await expect(transaction).rejects.toMatchObject({ code: "TRANSACTION_ENDED" });
     expect(await count("things")).toBe(0);
   });
 
@@ -381,15 +392,15 @@ describe("awaited inserts", () => {
       return plain.countDocuments({}, { session: tx.session });
     };
     const counts = [
-      await other.store.inTransaction(insertAndCount),
-      await other.store.inTransaction(insertAndCount),
+      await secondNode.store.inTransaction(insertAndCount),
+      await secondNode.store.inTransaction(insertAndCount),
     ];
     expect([counts, runs]).toEqual([[1, 2], 3]);
-    other.commands.length = 0;
+    secondNode.commands.length = 0;
   });
 });
 
-const other = await setUp(start);
+const secondNode = await setUp(start);
 
 (isNew ? it : it.skip)(
   "a server that turns out to lack bulkWrite gets single commands",
@@ -398,9 +409,9 @@ const other = await setUp(start);
       tx.publish("thing.made", {});
       await tx.schedule(job("1"));
     };
-    await other.failing(59, () => other.store.inTransaction(write));
-    expect(other.commands).toEqual(["bulkWrite", "insert", "update"]);
-    expect(await other.service.published()).toHaveLength(1);
+    await secondNode.failing(59, () => secondNode.store.inTransaction(write));
+    expect(secondNode.commands).toEqual(["bulkWrite", "insert", "update"]);
+    expect(await secondNode.service.published()).toHaveLength(1);
   },
 );
 

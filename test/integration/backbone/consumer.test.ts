@@ -22,7 +22,7 @@ const {
   publish,
 } = await setUpConsumer();
 
-const withState = (awaited: string) => () =>
+const describeWithState = (awaited: string) => () =>
   `${awaited}; ${consumer().busy() ?? "idle"}, ${JSON.stringify(consumer().counts)}`;
 
 describe("a consumer", () => {
@@ -49,8 +49,8 @@ describe("a consumer", () => {
     const fresh = Array.from({ length: 50 }, () => envelope(12));
     // Old and new events are interleaved, and each is sent twice.
     for (const [index, event] of fresh.entries())
-      for (const one of [event, done[index * 2], done[index * 2 + 1]] as object[])
-        for (let i = 0; i < 2; i++) publish(one);
+      for (const delivery of [event, done[index * 2], done[index * 2 + 1]] as object[])
+        for (let i = 0; i < 2; i++) publish(delivery);
     await waitFor(() => consumer().counts.duplicates === duplicates + 250, {
       message: "250 duplicates",
     });
@@ -107,12 +107,15 @@ describe("a consumer", () => {
   });
 
   it("tries a failing event at 0, 0, 1, 2, 4 and 8 s, then dead-letters it; another consumer sees it once", async () => {
-    /** @returns the most milliseconds by which an attempt exceeded 1.5 times its wait */
-    const lateness = async (index: number): Promise<number> => {
+    /**
+     * Lets one event fail until it becomes a dead letter, and measures how late its retries were.
+     * @returns the most milliseconds by which a retry exceeded 1.5 times its planned delay
+     */
+    const measureLateness = async (index: number): Promise<number> => {
       const n = 200 + index;
       const event = envelope(n, {}, { mode: "fail" });
       publish(event);
-      const letter = await waitFor(
+      const deadLetter = await waitFor(
         () => deadLetters().findOne({ eventId: event.eventId }),
         {
           message: "the dead letter",
@@ -120,12 +123,12 @@ describe("a consumer", () => {
       );
       const times = runs.filter((run) => run.n === n).map((run) => run.at);
       expect(times).toHaveLength(6);
-      const late = [0, 1_000, 2_000, 4_000, 8_000].map((wantedMs, at) => {
-        const gapMs = (times[at + 1] as number) - (times[at] as number);
+      const latenessesMs = [0, 1_000, 2_000, 4_000, 8_000].map((wantedMs, retryIndex) => {
+        const gapMs = (times[retryIndex + 1] as number) - (times[retryIndex] as number);
         expect(gapMs).toBeGreaterThanOrEqual(wantedMs);
         return gapMs - 1.5 * wantedMs;
       });
-      expect(letter).toMatchObject({
+      expect(deadLetter).toMatchObject({
         code: "TypeError",
         attempts: 6,
         consumer: "search",
@@ -135,9 +138,9 @@ describe("a consumer", () => {
         .collection<{ _id: string; failures: unknown[] }>("attempts")
         .findOne({ _id: `search/${event.eventId}` })) ?? { failures: [] };
       expect(failures).toHaveLength(6);
-      return Math.max(...late);
+      return Math.max(...latenessesMs);
     };
-    expect(await bestOf(1_000, lateness)).toBeLessThanOrEqual(1_000);
+    expect(await bestOf(1_000, measureLateness)).toBeLessThanOrEqual(1_000);
   });
 
   it("succeeds at the second attempt without a retry queue when the first one failed", async () => {
@@ -231,10 +234,13 @@ describe("a consumer", () => {
     await waitFor(async () => (await effects().countDocuments({ n: 15 })) === 20, {
       message: "the neighbours",
     });
-    const letter = await waitFor(() => deadLetters().findOne({ eventId: body.eventId }), {
-      message: "its dead letter",
-    });
-    expect(letter).toMatchObject({ code: "UNAVAILABLE", attempts: 6 });
+    const deadLetter = await waitFor(
+      () => deadLetters().findOne({ eventId: body.eventId }),
+      {
+        message: "its dead letter",
+      },
+    );
+    expect(deadLetter).toMatchObject({ code: "UNAVAILABLE", attempts: 6 });
     expect(consumer().counts.pauses).toBe(pauses);
   });
 
@@ -246,7 +252,7 @@ describe("a consumer", () => {
     for (const event of [...neighbours.slice(5), body, ...neighbours.slice(0, 5)])
       publish(event);
     await waitFor(async () => (await effects().countDocuments({ n: 16 })) === 10, {
-      message: withState("the neighbours"),
+      message: describeWithState("the neighbours"),
     });
     unanswered.delete(17);
     await waitFor(
@@ -264,7 +270,7 @@ describe("a consumer", () => {
         publish(event);
         return effects().findOne({ _id: event.eventId });
       },
-      { message: withState("an effect after the queue came back") },
+      { message: describeWithState("an effect after the queue came back") },
     );
   });
 });

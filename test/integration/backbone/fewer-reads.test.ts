@@ -1,4 +1,4 @@
-/** Reads of several collections share a command, and quiet outboxes are not read. */
+/** Tests that reads of several collections share one command, and that the relay does not poll idle outboxes. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { OUTBOX } from "#backbone/operations";
@@ -61,12 +61,12 @@ describe("readTogether", () => {
 
 describe("reads by id", () => {
   it("share a command across collections, which keep their own documents", async () => {
-    const asked = [
+    const reads = [
       createIdLoader(cups)("1"),
       createIdLoader(pots)("1"),
       createIdLoader(pots)("2"),
     ];
-    expect(await Promise.all(asked)).toEqual([
+    expect(await Promise.all(reads)).toEqual([
       { _id: "1", n: 1 },
       { _id: "1", n: -1 },
       null,
@@ -95,25 +95,27 @@ it("the relay reads a quiet outbox only when a row came, or if it can't know", a
   });
   const outbox = db.collection(OUTBOX);
   const send = () => outbox.insertOne({ timestamp: sentAt, arrived: SET_BY_SERVER });
-  const waited = async (hasNoticedAll: boolean): Promise<number> => {
+  const measureBacklogSeconds = async (hasNoticedAll: boolean): Promise<number> => {
     await monitor.refresh(hasNoticedAll);
     return monitor.oldestSeconds;
   };
-  expect(await waited(true)).toBe(0);
+  expect(await measureBacklogSeconds(true)).toBe(0);
   commands.length = 0;
-  await waited(true);
+  await measureBacklogSeconds(true);
   expect(commands).toEqual([]);
 
   await send();
   monitor.markActive(db.databaseName);
-  expect([await waited(true), await waited(true)]).toEqual([20, 20]);
+  expect([await measureBacklogSeconds(true), await measureBacklogSeconds(true)]).toEqual([
+    20, 20,
+  ]);
   await outbox.deleteMany({});
-  expect(await waited(true)).toBe(0);
+  expect(await measureBacklogSeconds(true)).toBe(0);
 
   await send();
-  expect(await waited(false)).toBe(20);
+  expect(await measureBacklogSeconds(false)).toBe(20);
 
-  // An event with a time in the past has waited only since it was written.
+  // The age counts from when the row was written, even if the event's own timestamp is much older.
   await outbox.updateMany({}, { $set: { timestamp: new Date(0) } });
-  expect(await waited(false)).toBeLessThanOrEqual(21);
+  expect(await measureBacklogSeconds(false)).toBeLessThanOrEqual(21);
 });

@@ -1,4 +1,4 @@
-/** Messages of another team: their own event types, and properties that a copy can't keep. */
+/** Tests messages from other applications: unknown event types, and headers that can't be copied to a dead letter. */
 import { describe, expect, it } from "@jest/globals";
 import amqp, { type Options } from "amqplib";
 import { newId } from "#backbone/basics";
@@ -17,12 +17,12 @@ import { envelope } from "../../support/fixtures/consumer.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const WILDCARD = "*.created";
-const seen: string[] = [];
+const handledIds: string[] = [];
 
 const { world, broker, channel } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const note = handler(async ({ eventId }) => void seen.push(eventId), {
+  const note = handler(async ({ eventId }) => void handledIds.push(eventId), {
     pattern: WILDCARD,
   });
   const broker = await world.startBroker({
@@ -34,7 +34,7 @@ const { world, broker, channel } = await setUp(async (defer) => {
   return { world, broker, channel: await connection.createChannel() };
 });
 
-const stored = (service: string, name: string, filter: object) =>
+const waitForDocument = (service: string, name: string, filter: object) =>
   waitFor(
     () =>
       world.client
@@ -59,10 +59,10 @@ describe("another team's event type that matches a wildcard", () => {
     const parcel = envelope(1, { eventType: "parcel.created" }, { userId });
     const { eventId } = parcel;
     publish(parcel, { appId: "parcels" });
-    expect(await stored("search", "inbox", { eventId })).toMatchObject({
+    expect(await waitForDocument("search", "inbox", { eventId })).toMatchObject({
       result: "ignored",
     });
-    expect(await stored("analytics", "events", { _id: eventId })).toMatchObject({
+    expect(await waitForDocument("analytics", "events", { _id: eventId })).toMatchObject({
       eventType: "parcel.created",
       producer: "parcels",
       personId: userId,
@@ -70,7 +70,7 @@ describe("another team's event type that matches a wildcard", () => {
     });
     const { consumer } = broker.getLocalService("search") as ConsumingService;
     await waitFor(() => consumer.counts.foreign === 1, { message: "the count" });
-    expect(seen).not.toContain(eventId);
+    expect(handledIds).not.toContain(eventId);
   });
 });
 
@@ -84,7 +84,7 @@ describe("a message that can't be copied as it is", () => {
     const event = envelope(2, { version: "v9" });
     publish(event, { ...options, correlationId: "request-1" });
     expect(
-      await stored("search", "dead_letters", { eventId: event.eventId }),
+      await waitForDocument("search", "dead_letters", { eventId: event.eventId }),
     ).toMatchObject({
       code: "UNKNOWN_VERSION",
       properties: {
@@ -101,6 +101,6 @@ it("a message whose header has a table with the key ! keeps it as a dead letter"
   const event = envelope(2, { version: "v9" });
   publish(event, { headers: { odd } });
   expect(
-    await stored("search", "dead_letters", { eventId: event.eventId }),
+    await waitForDocument("search", "dead_letters", { eventId: event.eventId }),
   ).toMatchObject({ code: "UNKNOWN_VERSION", properties: { headers: { odd } } });
 });

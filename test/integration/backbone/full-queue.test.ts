@@ -1,4 +1,4 @@
-/** Another team's queue is full and rejects publishes. */
+/** Tests the relay when another application's queue is full and rejects published events. */
 
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
@@ -8,7 +8,7 @@ import { many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay(10_000);
 
-const tenure = async () => (await lab.relay.status()).tenure;
+const loadTenureStatus = async () => (await lab.relay.status()).tenure;
 const areRefused = async (ids: string[]): Promise<boolean> =>
   (await lab
     .outbox()
@@ -32,32 +32,37 @@ describe("events that a full queue refuses", () => {
     await waitFor(async () => (await lab.effects(ids)) === 20, {
       message: "the effects",
     });
-    await waitFor(async () => (await tenure())?.pending === 0, {
+    await waitFor(async () => (await loadTenureStatus())?.pending === 0, {
       message: "the checkpoint",
     });
 
     await lab.relay.stop();
     const { messageCount: before } = await lab.channel.checkQueue("witness.q");
     lab.relay.start();
-    await waitFor(async () => (await tenure())?.refusedKeys.join() === "ticket.created", {
-      message: "the cause in the next relay's status",
-    });
-    const triedAgain = () =>
+    await waitFor(
+      async () => (await loadTenureStatus())?.refusedKeys.join() === "ticket.created",
+      {
+        message: "the cause in the next relay's status",
+      },
+    );
+    const findRetriedRows = () =>
       lab
         .outbox()
         .find({ "refused.count": { $gt: 1 } })
         .toArray();
-    await waitFor(async () => (await triedAgain()).length > 0, { message: "a probe" });
+    await waitFor(async () => (await findRetriedRows()).length > 0, {
+      message: "a probe",
+    });
     const { messageCount: copies } = await lab.channel.checkQueue("witness.q");
-    const probes = await triedAgain();
+    const probes = await findRetriedRows();
     expect(probes).toHaveLength(1);
-    // One more probe may be on its way.
+    // The relay probes the full queue by resending one row. One more probe may be in flight.
     expect(copies).toBeLessThanOrEqual(before + (probes[0]?.refused?.count ?? 0));
     expect(await published(ids)).toBe(false);
 
     await lab.channel.deleteQueue("partner.q");
     await waitFor(() => published(ids), { message: "the receipts", deadlineMs: 60_000 });
-    await waitFor(async () => (await tenure())?.refusedKeys.length === 0, {
+    await waitFor(async () => (await loadTenureStatus())?.refusedKeys.length === 0, {
       message: "a clean status",
     });
     expect(await lab.outbox().countDocuments({ refused: { $exists: true } })).toBe(0);

@@ -1,3 +1,4 @@
+/** Tests that queue lengths include the retries that RabbitMQ holds because it can't forward them. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { queueDepths } from "#backbone/operations";
@@ -18,7 +19,7 @@ const { managementUrl } = testServers();
 describe("a retry that RabbitMQ holds", () => {
   it("counts in the length of its queue", async () => {
     const channel = await connection.createConfirmChannel();
-    // RabbitMQ holds the message because its target is missing.
+    // RabbitMQ holds the expired message, because its dead-letter target `lab.q` does not exist.
     await channel.assertQueue("lab.retry.1s", {
       arguments: {
         "x-queue-type": "quorum",
@@ -31,18 +32,22 @@ describe("a retry that RabbitMQ holds", () => {
     });
     channel.sendToQueue("lab.retry.1s", Buffer.from("held"));
     await channel.waitForConfirms();
-    const held = () =>
+    const countHeld = () =>
       createHeldMessageCounter({ managementUrl, amqpUrl, logger: console })();
-    await waitFor(async () => (await held()).get("lab.retry.1s") === 1, {
+    await waitFor(async () => (await countHeld()).get("lab.retry.1s") === 1, {
       message: "RabbitMQ's next statistics",
       everyMs: 250,
     });
-    const asking = { connected: true, createChannel: () => connection.createChannel() };
-    expect(await queueDepths(asking, ["lab.retry.1s"])).toMatchObject([{ messages: 0 }]);
-    expect(await queueDepths(asking, ["lab.retry.1s", "lab.q"], held)).toMatchObject([
-      { messages: 1 },
-      { messages: null },
+    const amqpConnection = {
+      connected: true,
+      createChannel: () => connection.createChannel(),
+    };
+    expect(await queueDepths(amqpConnection, ["lab.retry.1s"])).toMatchObject([
+      { messages: 0 },
     ]);
+    expect(
+      await queueDepths(amqpConnection, ["lab.retry.1s", "lab.q"], countHeld),
+    ).toMatchObject([{ messages: 1 }, { messages: null }]);
   });
 
   it.each([
@@ -51,12 +56,12 @@ describe("a retry that RabbitMQ holds", () => {
     ["is not a URL", "rabbit", amqpUrl],
   ])(
     "is left out, with a warning, if the address %s",
-    async (why, managementUrl, amqpUrl) => {
+    async (reason, managementUrl, amqpUrl) => {
       const warnings: unknown[] = [];
       const logger = { warn: (line: unknown) => void warnings.push(line) };
-      const held = createHeldMessageCounter({ managementUrl, amqpUrl, logger });
-      expect([(await held()).size, (await held()).size]).toEqual([0, 0]);
-      expect(warnings).toEqual([expect.stringContaining(why)]);
+      const countHeld = createHeldMessageCounter({ managementUrl, amqpUrl, logger });
+      expect([(await countHeld()).size, (await countHeld()).size]).toEqual([0, 0]);
+      expect(warnings).toEqual([expect.stringContaining(reason)]);
     },
   );
 });

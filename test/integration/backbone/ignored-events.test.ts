@@ -1,3 +1,4 @@
+/** Tests the handler options `when`, which filters events, and `lingerMs`, which waits to fill a batch. */
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
 import { INBOX, type InboxEntry } from "#backbone/operations";
@@ -19,14 +20,14 @@ import relayService from "../../../services/relay/relay.service.ts";
 
 const PREFETCH = 4;
 const handled: number[] = [];
-const note: ProbeHandle = async ({ payload }) => void handled.push(payload.n);
+const recordEvent: ProbeHandle = async ({ payload }) => void handled.push(payload.n);
 const when = ({ mode }: ProbePayload): boolean => {
   if (mode === "breaks") throw new TypeError("a mistake in the condition");
   return mode !== "foreign";
 };
 const handlers = [
-  handler(note, { when }),
-  handler(note, { pattern: "ticket.closed", lingerMs: HOUR_MS }),
+  handler(recordEvent, { when }),
+  handler(recordEvent, { pattern: "ticket.closed", lingerMs: HOUR_MS }),
 ];
 const world = await createWorld({ CONSUMER_PREFETCH: PREFETCH });
 afterAll(world.dispose);
@@ -44,7 +45,7 @@ const publish = (eventType: string, payload: ProbePayload): Promise<string> =>
     .store("tickets", { actorId: "system:test" })
     .inTransaction(async (tx) => (tx as unknown as LooseTx).publish(eventType, payload));
 
-async function resultOf(eventId: string): Promise<InboxEntry["result"]> {
+async function waitForInboxResult(eventId: string): Promise<InboxEntry["result"]> {
   const inbox = backbone.database("search").collection<InboxEntry>(INBOX);
   return (await waitFor(() => inbox.findOne({ eventId }), { message: "the inbox entry" }))
     .result;
@@ -53,27 +54,34 @@ async function resultOf(eventId: string): Promise<InboxEntry["result"]> {
 describe("a handler with a condition", () => {
   it("runs for the events it selects; the others are in the inbox as ignored", async () => {
     expect(
-      await resultOf(await publish("ticket.created", { n: 1, mode: "foreign" })),
+      await waitForInboxResult(
+        await publish("ticket.created", { n: 1, mode: "foreign" }),
+      ),
     ).toBe("ignored");
-    expect(await resultOf(await publish("ticket.created", { n: 2 }))).toBe("handled");
+    expect(await waitForInboxResult(await publish("ticket.created", { n: 2 }))).toBe(
+      "handled",
+    );
     expect(handled).toEqual([2]);
   });
 
   it("runs if the condition throws", async () => {
     expect(
-      await resultOf(await publish("ticket.created", { n: 3, mode: "breaks" })),
+      await waitForInboxResult(await publish("ticket.created", { n: 3, mode: "breaks" })),
     ).toBe("handled");
   });
 });
 
 describe("an event that waits for others to share its transaction", () => {
   it("does not hold up an urgent one that arrives after it", async () => {
-    const patient = await publish("ticket.closed", { n: 4 });
+    const lingeringId = await publish("ticket.closed", { n: 4 });
     const tickets = backbone.database("tickets");
-    await waitFor(async () => (await readPublicationTimes(tickets, [patient])).size > 0, {
-      message: "the first event's publication",
-    });
-    await resultOf(await publish("ticket.created", { n: 5 }));
+    await waitFor(
+      async () => (await readPublicationTimes(tickets, [lingeringId])).size > 0,
+      {
+        message: "the first event's publication",
+      },
+    );
+    await waitForInboxResult(await publish("ticket.created", { n: 5 }));
     expect(handled.slice(-2)).toEqual([4, 5]);
   });
 
@@ -81,7 +89,7 @@ describe("an event that waits for others to share its transaction", () => {
     const eventIds = await Promise.all(
       Array.from({ length: PREFETCH }, () => publish("ticket.closed", { n: 6 })),
     );
-    expect(await Promise.all(eventIds.map(resultOf))).toEqual(
+    expect(await Promise.all(eventIds.map(waitForInboxResult))).toEqual(
       Array(PREFETCH).fill("handled"),
     );
   });

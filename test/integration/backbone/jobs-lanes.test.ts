@@ -1,4 +1,4 @@
-/** Lanes and the gate: a long queue keeps nobody else waiting, and all runners together keep to the provider's rate. */
+/** Tests job lanes and the rate gate: a long queue blocks no other lane, and all runners share one rate limit. */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { JobKind, PoolOptions } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -37,12 +37,12 @@ describe("jobs in lanes", () => {
   const logger = { debug() {}, info() {}, warn() {}, error() {} };
   const nothing = async () => {};
 
-  function runner(
+  function createRunner(
     run: (name: string) => Promise<void>,
     pools: PoolOptions[],
     more: Partial<JobKind<"tickets", Data>> = {},
   ) {
-    const made = new JobRunner<"tickets">({
+    const newRunner = new JobRunner<"tickets">({
       service: "tickets",
       backbone: broker.backbone,
       tools: toolsFor(broker, logger),
@@ -58,11 +58,11 @@ describe("jobs in lanes", () => {
       giveUp: () => nothing,
       ...more,
     };
-    made.add(kind);
-    runners.push(made);
-    return made;
+    newRunner.add(kind);
+    runners.push(newRunner);
+    return newRunner;
   }
-  const schedule = (_on: JobRunner<"tickets">, lane: string, names: string[]) =>
+  const schedule = (_runner: JobRunner<"tickets">, lane: string, names: string[]) =>
     broker.backbone
       .store("tickets", {})
       .inTransaction((tx) =>
@@ -70,27 +70,28 @@ describe("jobs in lanes", () => {
           ...names.map((name) => ({ kind: "probe", key: name, data: { name }, lane })),
         ),
       );
-  const names = (of: string, count: number) =>
-    Array.from({ length: count }, (_, n) => `${of} ${n}`);
+  const names = (prefix: string, count: number) =>
+    Array.from({ length: count }, (_, n) => `${prefix} ${n}`);
 
   afterEach(async () => {
-    await Promise.all(runners.splice(0).map((one) => one.stop()));
+    await Promise.all(runners.splice(0).map((jobRunner) => jobRunner.stop()));
     await jobs().deleteMany({});
   });
 
   it("an urgent job goes before the rest of a long queue in another lane of its pool", async () => {
     const ran: string[] = [];
-    const on = runner(
+    const jobRunner = createRunner(
       async (name) => void ran.push(name),
       [{ concurrency: 1, lanes: LANES }],
     );
-    await schedule(on, "bulk", names("bulk", 200));
-    await on.start();
+    await schedule(jobRunner, "bulk", names("bulk", 200));
+    await jobRunner.start();
     await waitFor(() => ran.length >= 5, { message: "the queue on its way" });
     const before = ran.length;
-    await schedule(on, "urgent", names("urgent", 3));
+    await schedule(jobRunner, "urgent", names("urgent", 3));
     await waitFor(() => ran.length === 203, { message: "all of it" });
-    // What ran while the urgent ones were being committed is not the lanes' doing.
+    // Bulk jobs may run while the urgent jobs are being committed, so only the order from the first urgent job on is
+    // checked.
     const done = ran.filter((name) => name.startsWith("bulk")).length;
     const behind = ran.length - 1 - ran.indexOf("urgent 2");
     expect([done, behind > 0, before < 203]).toEqual([200, true, true]);
@@ -102,30 +103,30 @@ describe("jobs in lanes", () => {
 
   it("a pool whose jobs hang keeps no other pool waiting", async () => {
     const ran: string[] = [];
-    let letGo = () => {};
+    let release = () => {};
     const hanging = new Promise<void>((resolve) => {
-      letGo = resolve;
+      release = resolve;
     });
     const pools = [
       { concurrency: 2, lanes: { slow: 1 } },
       { concurrency: 2, lanes: { quick: 1 } },
     ];
-    const on = runner(async (name) => {
+    const jobRunner = createRunner(async (name) => {
       if (name.startsWith("slow")) await hanging;
       ran.push(name);
     }, pools);
-    await on.start();
-    await schedule(on, "slow", names("slow", 5));
-    await schedule(on, "quick", names("quick", 20));
+    await jobRunner.start();
+    await schedule(jobRunner, "slow", names("slow", 5));
+    await schedule(jobRunner, "quick", names("quick", 20));
     await waitFor(() => ran.length === 20, { message: "the quick ones" });
     expect(ran.every((name) => name.startsWith("quick"))).toBe(true);
-    letGo();
+    release();
     await waitFor(() => ran.length === 25, { message: "the slow ones" });
   });
 
   it("a lane that no pool has is refused: its jobs would never run", async () => {
-    const on = runner(nothing, [{ concurrency: 1, lanes: LANES }]);
-    await expect(schedule(on, "nowhere", ["lost"])).rejects.toThrow(
+    const jobRunner = createRunner(nothing, [{ concurrency: 1, lanes: LANES }]);
+    await expect(schedule(jobRunner, "nowhere", ["lost"])).rejects.toThrow(
       "no pool has the lane nowhere",
     );
   });
@@ -133,18 +134,18 @@ describe("jobs in lanes", () => {
   it("two runners behind one gate together keep to its rate", async () => {
     const perSecond = 40;
     const name = newId();
-    const at: number[] = [];
+    const startTimes: number[] = [];
     const make = () =>
-      runner(
-        async () => void at.push(performance.now()),
+      createRunner(
+        async () => void startTimes.push(performance.now()),
         [{ concurrency: 4, lanes: LANES, gate: new RateGate(db(), name, perSecond) }],
       );
-    const [one, two] = [make(), make()];
-    await schedule(one, "bulk", names("mail", 60));
-    const since = performance.now();
-    await Promise.all([one.start(), two.start()]);
-    await waitFor(() => at.length === 60, { message: "all of them" });
-    const seconds = (Math.max(...at) - since) / 1000;
+    const [firstRunner, secondRunner] = [make(), make()];
+    await schedule(firstRunner, "bulk", names("mail", 60));
+    const startedAt = performance.now();
+    await Promise.all([firstRunner.start(), secondRunner.start()]);
+    await waitFor(() => startTimes.length === 60, { message: "all of them" });
+    const seconds = (Math.max(...startTimes) - startedAt) / 1000;
     expect(60 / seconds).toBeLessThan(perSecond * 1.1);
     // The last job has run, but may not be deleted yet.
     await waitFor(async () => (await jobs().countDocuments({})) === 0, {
@@ -155,21 +156,21 @@ describe("jobs in lanes", () => {
   it("a pause shuts the gate: the claimed job is given back untouched, and runs when the pause is over", async () => {
     const gate = new RateGate(db(), newId(), 0);
     const ran: number[] = [];
-    const on = runner(
+    const jobRunner = createRunner(
       async () => void ran.push(performance.now()),
       [{ concurrency: 2, lanes: LANES, gate }],
     );
-    const since = performance.now();
+    const startedAt = performance.now();
     await gate.pause(11_000);
-    await schedule(on, "urgent", ["waits"]);
-    await on.start();
+    await schedule(jobRunner, "urgent", ["waits"]);
+    await jobRunner.start();
     await waitFor(
       async () => (await jobs().findOne({ attempts: 0, token: null })) !== null,
       { message: "it is back" },
     );
     expect(ran).toEqual([]);
     await waitFor(() => ran.length === 1, { message: "the run" });
-    expect((ran[0] as number) - since).toBeGreaterThan(10_900);
+    expect((ran[0] as number) - startedAt).toBeGreaterThan(10_900);
   });
 
   it("at the end of what a job may wait nobody gets a slot that another one has", async () => {
@@ -199,19 +200,20 @@ describe("jobs in lanes", () => {
   });
 
   it("what waits for its turn when the runner stops is given back", async () => {
-    // Turns are 3 s apart: far enough for a slow machine, and all four still get one.
+    // The gate lets one job start every 3 s. That is long enough for a slow machine, and short enough that all four
+    // jobs are granted a start time.
     const gate = new RateGate(db(), newId(), 1 / 3);
     const ran: string[] = [];
-    const on = runner(
+    const jobRunner = createRunner(
       async (name) => void ran.push(name),
       [{ concurrency: 4, lanes: LANES, gate }],
     );
-    await schedule(on, "bulk", names("mail", 4));
-    await on.start();
+    await schedule(jobRunner, "bulk", names("mail", 4));
+    await jobRunner.start();
     await waitFor(() => ran.length === 1, { message: "the first" });
-    await on.stop();
-    const left = await jobs().find({}).toArray();
-    expect(left.map(({ attempts, token }) => [attempts, token])).toEqual([
+    await jobRunner.stop();
+    const remainingJobs = await jobs().find({}).toArray();
+    expect(remainingJobs.map(({ attempts, token }) => [attempts, token])).toEqual([
       [0, null],
       [0, null],
       [0, null],
@@ -220,7 +222,7 @@ describe("jobs in lanes", () => {
 
   it("a free retry burns no attempt", async () => {
     const attempts: number[] = [];
-    const on = runner(nothing, [], {
+    const jobRunner = createRunner(nothing, [], {
       run: async (job) => {
         attempts.push(job.attempts);
         if (attempts.length < 3) throw new Error("full");
@@ -228,7 +230,7 @@ describe("jobs in lanes", () => {
       },
       retryAfter: () => ({ inMs: 0, free: true }),
     });
-    await on.start();
+    await jobRunner.start();
     await broker.backbone
       .store("tickets", {})
       .inTransaction((tx) =>

@@ -1,4 +1,4 @@
-/** A job that is rescheduled while it runs starts again after that run, never at the same time. */
+/** Tests that a job that is rescheduled while it runs starts again after that run, never concurrently. */
 import { expect, it } from "@jest/globals";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -23,9 +23,9 @@ async function startFirstRun(kindOptions = {}, runnerOptions = {}) {
     if (job.data.n === 1) await end.promise;
     return settles(job);
   };
-  const on = runner(kind(run, kindOptions), runnerOptions);
-  await on.start();
-  await schedule(on, 1);
+  const jobRunner = runner(kind(run, kindOptions), runnerOptions);
+  await jobRunner.start();
+  await schedule(jobRunner, 1);
   return { signal: await started.promise, end, runs };
 }
 
@@ -35,12 +35,12 @@ it.each([
   ["fails permanently", "reject", {}],
 ])(
   "a job that is rescheduled twice runs once more with the newest data after its run %s",
-  async (_, how, options) => {
+  async (_, settleMethod, options) => {
     const { end, runs } = await startFirstRun(options);
     await reschedule(2);
     await reschedule(3);
     expect(await claim()).toEqual([]);
-    end[how](new Error("The provider is down."));
+    end[settleMethod](new Error("The provider is down."));
     await waitForEffect(3);
     expect([runs, await effects().countDocuments()]).toEqual([[1, 3], 1]);
   },
@@ -64,9 +64,9 @@ it("a replaced run that hangs holds up the new job only until its time limit", a
     if (job.data.n === 1) await reschedule(2).then(() => new Promise(() => {}));
     return settles(job);
   };
-  const on = runner(kind(run, { timeoutMs: 1_000 }));
-  await on.start();
-  await schedule(on, 1);
+  const jobRunner = runner(kind(run, { timeoutMs: 1_000 }));
+  await jobRunner.start();
+  await schedule(jobRunner, 1);
   await waitForEffect(2);
 });
 
@@ -102,9 +102,9 @@ it("a job can reschedule its own key during its run, and with its result", async
     if (job.data.n === 1) await reschedule(2);
     return job.data.n === 2 ? (tx) => tx.reschedule(replacement(3)) : settles(job);
   };
-  const on = runner(kind(run));
-  await on.start();
-  await schedule(on, 1);
+  const jobRunner = runner(kind(run));
+  await jobRunner.start();
+  await schedule(jobRunner, 1);
   await waitForEffect(3);
 });
 

@@ -1,4 +1,4 @@
-/** Jobs that end at the same moment share one transaction. */
+/** Tests that jobs that finish at the same moment write their results in one transaction. */
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { JobKind } from "#backbone";
@@ -12,8 +12,8 @@ const { jobs, effects, store, runner } = await setUpJobs();
 
 describe("jobs whose ends are written together", () => {
   /** Each transaction that reaches `endTogether` records its jobs' numbers and correlation ids here. */
-  const written: { ns: number[]; causes: string[] }[] = [];
-  const together = (
+  const transactions: { ns: number[]; causes: string[] }[] = [];
+  const buildJobKind = (
     end: (job: JobDoc<Data>) => Promise<number>,
   ): JobKind<"tickets", Data, number> => ({
     kind: "probe",
@@ -21,7 +21,7 @@ describe("jobs whose ends are written together", () => {
     retryAfter: () => null,
     giveUp: ({ data }) => -data.n,
     endTogether: async (ends) => {
-      written.push({
+      transactions.push({
         ns: ends.map(({ end }) => end),
         causes: ends.map(({ tx }) => String(tx.cause.correlationId)),
       });
@@ -33,21 +33,24 @@ describe("jobs whose ends are written together", () => {
         .insertMany(docs);
     },
   });
-  const settledNs = async () =>
+  const loadEffectNumbers = async () =>
     (await effects().find({}).toArray())
       .map(({ n }) => n)
       .sort((a, b) => Number(a) - Number(b));
   /** Runs the jobs so that they end together: none ends before all have begun. */
-  const begin = async (end: (job: JobDoc<Data>) => Promise<number>, ...ns: number[]) => {
+  const runTogether = async (
+    end: (job: JobDoc<Data>) => Promise<number>,
+    ...ns: number[]
+  ) => {
     let begun = 0;
     const allBegun = Promise.withResolvers<void>();
-    const kindOf = together(async (job) => {
+    const jobKind = buildJobKind(async (job) => {
       const ended = await end(job);
       if (++begun === ns.length) allBegun.resolve();
       await allBegun.promise;
       return ended;
     });
-    const on = runner(kindOf);
+    const jobRunner = runner(jobKind);
     const scheduled = ns.map((n) => ({
       kind: "probe",
       key: String(n),
@@ -55,7 +58,7 @@ describe("jobs whose ends are written together", () => {
       cause: { correlationId: `request-${n}` },
     }));
     await store().inTransaction((tx) => tx.schedule(...scheduled));
-    await on.start();
+    await jobRunner.start();
     await waitFor(
       async () =>
         (await jobs().countDocuments({ token: { $ne: "somebody else's" } })) === 0,
@@ -65,14 +68,14 @@ describe("jobs whose ends are written together", () => {
     );
   };
   beforeEach(() => {
-    written.length = 0;
+    transactions.length = 0;
   });
 
   it("runs that come to an end together are one transaction, and each has its own cause", async () => {
-    await begin(async (job) => job.data.n, 21, 22, 23, 24);
-    expect(await settledNs()).toEqual([21, 22, 23, 24]);
-    expect(written[0]?.ns).toHaveLength(4);
-    for (const { ns, causes } of written)
+    await runTogether(async (job) => job.data.n, 21, 22, 23, 24);
+    expect(await loadEffectNumbers()).toEqual([21, 22, 23, 24]);
+    expect(transactions[0]?.ns).toHaveLength(4);
+    for (const { ns, causes } of transactions)
       expect(causes).toEqual(ns.map((n) => `request-${n}`));
   });
 
@@ -82,13 +85,13 @@ describe("jobs whose ends are written together", () => {
         await jobs().updateOne({ _id }, { $set: { token: "somebody else's" } });
       return data.n;
     };
-    await begin(run, 31, 32, 33);
-    expect(await settledNs()).toEqual([31, 33]);
+    await runTogether(run, 31, 32, 33);
+    expect(await loadEffectNumbers()).toEqual([31, 33]);
     expect(await jobs().countDocuments({ _id: "probe/32" })).toBe(1);
   });
 
   it("a job whose end fails is given up; its neighbours are not", async () => {
-    await begin(async ({ data }) => (data.n === 42 ? 666 : data.n), 41, 42, 43);
-    expect(await settledNs()).toEqual([-42, 41, 43]);
+    await runTogether(async ({ data }) => (data.n === 42 ? 666 : data.n), 41, 42, 43);
+    expect(await loadEffectNumbers()).toEqual([-42, 41, 43]);
   });
 });

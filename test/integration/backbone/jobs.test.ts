@@ -1,4 +1,4 @@
-/** Jobs are scheduled with their transaction, retried, given up, and taken over by other runners. */
+/** Tests background jobs: transactional scheduling, retries, permanent failure, and takeover by other runners. */
 
 import { expect, it } from "@jest/globals";
 import { MongoServerError } from "mongodb";
@@ -13,22 +13,25 @@ const { clock, jobs, effects, store, runner, schedule } = await setUpJobs();
 
 it("a job exists if and only if its change commits, and runs at once after it", async () => {
   const ran: number[] = [];
-  const on = runner(
+  const jobRunner = runner(
     kind(async (job) => {
       ran.push(job.data.n);
       return settles(job);
     }),
   );
-  await on.start();
-  await expect(schedule(on, 1, undefined, true)).rejects.toThrow("after the schedule");
-  const since = performance.now();
+  await jobRunner.start();
+  await expect(schedule(jobRunner, 1, undefined, true)).rejects.toThrow(
+    "after the schedule",
+  );
+  const startedAt = performance.now();
   const ns = [2, 3, 4, 5, 6, 7, 8, 9];
   for (const n of ns) {
-    await schedule(on, n);
+    await schedule(jobRunner, n);
     await waitFor(() => effects().findOne({ n }), { message: "the effect" });
   }
-  // The jobs ran one after another, so polling alone would have cost each a wait.
-  expect(performance.now() - since).toBeLessThan((ns.length - 2) * POLL_MS);
+  // The jobs ran one after another. If the runner had relied on polling, each job would have waited for a poll
+  // interval.
+  expect(performance.now() - startedAt).toBeLessThan((ns.length - 2) * POLL_MS);
   await waitFor(async () => (await jobs().countDocuments({})) === 0, {
     message: "no job left",
   });
@@ -36,17 +39,17 @@ it("a job exists if and only if its change commits, and runs at once after it", 
 });
 
 it("the same key is scheduled once while its job is there", async () => {
-  const on = runner(kind(async (job) => settles(job)));
-  await schedule(on, 3);
-  await schedule(on, 3);
+  const jobRunner = runner(kind(async (job) => settles(job)));
+  await schedule(jobRunner, 3);
+  await schedule(jobRunner, 3);
   expect(await jobs().countDocuments({})).toBe(1);
 });
 
 it("a rescheduled job replaces the old one, and an unscheduled job does not run", async () => {
-  const on = runner(kind(async (job) => settles(job)));
+  const jobRunner = runner(kind(async (job) => settles(job)));
   const soon = new Date(Date.now() + 30_000);
-  await schedule(on, 5, soon);
-  await schedule(on, 6, soon);
+  await schedule(jobRunner, 5, soon);
+  await schedule(jobRunner, 6, soon);
   await store().inTransaction(async (tx) => {
     await tx.reschedule({
       kind: "probe",
@@ -57,9 +60,9 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
     await tx.unschedule({ kind: "probe", key: "6" });
     await tx.unschedule({ kind: "probe", key: "never there" });
   });
-  await on.start();
+  await jobRunner.start();
   await clock.setAhead(40_000);
-  await schedule(on, 7);
+  await schedule(jobRunner, 7);
   await waitFor(() => effects().findOne({ n: 7 }), { message: "the one that is due" });
   expect((await jobs().find().toArray()).map(({ _id }) => _id)).toEqual(["probe/5"]);
   await clock.setAhead(70_000);
@@ -69,7 +72,7 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
 
 it("a failed run is tried again when its kind says so, and given up when it says that", async () => {
   const attempts: number[] = [];
-  const on = runner(
+  const jobRunner = runner(
     kind(
       async (job) => {
         attempts.push(job.attempts);
@@ -78,8 +81,8 @@ it("a failed run is tried again when its kind says so, and given up when it says
       { retryAfter: (done) => (done < 3 ? 0 : null) },
     ),
   );
-  await on.start();
-  await schedule(on, 4);
+  await jobRunner.start();
+  await schedule(jobRunner, 4);
   await waitFor(() => effects().findOne({ _id: "given up 4" }), {
     message: "the end of it",
   });
@@ -88,28 +91,28 @@ it("a failed run is tried again when its kind says so, and given up when it says
 });
 
 it("a run that died with its process counts as begun, and not as failed", async () => {
-  const asked: [attempts: number, failures: number][] = [];
-  const on = runner(
+  const retryCalls: [attempts: number, failures: number][] = [];
+  const jobRunner = runner(
     kind(
       async () => {
         throw new TypeError("no");
       },
       {
         retryAfter: (failures, _, job) => {
-          asked.push([job.attempts, failures]);
+          retryCalls.push([job.attempts, failures]);
           return failures < 2 ? 0 : null;
         },
       },
     ),
   );
-  await schedule(on, 13);
+  await schedule(jobRunner, 13);
   // Four runners have taken the job and died.
   await jobs().updateOne({ _id: "probe/13" }, { $set: { attempts: 4 } });
-  await on.start();
+  await jobRunner.start();
   await waitFor(() => effects().findOne({ _id: "given up 13" }), {
     message: "the end of it",
   });
-  expect(asked).toEqual([
+  expect(retryCalls).toEqual([
     [5, 1],
     [6, 2],
   ]);
@@ -117,15 +120,15 @@ it("a run that died with its process counts as begun, and not as failed", async 
 
 it("an outage of a dependency costs no attempt", async () => {
   const attempts: number[] = [];
-  const on = runner(
+  const jobRunner = runner(
     kind(async (job) => {
       attempts.push(job.attempts);
       if (attempts.length < 3) throw new UnavailableError("iam is away");
       return settles(job);
     }),
   );
-  await on.start();
-  await schedule(on, 5);
+  await jobRunner.start();
+  await schedule(jobRunner, 5);
   await waitFor(() => effects().findOne({ n: 5 }), {
     message: "the effect, once iam is back",
   });
@@ -134,13 +137,13 @@ it("an outage of a dependency costs no attempt", async () => {
 
 it("what has been away for a day costs attempts, so that a question that is never answered has its end", async () => {
   const day = 24 * 3_600_000;
-  const on = runner(
+  const jobRunner = runner(
     kind(async () => {
       throw new UnavailableError("iam does not answer this");
     }),
   );
-  await on.start();
-  await schedule(on, 13);
+  await jobRunner.start();
+  await schedule(jobRunner, 13);
   const job = await waitFor(
     () => jobs().findOne({ _id: "probe/13", awaySince: { $exists: true } }),
     {
@@ -172,23 +175,23 @@ it.each([
   "%s while a job settles is no failure: the job runs again soon, as its second attempt",
   async (_, n, error) => {
     const attempts: number[] = [];
-    const on = runner(
+    const jobRunner = runner(
       kind(async (job) => {
         attempts.push(job.attempts);
         if (attempts.length > 1) return settles(job);
         return async () => rethrowFromBackbone(error);
       }),
     );
-    await on.start();
-    await schedule(on, n);
+    await jobRunner.start();
+    await schedule(jobRunner, n);
     await waitFor(() => effects().findOne({ n }), { message: "the effect" });
     expect(attempts).toEqual([1, 2]);
   },
 );
 
 it("scheduling a job while it ends conflicts, and the retry makes a new job", async () => {
-  const on = runner(kind(async (job) => settles(job)));
-  await schedule(on, 10, new Date(Date.now() + 3_600_000));
+  const jobRunner = runner(kind(async (job) => settles(job)));
+  await schedule(jobRunner, 10, new Date(Date.now() + 3_600_000));
   let tries = 0;
   await store().inTransaction(async (tx) => {
     tries += 1;
@@ -202,18 +205,18 @@ it("scheduling a job while it ends conflicts, and the retry makes a new job", as
 });
 
 it("a run whose lease somebody else has taken settles nothing", async () => {
-  const on = runner(
+  const jobRunner = runner(
     kind(async (job) => {
       await jobs().updateOne({ _id: job._id }, { $set: { token: "somebody else's" } });
       return settles(job);
     }),
   );
-  await on.start();
-  await schedule(on, 6);
+  await jobRunner.start();
+  await schedule(jobRunner, 6);
   await waitFor(() => jobs().findOne({ token: "somebody else's" }), {
     message: "the takeover",
   });
-  await on.stop();
+  await jobRunner.stop();
   expect(await effects().countDocuments({})).toBe(0);
   expect(await jobs().countDocuments({})).toBe(1);
 });
@@ -246,14 +249,14 @@ it("two runners share the work, and a timer waits for its time and survives a re
 });
 
 it("a dead runner's job is taken when its lease has run out", async () => {
-  const on = runner(kind(async (job) => settles(job)));
-  await schedule(on, 8);
-  const dead = { token: "of a dead one", attempts: 1 };
+  const jobRunner = runner(kind(async (job) => settles(job)));
+  await schedule(jobRunner, 8);
+  const deadRunnerClaim = { token: "of a dead one", attempts: 1 };
   await jobs().updateOne(
     {},
-    { $set: { ...dead, leasedUntil: new Date(Date.now() + 1_500) } },
+    { $set: { ...deadRunnerClaim, leasedUntil: new Date(Date.now() + 1_500) } },
   );
-  await on.start();
+  await jobRunner.start();
   expect(await effects().countDocuments({})).toBe(0);
   await waitFor(() => effects().findOne({ n: 8 }), { message: "the takeover" });
 });
@@ -261,9 +264,9 @@ it("a dead runner's job is taken when its lease has run out", async () => {
 it("a long run renews its lease, and is told when it has lost its job", async () => {
   const signals = [];
   const hang = (_, { signal }) => new Promise(() => signals.push(signal));
-  const on = runner(kind(hang), { renewMs: 20 });
-  await on.start();
-  await schedule(on, 20);
+  const jobRunner = runner(kind(hang), { renewMs: 20 });
+  await jobRunner.start();
+  await schedule(jobRunner, 20);
   await waitFor(() => signals[0], { message: "the run" });
   const { leasedUntil } = await jobs().findOne();
   await waitFor(
@@ -277,9 +280,11 @@ it("a long run renews its lease, and is told when it has lost its job", async ()
 it("a run that hangs fails at its time limit", async () => {
   const codes = [];
   const retryAfter = (_, { code }) => void codes.push(code);
-  const on = runner(kind(() => new Promise(() => {}), { timeoutMs: 20, retryAfter }));
-  await on.start();
-  await schedule(on, 21);
+  const jobRunner = runner(
+    kind(() => new Promise(() => {}), { timeoutMs: 20, retryAfter }),
+  );
+  await jobRunner.start();
+  await schedule(jobRunner, 21);
   await waitFor(() => effects().findOne({ _id: "given up 21" }), { message: "the end" });
   expect(codes).toEqual(["JOB_TIMEOUT"]);
 });

@@ -1,4 +1,4 @@
-/** What a node tells Prometheus: every metric of the table, and what happened. */
+/** Tests the metrics that a node exposes to Prometheus. */
 import { request } from "node:http";
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
@@ -19,13 +19,13 @@ const { port, metrics, rest } = await setUp(async (defer) => {
   const { unitId, manager } = await rest.newBuilding(admin, "Lime");
   const ann = await rest.newPerson(admin, "Ann");
   await rest.moveIn(ann, manager, unitId);
-  const about = { unitId, category: "other", title: "A tap", description: "It drips." };
-  await rest.ok(201, rest.as(ann).post("/tickets", about));
+  const ticket = { unitId, category: "other", title: "A tap", description: "It drips." };
+  await rest.ok(201, rest.as(ann).post("/tickets", ticket));
   return { port, metrics, rest };
 });
 
 describe("metrics", () => {
-  /** The page, as lines by name. */
+  /** Fetches the metrics page, and returns its lines grouped by metric name. */
   const scrape = async (): Promise<Map<string, string[]>> => {
     await metrics.sampleNow();
     const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
@@ -37,13 +37,15 @@ describe("metrics", () => {
       names.map((name) => [name, lines.filter((_, index) => names[index] === name)]),
     );
   };
-  const value = (
+  const readValue = (
     page: Map<string, string[]>,
     name: MetricName,
     ...labels: string[]
   ): number => {
     const lines = page.get(metrics.prometheusName(name)) ?? [];
-    const line = lines.find((one) => labels.every((label) => one.includes(label)));
+    const line = lines.find((candidate) =>
+      labels.every((label) => candidate.includes(label)),
+    );
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
 
@@ -58,20 +60,22 @@ describe("metrics", () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
-        return value(found, "outbox.pending", 'service="tickets"') === 0
+        return readValue(found, "outbox.pending", 'service="tickets"') === 0
           ? found
           : undefined;
       },
       { message: "an empty outbox" },
     );
-    // These have a line only after a problem, such as a lease that lapsed on a busy machine, or after the turn of a minute.
-    const byChance = [
+    // These metrics may be missing. They appear only after a problem, such as a lease that expired on a busy machine,
+    // or after a schedule has run at the start of a minute.
+    const occasionalMetrics = [
       "health.problems",
       "schedule.last.timestamp.seconds",
       "schedule.last.failed",
     ];
     const missing = Object.keys(metrics.table).filter(
-      (name) => !byChance.includes(name) && !page.has(metrics.prometheusName(name)),
+      (name) =>
+        !occasionalMetrics.includes(name) && !page.has(metrics.prometheusName(name)),
     );
     expect(missing).toEqual([
       "consumer.foreign.total",
@@ -112,7 +116,7 @@ describe("metrics", () => {
       async () =>
         (await scrape())
           .get("residents_http_request_seconds")
-          ?.find((one) => one.includes("/auth/refresh")),
+          ?.find((candidate) => candidate.includes("/auth/refresh")),
       { message: "the request's duration" },
     );
     expect(line).toContain('status="499"');
@@ -122,8 +126,10 @@ describe("metrics", () => {
     const page = [...(await scrape()).values()].flat().join("\n");
     expect(page.includes("process_resident_memory_bytes")).toBe(true);
     const { username, homedir } = userInfo();
-    const addresses = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
-    const ofTheMachine = [
+    const addresses = Object.values(networkInterfaces()).flatMap(
+      (entries) => entries ?? [],
+    );
+    const hostDetails = [
       hostname(),
       homedir,
       process.cwd(),
@@ -131,7 +137,7 @@ describe("metrics", () => {
         internal ? [] : [address, mac],
       ),
     ];
-    expect(ofTheMachine.filter((text) => page.includes(`"${text}`))).toEqual([]);
+    expect(hostDetails.filter((text) => page.includes(`"${text}`))).toEqual([]);
     expect(page.split("\n").filter((line) => line.includes(`="${username}"`))).toEqual(
       [],
     );
@@ -141,27 +147,27 @@ describe("metrics", () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
-        const handled = value(
+        const handled = readValue(
           found,
           "consumer.messages.total",
           'consumer="search"',
           'result="handled"',
         );
         // A test's lease lasts 1 s, so the relay may have to take it again after a pause of the machine.
-        return handled >= 1 && value(found, "relay.holder") === 1 ? found : undefined;
+        return handled >= 1 && readValue(found, "relay.holder") === 1 ? found : undefined;
       },
       { message: "a handled message, and a relay that holds the lease" },
     );
-    expect(value(page, "relay.holder")).toBe(1);
-    expect(value(page, "relay.epoch")).toBeGreaterThan(0);
-    expect(value(page, "queue.messages", 'queue="tickets.dlq"')).toBe(0);
-    expect(value(page, "deadletters.open", 'consumer="search"')).toBe(0);
-    expect(value(page, "consumer.paused", 'consumer="ai"')).toBe(0);
+    expect(readValue(page, "relay.holder")).toBe(1);
+    expect(readValue(page, "relay.epoch")).toBeGreaterThan(0);
+    expect(readValue(page, "queue.messages", 'queue="tickets.dlq"')).toBe(0);
+    expect(readValue(page, "deadletters.open", 'consumer="search"')).toBe(0);
+    expect(readValue(page, "consumer.paused", 'consumer="ai"')).toBe(0);
     const routes = (page.get(metrics.prometheusName("http.request.seconds")) ?? []).join(
       "\n",
     );
     expect(routes).toContain('route="/api/v1/units/:id/codes"');
     expect(routes).not.toMatch(/route="[^"]*[0-9a-f]{8}-[0-9a-f]{4}/);
-    expect(value(page, "mongo.pool.connections", 'state="open"')).toBeGreaterThan(0);
+    expect(readValue(page, "mongo.pool.connections", 'state="open"')).toBeGreaterThan(0);
   });
 });

@@ -1,4 +1,4 @@
-/** Versioned migrations under a lease, on a real MongoDB. */
+/** Tests versioned migrations, which one node runs while it holds a lease, on a real MongoDB. */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { type Migration, Migrations } from "#backbone/support";
 import { domainOf, fewestMigrations } from "#shared/domain/domain";
@@ -26,22 +26,29 @@ afterEach(async () => {
   ran.length = 0;
 });
 
-const a: Migration = async () => void ran.push("a");
-const b: Migration = async () => void ran.push("b");
+const migrationA: Migration = async () => void ran.push("a");
+const migrationB: Migration = async () => void ran.push("b");
 
-/** Without `oldest`, the node does not look at the others within a test. */
+/**
+ * Starts a node's migrations. `oldest` returns how many migrations the oldest running node has. Without it, the node
+ * checks the other nodes too rarely to affect a test.
+ */
 function start(list: Migration[], oldest?: () => number): Promise<void> {
   const node = new Migrations(db, list, console);
   nodes.push(node);
   return oldest ? node.start(oldest, 5) : node.start(() => 0, 600_000);
 }
-const settled = (count: number) =>
+const waitForSettledCount = (count: number) =>
   waitFor(() => states().findOne({ settled: count }), { message: `${count} settled` });
 
 describe("migrations", () => {
   it("run once and in order, however many nodes start", async () => {
-    await Promise.all([start([a, b]), start([a, b]), start([a, b])]);
-    await start([a, b]);
+    await Promise.all([
+      start([migrationA, migrationB]),
+      start([migrationA, migrationB]),
+      start([migrationA, migrationB]),
+    ]);
+    await start([migrationA, migrationB]);
     expect(ran).toEqual(["a", "b"]);
   });
 
@@ -58,32 +65,32 @@ describe("migrations", () => {
 
   it("go on within seconds where a node has died with the lease", async () => {
     const dies = () => Promise.reject(new Error("died"));
-    await expect(start([a, dies])).rejects.toThrow("died");
-    const left = { version: 1, holder: expect.any(String) };
-    expect(await states().findOne()).toMatchObject(left);
-    const since = performance.now();
-    await start([a, b]);
-    expect(performance.now() - since).toBeLessThan(15_000);
+    await expect(start([migrationA, dies])).rejects.toThrow("died");
+    const expectedState = { version: 1, holder: expect.any(String) };
+    expect(await states().findOne()).toMatchObject(expectedState);
+    const startedAt = performance.now();
+    await start([migrationA, migrationB]);
+    expect(performance.now() - startedAt).toBeLessThan(15_000);
     expect(ran).toEqual(["a", "b"]);
   });
 
   it("are repeated after the last node without them has gone", async () => {
     let oldest = 2;
-    await start([a, b], () => oldest);
-    await settled(2);
+    await start([migrationA, migrationB], () => oldest);
+    await waitForSettledCount(2);
     ran.length = 0;
     oldest = 1;
-    await settled(1);
+    await waitForSettledCount(1);
     expect(ran).toEqual([]);
     oldest = 2;
-    await settled(2);
+    await waitForSettledCount(2);
     expect(ran).toEqual(["b"]);
   });
 
   it("never go back when an old node starts, but are due to be repeated", async () => {
-    await start([a, b], () => 2);
-    await settled(2);
-    await start([a]);
+    await start([migrationA, migrationB], () => 2);
+    await waitForSettledCount(2);
+    await start([migrationA]);
     expect(await states().findOne()).toMatchObject({ version: 2, settled: 1 });
   });
 
@@ -96,15 +103,15 @@ describe("migrations", () => {
         services: [domainOf(contract, { migrations })],
         broker: { nodeID, transporter: createTransporter(world.env) },
       });
-    const old = await node("old", [a]);
-    const next = await node("next", [a, b]);
+    const old = await node("old", [migrationA]);
+    const next = await node("next", [migrationA, migrationB]);
     expect(ran).toEqual(["a", "b"]);
-    const sees = (count: number) =>
+    const waitForFewestMigrations = (count: number) =>
       waitFor(() => fewestMigrations(next, "things") === count, {
         message: `${count} migrations on the oldest node`,
       });
-    await sees(1);
+    await waitForFewestMigrations(1);
     await old.stop();
-    await sees(2);
+    await waitForFewestMigrations(2);
   });
 });

@@ -1,4 +1,6 @@
-/** The console draws figures per minute. Nodes add their own counts, and shared figures are stored once. */
+/**
+ * Tests the per-minute metrics that the console charts. Nodes add up their own counters, and store shared gauges once.
+ */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { API_REQUESTS, buildMetricOptions } from "#shared/metrics/app-metrics";
@@ -11,20 +13,20 @@ import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";
 
-const at = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);
+const toDate = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);
 
 describe("the minutes of a cluster", () => {
   const client = new MongoClient(testServers().mongoUrl);
   const db = client.db(uniquePrefix());
-  const time = { now: at("00:05") };
-  const nodeOf = (name: string) => {
+  const time = { now: toDate("00:05") };
+  const createNode = (name: string) => {
     const metrics = new PrometheusMetrics(name, buildMetricOptions([]));
     return {
       metrics,
       keeper: new MinuteRecorder(metrics, db, () => time.now, API_REQUESTS),
     };
   };
-  const asked = (
+  const recordRequest = (
     metrics: PrometheusMetrics,
     seconds: number,
     { route = "/api/v1/tickets", status = "200" } = {},
@@ -34,11 +36,11 @@ describe("the minutes of a cluster", () => {
       route,
       status,
     });
-  const shown = async () =>
+  const loadMinutes = async () =>
     (await minuteMetrics(db).find().sort({ _id: 1 }).toArray()).map(viewMinute);
 
   beforeEach(async () => {
-    time.now = at("00:05");
+    time.now = toDate("00:05");
     await minuteMetrics(db).deleteMany({});
   });
   afterAll(async () => {
@@ -47,27 +49,27 @@ describe("the minutes of a cluster", () => {
   });
 
   it("add up what each node has counted, and hold once what all of them see", async () => {
-    const [one, two] = [nodeOf("one"), nodeOf("two")];
-    for (const { metrics } of [one, two]) {
+    const [firstNode, secondNode] = [createNode("one"), createNode("two")];
+    for (const { metrics } of [firstNode, secondNode]) {
       metrics.set("queue.messages", 7, { queue: "search.q" });
       metrics.set("queue.messages", 99, { queue: "search.dlq" });
       const handled = { consumer: "search", result: "handled" };
       metrics.increment("consumer.messages.total", handled, 50);
       metrics.increment("consumer.messages.total", { ...handled, result: "retried" }, 2);
-      asked(metrics, 0.02);
+      recordRequest(metrics, 0.02);
     }
-    one.metrics.set("relay.published", 100, {});
-    one.metrics.set("relay.waiting.seconds", 3, {});
-    two.metrics.increment("consumer.messages.total", {
+    firstNode.metrics.set("relay.published", 100, {});
+    firstNode.metrics.set("relay.waiting.seconds", 3, {});
+    secondNode.metrics.increment("consumer.messages.total", {
       consumer: "ai",
       result: "dead_lettered",
     });
-    await Promise.all([one.keeper.keep(), two.keeper.keep()]);
-    time.now = at("00:10");
-    await Promise.all([one.keeper.keep(), two.keeper.keep()]);
-    expect(await shown()).toEqual([
+    await Promise.all([firstNode.keeper.keep(), secondNode.keeper.keep()]);
+    time.now = toDate("00:10");
+    await Promise.all([firstNode.keeper.keep(), secondNode.keeper.keep()]);
+    expect(await loadMinutes()).toEqual([
       {
-        at: at("00:00").toISOString(),
+        at: toDate("00:00").toISOString(),
         seconds: 10,
         eventsPerSecond: 10,
         relayLagSeconds: 3,
@@ -82,28 +84,30 @@ describe("the minutes of a cluster", () => {
   });
 
   it("each hold what was counted in them, also when a relay has begun anew", async () => {
-    const { metrics, keeper } = nodeOf("one");
+    const { metrics, keeper } = createNode("one");
     metrics.set("relay.published", 100, {});
     await keeper.keep();
-    time.now = at("01:00");
+    time.now = toDate("01:00");
     metrics.set("relay.published", 160, {});
     await keeper.keep();
-    time.now = at("01:05");
+    time.now = toDate("01:05");
     metrics.set("relay.published", 5, {});
     await keeper.keep();
     expect(
-      (await shown()).map(({ seconds, eventsPerSecond }) => seconds * eventsPerSecond),
+      (await loadMinutes()).map(
+        ({ seconds, eventsPerSecond }) => seconds * eventsPerSecond,
+      ),
     ).toEqual([160, 5]);
   });
 
   it("tell what people wait for, not what operators ask", async () => {
-    const { metrics, keeper } = nodeOf("one");
-    for (let n = 0; n < 99; n++) asked(metrics, 0.004);
-    asked(metrics, 0.4, { status: "503" });
-    asked(metrics, 9, { route: "/api/v1/ops/queues", status: "500" });
-    asked(metrics, 9, { route: "/console" });
+    const { metrics, keeper } = createNode("one");
+    for (let n = 0; n < 99; n++) recordRequest(metrics, 0.004);
+    recordRequest(metrics, 0.4, { status: "503" });
+    recordRequest(metrics, 9, { route: "/api/v1/ops/queues", status: "500" });
+    recordRequest(metrics, 9, { route: "/console" });
     await keeper.keep();
-    const [minute] = await shown();
+    const [minute] = await loadMinutes();
     expect([minute?.requestsPerSecond, minute?.failures]).toEqual([20, 1]);
     expect(minute?.p99Seconds).toBeCloseTo(0.005, 3);
   });

@@ -1,4 +1,4 @@
-/** A service on two nodes that handles the events of an aggregate in the order in which they came. */
+/** Tests that an ordered service on two nodes handles each aggregate's events in their order of arrival. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
@@ -18,7 +18,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 const AGGREGATES = ["a", "b", "c"];
 const EVENTS = 60;
 
-interface Seen {
+interface HandledOrder {
   _id: string;
   /** The events' numbers, in the order of their effects. */
   order: number[];
@@ -31,15 +31,15 @@ const handledBy: number[] = [];
 const { world, connection } = await setUp(async (defer) => {
   const world = await createWorld({ ORDERED_SERVICES: ["search"] });
   defer(() => world.dispose());
-  let questions = 0;
+  let failureCount = 0;
   for (const node of [0, 1]) {
     const search = handler(async ({ payload: { n }, meta }, tx) => {
       handledBy[n] = node;
       // The delay gives another node time to overtake this event.
       if (n % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 50));
-      if (n === 15 && questions++ < 3) throw new UnavailableError("iam is away");
+      if (n === 15 && failureCount++ < 3) throw new UnavailableError("iam is away");
       await tx
-        .collection<Seen>("seen")
+        .collection<HandledOrder>("seen")
         .updateOne(
           { _id: meta.aggregateId ?? "" },
           { $push: { order: n } },
@@ -60,7 +60,7 @@ const { world, connection } = await setUp(async (defer) => {
 
 describe("a service in order, on two nodes", () => {
   const seen = () =>
-    world.client.db(`${world.env.DB_PREFIX}_search`).collection<Seen>("seen");
+    world.client.db(`${world.env.DB_PREFIX}_search`).collection<HandledOrder>("seen");
 
   it("keeps it while something is away for a moment, and when the other node takes over", async () => {
     const channel = await connection.createConfirmChannel();
@@ -84,17 +84,17 @@ describe("a service in order, on two nodes", () => {
     await waitFor(() => handledBy[30] !== undefined, { message: "half of them" });
     const first = handledBy[30] ?? 0;
     await nodes[first]?.stop();
-    const all = await waitFor(
+    const docs = await waitFor(
       async () => {
         const found = await seen().find().sort({ _id: 1 }).toArray();
         return found.length === AGGREGATES.length &&
-          found.every((one) => one.order.length === EVENTS)
+          found.every((doc) => doc.order.length === EVENTS)
           ? found
           : undefined;
       },
       { message: "all effects" },
     );
-    expect(all).toEqual(AGGREGATES.map((_id) => ({ _id, order })));
+    expect(docs).toEqual(AGGREGATES.map((_id) => ({ _id, order })));
     expect(handledBy[EVENTS - 1]).toBe(1 - first);
   });
 });

@@ -1,4 +1,4 @@
-/** An outbox of an earlier build, whose rows were marked one by one when they were published. */
+/** Tests the upgrade of an earlier release's outbox, in which each published row was marked with `publishedAt`. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
@@ -29,7 +29,7 @@ const world = await setUp(async (defer) => {
   return world;
 });
 
-const rowOf = (n: number, publishedAt: Date | null): Omit<OutboxRow, "arrived"> => {
+const buildRow = (n: number, publishedAt: Date | null): Omit<OutboxRow, "arrived"> => {
   const eventId = newId();
   const timestamp = new Date();
   const head = {
@@ -46,28 +46,33 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
   const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
   const outbox = db.collection<Omit<OutboxRow, "arrived">>(OUTBOX);
   await outbox.createIndex({ publishedAt: 1 }, { expireAfterSeconds: 604_800 });
-  // Every build has made it, which tells its outbox from an application's own.
+  // Every earlier release created this collection. The upgrade uses it to distinguish the library's outbox from an
+  // application's own collection of that name.
   await db.createCollection("dead_letter_audit");
-  const marked = Array.from({ length: ROWS }, (_, n) => rowOf(n, new Date()));
-  const waiting = Array.from({ length: ROWS }, (_, n) => rowOf(n, null));
+  const marked = Array.from({ length: ROWS }, (_, n) => buildRow(n, new Date()));
+  const waiting = Array.from({ length: ROWS }, (_, n) => buildRow(n, null));
   await outbox.insertMany([...marked, ...waiting]);
 
   const effects: string[] = [];
-  const seen = handler(async ({ eventId }) => void effects.push(eventId));
+  const recordEffect = handler(async ({ eventId }) => void effects.push(eventId));
   await world.startBroker({
     contracts: [producer, relay, consumerContract("search")],
-    services: [producerService(), relayService, consumerService("search", [seen])],
+    services: [
+      producerService(),
+      relayService,
+      consumerService("search", [recordEffect]),
+    ],
   });
   const ids = waiting.map(({ _id }) => _id);
   await waitFor(() => arePublished(db, ids), { message: "receipts for all that waited" });
   await waitFor(() => effects.length >= ROWS, { message: "their effects" });
   expect(effects.sort()).toEqual(ids.sort());
 
-  // The next node that starts does not ask for them again.
+  // The next node that starts must not mark the rows as pending again.
   await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   expect(await countPendingRows(db)).toBe(0);
 
-  // The old index stays while it deletes marked rows.
+  // The old TTL index is kept until no rows with `publishedAt` remain, because it deletes those rows.
   expect(await outbox.indexExists(OLD_INDEX)).toBe(true);
   await outbox.deleteMany({ publishedAt: { $ne: null } });
   await ensureBackboneIndexes(db, getRetentionSettings(world.env));

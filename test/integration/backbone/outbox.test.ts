@@ -1,3 +1,4 @@
+/** Tests the path of an event from its transaction through the outbox and the relay to a consumer. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
@@ -102,7 +103,8 @@ describe("the outbox and its relay", () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
     await world.whenSettled(() => effects().findOne({ _id: id }), "the first effect");
     await world.whenSettled(() => isPublished(id), "the receipt");
-    // Only the sweep can find the row, as if an earlier relay had passed it and lost its position.
+    // Removes all records that the row was published, as if an earlier relay had skipped it. The change stream has
+    // passed the row, so only the sweep (a periodic search for rows without a receipt) can find it.
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();
     await broker.backbone
@@ -122,7 +124,7 @@ describe("the outbox and its relay", () => {
       _id: string;
       value: number;
     }
-    const next = async (tx: Tx, key: string): Promise<number> => {
+    const incrementCounter = async (tx: Tx, key: string): Promise<number> => {
       const counter = await tx
         .collection<Counter>("counters")
         .findOneAndUpdate({ _id: key }, { $inc: { value: 1 } }, { upsert: true });
@@ -133,62 +135,68 @@ describe("the outbox and its relay", () => {
 
     it("commit together, each with its own result, in the order in which they came", async () => {
       const sessions = new Set<unknown>();
-      const one = (n: number) =>
+      const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
             sessions.add(tx.session);
-            return [n, await next(tx, "together")];
+            return [n, await incrementCounter(tx, "together")];
           },
           { group: "together" },
         );
-      const results = await Promise.all(Array.from({ length: 50 }, (_, n) => one(n)));
+      const results = await Promise.all(
+        Array.from({ length: 50 }, (_, n) => runTransaction(n)),
+      );
       expect(results).toEqual(Array.from({ length: 50 }, (_, n) => [n, n + 1]));
-      // Three transactions are expected (the first work, 25 more, the rest); a slow machine needs some more.
+      // Three transactions are expected (the first function, 25 more, and the rest). A slow machine needs a few more.
       expect(sessions.size).toBeLessThanOrEqual(10);
     });
 
     it("that are slow are not late for their neighbours' sake", async () => {
-      const one = (n: number) =>
+      const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
-            const value = await next(tx, "slow");
+            const value = await incrementCounter(tx, "slow");
             await delay(500);
             return [n, value];
           },
           { group: "slow" },
         );
-      // These works together would exceed the time limit of one transaction.
-      const results = await Promise.all(Array.from({ length: 12 }, (_, n) => one(n)));
+      // Together, these functions would exceed the time limit of one transaction.
+      const results = await Promise.all(
+        Array.from({ length: 12 }, (_, n) => runTransaction(n)),
+      );
       expect(results).toEqual(Array.from({ length: 12 }, (_, n) => [n, n + 1]));
     });
 
     it("are written once, also where a hook after the commit fails", async () => {
-      const one = (n: number) =>
+      const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
             tx.afterCommit(() => {
               throw new Error("a hook");
             });
-            return [n, await next(tx, "hooked")];
+            return [n, await incrementCounter(tx, "hooked")];
           },
           { group: "hooked" },
         );
-      const results = await Promise.all(Array.from({ length: 10 }, (_, n) => one(n)));
+      const results = await Promise.all(
+        Array.from({ length: 10 }, (_, n) => runTransaction(n)),
+      );
       expect(results).toEqual(Array.from({ length: 10 }, (_, n) => [n, n + 1]));
     });
 
     it("fail each for itself, and leave no hole", async () => {
-      const one = (n: number) =>
+      const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
-            const value = await next(tx, "apart");
+            const value = await incrementCounter(tx, "apart");
             if (n % 3 === 0) throw new Error(`work ${n}`);
             return value;
           },
           { group: "apart" },
         );
       const results = await Promise.allSettled(
-        Array.from({ length: 10 }, (_, n) => one(n)),
+        Array.from({ length: 10 }, (_, n) => runTransaction(n)),
       );
       const refused = results.flatMap((result) =>
         result.status === "rejected" ? [result.reason.message] : [],

@@ -1,4 +1,4 @@
-/** `preload` saves the reads of a group, and changes none of their results. */
+/** Tests that `preload` combines the reads of grouped transactions without changing their results. */
 import { once } from "node:events";
 import { expect, it } from "@jest/globals";
 import { ObjectId } from "mongodb";
@@ -14,7 +14,10 @@ const { service, db } = await setUp(async (defer) => {
   return { service: broker.getLocalService("orders"), db };
 });
 
-/** The first call of a group does not wait, so another one goes ahead, and all of these share a transaction. */
+/**
+ * Stores `documents`, and runs all `members` in one shared transaction. The first call of a group always runs at once
+ * and alone, so an empty call is sent ahead of the members.
+ */
 async function runGroup(documents, members) {
   await db.collection("accounts").deleteMany();
   await db.collection("accounts").insertMany(documents);
@@ -23,13 +26,16 @@ async function runGroup(documents, members) {
       group: "all",
       preload: { accounts: id },
     });
-  const ahead = join([[], async () => {}]);
+  const leadingCall = join([[], async () => {}]);
   const results = await Promise.all(members.map(join));
-  await ahead;
+  await leadingCall;
   return results;
 }
-const read = (_id) => [_id, async (all) => (await all.findOne({ _id }))?.n ?? null];
-const TWO = [
+const read = (_id) => [
+  _id,
+  async (accounts) => (await accounts.findOne({ _id }))?.n ?? null,
+];
+const TWO_ACCOUNTS = [
   { _id: "a", n: 1 },
   { _id: "b", n: 2 },
 ];
@@ -49,13 +55,21 @@ it("reads the documents of all members with one command", async () => {
 
 const set = { $set: { n: 5 } };
 it.each([
-  ["an update", (all) => all.updateOne({ _id: "b" }, set), 5],
-  ["a later update", (all) => all.later.updateOne({ _id: "b" }, set), 5],
-  ["an update by another field", (all) => all.updateMany({ n: 2 }, set), 5],
-  ["a later one by another field", (all) => all.later.updateOne({ n: 2 }, set), 5],
-  ["a replacement", (all) => all.replaceOne({ _id: "b" }, { n: 5 }), 5],
-  ["a bulk write", (all) => all.bulkWrite([{ deleteOne: { filter: { n: 2 } } }]), null],
-  ["a deletion", (all) => all.findOneAndDelete({ _id: "b" }), null],
+  ["an update", (accounts) => accounts.updateOne({ _id: "b" }, set), 5],
+  ["a later update", (accounts) => accounts.later.updateOne({ _id: "b" }, set), 5],
+  ["an update by another field", (accounts) => accounts.updateMany({ n: 2 }, set), 5],
+  [
+    "a later one by another field",
+    (accounts) => accounts.later.updateOne({ n: 2 }, set),
+    5,
+  ],
+  ["a replacement", (accounts) => accounts.replaceOne({ _id: "b" }, { n: 5 }), 5],
+  [
+    "a bulk write",
+    (accounts) => accounts.bulkWrite([{ deleteOne: { filter: { n: 2 } } }]),
+    null,
+  ],
+  ["a deletion", (accounts) => accounts.findOneAndDelete({ _id: "b" }), null],
   [
     "a write with the session",
     (_, { db: { client, databaseName }, session }) =>
@@ -64,24 +78,24 @@ it.each([
   ],
   [
     "a change of the object that was read",
-    async (all) => Object.assign(await all.findOne({ _id: "b" }), { n: 5 }),
+    async (accounts) => Object.assign(await accounts.findOne({ _id: "b" }), { n: 5 }),
     2,
   ],
 ])("a member reads the right value after %s", async (_, write, n) => {
-  const first = ["a", async (all, tx) => void (await write(all, tx))];
-  expect(await runGroup(TWO, [first, read("b")])).toEqual([undefined, n]);
+  const first = ["a", async (accounts, tx) => void (await write(accounts, tx))];
+  expect(await runGroup(TWO_ACCOUNTS, [first, read("b")])).toEqual([undefined, n]);
 });
 
 it("answers only the very read that was announced", async () => {
   const results = await runGroup(
-    [...TWO, { _id: 1, n: 3 }, { _id: "c", n: 4 }],
+    [...TWO_ACCOUNTS, { _id: 1, n: 3 }, { _id: "c", n: 4 }],
     [
       [1, read("1")[1]],
-      ["a", (all) => all.findOne({ _id: "a", n: 9 })],
-      ["b", (all) => all.findOne({ _id: "b" }, { projection: { _id: 1 } })],
+      ["a", (accounts) => accounts.findOne({ _id: "a", n: 9 })],
+      ["b", (accounts) => accounts.findOne({ _id: "b" }, { projection: { _id: 1 } })],
       [
         [undefined, "new"],
-        async (all) => void (await all.insertOne({ _id: "new", n: 6 })),
+        async (accounts) => void (await accounts.insertOne({ _id: "new", n: 6 })),
       ],
       read("new"),
       ["a", read("c")[1]],

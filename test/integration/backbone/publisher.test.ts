@@ -1,4 +1,4 @@
-/** The confirming publisher against real refusals of a real broker. */
+/** Tests the publisher that waits for confirms, against a real RabbitMQ that rejects messages. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { buildTopology, EventConnection } from "#backbone/operations";
@@ -39,28 +39,28 @@ describe("publishing with confirms", () => {
     options: { messageId: `m-${n}`, mandatory: true, deliveryMode: 2 },
   });
 
-  const publisher = (options: object = {}): ConfirmedPublisher => {
-    const made = new ConfirmedPublisher({
+  const startPublisher = (options: object = {}): ConfirmedPublisher => {
+    const newPublisher = new ConfirmedPublisher({
       connection,
       logger: { warn: (line) => void warnings.push(line) },
       ...options,
     });
-    made.start();
-    return made;
+    newPublisher.start();
+    return newPublisher;
   };
 
   it("a message that a queue refuses (nack) is reported alone, and its neighbours are sent once", async () => {
     await channel.assertQueue("full.q", {
       arguments: { "x-max-length": 1, "x-overflow": "reject-publish" },
     });
-    const publishing = publisher({ confirmTimeoutMs: 300_000 });
-    expect(await publishing.publishAndWait(message("full.q", 1))).toEqual({
+    const publisher = startPublisher({ confirmTimeoutMs: 300_000 });
+    expect(await publisher.publishAndWait(message("full.q", 1))).toEqual({
       kind: "routed",
     });
     await channel.assertQueue("roomy.q");
     const outcomes = await Promise.all(
       Array.from({ length: 100 }, (_, n) =>
-        publishing.publishAndWait(message(n % 10 === 0 ? "full.q" : "roomy.q", n)),
+        publisher.publishAndWait(message(n % 10 === 0 ? "full.q" : "roomy.q", n)),
       ),
     );
     expect(outcomes.filter(({ kind }) => kind !== "routed")).toEqual(
@@ -68,35 +68,35 @@ describe("publishing with confirms", () => {
     );
     expect((await channel.checkQueue("roomy.q")).messageCount).toBe(90);
     await channel.purgeQueue("full.q");
-    expect(await publishing.publishAndWait(message("full.q", 2))).toEqual({
+    expect(await publisher.publishAndWait(message("full.q", 2))).toEqual({
       kind: "routed",
     });
-    await publishing.stop();
+    await publisher.stop();
   });
 
   it("a message that makes the broker close the channel fails alone", async () => {
     await channel.assertQueue("strict.q");
-    const publishing = publisher();
+    const publisher = startPublisher();
     const outcomes = await Promise.all(
       Array.from({ length: 20 }, (_, n) => {
         const { options, ...rest } = message("strict.q", n);
         const sender = n === 7 && { userId: "somebody-else" };
-        return publishing.publishAndWait({ ...rest, options: { ...options, ...sender } });
+        return publisher.publishAndWait({ ...rest, options: { ...options, ...sender } });
       }),
     );
     expect(outcomes.splice(7, 1)).toEqual([
       { kind: "failed", reason: expect.stringContaining("user_id") },
     ]);
     expect(outcomes).toEqual(Array(19).fill({ kind: "routed" }));
-    await publishing.stop();
+    await publisher.stop();
   });
 
   it("tells for each of many whether a queue had it, also when routed and unroutable ones are mixed", async () => {
     await channel.assertQueue("some.q");
-    const publishing = publisher({ window: 50 });
+    const publisher = startPublisher({ window: 50 });
     const outcomes = await Promise.all(
       Array.from({ length: 300 }, (_, n) =>
-        publishing.publishAndWait(message(n % 3 === 0 ? "nobody.q" : "some.q", n)),
+        publisher.publishAndWait(message(n % 3 === 0 ? "nobody.q" : "some.q", n)),
       ),
     );
     outcomes.forEach((outcome, n) => {
@@ -105,30 +105,30 @@ describe("publishing with confirms", () => {
         { kind: n % 3 === 0 ? "unroutable" : "routed" } satisfies Outcome,
       ]);
     });
-    await publishing.stop();
+    await publisher.stop();
   });
 
   it("what can't be encoded fails alone", async () => {
     await channel.assertQueue("other.q");
-    const publishing = publisher();
+    const publisher = startPublisher();
     const huge = { ...message("other.q", 1), options: { messageId: "x".repeat(400) } };
     const [bad, good] = await Promise.all([
-      publishing.publishAndWait(huge),
-      publishing.publishAndWait(message("other.q", 2)),
+      publisher.publishAndWait(huge),
+      publisher.publishAndWait(message("other.q", 2)),
     ]);
     expect(bad).toMatchObject({ kind: "failed", reason: expect.stringMatching(/./) });
     expect(good).toEqual({ kind: "routed" });
-    await publishing.stop();
+    await publisher.stop();
   });
 
   it("a channel that the broker closes is replaced, and nothing that was on its way is lost", async () => {
     await channel.assertQueue("steady.q");
-    const publishing = publisher();
+    const publisher = startPublisher();
     const settled: Outcome[] = [];
     for (let n = 0; n < 100; n++)
-      publishing.publish(message("steady.q", n), (outcome) => settled.push(outcome));
-    // An exchange that is not there closes the channel with a 404.
-    publishing.publish(
+      publisher.publish(message("steady.q", n), (outcome) => settled.push(outcome));
+    // Publishing to a missing exchange makes RabbitMQ close the channel with a 404.
+    publisher.publish(
       { ...message("key", 1_000), exchange: "no.such.exchange" },
       (outcome) => settled.push(outcome),
     );
@@ -140,7 +140,7 @@ describe("publishing with confirms", () => {
     expect(settled.filter((outcome) => outcome.kind === "routed")).toHaveLength(100);
     const { messageCount } = await channel.checkQueue("steady.q");
     expect(messageCount).toBeGreaterThanOrEqual(100);
-    await publishing.stop();
+    await publisher.stop();
   });
 
   it("sends no message again over a link that is only slow, however long all of them take", async () => {
@@ -156,30 +156,32 @@ describe("publishing with confirms", () => {
       setup: async () => {},
     });
     await slow.start();
-    // All of them take 7 s. The timeout is below that, and above any stall of a busy machine.
-    const publishing = publisher({ connection: slow, confirmTimeoutMs: 3_000 });
+    // Sending all messages takes 7 s. The timeout is shorter than that, but longer than any stall of a busy machine.
+    const publisher = startPublisher({ connection: slow, confirmTimeoutMs: 3_000 });
     const content = Buffer.alloc(1_000, "x");
     const sent = Array.from({ length: 400 }, (_, n) =>
-      publishing.publishAndWait({ ...message("slow.q", n), content }),
+      publisher.publishAndWait({ ...message("slow.q", n), content }),
     );
     expect(new Set((await Promise.all(sent)).map(({ kind }) => kind))).toEqual(
       new Set(["routed"]),
     );
     expect((await channel.checkQueue("slow.q")).messageCount).toBe(400);
-    await publishing.stop();
+    await publisher.stop();
     await slow.stop();
     await proxy.close();
   });
 
   it("settles whoever waits for one message when it is stopped", async () => {
-    const away = {
+    const disconnected = {
       connected: false,
       blocked: false,
       createConfirmChannel: () => new Promise(() => {}),
     };
-    const publishing = publisher({ connection: away as unknown as EventConnection });
-    const waiting = publishing.publishAndWait(message("nobody.q", 1));
-    await publishing.stop();
+    const publisher = startPublisher({
+      connection: disconnected as unknown as EventConnection,
+    });
+    const waiting = publisher.publishAndWait(message("nobody.q", 1));
+    await publisher.stop();
     await expect(waiting).rejects.toThrow("stopped");
   });
 
@@ -192,9 +194,11 @@ describe("publishing with confirms", () => {
       durable: true,
       arguments: { ...retry?.arguments, "x-message-ttl": 7 },
     });
-    const clash = await assertTopology(bare, topology).catch((error: unknown) => error);
-    expect(clash).toBeInstanceOf(TopologyMismatchError);
-    const { message } = clash as Error;
+    const mismatch = await assertTopology(bare, topology).catch(
+      (error: unknown) => error,
+    );
+    expect(mismatch).toBeInstanceOf(TopologyMismatchError);
+    const { message } = mismatch as Error;
     for (const part of [
       "search.retry.1s",
       "x-message-ttl",

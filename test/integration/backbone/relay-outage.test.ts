@@ -1,4 +1,4 @@
-/** The relay while RabbitMQ is unreachable. */
+/** Tests the relay while RabbitMQ is unreachable. */
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, it } from "@jest/globals";
@@ -19,7 +19,7 @@ const { lab, proxy } = await setUp(async (defer) => {
 });
 
 describe("the relay and an outage of the broker", () => {
-  const noneLeft = async (): Promise<boolean> =>
+  const isAllPublished = async (): Promise<boolean> =>
     (await unpublished(databaseOf(lab.world))).length === 0;
 
   it("writes go on while the broker is gone, and travel once it is back, each effect once", async () => {
@@ -32,7 +32,7 @@ describe("the relay and an outage of the broker", () => {
     await waitFor(async () => (await lab.effects(ids)) === 120, {
       message: "120 effects",
     });
-    await waitFor(noneLeft, { message: "120 marks" });
+    await waitFor(isAllPublished, { message: "120 marks" });
   });
 
   it("a connection that swallows everything is given up after the confirm's own deadline", async () => {
@@ -43,6 +43,6 @@ describe("the relay and an outage of the broker", () => {
     await waitFor(async () => (await lab.effects(ids)) === 10, {
       message: "ten effects",
     });
-    await waitFor(noneLeft, { message: "ten marks" });
+    await waitFor(isAllPublished, { message: "ten marks" });
   });
 });

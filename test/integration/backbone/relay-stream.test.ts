@@ -1,4 +1,7 @@
-/** The relay's change stream and sweep: foreign documents, failures of either, restored backups, resume tokens. */
+/**
+ * Tests the relay's change stream and its sweep for unpublished rows: unrelated documents, failures, restored backups
+ * and resume tokens.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
@@ -16,7 +19,7 @@ describe("the relay", () => {
   const publishedCount = async (): Promise<number> =>
     (await lab.relay.status()).tenure?.published ?? Number.NaN;
 
-  /** A document of somebody else's, as large as MongoDB takes one, whose change event is too large for it. */
+  /** Inserts another application's document of almost 16 MB, so that its change event exceeds MongoDB's size limit. */
   const insertOversized = (fields: object) =>
     lab.world.client
       .db(`${lab.world.env.DB_PREFIX}_foreign`)
@@ -26,36 +29,36 @@ describe("the relay", () => {
         ...fields,
         text: "y".repeat(16 * 1024 * 1024 - 10_300),
       });
-  const lostPlaces = async (): Promise<number> =>
+  const countLostPositions = async (): Promise<number> =>
     (await lab.relay.status()).tenure?.lostPlaces ?? Number.NaN;
 
-  const streams = async (): Promise<boolean> =>
+  const isStreaming = async (): Promise<boolean> =>
     (await lab.relay.status()).tenure?.streamStalledSeconds === 0;
 
   it("does not see a foreign document, however large, that only shares a field with a row", async () => {
     await waitFor(isHolder, { message: "the lease" });
-    const before = await lostPlaces();
+    const before = await countLostPositions();
     await insertOversized({ meta: {}, publishedAt: null });
     const ids = await many(5, lab.create);
     await waitFor(async () => (await lab.effects(ids)) === 5, { message: "the effects" });
-    expect(await lostPlaces()).toBe(before);
+    expect(await countLostPositions()).toBe(before);
   });
 
   it("goes on behind a document that ends the change stream each time it is read", async () => {
     await waitFor(isHolder, { message: "the lease" });
-    const before = await lostPlaces();
+    const before = await countLostPositions();
     const ids = await many(5, lab.create);
     await insertOversized({ meta: {}, eventId: "", body: "" });
     ids.push(...(await many(5, lab.create)));
     await waitFor(async () => (await lab.effects(ids)) === 10, {
       message: "the effects of all",
     });
-    await waitFor(async () => (await lostPlaces()) > before, {
+    await waitFor(async () => (await countLostPositions()) > before, {
       message: "the place that was given up",
     });
-    // The stream is alive again: nothing waits for the sweep.
-    await waitFor(streams, { message: "the stream" });
-    // And a restart does not stumble over it.
+    // The change stream works again, so new rows don't have to wait for the sweep.
+    await waitFor(isStreaming, { message: "the stream" });
+    // A restarted relay must not get stuck at the oversized document either.
     await lab.relay.stop();
     lab.relay.start();
     const later = await many(5, lab.create);
@@ -72,7 +75,7 @@ describe("the relay", () => {
       appName: lab.broker.nodeID,
     };
     await withFailCommand(lab.world.client, "alwaysOn", failing, async () => {
-      // More than the first batch of a cursor holds by default.
+      // 150 rows are more than a cursor's first batch holds by default.
       const ids = await many(150, lab.create);
       await waitFor(async () => (await lab.effects(ids)) === 150, {
         message: "the effects",
@@ -89,7 +92,7 @@ describe("the relay", () => {
 
   it("publishes by the change stream while the sweep fails for ever", async () => {
     await waitFor(isHolder, { message: "the lease" });
-    await waitFor(streams, { message: "the stream" });
+    await waitFor(isStreaming, { message: "the stream" });
     const namespace = `${lab.world.env.DB_PREFIX}_tickets.outbox`;
     const failing = {
       failCommands: ["find"],
@@ -109,18 +112,18 @@ describe("the relay", () => {
   it("goes on with all others when one database takes no marks, and marks its rows when it does again", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const first = await lab.create(0);
-    const model = (await lab.outbox().findOne({ _id: first })) as OutboxRow;
+    const templateRow = (await lab.outbox().findOne({ _id: first })) as OutboxRow;
     const search = databaseOf(lab.world, "search");
-    const held = search.collection<OutboxRow>("outbox");
+    const searchOutbox = search.collection<OutboxRow>("outbox");
     const rows = Array.from({ length: 2_200 }, (): OutboxRow => {
       const id = newId();
-      const meta = { ...model.meta, aggregateId: id };
+      const meta = { ...templateRow.meta, aggregateId: id };
       return {
-        ...model,
+        ...templateRow,
         _id: id,
         eventId: id,
         meta,
-        body: model.body.replace(first, id),
+        body: templateRow.body.replace(first, id),
         arrived: SET_BY_SERVER,
       };
     });
@@ -131,7 +134,7 @@ describe("the relay", () => {
       appName: lab.broker.nodeID,
     };
     await withFailCommand(lab.world.client, "alwaysOn", failing, async () => {
-      await held.insertMany(rows);
+      await searchOutbox.insertMany(rows);
       await waitFor(
         async () => ((await lab.relay.status()).tenure?.unmarked ?? 0) >= 1_000,
         {
@@ -156,14 +159,14 @@ describe("the relay", () => {
 
   it("leaves alone what only looks like its rows: in another collection, in a database that is not ours", async () => {
     const row = (await lab.outbox().findOne({ failed: { $exists: false } })) as OutboxRow;
-    const stranger = { ...row, _id: newId(), arrived: SET_BY_SERVER };
+    const lookalikeRow = { ...row, _id: newId(), arrived: SET_BY_SERVER };
     const { client, env } = lab.world;
     const places = [
       client.db(`${env.DB_PREFIX}_tickets`).collection<OutboxRow>("archive"),
       client.db(`${env.DB_PREFIX}_neighbour`).collection<OutboxRow>("outbox"),
     ];
     const before = await publishedCount();
-    for (const place of places) await place.insertOne(stranger);
+    for (const place of places) await place.insertOne(lookalikeRow);
     const next = await lab.create(1);
     await waitFor(() => published([next]), { message: "what came after it" });
     expect((await publishedCount()) - before).toBe(1);
@@ -180,17 +183,17 @@ describe("the relay", () => {
       .toArray();
     const db = databaseOf(lab.world);
     await lab.outbox().deleteMany({ _id: { $in: ids } });
-    // As of the backup's time.
+    // Resets the relay's records to the time of the backup, when only the first row had been published.
     await db.collection("outbox_places").deleteMany({});
     await db
       .collection<Receipt>(RECEIPTS)
       .updateMany({}, { $pull: { rows: (other as OutboxRow)._id } });
     const before = await publishedCount();
     const hourAgo = new Timestamp({ t: Math.floor(Date.now() / 1_000) - 3_600, i: 1 });
-    const restored = [row, other].map((one) => ({ ...one, arrived: hourAgo }));
+    const restored = [row, other].map((doc) => ({ ...doc, arrived: hourAgo }));
     await lab.outbox().insertMany(restored as OutboxRow[]);
     await waitFor(() => published(ids), { message: "the mark" });
-    // What comes after it in the stream has passed it as well.
+    // Once a later event is published, the change stream has also passed the restored rows.
     const next = await lab.create(3);
     await waitFor(() => published([next]), { message: "the next one" });
     expect((await publishedCount()) - before).toBe(2);
@@ -199,25 +202,25 @@ describe("the relay", () => {
 
   it("a stop keeps the place that an idle relay has saved, and does not go back to the last event", async () => {
     const tokens = new Set<string>();
-    const look = async (): Promise<string> => {
+    const recordToken = async (): Promise<string> => {
       const { token } = (await leases().findOne({})) ?? {};
       tokens.add(token?._data ?? "");
       return token?._data ?? "";
     };
     const id = await lab.create(0);
     await waitFor(() => published([id]), { message: "the receipt" });
-    // The first ones may still be that event's.
-    await waitFor(async () => (await look()) !== "" && tokens.size > 4, {
+    // The first saved tokens may still belong to that event, so the test waits for several different tokens.
+    await waitFor(async () => (await recordToken()) !== "" && tokens.size > 4, {
       message: "places without an event",
     });
-    const before = await look();
+    const before = await recordToken();
     await lab.relay.stop();
-    // In hexadecimal form, tokens have the order of the oplog.
-    expect((await look()) >= before).toBe(true);
+    // Hexadecimal resume tokens sort in oplog order, so they can be compared as strings.
+    expect((await recordToken()) >= before).toBe(true);
   });
 
   it.each([
-    ["fell out of the oplog", (work: () => Promise<void>) => fail286(work)],
+    ["fell out of the oplog", (work: () => Promise<void>) => withHistoryLost(work)],
     [
       "was damaged",
       async (work: () => Promise<void>) => {
@@ -227,10 +230,10 @@ describe("the relay", () => {
     ],
   ])(
     "a resume token that %s: the sweep finds what was written meanwhile",
-    async (_, harm) => {
+    async (_, withBrokenToken) => {
       await lab.relay.stop();
       const ids = await many(20, lab.create);
-      await harm(async () => {
+      await withBrokenToken(async () => {
         lab.relay.start();
         await waitFor(async () => (await lab.effects(ids)) === 20, {
           message: "the effects",
@@ -247,8 +250,8 @@ describe("the relay", () => {
     lab.world.client
       .db(`${lab.world.env.DB_PREFIX}_relay`)
       .collection<{ _id: string; token?: { _data: string } }>("leases");
-  /** ChangeStreamHistoryLost for the next stream of this node only. */
-  const fail286 = (work: () => Promise<void>): Promise<void> => {
+  /** Runs `work` while this node's next attempt to open a change stream fails with ChangeStreamHistoryLost. */
+  const withHistoryLost = (work: () => Promise<void>): Promise<void> => {
     const failing = {
       ...CHANGE_STREAM,
       failCommands: ["aggregate"],

@@ -1,4 +1,6 @@
-/** The relay between a real MongoDB and a real RabbitMQ: lease, fencing, and rows that cannot be sent. */
+/**
+ * Tests the relay with a real MongoDB and RabbitMQ: its lease, fencing of a former holder, and rows that can't be sent.
+ */
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
@@ -9,13 +11,13 @@ import { ReceiptWriter } from "../../../mixins/relay/receipt-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
-/** These tests let it lapse. */
+/** The duration of the relay's lease. It is short, because these tests let the lease expire. */
 const LEASE_MS = 1_000;
 
 const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
 
 describe("the relay", () => {
-  const leaseOf = (holder: string): Lease =>
+  const createLease = (holder: string): Lease =>
     new Lease({
       client: lab.world.client,
       database: `${lab.world.env.DB_PREFIX}_relay`,
@@ -43,13 +45,13 @@ describe("the relay", () => {
   it("takes over within two lease times from a holder that says nothing any more", async () => {
     const takeover = async (n: number): Promise<number> => {
       await lab.relay.stop();
-      const silent = leaseOf("a process that was killed");
+      const silent = createLease("a process that was killed");
       const id = await lab.create(n);
-      const since = performance.now();
+      const startedAt = performance.now();
       await waitFor(() => silent.acquire(), { message: "the lease" });
       lab.relay.start();
       await waitFor(isHolder, { message: "the takeover" });
-      const tookMs = performance.now() - since;
+      const tookMs = performance.now() - startedAt;
       expect(tookMs).toBeGreaterThan(LEASE_MS / 2);
       await waitFor(async () => (await lab.effects([id])) === 1, {
         message: "the effect",
@@ -61,21 +63,21 @@ describe("the relay", () => {
 
   it("fences a holder that slept: it can't renew, save a token, or settle what was requested since", async () => {
     await lab.relay.stop();
-    const sleeper = leaseOf("sleeper");
+    const sleeper = createLease("sleeper");
     await waitFor(() => sleeper.acquire(), { message: "the lease" });
     await delay(LEASE_MS + 50);
     expect(sleeper.valid).toBe(false);
-    const next = leaseOf("next");
+    const next = createLease("next");
     const token = { _data: "a token of the next holder" };
     expect(await next.acquire()).toBeTruthy();
     expect(await next.renew(token)).toBe(true);
     expect(next.epoch).toBe(sleeper.epoch + 1);
 
-    const known = { _id: newId(), arrived: SET_BY_SERVER, waits: new Date(1) };
+    const staleRow = { _id: newId(), arrived: SET_BY_SERVER, waits: new Date(1) };
     const requested = new Date(2);
-    await lab.outbox().insertOne({ ...known, waits: requested } as OutboxRow);
+    await lab.outbox().insertOne({ ...staleRow, waits: requested } as OutboxRow);
     expect(await sleeper.renew({ _data: "a stale token" })).toBe(false);
-    // Even a writer that does not know yet that its lease has gone.
+    // This writer still believes that it holds the lease. Its receipt must not clear the newer request in `waits`.
     const marked = await new Promise<boolean>((resolve) => {
       const { client } = lab.world;
       const writer = new ReceiptWriter({
@@ -87,28 +89,31 @@ describe("the relay", () => {
       const outcome = { kind: "routed" } as const;
       writer.add({
         database: lab.outbox().dbName,
-        row: known,
+        row: staleRow,
         outcome,
         onWritten: () => resolve(true),
       });
     });
     expect(marked).toBe(true);
-    expect(await lab.outbox().findOne({ _id: known._id })).toMatchObject({
+    expect(await lab.outbox().findOne({ _id: staleRow._id })).toMatchObject({
       waits: requested,
     });
     expect(await next.acquire()).toEqual({ token });
-    await lab.outbox().deleteOne({ _id: known._id });
+    await lab.outbox().deleteOne({ _id: staleRow._id });
     await next.forgetToken();
     await next.release();
   });
 
-  /** Holds back every renewal until `work` has ended. It can wait for a time relative to the lapse. */
+  /**
+   * Blocks all lease renewals until `work` has ended. `work` gets a function that waits until a given number of
+   * milliseconds after the lease expires (or before, if negative).
+   */
   async function withLateRenewals(work) {
     const { renew } = Lease.prototype;
-    const late = Promise.withResolvers();
-    Lease.prototype.renew = async function (...given) {
-      await late.promise;
-      return renew.apply(this, given);
+    const renewalGate = Promise.withResolvers();
+    Lease.prototype.renew = async function (...args) {
+      await renewalGate.promise;
+      return renew.apply(this, args);
     };
     try {
       await delay(100);
@@ -117,7 +122,7 @@ describe("the relay", () => {
       return await work((ms) => delay(Math.max(0, expiresAt - Date.now() + ms)));
     } finally {
       Lease.prototype.renew = renew;
-      late.resolve();
+      renewalGate.resolve();
     }
   }
 
@@ -127,23 +132,23 @@ describe("the relay", () => {
       await delay((n * LEASE_MS) / 20);
       return lab.create(n);
     });
-    await withLateRenewals((fromLapse) => fromLapse(110));
+    await withLateRenewals((waitUntilExpiryPlus) => waitUntilExpiryPlus(110));
     const ids = await writing;
     await waitFor(() => published(ids), { message: "all events published" });
   });
 
   it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
-    // In a new term, the lapse falls between two sweeps, which would notice it.
+    // Restarts the relay, so that the lease expires between two sweeps. A sweep would notice the expiry.
     await lab.relay.stop();
     lab.relay.start();
     await waitFor(isHolder, { message: "the lease" });
-    // Receipts wait for company only in a term that has lasted a second.
+    // The relay delays receipts to batch them only after it has held the lease for a second.
     await delay(1_500);
-    const id = await withLateRenewals(async (fromLapse) => {
+    const id = await withLateRenewals(async (waitUntilExpiryPlus) => {
       // The receipt is due 250 ms after the confirm.
-      await fromLapse(-215);
+      await waitUntilExpiryPlus(-215);
       const created = await lab.create(1);
-      await fromLapse(110);
+      await waitUntilExpiryPlus(110);
       return created;
     });
     await waitFor(() => published([id]), { message: "the receipt" });

@@ -1,4 +1,7 @@
-/** A broker that lost everything, and a service whose database is that of a backup: what was published is sent again. */
+/**
+ * Tests republishing events after RabbitMQ has lost its queues or a service was restored from a backup, and the
+ * handling of failed outbox rows.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -35,13 +38,15 @@ const {
 describe("republishing", () => {
   it("restores what a broker has lost with its queues: each event takes effect once", async () => {
     const from = await moment();
-    const seen = await Promise.all([1, 2, 3].map(create));
-    await waitFor(async () => (await handled(seen)).length === 3, {
+    const handledIds = await Promise.all([1, 2, 3].map(create));
+    await waitFor(async () => (await handled(handledIds)).length === 3, {
       message: "three effects",
     });
     await stopConsumer();
-    const lost = await Promise.all([4, 5, 6, 7].map(create));
-    await waitFor(() => published([...seen, ...lost]), { message: "seven marks" });
+    const lostIds = await Promise.all([4, 5, 6, 7].map(create));
+    await waitFor(() => published([...handledIds, ...lostIds]), {
+      message: "seven marks",
+    });
     const to = await moment();
     for (const { name } of buildTopology(createRegistry(contracts)).queues)
       await channel.deleteQueue(name);
@@ -57,7 +62,7 @@ describe("republishing", () => {
       ],
       to,
       remaining: 0,
-      // The consumer runs on another broker, which no transporter connects.
+      // `search` is reported as unavailable, because it runs on another Moleculer broker that no transporter connects.
       unavailable: ["search"],
     });
     expect(await outbox().countDocuments({ republish: { $exists: true } })).toBe(0);
@@ -71,11 +76,11 @@ describe("republishing", () => {
       remaining: 0,
       unavailable: [],
     });
-    const all = [...seen, ...lost, meanwhile];
-    await waitFor(async () => (await handled(all)).length === 8, {
+    const allIds = [...handledIds, ...lostIds, meanwhile];
+    await waitFor(async () => (await handled(allIds)).length === 8, {
       message: "eight effects",
     });
-    await waitFor(() => published(all), { message: "eight marks" });
+    await waitFor(() => published(allIds), { message: "eight marks" });
     expect(await ask({ from, to })).toMatchObject({
       items: [{ found: 0 }, { found: 0 }],
     });
@@ -83,8 +88,8 @@ describe("republishing", () => {
     await waitFor(async () => (await channel.checkQueue("search.q")).messageCount === 0, {
       message: "an empty queue",
     });
-    expect(await handled(all)).toEqual(once(all));
-    expect(await outbox().findOne({ _id: lost[0] as string })).toMatchObject({
+    expect(await handled(allIds)).toEqual(once(allIds));
+    expect(await outbox().findOne({ _id: lostIds[0] as string })).toMatchObject({
       republish: { by: "olga" },
     });
   });
@@ -98,25 +103,25 @@ describe("republishing", () => {
       },
     );
     const from = await moment();
-    const since = await Promise.all([12, 13, 14].map(create));
-    await waitFor(async () => (await handled(since)).length === 3, {
+    const laterIds = await Promise.all([12, 13, 14].map(create));
+    await waitFor(async () => (await handled(laterIds)).length === 3, {
       message: "the other effects",
     });
-    await waitFor(() => published([before, ...since]), { message: "four marks" });
+    await waitFor(() => published([before, ...laterIds]), { message: "four marks" });
     const to = await moment();
-    // The consumer's database is put back to the moment `from`.
-    await effects().deleteMany({ _id: { $in: since } });
+    // Resets the consumer's database to its state at `from`.
+    await effects().deleteMany({ _id: { $in: laterIds } });
     await database("search")
       .collection<{ _id: string }>("inbox")
-      .deleteMany({ _id: { $in: since.map((id) => inboxKey("search", id)) } });
+      .deleteMany({ _id: { $in: laterIds.map((id) => inboxKey("search", id)) } });
     expect(await ask({ from, to })).toMatchObject({
       items: [{ found: 3, republished: 3 }, { found: 0 }],
       remaining: 0,
     });
-    await waitFor(async () => (await handled(since)).length === 3, {
+    await waitFor(async () => (await handled(laterIds)).length === 3, {
       message: "the effects, again",
     });
-    expect(await handled([before, ...since])).toEqual(once([before, ...since]));
+    expect(await handled([before, ...laterIds])).toEqual(once([before, ...laterIds]));
   });
 
   it.each([
@@ -155,13 +160,13 @@ describe("republishing", () => {
   it("ends at the moment of the question, where no end is given, and tells it", async () => {
     const id = await create(21);
     await waitFor(() => published([id]), { message: "the mark" });
-    const asked = Date.now();
+    const requestedAt = Date.now();
     const { items, to } = await ask({
-      from: new Date(asked - 60_000).toISOString(),
+      from: new Date(requestedAt - 60_000).toISOString(),
       dryRun: true,
     });
     expect(items[0]?.found).toBeGreaterThan(0);
-    expect(Date.parse(to)).toBeGreaterThanOrEqual(asked);
+    expect(Date.parse(to)).toBeGreaterThanOrEqual(requestedAt);
   });
 
   it("needs a signed-in administrator", async () => {
@@ -169,9 +174,9 @@ describe("republishing", () => {
       from: new Date(Date.now() - 60_000).toISOString(),
       to: new Date().toISOString(),
     };
-    const nobody = { ...ADMIN, roles: [] };
+    const nonAdmin = { ...ADMIN, roles: [] };
     await expect(
-      broker.call("ops.republish", interval, { meta: { actor: nobody } }),
+      broker.call("ops.republish", interval, { meta: { actor: nonAdmin } }),
     ).rejects.toMatchObject({
       status: 403,
     });
@@ -180,7 +185,7 @@ describe("republishing", () => {
     });
   });
 
-  const operate = (action: string, params: object = {}) =>
+  const callOps = (action: string, params: object = {}) =>
     broker.call<{ items: { id: string; failure: string }[] }, object>(
       `ops.${action}`,
       params,
@@ -188,15 +193,15 @@ describe("republishing", () => {
         meta: { actor: ADMIN },
       },
     );
-  /** Inserts a row as the relay leaves one that it could not send. */
-  const failing = async (): Promise<string> => {
+  /** Inserts an outbox row that is marked as failed, as the relay marks a row that it can't send. Returns its id. */
+  const insertFailedRow = async (): Promise<string> => {
     const id = newId();
-    const model = (await outbox().findOne({ _id: await create(31) })) as OutboxRow;
+    const templateRow = (await outbox().findOne({ _id: await create(31) })) as OutboxRow;
     await outbox().insertOne({
-      ...model,
+      ...templateRow,
       _id: id,
       eventId: id,
-      body: model.body.replace(model.eventId, id),
+      body: templateRow.body.replace(templateRow.eventId, id),
       failed: { at: new Date(), reason: "no such thing" },
     });
     return id;
@@ -204,8 +209,8 @@ describe("republishing", () => {
   const audits = () => database("tickets").collection<OutboxAuditEntry>(OUTBOX_AUDIT);
 
   it("lists a failed row, retries it on request, and audits who asked", async () => {
-    const id = await failing();
-    expect((await operate("listFailedRows", { service: "tickets" })).items).toEqual([
+    const id = await insertFailedRow();
+    expect((await callOps("listFailedRows", { service: "tickets" })).items).toEqual([
       expect.objectContaining({
         id,
         service: "tickets",
@@ -213,30 +218,30 @@ describe("republishing", () => {
         discarded: null,
       }),
     ]);
-    await operate("retryFailedRow", { service: "tickets", id });
+    await callOps("retryFailedRow", { service: "tickets", id });
     await waitFor(async () => (await handled([id])).length === 1, {
       message: "its effect",
     });
     await waitFor(() => published([id]), { message: "its mark" });
-    expect((await operate("listFailedRows", { service: "tickets" })).items).toEqual([]);
+    expect((await callOps("listFailedRows", { service: "tickets" })).items).toEqual([]);
     expect(await audits().find({ rowId: id }).toArray()).toMatchObject([
       { step: "retried", actorId: "olga", failure: "no such thing", reason: null },
     ]);
     await expect(
-      operate("retryFailedRow", { service: "tickets", id }),
+      callOps("retryFailedRow", { service: "tickets", id }),
     ).rejects.toMatchObject({ status: 409 });
   });
 
   it("discards a failed row with a reason, and can still retry it", async () => {
-    const id = await failing();
-    await operate("discardFailedRow", {
+    const id = await insertFailedRow();
+    await callOps("discardFailedRow", {
       service: "tickets",
       id,
       reason: "Nobody needs it.",
     });
-    expect((await operate("listFailedRows", { service: "tickets" })).items).toEqual([]);
+    expect((await callOps("listFailedRows", { service: "tickets" })).items).toEqual([]);
     expect(
-      (await operate("listFailedRows", { service: "tickets", state: "discarded" })).items,
+      (await callOps("listFailedRows", { service: "tickets", state: "discarded" })).items,
     ).toEqual([
       expect.objectContaining({
         id,
@@ -244,13 +249,13 @@ describe("republishing", () => {
       }),
     ]);
     await expect(
-      operate("discardFailedRow", { service: "tickets", id, reason: "Once more." }),
+      callOps("discardFailedRow", { service: "tickets", id, reason: "Once more." }),
     ).rejects.toMatchObject({
       status: 409,
       code: "OUTBOX_ROW_STATE",
     });
     expect(await published([id])).toBe(false);
-    await operate("retryFailedRow", { service: "tickets", id });
+    await callOps("retryFailedRow", { service: "tickets", id });
     await waitFor(async () => (await handled([id])).length === 1, {
       message: "its effect",
     });
@@ -263,13 +268,13 @@ describe("republishing", () => {
     const id = await create(41);
     await waitFor(() => published([id]), { message: "the mark" });
     await expect(
-      operate("retryFailedRow", { service: "tickets", id }),
+      callOps("retryFailedRow", { service: "tickets", id }),
     ).rejects.toMatchObject({ status: 409 });
     await expect(
-      operate("retryFailedRow", { service: "tickets", id: newId() }),
+      callOps("retryFailedRow", { service: "tickets", id: newId() }),
     ).rejects.toMatchObject({ status: 404 });
     await expect(
-      operate("retryFailedRow", { service: "nobody", id }),
+      callOps("retryFailedRow", { service: "nobody", id }),
     ).rejects.toMatchObject({ status: 404 });
   });
 });

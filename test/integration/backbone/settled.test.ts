@@ -1,4 +1,4 @@
-/** `settled()` returns only when every effect is there, and otherwise says what is missing. */
+/** Tests that `settled()` resolves only when all work is done, and otherwise reports what is still pending. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { settled } from "#backbone/testing";
@@ -20,22 +20,25 @@ import { toolsFor } from "../../support/tools.ts";
 
 const MINUTE = 60_000;
 const clock = testClock();
-/** Where a handler or a job stands until the test lets it go on. */
+/** Gates by name. A handler or job stops at its gate until the test opens it. */
 const gates = new Map();
 const failuresLeft = new Map();
 
-function gate(name) {
-  const made = { reached: Promise.withResolvers(), opened: Promise.withResolvers() };
-  gates.set(name, made);
-  return { reached: made.reached.promise, open: made.opened.resolve };
+function createGate(name) {
+  const newGate = { reached: Promise.withResolvers(), opened: Promise.withResolvers() };
+  gates.set(name, newGate);
+  return { reached: newGate.reached.promise, open: newGate.opened.resolve };
 }
 
-async function pass(name) {
+async function waitAtGate(name) {
   gates.get(name)?.reached.resolve();
   await gates.get(name)?.opened.promise;
 }
 
-/** Three nodes: one publishes, one relays, and one handles each event by a job, which leaves the effect. */
+/**
+ * Starts three nodes: a publisher, a relay, and a consumer that schedules a job for each event. The job writes the
+ * effect.
+ */
 const { world, channel, brokers, relaying, create, effects } = await setUp(
   async (defer) => {
     const world = await createWorld();
@@ -45,7 +48,7 @@ const { world, channel, brokers, relaying, create, effects } = await setUp(
       world.startBroker({ contracts, services: [service], clock });
     const schedules = handler(
       async ({ payload: { n, mode } }, tx) => {
-        await pass(`handler ${n}`);
+        await waitAtGate(`handler ${n}`);
         const left = failuresLeft.get(n) ?? 0;
         failuresLeft.set(n, left - 1);
         if (left > 0) throw new Error("not yet");
@@ -62,7 +65,7 @@ const { world, channel, brokers, relaying, create, effects } = await setUp(
     const runner = new JobRunner({ service: "search", backbone, tools }).add({
       kind: "effect",
       run: async ({ data: { n } }) => {
-        await pass(`job ${n}`);
+        await waitAtGate(`job ${n}`);
         return (tx) => tx.collection("effects").insertOne({ _id: String(n), n });
       },
       retryAfter: () => null,
@@ -85,13 +88,13 @@ const { world, channel, brokers, relaying, create, effects } = await setUp(
   },
 );
 
-async function put(body, headers = {}) {
+async function sendToQueue(body, headers = {}) {
   channel.sendToQueue("search.q", Buffer.from(JSON.stringify(body)), { headers });
   await channel.waitForConfirms();
 }
 
-/** What `settled` names if it has no time at all. */
-const busyNow = () =>
+/** Returns the pending work that `settled` reports if it is given no time to wait. */
+const listPendingWork = () =>
   settled(brokers, { deadlineMs: 0 }).then(
     () => [],
     (error) => error.busy,
@@ -121,13 +124,13 @@ describe("settled", () => {
     ["handler 2", 2, "search handles ticket.created"],
     ["job 3", 3, "search runs jobs: effect/3"],
   ])("waits while the %s runs, and names it", async (name, n, sentence) => {
-    const { reached, open } = gate(name);
+    const { reached, open } = createGate(name);
     await create(n);
-    const effectsThen = settled(brokers).then(() => effects(n));
+    const effectsWhenSettled = settled(brokers).then(() => effects(n));
     await reached;
-    expect(await busyNow()).toContain(sentence);
+    expect(await listPendingWork()).toContain(sentence);
     open();
-    expect(await effectsThen).toBe(1);
+    expect(await effectsWhenSettled).toBe(1);
   });
 
   it("waits for a message in a retry queue", async () => {
@@ -138,7 +141,7 @@ describe("settled", () => {
   });
 
   it("waits for a retry also after one that an earlier process had sent", async () => {
-    await put(envelope(9), { "x-attempt": 1 });
+    await sendToQueue(envelope(9), { "x-attempt": 1 });
     await settled(brokers);
     failuresLeft.set(10, 1);
     await create(10);
@@ -156,12 +159,12 @@ describe("settled", () => {
 
   it("waits until a dead letter is archived", async () => {
     const { backbone } = brokers[1];
-    const letters = backbone.database("search").collection("dead_letters");
+    const deadLetters = backbone.database("search").collection("dead_letters");
 
     for (let count = 1; count <= 10; count++) {
-      await put(`no envelope ${count}`);
+      await sendToQueue(`no envelope ${count}`);
       await settled(brokers);
-      expect(await letters.countDocuments()).toBe(count);
+      expect(await deadLetters.countDocuments()).toBe(count);
     }
   });
 
@@ -180,11 +183,11 @@ describe("settled", () => {
 it("a world also waits for its outsiders, and for what they cause", async () => {
   let isSending = true;
   world.outsiders.set("a provider", () => isSending);
-  const effectsThen = world.settled().then(() => effects(7));
+  const effectsWhenSettled = world.settled().then(() => effects(7));
   await settled(brokers);
   await create(7);
   isSending = false;
-  expect(await effectsThen).toBe(1);
+  expect(await effectsWhenSettled).toBe(1);
   await expect(world.whenSettled(() => effects(8), "effect 8")).rejects.toThrow(
     "Settled without: effect 8",
   );

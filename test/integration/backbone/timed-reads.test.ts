@@ -1,4 +1,4 @@
-/** Every read of a service's database carries its deadline, whatever its code has thought of. */
+/** Tests that every read of a service's database gets a time limit, even if the calling code sets none. */
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { MAX_TIME_MS } from "../../../mixins/mongo/client.ts";
@@ -24,11 +24,11 @@ describe("reads of a service's database", () => {
     ["distinct", () => things.distinct("_id")],
   ])("%s has its deadline: %s", async (command, read) => {
     const sent: unknown[] = [];
-    const hear = (event: { commandName: string; command: object }) =>
+    const recordCommand = (event: { commandName: string; command: object }) =>
       sent.push([event.commandName, Reflect.get(event.command, "maxTimeMS")]);
-    client.on("commandStarted", hear);
+    client.on("commandStarted", recordCommand);
     await read();
-    client.off("commandStarted", hear);
+    client.off("commandStarted", recordCommand);
     expect(sent).toEqual([[command, MAX_TIME_MS]]);
   });
 

@@ -1,4 +1,4 @@
-/** Concurrent claims of jobs, and concurrent reads by id, are combined into one command. */
+/** Tests that several jobs are claimed with one update, and that concurrent reads by id share one query. */
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -52,7 +52,7 @@ describe("in one command", () => {
     lastError: null,
   });
   const claim = { lane: DEFAULT_LANE, kinds: ["probe"], now: new Date() };
-  const ids = (of: readonly JobDoc[]) => of.map(({ _id }) => _id);
+  const ids = (jobDocs: readonly JobDoc[]) => jobDocs.map(({ _id }) => _id);
 
   it("several jobs are claimed by a read and a write, those first that have been due longest", async () => {
     const claimed = await claimJobs(jobs, claim, 4);
@@ -60,9 +60,12 @@ describe("in one command", () => {
     expect(ids(claimed)).toEqual(["probe/0", "probe/1", "probe/2", "probe/3"]);
     const stored = await jobs.find({ token: { $ne: null } }).toArray();
     const leases = new Map(stored.map(({ _id, leasedUntil }) => [_id, leasedUntil]));
-    expect(claimed.map((one) => ({ ...one, leasedUntil: leases.get(one._id) }))).toEqual(
-      stored,
-    );
+    expect(
+      claimed.map((claimedJob) => ({
+        ...claimedJob,
+        leasedUntil: leases.get(claimedJob._id),
+      })),
+    ).toEqual(stored);
     expect(
       stored.every(
         ({ attempts, leasedUntil }) => attempts === 1 && leasedUntil > new Date(),
@@ -75,15 +78,15 @@ describe("in one command", () => {
   });
 
   it("nobody gets a job that another one has, however many ask at the same time", async () => {
-    const all = (
-      await Promise.all([4, 4, 1, 4, 1, 4].map((most) => claimJobs(jobs, claim, most)))
+    const claimedJobs = (
+      await Promise.all([4, 4, 1, 4, 1, 4].map((limit) => claimJobs(jobs, claim, limit)))
     ).flat();
-    expect([...new Set(ids(all))]).toHaveLength(all.length);
+    expect([...new Set(ids(claimedJobs))]).toHaveLength(claimedJobs.length);
     const tokens = new Map(
       (await jobs.find().toArray()).map(({ _id, token }) => [_id, token]),
     );
-    expect(all.map(({ _id, token }) => tokens.get(_id) === token)).toEqual(
-      all.map(() => true),
+    expect(claimedJobs.map(({ _id, token }) => tokens.get(_id) === token)).toEqual(
+      claimedJobs.map(() => true),
     );
   });
 
@@ -100,26 +103,26 @@ describe("in one command", () => {
         token: "somebody's",
         ...(before !== undefined && { lapses: before }),
       };
-      for (const most of [1, 4]) {
+      for (const limit of [1, 4]) {
         await jobs.updateMany({}, { $set: { ...lapsed, leasedUntil: new Date(0) } });
         if (before === undefined) await jobs.updateMany({}, { $unset: { lapses: "" } });
-        const claimed = await claimJobs(jobs, claim, most);
-        expect(claimed.map((one) => one.lapses)).toEqual(
-          Array.from({ length: most }, () => lapses),
+        const claimed = await claimJobs(jobs, claim, limit);
+        expect(claimed.map((claimedJob) => claimedJob.lapses)).toEqual(
+          Array.from({ length: limit }, () => lapses),
         );
         const { leasedUntil } = (await jobs.findOne({ _id: "probe/0" })) as JobDoc;
-        const lasts = (leasedUntil.getTime() - Date.now()) / 60_000;
-        expect(lasts).toBeGreaterThan(minutes - 0.5);
-        expect(lasts).toBeLessThanOrEqual(minutes + 0.1);
+        const leaseMinutes = (leasedUntil.getTime() - Date.now()) / 60_000;
+        expect(leaseMinutes).toBeGreaterThan(minutes - 0.5);
+        expect(leaseMinutes).toBeLessThanOrEqual(minutes + 0.1);
       }
     },
   );
 
   it("a job that was given back has not lapsed", async () => {
-    const [one] = (await claimJobs(jobs, claim, 1)) as [JobDoc];
-    await releaseJob(jobs, one);
+    const [claimedJob] = (await claimJobs(jobs, claim, 1)) as [JobDoc];
+    await releaseJob(jobs, claimedJob);
     expect((await claimJobs(jobs, claim, 1))[0]).toMatchObject({
-      _id: one._id,
+      _id: claimedJob._id,
       attempts: 1,
       lapses: 0,
     });

@@ -1,4 +1,4 @@
-/** A handler that takes what came together: one call, one transaction, each event with its own cause. */
+/** Tests batch handlers (`onTogether`), which get several events in one call and one transaction. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import Type from "typebox";
@@ -18,22 +18,22 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const LINGER_MS = 300;
-/** The handler of this type waits until the prefetch of ten is full, however slowly the events come. */
-const IN_TENS = "ticket.closed";
+/** The handler of this event type waits until the prefetch of ten is full, however slowly the events arrive. */
+const BATCHED_EVENT_TYPE = "ticket.closed";
 
 interface Arrival {
   event: { eventId: string; payload: ProbePayload };
   tx: LooseTx;
 }
 
-/** One entry for each call that committed or failed: the numbers that it was given. */
+/** The event numbers of each call of the handler, whether the call committed or failed. */
 const calls: number[][] = [];
 const failing = new Set<number>();
 const contract = defineContract({
   service: "search",
   summary: "Keeps.",
   events: { "ticket.kept": event({ n: Type.Integer() }) },
-  consumes: ["ticket.created", IN_TENS],
+  consumes: ["ticket.created", BATCHED_EVENT_TYPE],
   actions: {},
 });
 
@@ -42,19 +42,19 @@ const { broker, channel } = await setUp(async (defer) => {
   defer(() => world.dispose());
   const handler = onTogether<EventName, string>(
     async (arrivals) => {
-      const all = arrivals as unknown as [Arrival, ...Arrival[]];
-      calls.push(all.map((one) => one.event.payload.n));
-      if (all.some((one) => failing.has(one.event.payload.n)))
+      const batch = arrivals as unknown as [Arrival, ...Arrival[]];
+      calls.push(batch.map((arrival) => arrival.event.payload.n));
+      if (batch.some((arrival) => failing.has(arrival.event.payload.n)))
         throw new Error("one of them is bad");
-      const docs = all.map((one) => ({
-        _id: one.event.eventId,
-        n: one.event.payload.n,
+      const docs = batch.map((arrival) => ({
+        _id: arrival.event.eventId,
+        n: arrival.event.payload.n,
       }));
-      const fresh = await all[0].tx
+      const fresh = await batch[0].tx
         .collection<{ _id: string; n: number }>("kept")
         .insertMissing(docs);
       const isFresh = new Set(fresh.map(({ _id }) => _id));
-      for (const { event, tx } of all)
+      for (const { event, tx } of batch)
         if (isFresh.has(event.eventId)) tx.publish("ticket.kept", { n: event.payload.n });
     },
     { lingerMs: LINGER_MS },
@@ -65,7 +65,7 @@ const { broker, channel } = await setUp(async (defer) => {
       domainOf(contract, {
         handlers: {
           "ticket.created": handler,
-          [IN_TENS]: { ...handler, lingerMs: HOUR_MS },
+          [BATCHED_EVENT_TYPE]: { ...handler, lingerMs: HOUR_MS },
         },
       }),
     ],
@@ -107,7 +107,7 @@ describe("what comes together", () => {
   });
 
   it("is handled by few calls, and what each has caused names it", async () => {
-    const sent = sendAll(100, 30, IN_TENS);
+    const sent = sendAll(100, 30, BATCHED_EVENT_TYPE);
     await waitFor(
       async () => (await kept().countDocuments({ n: { $gte: 100, $lt: 130 } })) === 30,
       {
@@ -124,10 +124,10 @@ describe("what comes together", () => {
   });
 
   it("one that comes alone waits no longer than it may", async () => {
-    const since = performance.now();
+    const startedAt = performance.now();
     send(200);
     await waitFor(() => kept().findOne({ n: 200 }), { message: "it" });
-    expect(performance.now() - since).toBeGreaterThan(LINGER_MS - 10);
+    expect(performance.now() - startedAt).toBeGreaterThan(LINGER_MS - 10);
     expect(calls).toEqual([[200]]);
   });
 
@@ -146,13 +146,13 @@ describe("what comes together", () => {
   });
 
   it("what is there already stays as it is, and its neighbours get through", async () => {
-    const there = newId();
-    await kept().insertOne({ _id: there, n: 599 });
-    sendAll(500, 9, IN_TENS);
-    publish({ eventId: there, n: 509 }, IN_TENS);
+    const existingId = newId();
+    await kept().insertOne({ _id: existingId, n: 599 });
+    sendAll(500, 9, BATCHED_EVENT_TYPE);
+    publish({ eventId: existingId, n: 509 }, BATCHED_EVENT_TYPE);
     await waitFor(
       async () =>
-        (await db().collection("inbox").countDocuments({ eventId: there })) === 1,
+        (await db().collection("inbox").countDocuments({ eventId: existingId })) === 1,
       {
         message: "the one that is there",
       },
@@ -163,8 +163,8 @@ describe("what comes together", () => {
         message: "the others",
       },
     );
-    expect(await kept().findOne({ _id: there })).toMatchObject({ n: 599 });
-    expect(await rows().countDocuments({ "meta.causationId": there })).toBe(0);
+    expect(await kept().findOne({ _id: existingId })).toMatchObject({ n: 599 });
+    expect(await rows().countDocuments({ "meta.causationId": existingId })).toBe(0);
     expect(
       calls.filter((numbers) => numbers.includes(509)).map(({ length }) => length),
     ).toEqual([10, 1]);

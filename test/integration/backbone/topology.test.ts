@@ -1,4 +1,4 @@
-/** What is declared at a real broker, what an earlier version has left there, and what others have. */
+/** Tests the queues and bindings on a real RabbitMQ, including those of an earlier release or of other applications. */
 import { execFile } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -73,8 +73,8 @@ describe("the topology", () => {
       cwd: ROOT,
       env: { AMQP_URL: vhost.amqpUrl },
     });
-    const letter = await channel.get("community.dlq", { noAck: true });
-    expect([String(letter.content), await channel.get(PARKED_QUEUE)]).toEqual([
+    const deadLetter = await channel.get("community.dlq", { noAck: true });
+    expect([String(deadLetter.content), await channel.get(PARKED_QUEUE)]).toEqual([
       "again and again",
       false,
     ]);
@@ -96,10 +96,10 @@ describe("the topology", () => {
 
   it("what an earlier version has bound is shown, and removed only when told to; bindings of others stay", async () => {
     await assertTopology(bare, topology);
-    const gone = buildQueueSpecs("gone").map(
+    const removedQueues = buildQueueSpecs("gone").map(
       ({ name, arguments: args }) => [name, { durable: true, arguments: args }] as const,
     );
-    for (const [name, options] of gone) await channel.assertQueue(name, options);
+    for (const [name, options] of removedQueues) await channel.assertQueue(name, options);
     await channel.assertQueue("reports.q", { durable: true });
     // Another team's service, which follows the same naming rules.
     for (const { name } of buildQueueSpecs("parcels"))
@@ -121,31 +121,31 @@ describe("the topology", () => {
       },
       { service: "gone", consumes: ["#"], runsUntil: new Date(0) },
     ]);
-    const shown = await bindings();
-    expect(shown).not.toContain("post.promised");
-    expect(shown).toContain(
+    const output = await runBindingsScript();
+    expect(output).not.toContain("post.promised");
+    expect(output).toContain(
       "search.q <- post.vanished: not in the contracts of this version",
     );
-    expect(shown).toContain("gone.q: this version's services do not consume it");
-    expect(shown).not.toContain("reports");
-    await bindings("--remove");
+    expect(output).toContain("gone.q: this version's services do not consume it");
+    expect(output).not.toContain("reports");
+    await runBindingsScript("--remove");
     expect(await releases.distinct("service")).toEqual(["search"]);
-    expect(await bindings()).not.toContain("post.vanished");
-    const left: {
+    expect(await runBindingsScript()).not.toContain("post.vanished");
+    const remainingBindings: {
       destination: string;
       source: string;
     }[] = await management("GET", `/api/bindings/${vhost.name}`);
-    const ofEvents = left
+    const boundQueues = remainingBindings
       .filter(({ source }) => source === "app.events")
       .map(({ destination }) => destination);
-    expect(ofEvents).toContain("reports.q");
-    expect(ofEvents).toContain("parcels.q");
-    expect(ofEvents).not.toContain("gone.q");
-    expect(new Set(ofEvents).size).toBeGreaterThan(8);
+    expect(boundQueues).toContain("reports.q");
+    expect(boundQueues).toContain("parcels.q");
+    expect(boundQueues).not.toContain("gone.q");
+    expect(new Set(boundQueues).size).toBeGreaterThan(8);
   });
 
-  /** Runs the script and returns its output. */
-  async function bindings(...args: string[]): Promise<string> {
+  /** Runs `scripts/bindings.ts` and returns its output. */
+  async function runBindingsScript(...args: string[]): Promise<string> {
     const { amqpUrl, managementUrl } = testServers();
     const { username, password } = new URL(amqpUrl);
     const root = new URL(managementUrl);

@@ -1,4 +1,4 @@
-/** The way of an event through the backbone, as a collector of OpenTelemetry gets it. */
+/** Tests the spans that an OpenTelemetry collector receives for an event on its way from publisher to consumer. */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -32,7 +32,7 @@ const { collector, broker } = await setUp(async (defer) => {
     if (mode === "fail" || (mode === "once" && isFirst))
       throw new TypeError("Olga's tap does not work");
   });
-  // It waits until the prefetch is full, however slowly the events come.
+  // This handler waits until the prefetch is full, however slowly the events arrive.
   const inBatches = handler(async () => {}, {
     pattern: "ticket.closed",
     lingerMs: HOUR_MS,
@@ -49,8 +49,8 @@ const { collector, broker } = await setUp(async (defer) => {
 });
 
 describe("tracing", () => {
-  /** The trace of a request that somebody else traces. */
-  const caller = () => {
+  /** Creates the trace context of a request from an outside caller that has started its own trace. */
+  const createCallerTrace = () => {
     const traceId = newId().replaceAll("-", "");
     return { traceId, traceparent: `00-${traceId}-00f067aa0ba902b7-01` };
   };
@@ -64,7 +64,11 @@ describe("tracing", () => {
       for (const event of events) loose.publish(type, event, { timestamp });
     });
   /** Waits until the trace has `count` spans with this name, and returns its spans. */
-  const spansOf = (traceId: string, name: RegExp, count: number): Promise<TakenSpan[]> =>
+  const waitForSpans = (
+    traceId: string,
+    name: RegExp,
+    count: number,
+  ): Promise<TakenSpan[]> =>
     waitFor(
       async () => {
         const spans = collector.of(traceId);
@@ -77,9 +81,9 @@ describe("tracing", () => {
     ) as Promise<TakenSpan[]>;
 
   it("goes from the caller by the relay to the consumer", async () => {
-    const { traceId, traceparent } = caller();
+    const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 1 }]);
-    const spans = await spansOf(traceId, /^process/, 1);
+    const spans = await waitForSpans(traceId, /^process/, 1);
     const send = spans.find(({ kind }) => kind === "producer");
     const process = spans.find(({ kind }) => kind === "consumer");
     expect(send).toMatchObject({
@@ -104,42 +108,42 @@ describe("tracing", () => {
   });
 
   it("shows each try of a handler, and what went wrong without its words", async () => {
-    const { traceId, traceparent } = caller();
+    const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 2, mode: "once" }]);
-    const spans = await spansOf(traceId, /^process/, 2);
-    const tries = spans.filter(({ name }) => name.startsWith("process"));
-    expect(tries.map(({ error }) => error)).toEqual(["TypeError", undefined]);
-    expect(tries.map(({ attributes }) => attributes["residents.attempt"])).toEqual([
+    const spans = await waitForSpans(traceId, /^process/, 2);
+    const attempts = spans.filter(({ name }) => name.startsWith("process"));
+    expect(attempts.map(({ error }) => error)).toEqual(["TypeError", undefined]);
+    expect(attempts.map(({ attributes }) => attributes["residents.attempt"])).toEqual([
       1, 2,
     ]);
-    expect(tries[0]?.events[0]).toMatchObject({ name: "exception" });
+    expect(attempts[0]?.events[0]).toMatchObject({ name: "exception" });
     expect(JSON.stringify(spans)).not.toContain("Olga");
   });
 
   it("follows a message through the retry queues to the dead letters", async () => {
-    const { traceId, traceparent } = caller();
+    const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 3, mode: "fail" }]);
-    const spans = await spansOf(traceId, /dlq$/, 1);
+    const spans = await waitForSpans(traceId, /dlq$/, 1);
     const copies = spans.filter(({ name }) => /^send search/.test(name));
     expect(copies.map(({ name }) => name)).toEqual([
       ...[1, 2, 4, 8].map((seconds) => `send search.retry.${seconds}s`),
       "send search.dlq",
     ]);
-    const tries = spans.filter(({ name }) => name.startsWith("process"));
-    expect(tries.map(({ attributes }) => attributes["residents.attempt"])).toEqual([
+    const attempts = spans.filter(({ name }) => name.startsWith("process"));
+    expect(attempts.map(({ attributes }) => attributes["residents.attempt"])).toEqual([
       1, 2, 3, 4, 5, 6,
     ]);
-    expect(new Set(tries.map(({ parentId }) => parentId)).size).toBe(1);
+    expect(new Set(attempts.map(({ parentId }) => parentId)).size).toBe(1);
   });
 
   it("links those that share a transaction", async () => {
-    const callers = Array.from({ length: BATCH }, caller);
+    const callers = Array.from({ length: BATCH }, createCallerTrace);
     const publishing = callers.map(({ traceparent }, index) =>
       publish(traceparent, [{ n: 10 + index }], { type: "ticket.closed" }),
     );
     await Promise.all(publishing);
     const traces = await Promise.all(
-      callers.map(({ traceId }) => spansOf(traceId, /^process/, 1)),
+      callers.map(({ traceId }) => waitForSpans(traceId, /^process/, 1)),
     );
     const spans = traces.flat().filter(({ kind }) => kind === "consumer");
     const [first, ...others] = spans.sort((a, b) => b.links.length - a.links.length);
@@ -148,23 +152,26 @@ describe("tracing", () => {
   });
 
   it("begins a trace of its own for what is sent long after it happened", async () => {
-    const { traceparent } = caller();
+    const { traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 20 }], {
       timestamp: new Date(Date.now() - HOUR_MS),
     });
-    const late = await waitFor(
+    const lateSpan = await waitFor(
       async () => collector.spans.find(({ links }) => links[0] === "00f067aa0ba902b7"),
       { message: "a link to the caller" },
     );
-    expect(late).toMatchObject({ name: "send app.events:ticket.created", parentId: "" });
+    expect(lateSpan).toMatchObject({
+      name: "send app.events:ticket.created",
+      parentId: "",
+    });
   });
 
   it("leaves out what whoever has begun the trace does not keep", async () => {
-    const [kept, other] = [caller(), caller()];
-    await publish(other.traceparent.replace(/01$/, "00"), [{ n: 30 }]);
+    const [sampled, unsampled] = [createCallerTrace(), createCallerTrace()];
+    await publish(unsampled.traceparent.replace(/01$/, "00"), [{ n: 30 }]);
     await waitFor(() => seen.has(30), { message: "the effect" });
-    await publish(kept.traceparent, [{ n: 31 }]);
-    await spansOf(kept.traceId, /^process/, 1);
-    expect(collector.of(other.traceId)).toEqual([]);
+    await publish(sampled.traceparent, [{ n: 31 }]);
+    await waitForSpans(sampled.traceId, /^process/, 1);
+    expect(collector.of(unsampled.traceId)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** What the runner makes of ordinary slips, and of a commit that fails. */
+/** Tests how the transaction runner handles common programming mistakes and failed commits. */
 import { setImmediate as turn } from "node:timers/promises";
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -22,8 +22,8 @@ const { client, service } = await setUp(async (defer) => {
 const { db, inTransaction } = service.broker.backbone.store("shop", {});
 const LINES = ["bolt", "nut", "washer"];
 const stock = db.collection("stock");
-const taken = async () =>
-  (await stock.find().sort({ _id: 1 }).toArray()).map((one) => one.taken);
+const loadTakenCounts = async () =>
+  (await stock.find().sort({ _id: 1 }).toArray()).map((item) => item.taken);
 const take = (tx, _id) =>
   tx.collection("stock").updateOne({ _id }, { $inc: { taken: 1 } });
 
@@ -43,7 +43,7 @@ describe("operations that are not awaited one by one", () => {
       branches.push(second.promise.then(() => take(tx, "nut")));
       await Promise.all([take(tx, "bolt"), branches.at(-1), take(tx, "washer")]);
     });
-    expect(await taken()).toEqual([1, 1, 1]);
+    expect(await loadTakenCounts()).toEqual([1, 1, 1]);
     await expect(branches[0]).rejects.toBeInstanceOf(TransactionEndedError);
   });
 
@@ -51,30 +51,30 @@ describe("operations that are not awaited one by one", () => {
     await inTransaction(async (tx) => {
       for (const line of LINES) take(tx, line);
     });
-    expect(await taken()).toEqual([1, 1, 1]);
+    expect(await loadTakenCounts()).toEqual([1, 1, 1]);
   });
 
   it("commit nothing if code still waits for them", async () => {
-    const ended = inTransaction(async (tx) => {
+    const transaction = inTransaction(async (tx) => {
       await take(tx, "bolt");
       take(tx, "nut")
         .then(turn)
         .then(() => take(tx, "washer"))
         .catch(() => {});
     });
-    await expect(ended).rejects.toThrow("instead of forEach");
-    expect(await taken()).toEqual([0, 0, 0]);
+    await expect(transaction).rejects.toThrow("instead of forEach");
+    expect(await loadTakenCounts()).toEqual([0, 0, 0]);
   });
 
   it("in a forEach are refused without an unhandled rejection", async () => {
-    const ended = inTransaction(async (tx) =>
+    const transaction = inTransaction(async (tx) =>
       LINES.forEach(async (line) => {
         await take(tx, line);
         tx.publish("line.taken", { line });
       }),
     );
-    await expect(ended).rejects.toBeInstanceOf(TransactionEndedError);
-    expect([await taken(), await service.published()]).toEqual([[0, 0, 0], []]);
+    await expect(transaction).rejects.toBeInstanceOf(TransactionEndedError);
+    expect([await loadTakenCounts(), await service.published()]).toEqual([[0, 0, 0], []]);
   });
 
   it("may be made in a cursor's loop and in its map", async () => {
@@ -85,7 +85,7 @@ describe("operations that are not awaited one by one", () => {
         .map(({ _id }) => take(tx, _id))
         .toArray();
     });
-    expect(await taken()).toEqual([2, 2, 2]);
+    expect(await loadTakenCounts()).toEqual([2, 2, 2]);
   });
 });
 
@@ -108,21 +108,21 @@ it("an heir or a proxy of tx has its session", async () => {
 });
 
 it("a copy of tx has all its members, and they belong to the transaction", async () => {
-  const ended = inTransaction(async (tx) => {
+  const transaction = inTransaction(async (tx) => {
     const copy = { ...tx, user: "ann" };
     const { session } = copy;
     await copy.db.collection("stock").deleteMany({}, { session });
     copy.publish("stock.cleared", {});
     throw Object.keys(copy);
   });
-  await expect(ended).rejects.toEqual(
+  await expect(transaction).rejects.toEqual(
     expect.arrayContaining(
       "session db now cause collection publish schedule reschedule unschedule enqueue afterCommit".split(
         " ",
       ),
     ),
   );
-  expect([await taken(), await service.published()]).toEqual([[0, 0, 0], []]);
+  expect([await loadTakenCounts(), await service.published()]).toEqual([[0, 0, 0], []]);
 });
 
 describe("a function that ends the transaction through its session", () => {
@@ -140,9 +140,11 @@ describe("a function that ends the transaction through its session", () => {
     ["commitTransaction", { group: "one" }, [1, 1, 1], 3],
   ])(
     "with %s and %j decides for its own data and events",
-    async (end, options, ...left) => {
+    async (end, options, ...expectedState) => {
       expect(await Promise.all(LINES.map(takeAnd(end, options)))).toEqual(LINES);
-      expect([await taken(), (await service.published()).length]).toEqual(left);
+      expect([await loadTakenCounts(), (await service.published()).length]).toEqual(
+        expectedState,
+      );
     },
   );
 
@@ -155,7 +157,7 @@ describe("a function that ends the transaction through its session", () => {
 describe("a caught error", () => {
   it("of a duplicate key ends the transaction at once, with the remedy", async () => {
     let runs = 0;
-    const ended = inTransaction(async (tx) => {
+    const transaction = inTransaction(async (tx) => {
       runs++;
       await take(tx, "nut");
       await tx
@@ -163,12 +165,12 @@ describe("a caught error", () => {
         .insertOne({ _id: "bolt" })
         .catch(() => {});
     });
-    await expect(ended).rejects.toMatchObject({
+    await expect(transaction).rejects.toMatchObject({
       code: 11_000,
       message: expect.stringContaining("remedy: use updateOne with upsert"),
     });
-    // The first run has deferred its insert.
-    expect([runs, await taken()]).toEqual([2, [0, 0, 0]]);
+    // The function runs twice, because the first run deferred its insert and so couldn't see the error.
+    expect([runs, await loadTakenCounts()]).toEqual([2, [0, 0, 0]]);
   });
 
   it("may be replaced by the function's own, unless another attempt can succeed", async () => {
@@ -181,7 +183,7 @@ describe("a caught error", () => {
     await Promise.all(
       LINES.map(() => inTransaction((tx) => take(tx, "bolt").catch(refuse))),
     );
-    expect(await taken()).toEqual([3, 0, 0]);
+    expect(await loadTakenCounts()).toEqual([3, 0, 0]);
   });
 
   it("does no harm if the driver has sent nothing", async () => {
@@ -192,46 +194,50 @@ describe("a caught error", () => {
         .catch(() => {});
       await take(tx, "bolt");
     });
-    expect(await taken()).toEqual([1, 0, 0]);
+    expect(await loadTakenCounts()).toEqual([1, 0, 0]);
   });
 });
 
 describe("undefined", () => {
-  const none = { _id: undefined };
-  const more = { $inc: { taken: 1 } };
+  const undefinedFilter = { _id: undefined };
+  const increment = { $inc: { taken: 1 } };
 
   it("in a filter matches no other rows, in a transaction and outside", async () => {
     using warnings = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
     const before = await stock.find().toArray();
     const tryAll = async (rows) => {
       expect([
-        await rows.findOne(none),
-        await rows.findOneAndUpdate({ $or: [none] }, more),
+        await rows.findOne(undefinedFilter),
+        await rows.findOneAndUpdate({ $or: [undefinedFilter] }, increment),
         await rows.countDocuments({ bins: { $elemMatch: { bin: undefined } } }),
-        await rows.find({}).filter(none).toArray(),
+        await rows.find({}).filter(undefinedFilter).toArray(),
       ]).toEqual([null, null, 0, []]);
-      await rows.updateMany(none, more);
+      await rows.updateMany(undefinedFilter, increment);
       await rows.updateMany({}, { $pull: { bins: { bin: undefined } } });
       await rows.updateMany(
         {},
         { $set: { "bins.$[b].bin": 2 } },
         { arrayFilters: [{ "b.bin": undefined }] },
       );
-      await rows.bulkWrite([{ deleteMany: { filter: none } }]);
-      await rows.deleteMany(none);
+      await rows.bulkWrite([{ deleteMany: { filter: undefinedFilter } }]);
+      await rows.deleteMany(undefinedFilter);
     };
     await tryAll(stock);
     await inTransaction(async (tx) => {
       await tryAll(tx.collection("stock"));
-      tx.collection("stock").later.deleteMany(none);
-      expect(await readTogether(tx, { rows: matching("stock", none) })).toEqual({
+      tx.collection("stock").later.deleteMany(undefinedFilter);
+      expect(
+        await readTogether(tx, { rows: matching("stock", undefinedFilter) }),
+      ).toEqual({
         rows: [],
       });
     });
     expect([
-      await stock.distinct("_id", none),
-      await stock.aggregate().match(none).toArray(),
-      await stock.aggregate([{ $facet: { rows: [{ $match: none }] } }]).toArray(),
+      await stock.distinct("_id", undefinedFilter),
+      await stock.aggregate().match(undefinedFilter).toArray(),
+      await stock
+        .aggregate([{ $facet: { rows: [{ $match: undefinedFilter }] } }])
+        .toArray(),
     ]).toEqual([[], [], [{ rows: [] }]]);
     expect(await stock.find().toArray()).toEqual(before);
     expect(warnings.mock.calls[0][0]).toContain("on stock has undefined for _id");
@@ -254,11 +260,11 @@ describe("undefined", () => {
 });
 
 describe("a commit that fails", () => {
-  const failing = (mode, how, work) =>
+  const withFailingCommit = (mode, failure, work) =>
     withFailCommand(
       client,
       mode,
-      { ...how, failCommands: ["commitTransaction"], appName },
+      { ...failure, failCommands: ["commitTransaction"], appName },
       work,
     );
   const place = (options) =>
@@ -270,9 +276,12 @@ describe("a commit that fails", () => {
   it.each([
     ["has taken effect", { writeConcernError: { code: 64, errmsg: "Timed out" } }],
     ["has no label", { errorCode: 8 }],
-  ])("and %s ends as committed, once", async (_, how) => {
-    await failing({ times: 3 }, how, place);
-    expect([await taken(), (await service.published()).length]).toEqual([[1, 0, 0], 1]);
+  ])("and %s ends as committed, once", async (_, failure) => {
+    await withFailingCommit({ times: 3 }, failure, place);
+    expect([await loadTakenCounts(), (await service.published()).length]).toEqual([
+      [1, 0, 0],
+      1,
+    ]);
   });
 
   it("and was aborted ends as committed, once", async () => {
@@ -281,18 +290,21 @@ describe("a commit that fails", () => {
       const { session } = tx;
       await take(tx, "bolt");
       tx.publish("order.placed", {});
-      // Sends the event, so that only the commit is left.
+      // This read flushes the queued event, so that only the commit remains to be sent.
       await tx.db.collection("outbox").findOne({}, { session });
       // A fail point would leave the transaction open, and the next attempt could conflict with it.
       if (++runs <= 3) await client.db("admin").command({ killSessions: [session.id] });
     });
     expect(runs).toBeGreaterThan(3);
-    expect([await taken(), (await service.published()).length]).toEqual([[1, 0, 0], 1]);
+    expect([await loadTakenCounts(), (await service.published()).length]).toEqual([
+      [1, 0, 0],
+      1,
+    ]);
   });
 
   it("without a certain outcome says so, and no member of a group runs again", async () => {
-    const how = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
-    const errors = await failing("alwaysOn", how, () =>
+    const failure = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
+    const errors = await withFailingCommit("alwaysOn", failure, () =>
       Promise.all(LINES.map(() => place({ group: "one" }).catch((error) => error))),
     );
     for (const error of errors)
@@ -302,7 +314,7 @@ describe("a commit that fails", () => {
         isTransient(error),
       ]).toEqual([true, 100, true]);
     await place();
-    expect(await taken()).toEqual([4, 0, 0]);
+    expect(await loadTakenCounts()).toEqual([4, 0, 0]);
   });
 });
 
@@ -317,5 +329,5 @@ it("a signal ends a function that hangs, and frees its documents", async () => {
     "Too slow.",
   );
   await inTransaction((tx) => take(tx, "bolt"));
-  expect(await taken()).toEqual([1, 0, 0]);
+  expect(await loadTakenCounts()).toEqual([1, 0, 0]);
 });

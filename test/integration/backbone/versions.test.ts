@@ -1,4 +1,4 @@
-/** A rolling upgrade: nodes with the old and the new contract of one event, side by side on one bus. */
+/** Tests a rolling upgrade, in which nodes with the old and the new version of an event run at the same time. */
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import Type from "typebox";
@@ -27,11 +27,11 @@ const newEvent = versionedEvent(
   V2,
 );
 
-const things = (made: EventDef) =>
+const buildProducerContract = (eventDef: EventDef) =>
   defineContract({
     service: "things",
     summary: "",
-    events: { "thing.made": made },
+    events: { "thing.made": eventDef },
     consumes: [],
     actions: {},
   });
@@ -63,18 +63,18 @@ const service = (name: string) =>
 const { world, oldNode, newNode } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const both = (made: EventDef) => [
-    things(made),
+  const buildContracts = (eventDef: EventDef) => [
+    buildProducerContract(eventDef),
     consumer("lab"),
     consumer("annex"),
     relay,
   ];
   const oldNode = await world.startBroker({
-    contracts: both(oldEvent),
+    contracts: buildContracts(oldEvent),
     services: [service("lab"), relayService],
   });
   const newNode = await world.startBroker({
-    contracts: both(newEvent),
+    contracts: buildContracts(newEvent),
     services: [service("annex")],
   });
   return { world, oldNode, newNode };
@@ -113,20 +113,25 @@ describe("versions of one event side by side", () => {
       version: "v2",
       payload: { size: 4, colour: "red" },
     });
-    const letters = db("lab").collection<DeadLetter>(DEAD_LETTERS);
-    const letter = await world.whenSettled(
-      () => letters.findOne({ eventId: id }),
+    const deadLetters = db("lab").collection<DeadLetter>(DEAD_LETTERS);
+    const deadLetter = await world.whenSettled(
+      () => deadLetters.findOne({ eventId: id }),
       "the old consumer's dead letter",
     );
-    expect(letter.code).toBe("UNKNOWN_VERSION");
+    expect(deadLetter.code).toBe("UNKNOWN_VERSION");
     await oldNode.stop();
     const upgraded = await world.startBroker({
-      contracts: [things(newEvent), consumer("lab"), consumer("annex"), relay],
+      contracts: [
+        buildProducerContract(newEvent),
+        consumer("lab"),
+        consumer("annex"),
+        relay,
+      ],
       services: [service("lab"), relayService],
     });
     await upgraded.call(
       "lab.deadLetters.replay",
-      { id: letter._id },
+      { id: deadLetter._id },
       {
         meta: {
           actor: {

@@ -1,4 +1,7 @@
-/** A few stories with a fixed seed. test/system/any-order.test.ts plays more. */
+/**
+ * Tests that billing's balances don't depend on the order of events, with a few seeded scenarios.
+ * test/system/any-order.test.ts runs more.
+ */
 import { it } from "@jest/globals";
 import fc from "fast-check";
 import { playInAnyOrder, story } from "../../support/services/any-order.ts";
@@ -8,5 +11,5 @@ const billing = await setUpBilling();
 
 it.each(fc.sample(story, { seed: 1, numRuns: 3 }))(
   "the same facts give the same balances in any order, story %#",
-  (told) => playInAnyOrder(billing, told),
+  (scenario) => playInAnyOrder(billing, scenario),
 );

@@ -1,4 +1,4 @@
-/** What a payer's browser gets when billing uses Stripe. */
+/** Tests what a payer's browser receives when it confirms a payment and billing uses Stripe. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";

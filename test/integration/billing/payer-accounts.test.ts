@@ -1,4 +1,7 @@
-/** The invariants of payer accounts under random histories, their migration, and what a long statement costs. */
+/**
+ * Tests payer accounts: their invariants under random histories, their migration, and the cost of matching a long bank
+ * statement.
+ */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { MongoClient } from "mongodb";
@@ -59,8 +62,9 @@ const { client, db, transact, house } = await setUp(async (defer) => {
   const db = client.db(`${env.DB_PREFIX}_billing`);
   return { client, db, ...(await billingOn(client, db)) };
 });
-const faults = async (): Promise<string[]> => accountFaults(await readAccounts(db));
-const balanceOf = async (buildingId: string, account: string): Promise<number> =>
+const findViolations = async (): Promise<string[]> =>
+  accountFaults(await readAccounts(db));
+const loadBalance = async (buildingId: string, account: string): Promise<number> =>
   (await loadTrialBalance(db, buildingId)).find((line) => line.account === account)
     ?.balance ?? 0;
 
@@ -88,13 +92,13 @@ describe("any history of a building", () => {
   );
 
   it("keeps accounts, debtors and the bank account equal to the ledger", async () => {
-    const history = fc.asyncProperty(steps, async (all) => {
+    const history = fc.asyncProperty(steps, async (historySteps) => {
       const { buildingId, numbered, charge, store, match } = await house();
       const first = await charge([numbered("Ann", 300), numbered("Bob", 300)]);
-      for (const { what, payer, euros, day, pick } of all) {
+      for (const { what, payer, euros, day, pick } of historySteps) {
         const { accountId = "", reference, buyer } = first[payer] as InvoiceDoc;
         const amount = euros * 100;
-        const told = {
+        const transferDetails = {
           day,
           reference: newId(),
           iban: payer ? BOB : ANN,
@@ -104,7 +108,7 @@ describe("any history of a building", () => {
           transact(async (tx) => {
             const book = new AccountBook(NOW);
             await loadAccounts(tx, book, [accountId]);
-            const about = {
+            const commonFields = {
               _id: newId(),
               buildingId,
               accountId,
@@ -115,41 +119,42 @@ describe("any history of a building", () => {
             await bookManualItem(
               tx,
               book,
-              newItem({ ...about, isManual: true, ...more }, NOW),
+              newItem({ ...commonFields, isManual: true, ...more }, NOW),
             );
           });
-        const read = async (one: string) => match(await store([one]));
+        const read = async (statementEntry: string) =>
+          match(await store([statementEntry]));
         await {
           invoice: () => charge([numbered(buyer.name, amount)]),
-          credit: () => read(entry(euros, told)),
-          debit: () => read(entry(-euros, told)),
-          reversal: () => read(entry(-euros, { ...told, more: REVERSED })),
+          credit: () => read(entry(euros, transferDetails)),
+          debit: () => read(entry(-euros, transferDetails)),
+          reversal: () => read(entry(-euros, { ...transferDetails, more: REVERSED })),
           receipt: () => record({ way: pick % 3 ? "transfer" : "cash" }),
           opening: () => record({ kind: "opening", side: pick % 2 ? "debt" : "credit" }),
           repayment: () => record({ kind: "repayment", side: "debt", way: "transfer" }),
           async reverse() {
-            const some = (
+            const manualItems = (
               await items(db).find({ accountId, isManual: true }).toArray()
             ).filter(getNetAmount);
-            const item = some[pick % some.length];
+            const item = manualItems[pick % manualItems.length];
             if (item) await transact((tx) => reverseManualItem(tx, item, "A mistake."));
           },
           async release() {
-            const some = await transfers(db)
+            const bookedTransfers = await transfers(db)
               .find({ buildingId, status: { $ne: "open" } })
               .toArray();
-            const transfer = some[pick % some.length];
+            const transfer = bookedTransfers[pick % bookedTransfers.length];
             if (transfer)
               await transact((tx) => TransferBooker.release(tx, transfer._id));
           },
         }[what]();
       }
-      expect(await faults()).toEqual([]);
-      const standings = await loadAccountTotals({ db }, { buildingId });
-      const owed = standings.reduce((sum, { open, credit }) => sum + open - credit, 0);
-      expect(owed).toBe(await balanceOf(buildingId, "receivable"));
-      // Credit never waits beside a debt, unless a person has undone an allocation.
-      expect(standings.filter(({ open, credit }) => open > 0 && credit > 0)).toEqual([]);
+      expect(await findViolations()).toEqual([]);
+      const totals = await loadAccountTotals({ db }, { buildingId });
+      const owed = totals.reduce((sum, { open, credit }) => sum + open - credit, 0);
+      expect(owed).toBe(await loadBalance(buildingId, "receivable"));
+      // No account has both credit and an open debt, because credit is allocated automatically.
+      expect(totals.filter(({ open, credit }) => open > 0 && credit > 0)).toEqual([]);
     });
     await fc.assert(history, { numRuns: 12, endOnFailure: true });
   });
@@ -160,7 +165,7 @@ describe("what an earlier release has stored", () => {
   const raw = (name: string) =>
     db.collection<{ _id: string; [field: string]: unknown }>(name);
 
-  /** Books money on an invoice as that release did. */
+  /** Records a payment on an invoice in the way that the release before payer accounts did. */
   async function pay(
     invoice: InvoiceDoc,
     way: "cash" | "transfer" | "card",
@@ -168,7 +173,7 @@ describe("what an earlier release has stored", () => {
   ) {
     const { _id: invoiceId, buildingId, currency, subject, account } = invoice;
     const _id = newId();
-    const about = {
+    const commonFields = {
       _id,
       buildingId,
       currency,
@@ -199,22 +204,22 @@ describe("what an earlier release has stored", () => {
         ],
       } as const
     )[way];
-    await raw(name).insertOne({ ...about, ...fields });
+    await raw(name).insertOne({ ...commonFields, ...fields });
     const lines = [debit(place, amount), credit(receivable(account), amount)];
     await transact((tx) =>
       postEntries(tx, [
         { cause: `${cause}/${_id}`, lines, subject, currency, buildingId },
       ]),
     );
-    const { paid, status } = applyPayment(await stored(invoice), amount, NOW);
+    const { paid, status } = applyPayment(await reloadInvoice(invoice), amount, NOW);
     await invoices(db).updateOne({ _id: invoiceId }, { $set: { paid, status } });
     return _id;
   }
-  const stored = async ({ _id }: InvoiceDoc) =>
+  const reloadInvoice = async ({ _id }: InvoiceDoc) =>
     (await invoices(db).findOne({ _id })) as InvoiceDoc;
-  const put = async (...some: InvoiceDoc[]): Promise<void> => {
-    await invoices(db).insertMany(some);
-    await transact((tx) => postEntries(tx, some.map(buildInvoiceEntry)));
+  const storeInvoices = async (...invoiceDocs: InvoiceDoc[]): Promise<void> => {
+    await invoices(db).insertMany(invoiceDocs);
+    await transact((tx) => postEntries(tx, invoiceDocs.map(buildInvoiceEntry)));
   };
 
   it("gets accounts, receipts and allocations, without a change to the ledger", async () => {
@@ -229,7 +234,7 @@ describe("what an earlier release has stored", () => {
       ...numbered("Sam", 50, "A1"),
       source: `reminder/${sold._id}/1`,
     };
-    await put(
+    await storeInvoices(
       credited(sold, 100, NOW),
       over,
       bought,
@@ -240,7 +245,7 @@ describe("what an earlier release has stored", () => {
     await pay(over, "card", 400);
     const transferId = await pay(over, "transfer", 300);
     const before = {
-      sold: await stored(sold),
+      sold: await reloadInvoice(sold),
       postings: await db.collection(POSTINGS).find().toArray(),
     };
 
@@ -248,21 +253,21 @@ describe("what an earlier release has stored", () => {
     await migrate();
 
     expect(await db.collection(POSTINGS).find().toArray()).toEqual(before.postings);
-    expect(await stored(sold)).toMatchObject(before.sold);
-    expect(await stored(over)).toMatchObject({ paid: 500, status: "paid" });
-    expect(await faults()).toEqual([]);
+    expect(await reloadInvoice(sold)).toMatchObject(before.sold);
+    expect(await reloadInvoice(over)).toMatchObject({ paid: 500, status: "paid" });
+    expect(await findViolations()).toEqual([]);
     const balances = async () =>
       (
         await viewAccounts(
           { db },
           await accounts(db).find({ buildingId }).sort({ name: 1 }).toArray(),
         )
-      ).map(({ name, ibans, balances: [one] }) => [
+      ).map(({ name, ibans, balances: [firstBalance] }) => [
         name,
         ibans,
-        one?.balance,
-        one?.credit,
-        one?.prepaid,
+        firstBalance?.balance,
+        firstBalance?.credit,
+        firstBalance?.prepaid,
       ]);
     expect(await balances()).toEqual([
       ["Bea", [ANN], 500, 200, 0],
@@ -270,7 +275,7 @@ describe("what an earlier release has stored", () => {
     ]);
     const [next] = await charge([numbered("Bea", 200, "A1")]);
     expect(next).toMatchObject({ status: "paid", previousBalance: 500 });
-    // That release had moved it through `unallocated`, which leaves the same balances.
+    // The earlier release posted this transfer through the account `unallocated`, which results in the same balances.
     await transact((tx) => TransferBooker.release(tx, transferId));
     expect(await balances()).toEqual([
       ["Bea", [], 1_000, 0, 0],
@@ -281,38 +286,38 @@ describe("what an earlier release has stored", () => {
   it("is caught up with after its nodes have paid and reversed during the upgrade", async () => {
     const { buildingId, numbered } = await house();
     const invoice = numbered("Ida", 900);
-    await put(invoice);
+    await storeInvoices(invoice);
     await migrate();
     await pay(invoice, "card", 200);
     const _id = await pay(invoice, "cash", 300);
     await migrate();
-    expect([computeOutstanding(await stored(invoice)), await faults()]).toEqual([
-      400,
-      [],
-    ]);
+    expect([
+      computeOutstanding(await reloadInvoice(invoice)),
+      await findViolations(),
+    ]).toEqual([400, []]);
 
     const lines = [
       credit(cash(buildingId), 300),
       debit(receivable(invoice.account), 300),
     ];
-    const about = { lines, subject: invoice.subject, currency: "EUR", buildingId };
+    const commonFields = { lines, subject: invoice.subject, currency: "EUR", buildingId };
     await transact((tx) =>
-      postEntries(tx, [{ cause: `receipt.reversed/${_id}`, ...about }]),
+      postEntries(tx, [{ cause: `receipt.reversed/${_id}`, ...commonFields }]),
     );
     await raw("receipts").updateOne({ _id }, { $set: { status: "reversed" } });
     await invoices(db).updateOne({ _id: invoice._id }, { $inc: { paid: -300 } });
     await migrate();
-    expect([computeOutstanding(await stored(invoice)), await faults()]).toEqual([
-      700,
-      [],
-    ]);
+    expect([
+      computeOutstanding(await reloadInvoice(invoice)),
+      await findViolations(),
+    ]).toEqual([700, []]);
     expect(await items(db).findOne({ _id })).toMatchObject({ takenBack: 300 });
   });
 
   it("keeps its references, which no new invoice gets", async () => {
     const [elm, oak] = [await house(), await house()];
     const [old, fresh] = [elm.numbered("Ida", 100), oak.numbered("Otto", 100)];
-    await put(old);
+    await storeInvoices(old);
     await raw("prefixes").deleteMany({});
     const [issued] = await oak.charge([fresh]);
     expect([fresh.reference, issued?.reference]).toEqual([
@@ -324,8 +329,11 @@ describe("what an earlier release has stored", () => {
 });
 
 describe("a statement", () => {
-  /** Twenty payers pay one invoice with each entry; every tenth entry is a debit. */
-  async function costOf(count: number) {
+  /**
+   * Matches a statement with `count` entries, and returns how many commands and documents that took. There are twenty
+   * payers, each entry refers to one invoice, and every tenth entry is a debit.
+   */
+  async function measureMatchingCost(count: number) {
     const { buildingId, numbered, charge, store, match } = await house();
     const charged = await charge(
       Array.from({ length: count }, (_, n) => numbered(`Payer ${n % 20}`, 100)),
@@ -336,7 +344,13 @@ describe("a statement", () => {
       ),
     );
     const cost = { commands: 0, documents: 0 };
-    const note = ({ commandName, reply }: { commandName: string; reply: unknown }) => {
+    const countCommand = ({
+      commandName,
+      reply,
+    }: {
+      commandName: string;
+      reply: unknown;
+    }) => {
       const { cursor, n = 0 } = reply as {
         n?: number;
         cursor?: { firstBatch?: []; nextBatch?: [] };
@@ -344,16 +358,19 @@ describe("a statement", () => {
       if (commandName !== "getMore") cost.commands++;
       cost.documents += n + ((cursor?.firstBatch ?? cursor?.nextBatch)?.length ?? 0);
     };
-    client.on("commandSucceeded", note);
+    client.on("commandSucceeded", countCommand);
     await match(statementId);
-    client.off("commandSucceeded", note);
-    expect(await balanceOf(buildingId, bank(buildingId))).toBe(count * 80);
-    expect(await balanceOf(buildingId, "receivable")).toBe(count * 10);
+    client.off("commandSucceeded", countCommand);
+    expect(await loadBalance(buildingId, bank(buildingId))).toBe(count * 80);
+    expect(await loadBalance(buildingId, "receivable")).toBe(count * 10);
     return cost;
   }
 
   it("of ten times the entries costs at most twelve times the commands and documents", async () => {
-    const [few, many] = [await costOf(100), await costOf(1_000)];
+    const [few, many] = [
+      await measureMatchingCost(100),
+      await measureMatchingCost(1_000),
+    ];
     expect(few.commands).toBeLessThan(40);
     expect(many.commands).toBeLessThanOrEqual(12 * few.commands);
     expect(many.documents).toBeLessThanOrEqual(12 * few.documents);

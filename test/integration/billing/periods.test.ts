@@ -1,3 +1,4 @@
+/** Tests which day a ledger entry is booked on, and the closing of accounting periods. */
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -44,13 +45,13 @@ async function newBuilding(): Promise<string> {
   return (await billingSettings(db).insertOne(newSettings(newId(), house, now)))
     .insertedId;
 }
-const entryOf = (buildingId: string, more: Partial<Entry> = {}): Entry => ({
+const buildEntry = (buildingId: string, overrides: Partial<Entry> = {}): Entry => ({
   cause: `test/${newId()}`,
   lines: [debit(bank(buildingId), 5), credit(revenue(buildingId), 5)],
   subject: { type: "booking", id: newId() },
   currency: "EUR",
   buildingId,
-  ...more,
+  ...overrides,
 });
 const close = (buildingId: string) =>
   transact((tx) =>
@@ -65,7 +66,7 @@ describe("an entry", () => {
   it("has the day of its building, and the caption that it brings", async () => {
     const buildingId = await newBuilding();
     await transact((tx) =>
-      postEntry(tx, entryOf(buildingId, { caption: { name: "Ann" } })),
+      postEntry(tx, buildEntry(buildingId, { caption: { name: "Ann" } })),
     );
     expect(await postings.findOne({ buildingId })).toMatchObject({
       day: "2026-04-01",
@@ -85,7 +86,7 @@ describe("an entry", () => {
       await tx.collection(POSTINGS).findOne({});
       closing ??= close(buildingId);
       await closing;
-      await postEntry(tx, entryOf(buildingId, { movedOn: "2026-03-15" }));
+      await postEntry(tx, buildEntry(buildingId, { movedOn: "2026-03-15" }));
     });
     const late = { day: "2026-04-01", movedOn: "2026-03-15" };
     expect(await postings.find({ buildingId }).toArray()).toMatchObject([late, late]);
@@ -93,7 +94,9 @@ describe("an entry", () => {
 
   it("of an earlier release gets its day once, and stays in its daily balance", async () => {
     const buildingId = await newBuilding();
-    await transact((tx) => postEntry(tx, entryOf(buildingId, { movedOn: "2026-03-31" })));
+    await transact((tx) =>
+      postEntry(tx, buildEntry(buildingId, { movedOn: "2026-03-31" })),
+    );
     await postings.updateMany(
       { buildingId },
       { $unset: { day: "", document: "", name: "", flat: "", text: "" } },
